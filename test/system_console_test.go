@@ -118,6 +118,12 @@ func TestSystemConsolePlainSale(t *testing.T) {
 	runPages(t, "plain-sale.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsoleNewShop(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "new-shop.mjs", start(t, t.TempDir()), 0)
+}
+
 func TestSystemConsoleOrderRefunds(t *testing.T) {
 	t.Parallel()
 

@@ -12,7 +12,7 @@ import { deferBlurDuringPress } from './deferred-blur'
 import { Account } from './pages/account'
 import type { CampaignSearch } from './pages/campaign-search'
 import { Campaigns } from './pages/campaigns'
-import { Landing } from './pages/landing'
+import { FirstLanding, Landing } from './pages/landing'
 import { SSOCallback } from './pages/access/sso'
 import { Team } from './pages/team'
 import { Welcome } from './pages/welcome'
@@ -46,6 +46,8 @@ const routes = top.addChildren([
   createRoute({ getParentRoute: () => top, path: '/entered', component: SSOCallback }),
   inside.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/', component: Landing }),
+    createRoute({ getParentRoute: () => inside, path: '/start', component: FirstLanding }),
+    createRoute({ getParentRoute: () => inside, path: '/setup', component: lazyRouteComponent(() => import('./pages/admin/setup'), 'Setup') }),
     createRoute({ getParentRoute: () => inside, path: '/home', component: lazyRouteComponent(() => import('./pages/live/home'), 'Home') }),
     createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LivePicker'), validateSearch: listSearch }),
     createRoute({ getParentRoute: () => inside, path: '/live/$id', component: lazyRouteComponent(() => import('./pages/live/live'), 'Live') }),

@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { createContext, useContext, useEffect, useRef, type ReactNode } from 'react'
 import { RequestError, type Session } from './api/client'
+import * as imports from './api/imports'
 import { pollInterval } from './api/overview'
 import * as projects from './api/projects'
 import * as session from './api/session'
@@ -24,6 +25,13 @@ const levels = ['none', 'own', 'read', 'change']
 export function usePermission() {
   const { rights } = useSession()
   return (area: string, right: 'own' | 'read' | 'change' = 'read') => levels.indexOf(rights[area] ?? 'none') >= levels.indexOf(right)
+}
+
+/** Returns the types of files that the user may import. */
+export function useImportable(): imports.List[] {
+  const may = usePermission()
+
+  return imports.lists.filter((list) => may(imports.areas[list], 'change'))
 }
 
 export function useProject() {

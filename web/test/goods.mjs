@@ -54,7 +54,7 @@ async function sold(page, c, codes) {
   for (const [i, code] of codes.entries()) {
     await type(code)
     if (i === 0 && !c.lines) await page.getByLabel('Sale total').fill(typed(c.sum))
-    await page.locator('.bill').or(stopped).first().waitFor()
+    await page.locator('.verdict:has(.result.shown) .bill').or(stopped).first().waitFor()
     if (await stopped.isVisible()) {
       const why = (await stopped.innerText()) === 'Not eligible yet' ? lacking : await page.locator('.worth').innerText()
       await page.evaluate(() => sessionStorage.clear()) // or the sale is still there

@@ -100,6 +100,35 @@ async function saleWithCode() {
   assert.deepEqual(await savings({ order: { items } }), [['Strap sale', 600]])
 }
 
+/** A gift is added to a cart that lacks it, and can be exchanged for another. */
+async function gift() {
+  const select = async (product) => {
+    await page.getByRole('combobox', { name: 'Gift' }).fill(`Test ${product}`)
+    await page.getByRole('option', { name: `Test ${product}` }).click()
+  }
+  const sold = async (quantities) => {
+    const { order } = await api('POST', 'redemptions', request('GIFTED', cart(quantities)))
+
+    return [order.amount, order.total_amount]
+  }
+
+  await create('Free gift', 'GIFTED', { value: async () => {
+    await press('Next')
+    await page.getByText('Select a product.').waitFor()
+    await select('cloth')
+  } })
+  await page.locator('.head').getByText('1 × Test cloth free').waitFor()
+  assert.deepEqual(await sold({ lens: 1 }), [10200, 10000])
+  assert.deepEqual(await sold({ lens: 1, cloth: 1 }), [10200, 10000])
+
+  await select('strap')
+  await choose('Add another for free')
+  await press('Review changes')
+  await press('Save')
+  await page.locator('.head').getByText('1 × Test strap free').waitFor()
+  assert.deepEqual(await sold({ strap: 1 }), [2000, 1000])
+}
+
 async function discounts() {
   await create('Amount off order', 'ORDER', {
     value: async () => {
@@ -299,6 +328,7 @@ await test(async () => {
   await overlapAtTill()
   await lifecycle()
   await discounts()
+  await gift()
   await saleWithCode()
   await approval()
 })

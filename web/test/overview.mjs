@@ -88,7 +88,7 @@ await test(async () => {
   // A shop without campaigns is shown the ways in.
   const empty = await asks(olga, 'POST', '/management/v1/projects', { name: 'Unopened', currency: 'EUR' })
   await olga.goto(`${address}/console/p/${empty.id}/home`)
-  await olga.getByRole('list', { name: 'Get started' }).getByRole('link', { name: 'Import' }).waitFor()
+  await olga.getByRole('list', { name: 'Get started' }).getByRole('link', { name: 'Import', exact: true }).waitFor()
   await examine(olga, 'an empty home')
   await olga.goto(`${address}/console/home`)
   await needs.waitFor()

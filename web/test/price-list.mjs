@@ -40,7 +40,7 @@ async function submitPriceList(page) {
   await upload(page, workbook)
   await page.getByText(/^new prices apply only online/).waitFor()
   await place(page, 'Online and in stores').check()
-  await rowAt(page, 'Prices', 1, 'Online and in stores')
+  await rowAt(page, 'Promotions', 1, 'Online and in stores')
 
   await page.getByLabel('Plan name').fill('Opening week')
   await press(page, 'Apply plan')
@@ -52,8 +52,8 @@ async function approve(page) {
   await page.goto(`${address}/console/requests`)
   await page.getByText(/^Rows that make their products free: 1 /).waitFor()
   await page.getByText(/^cells ignored in the column "Product name": 2, .* "Shirt", "Kettle"/).waitFor()
-  await rowAt(page, 'Prices', 1, /Kettle.*US\$49\.00Free/)
-  await rowAt(page, 'Prices', 2, /Shirt.*US\$10\.00US\$8\.00/)
+  await rowAt(page, 'Promotions', 1, /Kettle.*US\$49\.00 Free/)
+  await rowAt(page, 'Promotions', 2, /Shirt.*US\$10\.00 US\$8\.00/)
   await examine(page, 'a request with a free item')
 
   await press(page, 'Approve')
@@ -93,7 +93,7 @@ async function returnShirt(page, saleNumber) {
 async function readResults(page) {
   await page.goto(`${address}/console/promotions`)
   await page.getByRole('link', { name: 'Opening week' }).click()
-  await rowAt(page, 'Results', 1, /^Kettle/)
+  await rowAt(page, 'Promotions', 1, /^Kettle/)
 
   const figures = await page.locator('.figs').filter({ hasText: 'Uses' }).textContent()
   assert.match(figures, /Uses2Units2Item salesUS\$59\.00CostUS\$51\.00/)

@@ -68,8 +68,8 @@ async function previewPrices() {
 
   await upload(`${template}P-9,Slip,amount_off,50,MUG,no,no,,\n`)
   await marketer.getByText(/^Rows that make their products free: 2 \(MUG-.*, P-9\)/).waitFor()
-  await rowAt('Prices', 1, /MUGTogether with Slip \(P-9\)US\$9\.00Free7 days.*Online and in stores/)
-  await rowAt('Prices', 2, /^Slip.*Free.*Online onlyIn the cart/)
+  await rowAt('Promotions', 1, /Together with Slip \(P-9\).*US\$9\.00 Free7 days.*Online and in stores/)
+  await rowAt('Promotions', 2, /^Slip.*Free.*Online onlyIn the cart/)
   await examine(marketer, 'plan with a free product')
 }
 
@@ -86,18 +86,18 @@ async function importPlan() {
   await upload(plan)
   await marketer.getByLabel('Meaning of Buyer').selectOption('ignore')
   await figures('New3Changed0')
-  await row(/^TEA.*Three teas \(P-103\): applies to 3 units/)
+  await row(/^TEA.*Three teas \(P-103\): applies to 3 units, online only/)
   await examine(marketer, 'plan preview')
-  const changes = await marketer.getByRole('table', { name: 'Changes' }).textContent()
+  const changes = await marketer.getByRole('table', { name: 'Promotions' }).textContent()
 
   await marketer.getByLabel('Plan name').fill('Week 2')
   await press('Apply plan')
   await requestApproval()
-  assert.equal(await approver.getByRole('table', { name: 'Changes' }).textContent(), changes)
+  assert.equal(await approver.getByRole('table', { name: 'Promotions' }).textContent(), changes)
   await row(/^TEA.*applies to 3 units/, approver)
   assert.equal(await total({ TEA: 1, MUG: 1 }), 1400)
 
-  await rowAt('Prices', 1, /^Mug price.*US\$9\.00US\$6\.00−33%/, approver)
+  await rowAt('Promotions', 1, /^Mug price.*US\$9\.00 US\$6\.00−33%/, approver)
   await examine(approver, 'request for a plan')
 
   await follow('Week 2', approver)
@@ -122,9 +122,9 @@ async function sellAndReadResults() {
   await marketer.locator('.choose select').selectOption('PROMOTION')
   await follow('Week 2')
   await figures('Uses2Units3Item salesUS$19.00CostUS$5.00')
-  await rowAt('Results', 1, /^Mug price/)
+  await rowAt('Promotions', 1, /^Mug price/)
   await marketer.getByLabel('Sort by').selectOption('-units')
-  await rowAt('Results', 1, /^Tea week/)
+  await rowAt('Promotions', 1, /^Tea week/)
   await examine(marketer, 'applied plan')
 
   await follow('Promotions')

@@ -14,6 +14,9 @@ export type Hints = {
 export const lists = ['codes', 'customers', 'products', 'orders'] as const
 export type List = (typeof lists)[number]
 
+/** The permission area that the server requires for each type of import. */
+export const areas: Record<List, string> = { codes: 'codes', customers: 'customers', products: 'products', orders: 'redemptions' }
+
 /** A file with an optional campaign. id identifies the file and its hints, and is the idempotency key. */
 export type Import = { file: File; id: string; list: List; campaign: string; hints: Hints }
 

@@ -1,5 +1,5 @@
 import { IconChartBar, IconCode, IconGift, IconHome, IconInbox, IconReceipt, IconSettings, IconShoppingBag, IconSpeakerphone, IconTicket, IconUserHeart, type Icon } from '@tabler/icons-react'
-import { usePermission } from '../session'
+import { useImportable, usePermission } from '../session'
 import { useText } from '../text'
 import type { Text } from '../text/en'
 
@@ -54,9 +54,9 @@ const sections: { Icon: Icon; title?: 'reports' | 'technical'; entries: Entry[] 
 const permissions: Record<string, [area: string, right: 'own' | 'read' | 'change']> = {
   '/campaigns/new': ['offers', 'change'],
   '/codes/$id': ['code', 'read'],
-  '/jobs/import': ['codes', 'change'],
   '/promotions/import': ['offers', 'change'],
   '/rules/new': ['offers', 'change'],
+  '/setup': ['project', 'change'],
   ...Object.fromEntries(sections.flatMap((s) => s.entries.map(([, to, area]) => [to, [area, 'own']]))),
 }
 
@@ -65,7 +65,10 @@ export const topLevelPath = (path: string) => path.replace(/(.)\/.*/, '$1')
 /** Returns a function that reports whether the user may view a route. */
 export function useCanView() {
   const may = usePermission()
+  const importable = useImportable()
   return (route: string) => {
+    if (route === '/jobs/import') return importable.length > 0
+
     const required = permissions[route] ?? permissions[topLevelPath(route)]
     return !required || may(...required)
   }

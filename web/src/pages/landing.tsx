@@ -1,6 +1,8 @@
+import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { useLayoutEffect } from 'react'
 import { root } from '../api/client'
+import * as projects from '../api/projects'
 import { usePermission } from '../session'
 
 /**
@@ -16,4 +18,20 @@ export function Landing() {
     else void navigate({ to, replace: true })
   }, [to, navigate])
   return null
+}
+
+/** Follows a user's first sign-in. It leads to the setup of a project without data, if they may change it. */
+export function FirstLanding() {
+  const mayChange = usePermission()('project', 'change')
+  const navigate = useNavigate()
+  const project = useQuery(projects.current)
+
+  const needsSetup = mayChange && project.data?.empty === true
+  useLayoutEffect(() => {
+    if (needsSetup) void navigate({ to: '/setup', replace: true })
+  }, [needsSetup, navigate])
+
+  const isUndecided = mayChange && project.isPending
+
+  return needsSetup || isUndecided ? null : <Landing />
 }

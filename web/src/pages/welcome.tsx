@@ -17,7 +17,7 @@ export function Welcome() {
   const [form, setForm] = useState({ email: '', name: '', password: '', code: '' })
   const set = (field: keyof typeof form) => (e: { currentTarget: { value: string } }) => setForm({ ...form, [field]: e.currentTarget.value })
   const link = useQuery(session.link(token))
-  const enter = useMutation({ ...session.signInByLink, onSuccess: () => navigate({ to: '/', replace: true }) })
+  const enter = useMutation({ ...session.signInByLink, onSuccess: () => navigate({ to: '/start', replace: true }) })
   const submit = (e: FormEvent) => {
     e.preventDefault()
     enter.mutate({ token, ...form })

@@ -29,6 +29,7 @@ import { de as wizard } from './wizard'
 import { de as programs } from './programs'
 import { de as returns } from './returns'
 import { de as roles } from './roles'
+import { de as setup } from './setup'
 import { plural } from './plural'
 import { de as service } from './support'
 import { de as live } from './live'
@@ -45,6 +46,7 @@ export const de: Text = {
   report,
   lists,
   promotionPlan,
+  setup,
   tiers,
   ...jobs,
   ...rules,

@@ -29,6 +29,7 @@ import { en as wizard } from './wizard'
 import { en as programs } from './programs'
 import { en as returns } from './returns'
 import { en as roles } from './roles'
+import { en as setup } from './setup'
 import { plural } from './plural'
 import { en as live } from './live'
 import { en as going } from './progress'
@@ -44,6 +45,7 @@ export const en = {
   report,
   lists,
   promotionPlan,
+  setup,
   tiers,
   ...jobs,
   ...rules,

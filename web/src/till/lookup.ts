@@ -1,6 +1,8 @@
 import { api, omitEmpty, RequestError, unwrap, type ApiError, type Voucher } from '../api/client'
+import type { components } from '../api/schema'
 import { isFreeShipping, type Requirement } from '../cart/labels'
 import { allPages } from '../pagination'
+import { parseSaleNumber } from '../sale-number'
 import type { Customer } from './customer'
 import { decisive, isOfCustomer, isVague, own } from './decisive'
 import { isFinal } from './failure'
@@ -23,6 +25,7 @@ export type Valuation = {
 /** Whether a code was scanned, or typed with an optional PIN. */
 export type EntryMethod = { scanned?: boolean | undefined; pin?: string | undefined }
 export type Held = { code: string; given: EntryMethod }
+export type PastSale = components['schemas']['Found']
 export type Reward = { id: string; name: string; points: number }
 /** A result describes the code that blocks the sale, or else the last code. */
 export type LookupResult = { /** The sale's codes, if all were found. */ held?: Use[] } & (
@@ -32,7 +35,7 @@ export type LookupResult = { /** The sale's codes, if all were found. */ held?: 
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
-  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The rule's custom message. */ said?: string | undefined; usedAt?: string; /** The code whose owner is assumed to be the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The rule's custom message. */ said?: string | undefined; usedAt?: string; /** The code whose owner is assumed to be the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[]; /** The input is no code, but the number of this sale. */ sale?: PastSale | undefined }
 )
 type Known = Held & { voucher: Voucher }
 
@@ -47,6 +50,15 @@ export async function resolveCode(text: string): Promise<string | undefined> {
   const { data } = await unwrap(api.POST('/v1/find', { body: { text } }))
   const codes = data.flatMap((f) => (f.object === 'voucher' && f.by === 'code' && f.code ? [f.code] : []))
   return codes.length === 1 ? codes[0] : codes.find((code) => code.toUpperCase() === text.toUpperCase())
+}
+
+async function findSale(saleNumber: string): Promise<PastSale | undefined> {
+  const text = parseSaleNumber(saleNumber)
+  if (!text) return undefined
+
+  const { data } = await unwrap(api.POST('/v1/find', { body: { text } }))
+
+  return data.find((found) => found.object === 'order' && found.id === text)
 }
 
 /** Validates one or more codes without redeeming them. */
@@ -65,8 +77,9 @@ export async function lookUp(codes: Held[], order: SaleRequest['order'], custome
     const answer = await (order || known.length === 1 ? together(known, order, customer) : beforeTheSum(known, customer))
     return { ...((await refusedBehind(answer, known, order, customer)) ?? (await notNeeded(answer, known, order, customer)) ?? answer), held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
   } catch (e) {
-    if (e instanceof RequestError && isFinal(e)) return { is: 'refused', code, error: e.answer }
-    throw e
+    if (!(e instanceof RequestError && isFinal(e))) throw e
+
+    return { is: 'refused', code, error: e.answer, sale: e.answer?.key === 'not_found' ? await findSale(code) : undefined }
   }
 }
 

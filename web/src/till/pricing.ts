@@ -1,5 +1,6 @@
 import { api, ignoreNotFound, unwrap } from '../api/client'
 import type { components } from '../api/schema'
+import { shortName } from '../campaign-name'
 
 type Schemas = components['schemas']
 export type SaleRequest = Schemas['RedeemRequest'] & { redeemables: Schemas['Redeemable'][] }
@@ -59,7 +60,7 @@ export async function validateSale(sale: SaleRequest) {
 
   const totals = {
     body,
-    promotions: tiers.map(({ id, name = id }) => ({ name, off: offOf(verdicts.find((verdict) => verdict.id === id)) })),
+    promotions: tiers.map(({ id, name = id }) => ({ name: shortName(name), off: offOf(verdicts.find((verdict) => verdict.id === id)) })),
     off: order && (order.initial_amount ?? order.amount) - order.total_amount,
     toPay: order?.total_amount,
     lines: order?.items?.map((item) => item.discount_amount ?? 0) ?? [],

@@ -23,7 +23,7 @@ import { Bill, SaleNumber } from './bill'
 import { ScanResult } from './scan-result'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
-import { isClosed, isOver, isUnknown, type Step } from './step'
+import { isClosed, isOver, isUnknown, saleOf, type Step } from './step'
 import { isNotAmount, readSum } from './amount'
 import { useText } from './text'
 import { Undo, Undone } from './undo'
@@ -165,7 +165,7 @@ function Unadded({ sale, format }: { sale: Selling; format: Format }) {
 
 /** Keeps an unknown typed code in the field for correction. */
 function useMisread({ step, basket }: Selling, field: RefObject<HTMLInputElement | null>) {
-  const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
+  const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) && !saleOf(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
   useEffect(() => {
     const input = field.current
     if (text === undefined || !input || input.value !== '') return
@@ -212,7 +212,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
             ? <Result tone="dark" sign="scan" title={t.scan}>{t.scanWhy}</Result>
             : <Result tone="plain" sign="offline" title={t.noNetwork}>{t.noCodesNow}</Result>}
           {online && step.lookup === 'failed' && <p className="aside" role="status">{t.automaticFailed} <button type="button" onClick={() => sale.again()}>{t.askNow}</button></p>}
-          {(!online || basket.undone) && <Bill toPay={costOf(basket)} label={basket.unread?.length ? t.sumSoFar : t.toPay} format={format} />}
+          {(!online || basket.undone || step.lookup !== 'pending') && <Bill toPay={costOf(basket)} label={sale.cartLacks ? t.sumSoFar : t.toPay} format={format} />}
           {basket.undone && isBegun(basket) && <p className="hint">{t.cartStays}</p>}
           {isBegun(basket) && (
             <div className="thumb">

@@ -10,6 +10,7 @@ import { sumDraft, type Draft } from './drafts'
 import { MoneyInput, useFocusSoon } from './fields'
 import type { LookupResult, Use } from './lookup'
 import { useOnline } from './online'
+import { FoundSale } from './past-sale'
 import { PIN } from './pin'
 import { Result } from './result'
 import { undoFor, type Selling } from './sale'
@@ -60,6 +61,12 @@ export function ScanResult({ sale, asked: { answer, fresh, plain }, format, toFi
         <><Bill toPay={costOf(basket)} label={basket.unread?.length && basket.lines.length > 0 ? t.sumSoFar : t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
     }
     case 'refused': {
+      if (answer.sale) {
+        return screen(
+          <>{sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}<FoundSale sale={answer.sale} format={format} /></>,
+          <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.day.back : t.nextSale}</button></div>, basket.sum ? field : null)
+      }
+
       const own = answer.said ?? customMessage(answer.error)
       const reason = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
       const saleTitle = plain ? t.notRecorded : t.automaticDeclined

@@ -22,8 +22,10 @@ export const isOver = (step: Step) => isClosed(step) || step.at === 'undone'
 
 export const isUnknown = (answer: Lookup['answer']) => answer.is === 'refused' && answer.error?.key === 'not_found'
 
+export const saleOf = (answer: Lookup['answer']) => (answer.is === 'refused' ? answer.sale : undefined)
+
 export function soundOf(answer: LookupResult) {
-  if (answer.is === 'lacks' || (answer.is === 'refused' && answer.coveredBy)) return 'wait'
+  if (answer.is === 'lacks' || (answer.is === 'refused' && (answer.coveredBy || answer.sale))) return 'wait'
   return answer.is === 'refused' || (answer.is === 'pin' && answer.wrong) ? 'refused' : 'valid'
 }
 

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { api, unwrap, RequestError, root, setRequestProject, type Project, type Session } from '../api/client'
 import { formats } from '../formats'
 import { Day } from './day'
+import { projectKey } from './project'
 import { clearBasket } from './storage'
 import { NewTill, scannerKnown, type Entered } from './new-till'
 import { useAnswered, useOnline } from './online'
@@ -16,11 +17,9 @@ import { Unsettled } from './unsettled'
 type Named = { id: string; name: string }
 type AuthState = { is: 'asking' } | { is: 'signed out' } | { is: 'failed'; trouble: Failure } | { is: 'in'; session: Session; project: Project; projects: Named[] }
 
-// The storage key of this device's project.
-const place = 'scrip.till.project'
 const choose = (id: string) => {
-  if (id) localStorage.setItem(place, id)
-  else localStorage.removeItem(place)
+  if (id) localStorage.setItem(projectKey, id)
+  else localStorage.removeItem(projectKey)
   setRequestProject(id)
 }
 
@@ -40,7 +39,7 @@ export function Till() {
     try {
       const session = await unwrap(api.GET('/staff/v1/session'))
       const projects = await unwrap(api.GET('/management/v1/projects')).then((list) => list.data)
-      const chosen = localStorage.getItem(place) ?? ''
+      const chosen = localStorage.getItem(projectKey) ?? ''
       choose(projects.some((p) => p.id === chosen) ? chosen : '')
       const project = await unwrap(api.GET('/v1/project'))
       setAuth({ is: 'in', session, project, projects })

@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import type { AuditEntry } from '../../api/client'
+import { shortName } from '../../campaign-name'
 import { useMemberName } from '../../member-name'
 import { useFormat } from '../../format'
 import { usePermission } from '../../session'
@@ -31,12 +32,14 @@ export function useName() {
   return ({ event, resource_name: name = '' }: AuditEntry) => {
     if (event.startsWith('job.')) return t.j.types[name] ?? ''
     if (event === 'project.updated' && name === 'default') return ''
-    return (event.startsWith('staff_') && name && colleague(name)) || name.split('/').filter((part) => !isId(part)).join('/')
+    return (event.startsWith('staff_') && name && colleague(name)) || shortName(name.split('/').filter((part) => !isId(part)).join('/'))
   }
 }
 
 function CampaignName({ id }: { id: string }) {
-  return useQuery({ ...campaigns.one(id), enabled: usePermission()('offers') }).data?.name ?? (isId(id) ? '…' : id)
+  const { data } = useQuery({ ...campaigns.one(id), enabled: usePermission()('offers') })
+
+  return shortName(data?.name ?? (isId(id) ? '…' : id))
 }
 
 export function useActorName() {
@@ -88,6 +91,7 @@ function useValueLabel(event: string) {
   return (value: unknown, { field, currency }: Change) => {
     const text = String(value)
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
+    if (field === 'name' && shortName(text) !== text) return shortName(text)
     if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
     const [, order, detail = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's reason for a card sale
     if (order && t.auditSales[detail]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[detail]}</Link> : t.auditSales[detail]

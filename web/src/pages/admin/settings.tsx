@@ -1,5 +1,6 @@
 import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import { sessionsPerCustomerMax } from '../../api/constants'
@@ -229,11 +230,12 @@ function Edit({ project }: { project: Project }) {
 
 function Fixed({ project }: { project: Project }) {
   const { t } = useText()
+  const mayChangeCurrency = usePermission()('project', 'change') && project.empty
   return (
     <SettingsSection id="permanent" title={t.u.fixed}>
       <dl className="sums">
         <div><dt>{t.name}</dt><dd>{project.name}</dd></div>
-        <div><dt>{t.u.currency}</dt><dd>{project.currency}</dd></div>
+        <div><dt>{t.u.currency}</dt><dd>{project.currency} {mayChangeCurrency && <Link to="/setup">{t.change}</Link>}</dd></div>
         <div><dt>{t.u.letterCase}</dt><dd>{project.case_sensitive ? t.u.caseDiffer : t.u.caseSame}</dd></div>
       </dl>
     </SettingsSection>

@@ -4,6 +4,7 @@ import * as approvals from '../../api/approvals'
 import type { Approval } from '../../api/approvals'
 import type { components } from '../../api/schema'
 import { nameIn } from '../../api/promotion-plans'
+import { shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
@@ -77,7 +78,7 @@ export function useSubject() {
   const { t } = useText()
   const f = useFormat()
   return (r: Approval): [words: string, name: string] => {
-    const name = r.about.name ?? ''
+    const name = shortName(r.about.name ?? '')
     if (r.about.type === 'voucher') return r.about.id ? [t.rq.topUp(f.money(r.money, r.currency)), name] : [t.rq.newCard(f.money(r.money, r.currency)), name && `(${name})`]
     if (r.about.type === 'promotion_plan') return [t.promotionPlan.subject, nameIn(r)]
     if (isBulkChange(r)) return [t.rq.many[actionOf(r)](r.codes_count ?? 0), r.about.type === 'campaign' ? `(${name})` : '']

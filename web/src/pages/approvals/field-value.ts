@@ -2,6 +2,7 @@ import { useLookup } from '../../api/lookup'
 import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useBenefitLabel } from '../../benefit'
+import { shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { endOf, wallAt, type Wall } from '../../zone'
@@ -46,6 +47,7 @@ function useStringValue() {
   return (field: string, value: string): string => {
     if (field === 'expiration_date' || field === 'join_by') return when(endOf(value, f.zone))
     if (field === 'start_date') return when(wallAt(Date.parse(value), f.zone))
+    if (field === 'name') return shortName(value)
 
     return field === 'job' ? (t.j.types[value] ?? value) : value
   }

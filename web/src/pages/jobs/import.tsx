@@ -10,7 +10,7 @@ import { LeaveGuard } from '../../leave-guard'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
-import { usePermission } from '../../session'
+import { useImportable, usePermission } from '../../session'
 import { useText } from '../../text'
 import { CampaignPicker } from '../offers/campaign-picker'
 import { SavedAnswers, useReportAmount } from './answers'
@@ -43,7 +43,9 @@ export function ImportPage() {
   const [dropped, setDropped] = useState<Pick<imports.Import, 'file' | 'id'>>()
   const [hints, setHints] = useState(none)
   const [correcting, correct] = useState<Correcting>()
-  const [list, setList] = useState(imports.lists.find((listType) => listType === of) ?? 'codes')
+  const may = usePermission()
+  const importable = useImportable()
+  const [list, setList] = useState(importable.find((listType) => listType === of) ?? importable[0] ?? 'codes')
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
   const tried = useQuery(imports.dryRun(whole, f.zone))
@@ -89,7 +91,7 @@ export function ImportPage() {
       {begin.error && <Failed error={begin.error} />}
       {ambiguousCodes.length > 0 && <Note tone="warn">{t.j.later.lookAt(ambiguousCodes.length, ambiguousCodes.slice(0, 5).join(', '))}</Note>}
       {differing && <Conflicts rows={differing} />}
-      {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
+      {!dropped && importable.length > 1 && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={importable.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <DropZone onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.mapping.review(open))}</p>
       {reviewProps && <div className="tried" aria-busy={tried.isFetching}><Problems {...reviewProps} /><Mapping {...reviewProps} say={updateHints} busy={tried.isFetching} /><Figures list={list} report={reviewProps.report} open={open > 0} /></div>}
@@ -100,7 +102,7 @@ export function ImportPage() {
       {reviewProps && <div className="tried" aria-busy={tried.isFetching}><DryRunResult list={list} {...reviewProps} say={updateHints} correcting={correcting} /></div>}
       {list === 'codes' && <div className="into"><CampaignPicker label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /></div>}
       {dropped && hints.map.length > 0 && <p className="dim afterwards">{t.j.mapping.saved}</p>}
-      {!dropped && <SavedAnswers />}
+      {!dropped && may('codes', 'change') && <SavedAnswers />}
       {dropped && hints !== none && <LeaveGuard wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</LeaveGuard>}
     </>
   )

@@ -11,7 +11,7 @@ import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { List } from '../../list'
 import { EmptyState, Failed, PageHead, Section } from '../../parts'
-import { usePermission } from '../../session'
+import { useImportable, usePermission } from '../../session'
 import { useText } from '../../text'
 import { useRecipient } from '../approvals/describe'
 import { JobState } from './job'
@@ -44,6 +44,7 @@ export function Jobs() {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
+  const mayImport = useImportable().length > 0
   const { cursor } = route.useSearch()
   const navigate = useNavigate({ from: '/jobs' })
   const list = useQuery(page(cursor))
@@ -51,7 +52,7 @@ export function Jobs() {
   return (
     <>
       <PageHead title={t.jobs} lead={t.j.lead}>
-        {may('codes', 'change') && <Button renderRoot={(props) => <Link to="/jobs/import" search={{ campaign: '' }} {...props} />}>{t.j.moveIn}</Button>}
+        {mayImport && <Button renderRoot={(props) => <Link to="/jobs/import" search={{ campaign: '' }} {...props} />}>{t.j.moveIn}</Button>}
       </PageHead>
       <List query={list} items={jobs} paging={{ cursor, go: (next: string) => void navigate({ search: { cursor: next } }) }}
         empty={<EmptyState title={t.j.none}><p>{t.j.noneHelp}</p></EmptyState>}

@@ -6,6 +6,7 @@ import * as servers from '../../api/nodes'
 import { campaigns as progressOf, ofCampaign, pollInterval, type Progress } from '../../api/overview'
 import * as approvals from '../../api/approvals'
 import * as webhooks from '../../api/webhooks'
+import { shortName } from '../../campaign-name'
 import { useMemberName } from '../../member-name'
 import { useFormat } from '../../format'
 import { usePermission, useProject, useSession } from '../../session'
@@ -164,7 +165,7 @@ function usePausedAlerts() {
   const needs = (paused.data?.data ?? []).flatMap(({ campaign: c, paused_at: at, paused_by: by }): Alert[] => {
     if (!at || !by?.id || paused.dataUpdatedAt - Date.parse(at) > (by.id === member.id ? ownPauseAlertMillis : noticeMillis) || requestsOf(c.id).waiting.some(starts)) return []
     const name = colleague(by.id) || by.name
-    return [{ key: `paused ${c.id}`, when: t.going.since(near.moment(Date.parse(at))), what: by.id === member.id ? t.going.youPaused(c.name) : name ? t.going.pausedBy(name, c.name) : t.going.wasPaused(c.name), why: `${t.going.pausedHow}.`, who, label: t.going.see, to: `/campaigns/${c.id}` }]
+    return [{ key: `paused ${c.id}`, when: t.going.since(near.moment(Date.parse(at))), what: by.id === member.id ? t.going.youPaused(shortName(c.name)) : name ? t.going.pausedBy(name, shortName(c.name)) : t.going.wasPaused(shortName(c.name)), why: `${t.going.pausedHow}.`, who, label: t.going.see, to: `/campaigns/${c.id}` }]
   })
   return { needs, paused }
 }

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import * as overview from '../../api/overview'
+import { shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { useLowBudgets, type LowBudget } from '../branches/low-budget'
@@ -27,12 +28,12 @@ export function useBranchAlerts() {
     const [listed, others] = [some.slice(0, listedMax), some.slice(listedMax).map((store) => store.name)]
     const names = [...listed.map((store) => store.name), ...(others.length > 0 ? [g.morePlaces(others.length)] : [])].join(', ')
     return [{
-      key: `branches ${gone ? 'gone' : 'low'} ${c.id}`, when: g.now, urgent: true, refuses: gone, what: (gone ? g.placesGone : g.placesLow)(names, c.name),
+      key: `branches ${gone ? 'gone' : 'low'} ${c.id}`, when: g.now, urgent: true, refuses: gone, what: (gone ? g.placesGone : g.placesLow)(names, shortName(c.name)),
       why: [...listed.map(figures), ...(others.length > 0 ? [g.alsoPlaces(others.join(', '))] : [])].join(' '), ...way(c.id),
     }]
   }))
   const unexplained = all.flatMap(({ campaign: c, unplaced, emptiest }): Alert[] => (unplaced > 0 && emptiest ? [{
-    key: `branches refused ${c.id}`, when: g.now, urgent: true, refuses: true, what: g.placeRefused(unplaced, c.name), why: `${g.emptiest(emptiest.name)} ${emptiest.taken}`, ...way(c.id),
+    key: `branches refused ${c.id}`, when: g.now, urgent: true, refuses: true, what: g.placeRefused(unplaced, shortName(c.name)), why: `${g.emptiest(emptiest.name)} ${emptiest.taken}`, ...way(c.id),
   }] : []))
   return {
     needs: [...needs, ...unexplained],

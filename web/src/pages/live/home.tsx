@@ -11,7 +11,7 @@ import { DemoBanner } from './demo'
 import { ThisWeek } from './figures'
 import { useProgressSummary } from './progress'
 import { useCampaignAlert, useOtherAlerts, type Alert } from './alerts'
-import { GettingStarted } from './getting-started'
+import { GettingStarted, StartSelling } from './getting-started'
 import { useCampaignTitle } from './title'
 import { RecentDays } from './recent-days'
 import { Weeks } from './week'
@@ -38,7 +38,8 @@ export function Home() {
   const failed = [list, top, week, sample, others.failed, places.failed].find((q) => q?.error)
   if (!failed && (list.isPending || top.isPending || week.isPending || sample.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)
-  const isIdle = isNew && week.data?.recent_days.every((day) => day.redeemed_count === 0)
+  const hasNoSales = week.data?.recent_days.every((day) => day.redeemed_count === 0)
+  const isIdle = isNew && hasNoSales
   const title = needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : isIdle && may('offers', 'change') ? t.going.ways.title : t.going.needNobody
   return (
     <>
@@ -52,7 +53,7 @@ export function Home() {
         </ul>
       )}
       {places.notice && <p className="dim small">{places.notice}</p>}
-      {isNew && <GettingStarted />}
+      {isNew ? <GettingStarted /> : hasNoSales && <StartSelling />}
       {week.data && week.data.recent_days.length > 0 && !isIdle && <RecentDays overview={week.data} />}
       {!isIdle && (
         <div className="cols halves">

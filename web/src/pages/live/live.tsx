@@ -5,6 +5,7 @@ import { Link, useParams } from '@tanstack/react-router'
 import { useEffect, useRef, useState, type CSSProperties } from 'react'
 import * as campaigns from '../../api/campaigns'
 import * as overview from '../../api/overview'
+import { shortName } from '../../campaign-name'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { List } from '../../list'
@@ -168,7 +169,7 @@ export function LivePicker() {
         {list.data?.data.map(({ campaign: c, state }) => (
           <p key={c.id} className="which">
             <Button component={Link} to={`/live/${c.id}`} variant="default">{title(c)}</Button>{' '}
-            <span className="dim">{[title(c) !== c.name && c.name, offer(c), state === 'scheduled' && t.saleStarts(f.time(c.start_date))].filter(Boolean).join(' · ')}</span>
+            <span className="dim">{[title(c) !== shortName(c.name) && c.name, offer(c), state === 'scheduled' && t.saleStarts(f.time(c.start_date))].filter(Boolean).join(' · ')}</span>
           </p>
         ))}
       </List>

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useSearch } from '@tanstack/react-router'
 import type { Campaign } from '../../api/client'
 import * as overview from '../../api/overview'
+import { shortName } from '../../campaign-name'
 import { startOfDay } from '../../days'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
@@ -55,7 +56,7 @@ function Row({ campaign: c, from, to }: { campaign: Campaign; from: number; to: 
   const now = Date.now()
   return (
     <li>
-      <div><Link to="/campaigns/$id" params={{ id: c.id }} className="row">{c.name}</Link><span className="sub">{gives(c.voucher ?? { discount: c.promotion?.tiers?.[0]?.action?.discount })}</span></div>
+      <div><Link to="/campaigns/$id" params={{ id: c.id }} className="row">{shortName(c.name)}</Link><span className="sub">{gives(c.voucher ?? { discount: c.promotion?.tiers?.[0]?.action?.discount })}</span></div>
       <div>
         <div className="span" aria-hidden="true">
           <i className={stateOf(c)} style={{ left: `${part(start)}%`, width: `${Math.max(1, part(end) - part(start))}%` }} />

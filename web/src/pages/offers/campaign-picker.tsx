@@ -2,10 +2,11 @@ import * as campaigns from '../../api/campaigns'
 import { useChoices } from '../../api/choices'
 import type { Campaign } from '../../api/client'
 import { useLookup } from '../../api/lookup'
+import { nameHint, shortName } from '../../campaign-name'
 import { Picker, type Option } from '../../picker'
 import { useText } from '../../text'
 
-export const campaignOption = (campaign: Campaign): Option => ({ value: campaign.id, label: campaign.name })
+export const campaignOption = (campaign: Campaign): Option => ({ value: campaign.id, label: shortName(campaign.name), hint: nameHint(campaign.name) })
 
 /** Looks up campaign names. A deleted campaign appears as its ID. */
 export function useCampaignName() {
@@ -14,7 +15,7 @@ export function useCampaignName() {
   return (id: string): string => {
     const { data, isPending } = lookUp(id)
 
-    return data?.name ?? (isPending ? '…' : id)
+    return shortName(data?.name ?? (isPending ? '…' : id))
   }
 }
 

@@ -11,6 +11,7 @@ import type { Campaign as Shown } from '../../api/client'
 import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
 import * as refusals from '../../api/refusals'
+import { shortName } from '../../campaign-name'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section, stateOf, StatusBadge } from '../../parts'
@@ -76,7 +77,7 @@ export function Campaign() {
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={<StatusBadge state={draft ? 'draft' : stateOf(c)} word={c.archived ? t.wizard.archived : undefined} />}
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={shortName(c.name)} state={<StatusBadge state={draft ? 'draft' : stateOf(c)} word={c.archived ? t.wizard.archived : undefined} />}
         lead={<Lead c={c} />}>
         {['running', 'scheduled'].includes(stateOf(c)) && <Button variant="default" renderRoot={(props) => <Link to="/live/$id" params={{ id: c.id }} {...props} />}>{t.wizard.liveView}</Button>}
         {may('offers', 'change') && (
@@ -95,7 +96,7 @@ export function Campaign() {
       {!draft && stateOf(c) === 'paused' && <Paused campaign={c.id} />}
       <CampaignApprovals campaign={c.id} but={at === 'overview' && progress ? pendingFixOf(progress).waits : undefined} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
-        <TabRow label={c.name} tabs={tabs} at={at} open={open} />
+        <TabRow label={shortName(c.name)} tabs={tabs} at={at} open={open} />
         <Tabs.Panel value="overview"><Attention campaign={c.id} open={open} />{tab === 'raise' && may('offers', 'change') && <Raising campaign={c.id} close={() => open('overview')} />}<Overview c={c} summary={summary.data} error={summary.error} toBranches={tab === 'branches'} /></Tabs.Panel>
         <Tabs.Panel value="codes"><Codes campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="redemptions"><Redemptions campaign={campaignId} /></Tabs.Panel>

@@ -4,7 +4,7 @@ import { readInteger, type Formats } from '../../formats'
 import { perOf, shippingUnit } from '../../cart/labels'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 import {
-  amountEffects, blankOffer, bundleOf, buyGetDiscount, canCountSeparately, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
+  amountEffects, blankOffer, bundleOf, buyGetDiscount, canCountSeparately, giftDiscount, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
   perUnitEffect, readPercent, setsPrice, toTargets, type CurrencyAmount, type OfferFields, type OfferType,
 } from './offer-types'
 
@@ -90,7 +90,7 @@ export const canBeSale = (form: Form) => form.kind === 'promotion' && form.autom
 export const isSale = (form: Form) => form.sale && canBeSale(form)
 
 export function canExcludeSaleItems(form: Form): boolean {
-  const discountsItems = !isProgram(form.offer) && form.offer !== 'shipping' && form.offer !== 'cards'
+  const discountsItems = !isProgram(form.offer) && !['shipping', 'gift', 'cards'].includes(form.offer)
 
   return discountsItems && !isSale(form)
 }
@@ -166,6 +166,7 @@ export function discountOf(form: Form, amount: Amount): Discount | undefined {
 function offerDiscount(form: Form, amount: Amount): Discount | undefined {
   if (form.offer === 'shipping') return { type: 'UNIT', unit_off: 1, unit_type: shippingUnit, effect: 'ADD_MISSING_ITEMS' }
   if (form.offer === 'buyGet') return buyGetDiscount(form)
+  if (form.offer === 'gift') return giftDiscount(form)
   const value = valueOf(form, amount)
   if (!value) return undefined
   if (form.offer === 'bundle') return { ...value, effect: 'APPLY_TO_ITEMS', bundle: bundleOf(form.bundle) }

@@ -1,4 +1,4 @@
-import { IconBolt, IconDiscount, IconGift, IconGiftCard, IconPackages, IconRepeat, IconStar, IconTag, IconTruck, IconUsers } from '@tabler/icons-react'
+import { IconBolt, IconDiscount, IconGift, IconGiftCard, IconPackages, IconRepeat, IconShoppingBagPlus, IconStar, IconTag, IconTruck, IconUsers } from '@tabler/icons-react'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { withOffer } from './form'
@@ -7,7 +7,7 @@ import type { StepProps } from './problems'
 import './wizard.css'
 
 const icons = {
-  order: IconDiscount, products: IconTag, shipping: IconTruck, buyGet: IconGift, flash: IconBolt,
+  order: IconDiscount, products: IconTag, shipping: IconTruck, buyGet: IconGift, gift: IconShoppingBagPlus, flash: IconBolt,
   bundle: IconPackages, subscription: IconRepeat, cards: IconGiftCard, loyalty: IconStar, referral: IconUsers,
 }
 

@@ -9,12 +9,15 @@ type Discount = Schemas['Discount']
 type Limit = Schemas['CampaignLimit']
 type Target = Schemas['DiscountTarget']
 
-export const offerTypes = ['order', 'products', 'shipping', 'buyGet', 'flash', 'bundle', 'subscription', 'cards', 'loyalty', 'referral'] as const
+export const offerTypes = ['order', 'products', 'shipping', 'buyGet', 'gift', 'flash', 'bundle', 'subscription', 'cards', 'loyalty', 'referral'] as const
 export type OfferType = (typeof offerTypes)[number]
 
 export const isProgram = (offer: OfferType) => offer === 'loyalty' || offer === 'referral'
 
 export const isProgramCampaign = (c: Campaign) => c.campaign_type === 'LOYALTY_PROGRAM' || c.campaign_type === 'REFERRAL_PROGRAM'
+
+/** Whether a gift that is already in the cart becomes free, or another is added. */
+export const giftEffects = ['ADD_MISSING_ITEMS', 'ADD_NEW_ITEMS'] as const
 
 export type BundleRow = { quantity: string; targets: string[]; fullPrice: boolean }
 export type CurrencyAmount = { currency: string; amount: string }
@@ -32,6 +35,9 @@ export type OfferFields = {
   getTargets: string[]
   getPercent: string
   oncePerOrder: boolean
+  /** The ID of the product or SKU that is added for free, in the quantity getQuantity. */
+  gift: string
+  giftEffect: (typeof giftEffects)[number]
   bundle: BundleRow[]
   /** Whether a multibuy may mix products and SKUs. */
   counting: 'together' | 'PRODUCT' | 'SKU'
@@ -55,6 +61,7 @@ export type OfferFields = {
 export const blankOffer: OfferFields = {
   offer: 'order', targets: [], pricing: 'price', price: '',
   buyQuantity: '1', getQuantity: '1', getFrom: 'same', getTargets: [], getPercent: '100', oncePerOrder: false,
+  gift: '', giftEffect: 'ADD_MISSING_ITEMS',
   bundle: [{ quantity: '2', targets: [], fullPrice: false }], counting: 'together', excludeSaleItems: false,
   units: '', unitsPerCustomer: '', months: '', subscribers: '', points: '1', rewardPoints: '', reward: '',
   usesPerMember: '', programUses: '', newCustomersOnly: true, friendMinimum: '', friendBudget: '', expiryMonths: '',
@@ -62,7 +69,7 @@ export const blankOffer: OfferFields = {
 
 /** Whether the offer sets a price instead of deducting a value. */
 export const setsPrice = (form: OfferFields) => (form.offer === 'flash' || form.offer === 'bundle') && form.pricing === 'price'
-export const hasDiscountValue = (form: OfferFields) => !setsPrice(form) && !['shipping', 'buyGet', 'loyalty', 'cards'].includes(form.offer)
+export const hasDiscountValue = (form: OfferFields) => !setsPrice(form) && !['shipping', 'buyGet', 'gift', 'loyalty', 'cards'].includes(form.offer)
 /** Whether the user chooses between the order and products, and can cap the discount. */
 export const hasScope = ({ offer }: OfferFields) => offer === 'order' || offer === 'products' || offer === 'subscription'
 
@@ -117,6 +124,22 @@ export function readBuyGet(d: Discount) {
   return { buy: quantity - limit, get: limit, of: of ?? [], other: undefined, once: repeat === 1 }
 }
 
+export function giftDiscount(form: OfferFields): Discount | undefined {
+  const quantity = readInteger(form.getQuantity)
+  if (!quantity || !form.gift) return undefined
+
+  return { type: 'UNIT', unit_off: quantity, unit_type: form.gift, effect: form.giftEffect }
+}
+
+/** The inverse of giftDiscount. It returns undefined for any other discount. */
+export function readGift(d: Discount) {
+  const effect = giftEffects.find((one) => one === d.effect)
+  const hasOtherTerms = Boolean(d.buy || d.exclude_sale_items || d.applicable_to?.length)
+  if (d.type !== 'UNIT' || isFreeShipping(d) || hasOtherTerms) return undefined
+
+  return effect && d.unit_type && d.unit_off ? { id: d.unit_type, quantity: d.unit_off, effect } : undefined
+}
+
 const limitFields = [
   { offer: 'flash', field: 'units', scope: 'per_campaign', measure: 'units' },
   { offer: 'flash', field: 'unitsPerCustomer', scope: 'per_customer_per_campaign', measure: 'units' },
@@ -147,6 +170,7 @@ export function offerTypeOf(c: Campaign): OfferType | undefined {
   if (buyGet) return arePickable(buyGet.of) && arePickable(buyGet.other ?? buyGet.of) ? 'buyGet' : undefined
   const capped = Boolean(d.amount_limit || d.aggregated_amount_limit)
   if (d.buy || d.aggregated_quantity_limit || (capped && d.amounts?.length)) return undefined
+  if (readGift(d)) return 'gift'
   if (d.type === 'UNIT') return isFreeShipping(d) && d.effect === 'ADD_MISSING_ITEMS' && d.unit_off === 1 ? 'shipping' : undefined
   if (d.bundle?.length) return !capped && d.bundle.every((item) => arePickable(item.of)) ? 'bundle' : undefined
   const hasLimit = (offer: OfferType, field: string) => c.limits?.some((l) => limitFieldOf(offer, l)?.field === field)
@@ -172,6 +196,8 @@ export function offerFieldsOf(c: Campaign, { currency, field, typed, point }: Fo
     if (found) form[found.field] = String(l[found.measure])
   }
   if (!d) return form
+  const gift = readGift(d)
+  if (gift) return { ...form, gift: gift.id, getQuantity: String(gift.quantity), giftEffect: gift.effect }
   const buyGet = readBuyGet(d)
   if (buyGet) {
     return {

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
 import { preflight } from '../../api/campaigns'
 import type { components } from '../../api/schema'
+import { shortName } from '../../campaign-name'
 import { CartEditor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
 import { cartLabels } from '../../cart/labels'
@@ -15,6 +16,7 @@ import { asideButton } from '../../theme'
 import { endOf, wallAt } from '../../zone'
 import { Choice } from './fields'
 import type { Update } from './form'
+import { billOf, type SampleBill } from './sample-bill'
 import { cityOf } from './summary'
 
 type PreflightResult = components['schemas']['Preflight']
@@ -120,14 +122,14 @@ function Carts({ found, asked, onAlone }: { found: PreflightResult; asked: Prefl
   return (
     <Section title={t.o.meets} aside={t.tried.samples}>
       {onAlone && <StackingWarning carts={found.carts} onAlone={onAlone} />}
-      <CartResult carts={found.carts.slice(0, found.carts.length - folded)} />
+      <CartResult campaignId={found.campaign_id} carts={found.carts.slice(0, found.carts.length - folded)} />
       {folded > 0 && <Button {...asideButton} onClick={() => setAll(true)}>{t.o.moreCarts(folded)}</Button>}
       <p className="sub pad">{t.o.anyCustomer}</p>
       <details className="own-cart">
         <summary>{t.tried.ownCart}</summary>
         <Choice label={t.o.whoBuys} value={who} onChange={setWho} options={[{ value: 'new', label: t.o.newCustomer }, { value: 'known', label: t.o.knownCustomer }]} />
         <CartEditor lines={lines} onChange={setLines} currency={f.currency} />
-        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <CartResult carts={own.data.carts} known={who === 'known'} />}</div>
+        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <CartResult campaignId={found.campaign_id} carts={own.data.carts} known={who === 'known'} />}</div>
       </details>
     </Section>
   )
@@ -140,7 +142,7 @@ const namedMax = 2
 export function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; onAlone?: () => void }) {
   const { t, locale } = useText()
   const f = useFormat()
-  const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: m.total_amount ?? c.amount - m.together_amount }])))
+  const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: shortName(m.name), place, worth: c.amount, pays: m.total_amount ?? c.amount - m.together_amount }])))
   const [worst] = pairs.toSorted((a, b) => a.pays / a.worth - b.pays / b.worth)
   if (!worst) return null
   const names = [...new Set(pairs.toSorted((a, b) => a.place - b.place).map((p) => t.going.quoted(p.name)))] // those in the table first
@@ -153,12 +155,14 @@ const linesShown = 3
 type Cart = PreflightResult['carts'][number]
 
 /** The campaign's discount on a cart, or the reason for none in the words of the cart tester. */
-function OwnDiscount({ cart, known }: { cart: Cart; known: boolean | undefined }) {
+function OwnDiscount({ cart, bill, known }: { cart: Cart; bill: SampleBill; known: boolean | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const { key, lacks, reason, lost_to: winners } = cart
 
-  if (!key) return `−${f.money(cart.discount_amount)}`
+  const isDisplaced = !key && bill.own === 0 && cart.discount_amount > 0
+  if (isDisplaced) return <span><s>−{f.money(cart.discount_amount)}</s><span className="sub">{t.o.appliesInstead}</span></span>
+  if (!key) return `−${f.money(bill.own)}`
   if (lacks?.not_yet) return t.tried.notYet(cartLabels(t.cart, f).lacks(lacks.needs))
   if (known && key === 'customer_rules_violated') return t.o.notFirst
   if (!reason || reason === 'ineligible') return t.refusals[key] ?? t.refusedAnswer
@@ -166,31 +170,28 @@ function OwnDiscount({ cart, known }: { cart: Cart; known: boolean | undefined }
   return (
     <span>
       {t.tried.automatic.reasons[reason]}
-      {winners && <span className="sub">{t.tried.automatic.instead(winners.join(', '))}</span>}
+      {winners && <span className="sub">{t.tried.automatic.instead(winners.map(shortName).join(', '))}</span>}
     </span>
   )
 }
 
-/** The best other offer for a cart, and its effect on the campaign's discount. */
-function OtherOffer({ cart }: { cart: Cart }) {
+/** The other discounts of a bill, and the best offer that it lacks. */
+function OtherOffers({ bill: { others, unused } }: { bill: SampleBill }) {
   const { t } = useText()
   const f = useFormat()
-  const [best] = cart.meets
 
-  if (!best) return <span className="dim">{t.o.nothingElse}</span>
-  if (cart.key) return <span>{best.name}</span>
+  if (others.length === 0 && !unused) return <span className="dim">{t.o.nothingElse}</span>
 
-  if (best.together_amount === undefined) {
-    const changesTotal = best.total_amount !== undefined && best.total_amount !== cart.total_amount
-    return <span>{best.name}<span className="sub">{changesTotal ? t.o.appliesInstead : t.o.onlyOne}</span></span>
-  }
-
-  const extra = Math.max(0, best.together_amount - cart.discount_amount)
-  return <span>{best.name}<span className="sub"><span className="hide-s">{t.o.both} </span>−{f.money(extra)}</span></span>
+  return (
+    <ul className="other-offers">
+      {others.map(({ campaign_id: id, name, amount }) => <li key={id}>{shortName(name)} <span className="nowrap">−{f.money(amount)}</span></li>)}
+      {unused && <li>{shortName(unused)} <span className="sub">{t.o.onlyOne}</span></li>}
+    </ul>
+  )
 }
 
 /** known: the customer has ordered before. */
-function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?: boolean }) {
+function CartResult({ campaignId, carts, known }: { campaignId: string; carts: PreflightResult['carts']; known?: boolean }) {
   const { t } = useText()
   const f = useFormat()
   return (
@@ -198,15 +199,15 @@ function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?:
       <thead><tr><th>{t.o.cart}</th><th className="num">{t.o.worth}</th><th className="num">{t.o.thisOne}</th><th>{t.o.alsoApplies}</th><th className="num">{t.o.pays}</th></tr></thead>
       <tbody>
         {carts.map(({ lines = [], ...c }, i) => {
-          const pays = c.meets[0]?.total_amount ?? c.total_amount ?? c.amount - c.discount_amount
+          const bill = billOf(c, campaignId)
           const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity}\u00a0×\u00a0${l.name}` : l.name || t.cart.other)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
           return (
             <tr key={i}>
               <td className="wide">{named.join(' · ') || t.o.onlySum}</td>
-              <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
-              <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}><OwnDiscount cart={c} known={known} /></td>
-              <td className="wide" data-l={t.o.alsoShort}><OtherOffer cart={c} /></td>
-              <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
+              <td className="num wide" data-l={t.o.worth}>{f.money(bill.amount)}</td>
+              <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}><OwnDiscount cart={c} bill={bill} known={known} /></td>
+              <td className="wide" data-l={t.o.alsoShort}><OtherOffers bill={bill} /></td>
+              <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(bill.total)}{bill.total === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>
           )
         })}

@@ -12,6 +12,7 @@ export const hasBlank = (code: string) => /\s/.test(code.trim())
 
 const countFields = [
   { offer: 'buyGet', required: ['buyQuantity', 'getQuantity'], optional: [] },
+  { offer: 'gift', required: ['getQuantity'], optional: [] },
   { offer: 'flash', required: ['units'], optional: ['unitsPerCustomer'] },
   { offer: 'subscription', required: ['months'], optional: ['subscribers'] },
   { offer: 'loyalty', required: ['points', 'rewardPoints'], optional: [] },
@@ -27,6 +28,7 @@ export function offerProblems(form: Form, { wizard: w }: Text): Problems {
   if ((offer === 'buyGet' || offer === 'flash') && form.targets.length === 0) out.targets = w.needsProducts
   if (offer === 'buyGet' && form.getFrom === 'other' && form.getTargets.length === 0) out.getTargets = w.needsProducts
   if (offer === 'buyGet' && !readPercent(form.getPercent)) out.getPercent = w.badPercent
+  if (offer === 'gift' && !form.gift) out.gift = w.needsGift
   if (offer === 'bundle' && form.bundle.some((row) => !readCount(row.quantity) || row.targets.length === 0)) out.bundle = w.needsProducts
   return out
 }

@@ -19,9 +19,8 @@ export function ProductField({ value, error, onChange }: { value: string[]; erro
   const labelOf = (key: string) => nameOf(key.slice(key.indexOf(' ') + 1))
 
   const isCatalogEmpty = choices.isCurrent && !choices.search && options.length === 0
-  if (isCatalogEmpty) {
-    return <p className={error ? 'urgent' : 'dim'}>{t.o.noProducts} <Link to="/products" search={{ tab: '', q: '', cursor: '' }}>{t.plan.toProducts}</Link></p>
-  }
+  if (isCatalogEmpty) return <NoProducts error={error} />
+
   return (
     <div className="field-stack">
       <Picker multiple label={t.o.productsPick} choices={choices} options={options} labelOf={labelOf} value={value} error={error} onChange={onChange} />
@@ -29,4 +28,11 @@ export function ProductField({ value, error, onChange }: { value: string[]; erro
       {creating && <NewCollection close={() => setCreating(false)} made={(c) => onChange([...value, `products_collection ${c.id}`])} />}
     </div>
   )
+}
+
+/** Replaces a product field while the catalog is empty. */
+export function NoProducts({ error }: { error: string | undefined }) {
+  const { t } = useText()
+
+  return <p className={error ? 'urgent' : 'dim'}>{t.o.noProducts} <Link to="/products" search={{ tab: '', q: '', cursor: '' }}>{t.plan.toProducts}</Link></p>
 }

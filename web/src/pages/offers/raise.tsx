@@ -5,6 +5,7 @@ import * as campaigns from '../../api/campaigns'
 import { withAnnouncement } from '../../api/mutation'
 import { isVersionConflict } from '../../api/client'
 import type { Progress } from '../../api/overview'
+import { shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { useIsIdle } from '../../typing'
 import { Failed, Note } from '../../parts'
@@ -40,7 +41,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
     put.reset()
   }
   const put = useMutation({
-    ...withAnnouncement(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, per(write(next)))),
+    ...withAnnouncement(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(shortName(c.name), per(write(next)))),
     onSuccess: close,
     onError: (e) => isVersionConflict(e) && reload(),
   })

@@ -1,4 +1,5 @@
 import type { Campaign } from '../../api/client'
+import { shortName } from '../../campaign-name'
 import { discountOptions } from '../../cart/labels'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
@@ -77,7 +78,7 @@ export function useSummary(promotion?: Campaign) {
       if (form.offer === 'referral') return p.worth && t.wizard.referralSummary(p.worth, f.money(reward))
       return points && price ? t.wizard.loyaltySummary(f.money(reward), f.money(Math.ceil(price / points) * spendUnit(f.amount))) : ''
     }
-    const offer = !promotion ? p : isPlain(promotion) ? partsOf(formOf(promotion, f)) : { benefit: promotion.name, per: '', cap: '' }
+    const offer = !promotion ? p : isPlain(promotion) ? partsOf(formOf(promotion, f)) : { benefit: shortName(promotion.name), per: '', cap: '' }
     if (!offer.benefit) return ''
     if (p.pending) return '…'
     const isCards = form.kind === 'cards'

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useLookup } from '../../api/lookup'
 import { isFirst, isMinimumOrder } from './plain-rules'
 import { useLimitLabels } from './limit-labels'
-import { readBuyGet } from './offer-types'
+import { readBuyGet, readGift } from './offer-types'
 import type { Create } from './form'
 import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
@@ -45,7 +45,7 @@ export function useProductNames(type: Intl.ListFormatType = 'conjunction') {
   }
 }
 
-/** Describes a buy X get Y offer, a bundle or a unit price. It returns '' for other discounts. */
+/** Describes a gift, a buy X get Y offer, a bundle or a unit price. It returns '' for other discounts. */
 function useDealLabel() {
   const { t } = useText()
   const f = useFormat()
@@ -53,6 +53,9 @@ function useDealLabel() {
   const w = t.wizard
   const units = (quantity: number, of: Discount['applicable_to']) => `${f.count(quantity)} × ${names(of ?? []) || w.anyProduct}`
   return (d: Discount): string => {
+    const gift = readGift(d)
+    if (gift) return t.cart.freeUnits(gift.quantity, names([{ id: gift.id }]))
+
     const value = d.type === 'PERCENT' ? f.percent(d.percent_off ?? 0) : f.money(d.amount_off ?? d.fixed_amount, d.currency)
     const deal = readBuyGet(d)
     if (deal?.of.length) {

@@ -7,12 +7,13 @@ import { CurrencyAmounts } from './currency-amounts'
 import { DiscountOptions } from './discount-options'
 import { Choice } from './fields'
 import { canBeCapped, hasFixedValue, isSale, perIn, readCount, readDiscount, spendUnit, type Form } from './form'
-import type { BundleRow, OfferType } from './offer-types'
+import { GiftField } from './gift-field'
+import { giftEffects, type BundleRow, type OfferType } from './offer-types'
 import type { StepProps } from './problems'
 import { ProductField } from './product-field'
 
 const fieldsByOffer: Record<OfferType, ComponentType<StepProps>> = {
-  order: AmountOff, products: AmountOff, shipping: FreeShipping, buyGet: BuyGet, flash: FlashSale,
+  order: AmountOff, products: AmountOff, shipping: FreeShipping, buyGet: BuyGet, gift: Gift, flash: FlashSale,
   bundle: Bundle, subscription: AmountOff, cards: GiftCards, loyalty: Loyalty, referral: Referral,
 }
 
@@ -113,6 +114,18 @@ function BuyGet(step: StepProps) {
         <NumberField {...step} field="getPercent" label={t.o.takesOff} help={w.percentHelp} unit="%" />
       </fieldset>
       <Checkbox label={t.o.perNames.order} checked={form.oncePerOrder} onChange={(e) => set({ oncePerOrder: e.currentTarget.checked })} />
+    </>
+  )
+}
+
+function Gift(step: StepProps) {
+  const { form, wrong, set } = step
+  const { wizard: w } = useText().t
+  return (
+    <>
+      <GiftField value={form.gift} error={wrong.gift} onChange={(gift) => set({ gift })} />
+      <NumberField {...step} field="getQuantity" label={w.quantity} />
+      <Choice label={w.giftInCart} value={form.giftEffect} onChange={(giftEffect) => set({ giftEffect })} options={giftEffects.map((value) => ({ value, label: w.giftEffects[value] }))} />
     </>
   )
 }

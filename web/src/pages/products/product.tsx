@@ -5,6 +5,7 @@ import { useRef, useState } from 'react'
 import * as products from '../../api/products'
 import * as promotions from '../../api/promotions'
 import type { components } from '../../api/schema'
+import { shortName } from '../../campaign-name'
 import { productName } from '../../cart/lines'
 import { useFormat } from '../../format'
 import { List } from '../../list'
@@ -108,7 +109,7 @@ function Row({ promotion }: { promotion: components['schemas']['ProductPromotion
     <tr>
       <td className="a1">
         <Link to="/campaigns/$id" params={{ id: promotion.campaign_id }} className="row">
-          {promotion.campaign_name}
+          {shortName(promotion.campaign_name)}
         </Link>
         <span className="sub">{discount(tier.action.discount)}</span>
         {!promotion.automatic && <span className="sub">{text.onRequest}</span>}

@@ -4,7 +4,7 @@ import { Section } from '../../parts'
 
 const pageSize = 20
 
-type Column<Row> = { name: string; cell: (row: Row) => ReactNode; isNumeric?: boolean }
+export type Column<Row> = { name: string; cell: (row: Row) => ReactNode; isNumeric?: boolean; className?: string }
 type Props<Row> = {
   title: string
   aside?: ReactNode
@@ -28,8 +28,8 @@ export function PagedTable<Row>({ title, aside, columns, rows, order, children }
       <table className="stack" aria-label={title}>
         <thead>
           <tr>
-            {columns.map(({ name, isNumeric }) => (
-              <th key={name} className={isNumeric ? 'num' : undefined}>
+            {columns.map(({ name, isNumeric, className }) => (
+              <th key={name} className={isNumeric ? 'num' : className}>
                 {name}
               </th>
             ))}
@@ -38,8 +38,8 @@ export function PagedTable<Row>({ title, aside, columns, rows, order, children }
         <tbody>
           {rows.slice((page - 1) * pageSize, page * pageSize).map((row, i) => (
             <tr key={i}>
-              {columns.map(({ name, cell, isNumeric }) => (
-                <td key={name} className={isNumeric ? 'num' : 'wide'} data-l={isNumeric ? name : undefined}>
+              {columns.map(({ name, cell, isNumeric, className = 'wide' }) => (
+                <td key={name} className={isNumeric ? 'num' : className} data-l={isNumeric ? name : undefined}>
                   {cell(row)}
                 </td>
               ))}

@@ -13,7 +13,6 @@ import { useText } from '../../text'
 import { Decision } from '../approvals/approvals'
 import { JobState } from '../jobs/job'
 import { PlanPreview } from './plan-preview'
-import { PlanResults } from './plan-results'
 
 /** Loads a plan by its ID or its job's, with its newest approval request. A job outlasts its plan. */
 function usePlan(id: string) {
@@ -69,7 +68,6 @@ export function PlanPage() {
         )}
         {request && plan !== undefined && <Decision request={request} />}
         {plan === null && <Note>{job?.result?.requested_count === 0 ? text.noChanges : text.discarded}</Note>}
-        {plan?.async_action_id && plan.origin === 'file' && <PlanResults id={plan.async_action_id} plan={plan} />}
         {plan && <PlanPreview plan={plan} />}
       </div>
     </div>

@@ -1,25 +1,22 @@
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
 import * as plans from '../../api/promotion-plans'
 import type { Plan } from '../../api/promotion-plans'
+import { shortName, withNames } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
-import { BeforeAfter } from '../approvals/before-after'
-import { OfferParts } from '../approvals/offer-parts'
 import { useDates } from '../offers/terms'
 import { PagedTable } from './paged-table'
 import { FileNotes } from './plan-file-notes'
-import { PlanPrices } from './plan-prices'
 import { Skipped } from './plan-problems'
-import { labelOf, Name } from './plan-promotion'
+import { usePromotionLabel, variantNames } from './plan-promotion'
+import { PlanTable } from './plan-table'
 import './promotions.css'
 
 type Overlap = Plan['overlaps'][number]
 
 const counts = ['new', 'changed', 'ended', 'unchanged'] as const
-const flags = ['active', 'in_store', 'sale', 'exclude_sale_items']
 
 /** The plan of an approval request. */
 export function StoredPlan({ id }: { id: string }) {
@@ -39,7 +36,7 @@ export function PlanPreview({ plan }: { plan: Plan }) {
   const f = useFormat()
   const translate = useServerMessage()
 
-  const promotion = { name: t.p.offer, cell: (row: Plan['never_wins'][number]) => <Name promotion={row} /> }
+  const names = namesOf(plan)
 
   return (
     <div className="plan">
@@ -54,97 +51,57 @@ export function PlanPreview({ plan }: { plan: Plan }) {
       {plans.changeCount(plan) === 0 && <Note>{text.noChanges}</Note>}
       {plan.notes.map((note) => (
         <Note key={note} tone="warn">
-          {translate(note)}
+          {withNames(translate(note), names)}
         </Note>
       ))}
       <FileNotes notes={plan.file_notes} />
       <Skipped rows={plan.skipped} />
-      <PlanPrices plan={plan} />
-      <PagedTable title={text.neverWins} aside={text.neverWinsHelp} rows={plan.never_wins} columns={[promotion]} />
-      <PagedTable
-        title={text.changes}
-        aside={plan.origin !== 'bulk' && text.amountsIn(plan.currency)}
-        rows={plan.changes}
-        columns={[
-          promotion,
-          { name: text.change, cell: (row) => text.counts[row.action] },
-          { name: text.terms, cell: (row) => <Terms key={row.id} change={row} currency={plan.currency} /> },
-        ]}
-      />
-      <Overlaps overlaps={plan.overlaps} total={plan.counts.overlaps} />
+      <PlanTable plan={plan} />
+      <Overlaps plan={plan} />
     </div>
   )
 }
 
-/** The offer of a new promotion is collapsed, since its columns already show most of it. */
-function Terms({ change, currency }: { change: Plan['changes'][number]; currency: string }) {
-  const { t } = useText()
-  const [isOpen, setOpen] = useState(change.action !== 'new')
+/** Returns the names of all promotions that a plan mentions, by ID. */
+function namesOf(plan: Plan): Map<string, string> {
+  const all = [...plan.changes, ...plan.never_wins, ...plan.overlaps.flatMap((overlap) => overlap.promotions)]
+
+  return new Map([...all.map(({ id, name }) => [id, shortName(name)] as const), ...variantNames(plan)])
+}
+
+function Outcome({ contender }: { contender: Overlap['promotions'][number] }) {
+  const text = useText().t.promotionPlan
+  const { wins_at: quantity, channel, conditional, exhausted } = contender
+
+  if (exhausted) return text.exhausted
+  if (quantity === 0) return text.loses
 
   return (
     <>
-      <Fields change={change} />
-      {change.offer && (
-        <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
-          <summary>{t.promotionPlan.allTerms}</summary>
-          {isOpen && (
-            <dl className="sums">
-              <OfferParts changes={change.offer} currency={currency} />
-            </dl>
-          )}
-        </details>
-      )}
+      <b>{text.wins(quantity)}</b>
+      {channel && `, ${text.channels[channel]}`}
+      {conditional && <span className="dim"> {text.conditional}</span>}
     </>
   )
 }
 
-function Fields({ change }: { change: Plan['changes'][number] }) {
-  const { t } = useText()
-  const text = t.promotionPlan
-
-  const format = (field: string, value: string): string => {
-    if (value === '') return t.rq.nothing
-    if (field === 'type') return text.types[value] ?? value
-    if (field === 'expiration_date' && value === 'now') return t.wizard.immediately
-    if (flags.includes(field)) return { true: t.rq.yes, false: t.rq.no }[value] ?? value
-
-    return value
-  }
-
-  const isNew = change.action === 'new'
-
-  return (
-    <ul className="plan-fields">
-      {change.fields
-        .filter(({ field }) => !isNew || field !== 'name')
-        .map(({ field, before, after }) => (
-          <li key={field}>
-            <span className="dim">{text.fields[field] ?? field}:</span>{' '}
-            {isNew || before === after ? (
-              format(field, after)
-            ) : (
-              <BeforeAfter from={format(field, before)} to={format(field, after)} />
-            )}
-          </li>
-        ))}
-    </ul>
-  )
-}
-
-function Overlaps({ overlaps, total }: { overlaps: Overlap[]; total: number }) {
+function Overlaps({ plan }: { plan: Plan }) {
   const { t } = useText()
   const text = t.promotionPlan
   const f = useFormat()
   const dates = useDates()
+  const labelOf = usePromotionLabel(plan)
+
+  const { overlaps } = plan
+  const total = plan.counts.overlaps
 
   const products = ({ products: listed, products_count: count }: Overlap) =>
     [...listed, ...(count > listed.length ? [t.cart.others(count - listed.length)] : [])].join(', ')
 
   const contenders = (overlap: Overlap) =>
-    overlap.promotions.map(({ wins_at: quantity, conditional, ...promotion }) => (
-      <div key={promotion.id}>
-        {labelOf(promotion)}: {quantity > 0 ? <b>{text.wins(quantity)}</b> : text.loses}
-        {quantity > 0 && conditional && <span className="dim"> {text.conditional}</span>}
+    overlap.promotions.map((contender) => (
+      <div key={contender.id}>
+        {labelOf(contender)}: <Outcome contender={contender} />
       </div>
     ))
 

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core'
 import type { Plan } from '../../api/promotion-plans'
+import { shortName } from '../../campaign-name'
 import { Note } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { saveSheet } from '../../sheet'
@@ -17,7 +18,7 @@ export function PlanErrors({ errors, fileName }: { errors: Problem[]; fileName: 
 
   const columns = [
     { name: t.j.l.lineOfFile, cell: (error: Problem) => String(error.line ?? '') },
-    { name: t.p.offer, cell: (error: Problem) => error.id },
+    { name: t.p.offer, cell: (error: Problem) => shortName(error.id) },
     { name: text.column, cell: ({ field = '' }: Problem) => text.fields[field] ?? field },
     { name: t.j.why, cell: (error: Problem) => translate(error.details) },
   ]
@@ -55,7 +56,7 @@ export function Skipped({ rows }: { rows: Problem[] }) {
       title={t.promotionPlan.skipped}
       rows={rows}
       columns={[
-        { name: t.p.offer, cell: (row) => row.id },
+        { name: t.p.offer, cell: (row) => shortName(row.id) },
         { name: t.j.why, cell: (row) => translate(row.details) },
       ]}
     />

@@ -1,40 +1,31 @@
 import { NativeSelect } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
-import * as plans from '../../api/promotion-plans'
 import type { Results } from '../../api/promotions'
-import { Failed } from '../../parts'
 import { useText } from '../../text'
-import { PagedTable } from './paged-table'
-import { Name } from './plan-promotion'
-import { Figures, measures, totalOf, useMeasure, type Measure } from './results'
+import { Figures, measures, totalOf, type Measure } from './results'
 
-type Row = { promotion: plans.Plan['changes'][number]; results: Results }
+/** A measure, with a minus sign for descending order. */
+export type ResultOrder = Measure | `-${Measure}`
 
 /** Amounts are compared in the project's currency, which is listed first. */
-const valueOf = ({ results }: Row, measure: Measure): number =>
+const valueOf = (results: Results, measure: Measure): number =>
   measure === 'uses' || measure === 'units' ? results[measure] : (results.currencies[0]?.[measure] ?? 0)
 
-/** The results of the promotions that an applied plan changed, with their total. */
-export function PlanResults({ id, plan }: { id: string; plan: plans.Plan }) {
+/** Orders by a measure. A promotion without results is last in both directions. */
+export function compareResults(order: ResultOrder, a: Results | undefined, b: Results | undefined): number {
+  if (!a || !b) return Number(!a) - Number(!b)
+
+  const measure = order.replace('-', '') as Measure
+  const direction = order.startsWith('-') ? -1 : 1
+
+  return direction * (valueOf(a, measure) - valueOf(b, measure))
+}
+
+type Props = { results: Results[]; order: ResultOrder; onOrder: (order: ResultOrder) => void }
+
+/** The total results of an applied plan, and the order of its rows. */
+export function PlanTotals({ results, order, onOrder }: Props) {
   const { t } = useText()
   const text = t.promotionPlan
-  const format = useMeasure()
-  const [order, setOrder] = useState('-cost_amount')
-  const { data, error, refetch } = useQuery(plans.results(id))
-
-  if (error) return <Failed error={error} again={() => void refetch()} />
-  if (!data) return <div aria-busy />
-
-  const byCampaign = new Map(data.map((results) => [results.campaign_id, results]))
-  const rows = plan.changes.flatMap((promotion): Row[] => {
-    const results = byCampaign.get(promotion.campaign_id ?? '')
-
-    return results ? [{ promotion, results }] : []
-  })
-
-  const sortedBy = order.replace('-', '') as Measure
-  const direction = order.startsWith('-') ? -1 : 1
 
   const options = measures.flatMap((measure) => [
     { value: `-${measure}`, label: text.highest(t.p.results[measure]) },
@@ -42,31 +33,19 @@ export function PlanResults({ id, plan }: { id: string; plan: plans.Plan }) {
   ])
 
   return (
-    <PagedTable
-      title={t.p.results.title}
-      order={order}
-      rows={rows.toSorted((a, b) => direction * (valueOf(a, sortedBy) - valueOf(b, sortedBy)))}
-      columns={[
-        { name: t.p.offer, cell: (row) => <Name promotion={row.promotion} /> },
-        ...measures.map((measure) => ({
-          name: t.p.results[measure],
-          isNumeric: true,
-          cell: (row: Row) => format(row.results, measure),
-        })),
-      ]}
-    >
+    <>
       <div className="plan-totals">
-        <Figures results={totalOf(data)} />
+        <Figures results={totalOf(results)} />
         <NativeSelect
           label={t.p.sortBy}
           value={order}
           data={options}
-          onChange={(e) => setOrder(e.currentTarget.value)}
+          onChange={(e) => onOrder(e.currentTarget.value as ResultOrder)}
         />
       </div>
       <p className="sub">
         {t.p.results.help} {text.countedTwice}
       </p>
-    </PagedTable>
+    </>
   )
 }

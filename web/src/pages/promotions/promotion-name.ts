@@ -1,5 +1,6 @@
 import { useQueries } from '@tanstack/react-query'
 import * as promotions from '../../api/promotions'
+import { shortName } from '../../campaign-name'
 import { usePermission } from '../../session'
 
 type Tier = { name?: string | undefined; campaign_id?: string | undefined }
@@ -19,8 +20,9 @@ export function usePromotionNames<T extends Tier>(tiers: T[]): T[] {
     if (!campaign) return tier
 
     const hasSeveralTiers = (campaign.promotion?.tiers?.length ?? 0) > 1
+    const name = shortName(campaign.name)
 
-    return { ...tier, name: hasSeveralTiers ? `${campaign.name}: ${tier.name}` : campaign.name }
+    return { ...tier, name: hasSeveralTiers ? `${name}: ${tier.name}` : name }
   })
 }
 

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import type { Progress } from '../../api/overview'
 import type { Results, Tier } from '../../api/promotions'
 import { useBenefitLabel } from '../../benefit'
+import { shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { stateOf, StatusBadge } from '../../parts'
 import { MoveButtons } from '../../reorder'
@@ -42,6 +43,7 @@ export function PromotionRows({ progress, results, isSelected, onToggle, isMovin
   const summarize = useProgressSummary()
 
   const { campaign, state } = progress
+  const name = shortName(campaign.name)
   const tiers = tiersOf(campaign)
   const only = tiers.length === 1 ? tiers[0] : undefined
   const reference = campaign.source_id && !campaign.name.includes(campaign.source_id) && campaign.source_id
@@ -55,7 +57,7 @@ export function PromotionRows({ progress, results, isSelected, onToggle, isMovin
           <div className="selectable">
             {canEdit && (
               <Checkbox
-                aria-label={t.p.select(campaign.name)}
+                aria-label={t.p.select(name)}
                 checked={isSelected}
                 disabled={!isSelectable}
                 onChange={onToggle}
@@ -63,7 +65,7 @@ export function PromotionRows({ progress, results, isSelected, onToggle, isMovin
             )}
             <div>
               <Link to="/campaigns/$id" params={{ id: campaign.id }} className="row">
-                {campaign.name}
+                {name}
               </Link>
               <span className="sub">{[only && offer(campaign), reference].filter(Boolean).join(' · ')}</span>
               {alert && <span className="sub urgent">{alert}</span>}
@@ -78,7 +80,7 @@ export function PromotionRows({ progress, results, isSelected, onToggle, isMovin
         <td className="wide">
           {canEdit && only && state !== 'ended' && (
             <div className="acts end">
-              <TierSwitch tier={{ ...only, name: campaign.name }} />
+              <TierSwitch tier={{ ...only, name }} />
             </div>
           )}
         </td>

@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router'
 import * as campaigns from '../../api/campaigns'
 import * as codes from '../../api/codes'
 import type { components } from '../../api/schema'
+import { shortName } from '../../campaign-name'
 import { usePermission } from '../../session'
 import { CodeName } from './parts'
 
@@ -24,7 +25,7 @@ export function DeclinedOffer({ decline }: { decline: components['schemas']['Ref
 
   const campaignLink = campaign && (
     <Link to="/campaigns/$id" params={{ id: campaign.id }}>
-      {campaign.name}
+      {shortName(campaign.name)}
     </Link>
   )
   if (isAutomatic) return campaignLink

@@ -5,6 +5,7 @@ import { reportDaysMax } from '../../api/constants'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { readFresh } from '../../api/cached'
+import { shortName } from '../../campaign-name'
 import { daysSoFar } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
@@ -76,7 +77,7 @@ export function Discounts() {
               <tbody>
                 {data.data.map((r) => (
                   <tr key={r.campaign_id ?? ''}>
-                    <th scope="row">{r.campaign_id ? <Link to="/redemptions" search={{ result: 'both', campaign: r.campaign_id, customer: '', from: period.from, until: period.until, request: '', cursor: '' }}>{r.campaign}</Link> : t.costs.others}</th>
+                    <th scope="row">{r.campaign_id ? <Link to="/redemptions" search={{ result: 'both', campaign: r.campaign_id, customer: '', from: period.from, until: period.until, request: '', cursor: '' }}>{shortName(r.campaign ?? '')}</Link> : t.costs.others}</th>
                     {cells(r)}
                   </tr>
                 ))}

@@ -5,6 +5,7 @@ import * as codes from '../../api/codes'
 import * as exports from '../../api/exports'
 import * as overview from '../../api/overview'
 import * as redemptions from '../../api/redemptions'
+import { shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { Failed, Section, stateOf } from '../../parts'
 import { useText } from '../../text'
@@ -106,7 +107,7 @@ export function EligibleOffers({ customer }: { customer: CustomerData }) {
       {!loads && !error && !choices.hasMore && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
       <table className="stack"><tbody aria-busy={loads}>
         {open.slice(0, shownMax).map(({ campaign: c, prospect: { conditions, ends }, notes }) => (
-          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}{ends.length > 0 && <span className="sub">{ends.join(' ')}</span>}</td></tr>
+          <tr key={c.id}><td className="a1">{shortName(c.name)}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}{ends.length > 0 && <span className="sub">{ends.join(' ')}</span>}</td></tr>
         ))}
       </tbody></table>
     </Section>

@@ -7,6 +7,7 @@ import * as customers from '../../api/customers'
 import * as find from '../../api/search'
 import * as orders from '../../api/orders'
 import type { components } from '../../api/schema'
+import { nameHint, shortName } from '../../campaign-name'
 import { useFormat } from '../../format'
 import { matchPages, useSearchablePages } from '../../navigation/search'
 import { usePermission, useSession } from '../../session'
@@ -124,7 +125,7 @@ function useResultOf(query: string, holderOf: (code: string | undefined) => stri
       case 'order':
         return { ...result, group: t.orders, Sign: IconReceipt, ...(nameOf(o) === o.source_id ? { kind: undefined, title: t.closing.order(nameOf(o)) } : { title: nameOf(o) }), more: words(money, o.related, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
       case 'campaign':
-        return { ...result, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
+        return { ...result, group: t.campaigns, Sign: IconSpeakerphone, title: shortName(o.name ?? id), more: nameHint(o.name ?? id), go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
       case 'product':
         return { ...result, kind: t.g.product, group: t.g.products, Sign: IconPackage, title: o.name || o.source_id || id, more: words(o.source_id), go: () => navigate({ to: '/products/$id', params: { id } }) }
       case 'refusal':
