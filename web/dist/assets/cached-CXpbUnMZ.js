@@ -1,1 +1,0 @@
-import{Mi as e}from"./index-Dpkw_cMo.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{Ki as e,Zr as t,ma as n,yi as r}from"./index-Dpkw_cMo.js";import{st as i}from"./labels-BNQpq740.js";var a=i();function o({of:i}){let{t:o}=r();return t()(`codes`,`change`)&&a.jsx(n,{variant:`default`,renderRoot:t=>a.jsx(e,{to:`/jobs/import`,search:{campaign:``,of:i},...t}),children:o.j.importList})}export{o as t};

@@ -1,0 +1,1 @@
+var e=`scrip.till.project`;export{e as t};

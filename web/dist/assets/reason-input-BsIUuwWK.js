@@ -1,1 +1,0 @@
-import{ca as e,yi as t}from"./index-Dpkw_cMo.js";import{st as n}from"./labels-BNQpq740.js";var r=n();function i(n){let{t:i}=t();return r.jsx(e,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{yi as e}from"./index-Dpkw_cMo.js";function t(){let{language:t}=e();return e=>e.campaign_type===`PROMOTION`?e.name:e.display_names?.[t]||e.display_name||e.name}export{t};

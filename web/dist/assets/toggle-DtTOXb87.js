@@ -1,1 +1,0 @@
-import{Hi as e,gi as t,kn as n,yi as r}from"./index-Dpkw_cMo.js";function i(){let{t:i}=r();return(r,a)=>e(n(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
