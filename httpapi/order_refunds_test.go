@@ -512,3 +512,21 @@ func TestLinesKeepTheirDiscountsAfterAReturn(t *testing.T) {
 		"items.1.total_applied_discount_amount": "513", "total_discount_amount": "5307",
 	})
 }
+
+func TestGiftStaysReturnableAfterAnotherCodeReplacesADiscount(t *testing.T) {
+	s := startRecommendedShop(t)
+	s.admin(post, "/v1/vouchers/HALF", `{"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"jacket"}]}}`)
+	s.admin(post, "/v1/vouchers/GIFTS", `{"discount":{"type":"UNIT","effect":"ADD_MANY_ITEMS","units":[
+		{"effect":"ADD_NEW_ITEMS","unit_off":1,"unit_type":"jacket"},{"effect":"ADD_MISSING_ITEMS","unit_off":2,"unit_type":"shirt"}]}}`)
+
+	sale := s.post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"HALF"},{"object":"voucher","id":"GIFTS"}],
+		"order":{"source_id":"o","status":"PAID","items":[{"product_id":"jacket","price":6000,"quantity":2},`+shirtsLine+`]}}`,
+		jsonFields{"order.total_amount": "6000", "order.items.0.quantity": "3"})
+
+	s.post("/v1/orders/o/returns", returnOfJacket, jsonFields{"outcome": ""})
+	s.post("/v1/redemptions/"+sale["redemptions.0.id"]+"/rollback", "", nil)
+	s.post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"TEN"}],"order":{"source_id":"o"}}`, jsonFields{"outcome": ""})
+
+	s.post("/v1/orders/o/returns", `{"items":[{"product_id":"jacket","quantity":2},{"product_id":"shirt","quantity":2}]}`, jsonFields{"refundable_amount": "0"})
+	s.wantSums(6000, 6000)
+}

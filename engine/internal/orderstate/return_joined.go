@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -59,7 +60,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 			same := of[i] == base || ledger.AreSameLines(of[i].Order.Items, base.Order.Items)
 			moved, fits := step.Moved(len(of[i].Order.Items), len(again.Result().Lines), added[of[i]], same)
 			if fits {
-				added[of[i]], step = moved.Added, &moved.Step
+				added[of[i]], step = moved.Added, keepingGifts(&moved.Step, again.Result())
 			} else if onBase, ok := stepOnBase(step, of[i], base); ok && out.Order.ByUnit {
 				step, fits = &onBase, true
 			}
@@ -68,6 +69,33 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 	}
 	out.Steps, out.Paid, out.Pays = again.StepsAsListed(sequence), with, render.PaymentsOf(out.Children)
 	return out, nil
+}
+
+// keepingGifts moves the shares of a step with gifts off the lines that have too little left, as after a reduced
+// discount was spread over them. Repeating the step would otherwise drop its gifts, to which returns refer.
+func keepingGifts(step *promo.Step, order *promo.Result) *promo.Step {
+	if ledger.AddsNothing(step) || step.Order != 0 {
+		return step
+	}
+
+	room := make([]int64, len(step.Lines))
+	for line := range order.Lines {
+		room[line] = order.Lines[line].TotalAmount()
+	}
+
+	for _, free := range step.Units {
+		room[free.Line] += free.Cost
+	}
+
+	shares := owed.Fit(step.Items, step.Lines, room, 1)
+	if slices.Equal(shares, step.Lines) {
+		return step
+	}
+
+	fitted := *step
+	fitted.Lines, fitted.Items = shares, owed.Sum(shares)
+
+	return &fitted
 }
 
 // PaysCardsLast reports whether a joined sale lists a card before a discount that precedes it in
