@@ -156,6 +156,12 @@ func TestOverLimitUseIsRecordedNotRedeemed(t *testing.T) {
 	if again := w.sells("USED 600 quantity_exceeded", naming(gave("used", 600)), alone[1]); again.BeyondLimit[0].Status != wire.BeyondDone {
 		t.Errorf("%s", jsonOf(t, again))
 	}
+
+	// With another code, the report is no repetition.
+	w.Create("MORE", tenPercent+`}`)
+	w.sells("USED 600 quantity_exceeded", naming(gave("USED", 600), gave("MORE", 5)), alone[1])
+	w.uses("MORE", 1)
+
 	w.uses("USED", 0)
 	w.areBeyond(w.beyondLimit(wire.BeyondDone), "USED 600 quantity_exceeded")
 	if open := w.beyondLimit(wire.BeyondOpen); len(open) != 7 {
