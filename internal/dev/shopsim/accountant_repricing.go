@@ -230,7 +230,11 @@ func (a *Accountant) watchChange(book *orderBook) (check func()) {
 		}
 
 		p.isAutomatic = change.sent.Options.Automatic
+
 		undone := p.dryChange(items)
+		if undone.reply.Key == "budget_exceeded" && p.gainedOrderBudget(preview, change) {
+			return
+		}
 
 		evidence := p.evidence(undoRestores, undone)
 		evidence.require(undoRestores, undone.succeeded(), "the change was declined")
@@ -241,6 +245,18 @@ func (a *Accountant) watchChange(book *orderBook) (check func()) {
 
 		evidence.equal(undoRestores, "total in cash and cards", undone.total(), paid)
 	}
+}
+
+// gainedOrderBudget reports whether a change brought an offer with a limit on order amounts. That offer stays
+// on the order, and its limit may have no room for the earlier amount.
+func (p *probe) gainedOrderBudget(before, change *exchange) bool {
+	limitsOrders := func(limit campaignLimit) bool { return limit.OrderAmount > 0 }
+
+	return slices.ContainsFunc(change.reply.Redemptions, func(m movement) bool {
+		_, wasOnOrder := before.discounts()[m.code()]
+
+		return !wasOnOrder && slices.ContainsFunc(p.catalog.limits[m.code()], limitsOrders)
+	})
 }
 
 // canUndoChange reports whether the next change of an order, which may be nil, must be reversible. An
