@@ -60,7 +60,10 @@ export async function validateSale(sale: SaleRequest) {
 
   const totals = {
     body,
-    promotions: tiers.map(({ id, name = id }) => ({ name: shortName(name), off: offOf(verdicts.find((verdict) => verdict.id === id)) })),
+    promotions: tiers.map(({ id, name = id }) => ({
+      name: shortName(name),
+      off: offOf(verdicts.find((verdict) => verdict.id === id)),
+    })),
     off: order && (order.initial_amount ?? order.amount) - order.total_amount,
     toPay: order?.total_amount,
     lines: order?.items?.map((item) => item.discount_amount ?? 0) ?? [],

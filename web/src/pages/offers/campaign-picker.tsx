@@ -6,7 +6,11 @@ import { nameHint, shortName } from '../../campaign-name'
 import { Picker, type Option } from '../../picker'
 import { useText } from '../../text'
 
-export const campaignOption = (campaign: Campaign): Option => ({ value: campaign.id, label: shortName(campaign.name), hint: nameHint(campaign.name) })
+export const campaignOption = (campaign: Campaign): Option => ({
+  value: campaign.id,
+  label: shortName(campaign.name),
+  hint: nameHint(campaign.name),
+})
 
 /** Looks up campaign names. A deleted campaign appears as its ID. */
 export function useCampaignName() {
