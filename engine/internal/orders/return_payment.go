@@ -98,7 +98,7 @@ func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
 		return nil
 	}
 
-	request, order := r.named.Parent, r.order
+	request, order := r.Sold.Parent, r.order
 
 	if order == nil {
 		if _, mayBeCancelled := r.Group.State.MaybeCancelled(request.Project, request.OrderName()); !mayBeCancelled {
@@ -114,7 +114,7 @@ func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
 		return nil
 	}
 
-	return rollbackError(r.Call, coupon.AlreadyRolledBack, r.Service.domain.RedemptionID(r.Sold.Parent.ID), true)
+	return rollbackError(r.Call, coupon.AlreadyRolledBack, r.Service.domain.RedemptionID(request.ID), true)
 }
 
 // refundableAfter returns the cash that later returns can refund, given the price of the kept items.
