@@ -405,18 +405,14 @@ func TestWriteOfTheKeptItemsChangesNoCash(t *testing.T) {
 }
 
 func TestWrittenGiftIsNoPayment(t *testing.T) {
-	for _, field := range []string{"source_id", "product_id"} {
-		t.Run(field, func(t *testing.T) {
-			s := startRecommendedShop(t)
-			s.admin(post, "/v1/products", `{"source_id":"cap","price":1500}`)
-			s.admin(post, "/v1/vouchers/GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}}`)
-			s.pay(true, "GIFT")
+	s := startRecommendedShop(t)
+	s.admin(post, "/v1/products", `{"source_id":"cap","price":1500}`)
+	s.admin(post, "/v1/vouchers/GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}}`)
+	s.pay(true, "GIFT")
 
-			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"`+field+`":"cap","price":1500}]}`, jsonFields{"total_amount": "10000", "items.2.line": "2"})
-			s.refunds(`{"items":[{"line":2}]}`, 0)
-			s.cancels(jsonFields{"refund_amount": "10000"})
-		})
-	}
+	s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"source_id":"cap","price":1500}]}`, jsonFields{"total_amount": "10000", "items.2.line": "2"})
+	s.refunds(`{"items":[{"line":2}]}`, 0)
+	s.cancels(jsonFields{"refund_amount": "10000"})
 }
 
 func TestPaidWriteAfterAReturnIsNoNewPayment(t *testing.T) {

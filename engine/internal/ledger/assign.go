@@ -100,13 +100,8 @@ func (l *Ledger) assignPositions() {
 		}
 
 		item := gift.AsItem(gift.Units, gift.Cost)
-		free, product := newLot(&item, gift.Units), &listed[gift.Line]
 
-		if !free.IsSame(&product.Item) { // see productAmong
-			free.SourceID, free.ProductID, free.SKUID = product.SourceID, product.ProductID, product.SKUID
-		}
-
-		assign([]lot{free}, listed, func(_, line int, units int64) {
+		assign([]lot{newLot(&item, gift.Units)}, listed, func(_, line int, units int64) {
 			gift.Line = line
 			l.Lines[line].addOrigin(gift.Position, units)
 		})

@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -112,7 +111,7 @@ func linesOfGifts(gifts []Gift, items []wire.OrderItem) []int {
 	consumed := map[purchase]int64{} // a request that bought more has already counted earlier gifts
 
 	for i := range gifts {
-		gift, product := &gifts[i], gifts[i].productAmong(listed)
+		gift, product := &gifts[i], orderlines.ToItem(gifts[i].Item)
 		of := purchase{slices.IndexFunc(listed, func(it promo.Item) bool { return it.IsSame(&product) }), gift.purchased}
 
 		if surplus := unitsOf(&product, listed) - gift.purchased - consumed[of]; surplus < gift.Units {
@@ -126,25 +125,6 @@ func linesOfGifts(gifts []Gift, items []wire.OrderItem) []int {
 	}
 
 	return lines
-}
-
-// productAmong returns the gift's product as some lines name it. A line that Scrip adds has the shop's ID as its
-// source ID, but the shop may list it as a product or SKU.
-func (g *Gift) productAmong(lines []promo.Item) promo.Item {
-	product := orderlines.ToItem(g.Item)
-
-	isSame := func(line promo.Item) bool { return line.IsSame(&product) }
-	if product.SourceID == "" || g.purchased > 0 || slices.ContainsFunc(lines, isSame) {
-		return product
-	}
-
-	for _, line := range lines {
-		if line.SourceID == "" && cmp.Or(line.SKUID, line.ProductID) == product.SourceID {
-			return line
-		}
-	}
-
-	return product
 }
 
 // FreeCost returns the cost of a redemption's gifts that the customer still holds for free.
