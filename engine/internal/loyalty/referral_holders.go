@@ -282,8 +282,10 @@ func (ly *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref,
 		return err
 	}
 	at := slices.IndexFunc(all, func(r referee) bool { return r.id == ly.domain.CanonicalCustomerID(id) })
+
+	// The referrer's holder ID derives from the code, and a referee's from the customer, so they can be equal.
 	switch {
-	case id == ly.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal):
+	case at < 0 && id == ly.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal):
 		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "is the referrer who owns the code")
 	case at < 0:
 		return core.Missing(&c, "holder", holder)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
@@ -148,6 +149,46 @@ func TestReferralHolders(t *testing.T) {
 	w.Create("PLAIN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	_, err = w.loyalty.ReferralHolders(ctx, w.Call, "", "PLAIN", lists.Page{})
 	w.Wants(err, wire.KeyNotFound)
+}
+
+func TestRefereeWithTheHolderIDOfTheReferrerIsRemoved(t *testing.T) {
+	w := newWorld(t, 1)
+	ctx, project := t.Context(), domain.ProjectOf(&w.Call, w.Core.Catalog.View())
+
+	// The first customer and the first code of a slot have the same number.
+	w.Customer(`{"source_id":"friend"}`)
+	w.TenPercent("Friends", `,"campaign_type":"REFERRAL_PROGRAM"`, "")
+
+	code, slot := "1000", w.loyalty.domain.CustomerName(project, "friend").Slot()
+	for i := 0; w.loyalty.domain.RefByText(project, []byte(code)).Query.Hash.Slot() != slot; i++ {
+		code = fmt.Sprint(1000 + i)
+	}
+
+	w.Create(code, `{"campaign":"Friends"}`)
+	w.publish(`{"customer":{"source_id":"ann"},"voucher":"` + code + `"}`)
+
+	holders := func() []wire.ReferralHolder {
+		list, err := w.loyalty.ReferralHolders(ctx, w.Call, "", code, lists.Page{})
+		w.OK(err)
+
+		return list.Data
+	}
+
+	referrer := holders()[0]
+
+	added, err := w.loyalty.AddReferees(ctx, w.Call, "", code, &wire.ReferralHoldersAdd{Holders: []wire.Customer{{SourceID: "friend"}}})
+	w.OK(err)
+
+	if id := added.Holders[0].ID; id != referrer.ID {
+		t.Fatalf("holder ID = %s, want the referrer's %s", id, referrer.ID)
+	}
+
+	w.OK(w.loyalty.RemoveReferee(ctx, w.Call, "", code, referrer.ID))
+	w.Wants(w.loyalty.RemoveReferee(ctx, w.Call, "", code, referrer.ID), wire.KeyInvalidPayload)
+
+	if left := holders(); len(left) != 1 || left[0].HolderRole != wire.HolderReferrer {
+		t.Errorf("holders = %v, want only the referrer", left)
+	}
 }
 
 // Without it a referrer puts a tag into her address and gets the discount and the reward of her own code.
