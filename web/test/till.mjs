@@ -294,7 +294,9 @@ await test(async () => {
   await tim.getByText('This amount is ambiguous.').waitFor()
   expect('a sum from before can be redeemed', (await redeem.count()) === 0 && (await tim.getByText(/(Amount|Balance) due/).count()) === 0)
   await examine(tim, 'unclear sum')
+  const rescanned = tim.waitForResponse('**/v1/validations')
   await scan(tim, 'CARD-10') // changes nothing
+  await rescanned // otherwise the scan could meet the next sum
   await tim.getByText('This amount is ambiguous.').waitFor()
   expect('another scan has brought the sum back', (await redeem.count()) === 0 && (await sum.inputValue()) === '1.250')
   let answer
