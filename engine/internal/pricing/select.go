@@ -42,7 +42,7 @@ func (r *Result) applyBest(named, tiers []*Verdict, sets []codeSet, rules *selec
 		r.arrange(named, best.codes.skips, best.picked, tiers)
 
 		r.apply()
-		for dropUnsuppliedGifts(r) {
+		for dropUnsuppliedGifts(r) || r.skipUncountedCodes(&best.codes) {
 			r.apply()
 		}
 

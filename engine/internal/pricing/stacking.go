@@ -123,9 +123,12 @@ func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
 
 // codeSet is one choice among the discount codes that the request names.
 type codeSet struct {
-	skips  []string // for each named redeemable
-	offers []selection.Offer
+	skips   []string // for each named redeemable
+	offers  []selection.Offer
+	counted uint64 // a bit for each named redeemable that is among the offers
 }
+
+func (set *codeSet) counts(p *Verdict) bool { return set.counted&(1<<p.Index) != 0 }
 
 // codeSets returns the choices of codes that are worth pricing with promotions. The first is the best
 // with only the sales. The others leave out the codes that exclude promotions or are excluded by them.
@@ -226,8 +229,44 @@ func codeSetOf(codes *Result) codeSet {
 
 		if d := codes.Cart.OwnSteps()[i].Discount; d != nil && p.PaymentRank() == 0 {
 			set.offers = append(set.offers, selection.Offer{Discount: d, Class: p.class(), Role: selection.Code})
+			set.counted |= 1 << p.Index
 		}
 	}
 
 	return set
+}
+
+// skipUncountedCodes leaves out the applied codes for which the stacking rules have no room, and reports whether there
+// were any. Selection does not count a code that is declined on its own, but promotions can make it apply, for example by
+// lowering its discount to what its budget has left.
+func (r *Result) skipUncountedCodes(set *codeSet) (hasSkipped bool) {
+	isUncounted := func(p *Verdict) bool {
+		return mayGiveWay(p) && !set.counts(p) && !p.IsReported() && !r.Input.isOnOrder(p)
+	}
+
+	if !slices.ContainsFunc(r.Applied, isUncounted) {
+		return false
+	}
+
+	members := slices.Clip(r.Input.Earlier.Members)
+
+	for _, p := range r.Applied {
+		if !isUncounted(p) {
+			members = append(members, p.Member())
+		}
+	}
+
+	filter := r.Input.Stacking.NewFilter(members)
+
+	for _, p := range r.Applied {
+		if !isUncounted(p) {
+			continue
+		}
+
+		if skip := filter.Place(p.Member()); skip != "" {
+			p.Skip, p.displaced, hasSkipped = skip, true, true
+		}
+	}
+
+	return hasSkipped
 }

@@ -51,3 +51,22 @@
     over the limit 10.00
     total 90.00
     TEN: budget_exceeded
+
+- example: A promotion can lower a code's discount to its budget
+  offers:
+    - {promotion: Half, gives: 50% off shoe}
+    - {code: TEN, gives: 10% off the order, budget: 5.00}
+  cart: [1 shoe at 100.00]
+  receipt: |
+    shoe 100.00 - Half 50.00 - TEN 5.00 = 45.00
+    total 45.00
+
+- example: Such a code still does not join an exclusive promotion
+  offers:
+    - {promotion: Half, gives: 50% off shoe, exclusive: true}
+    - {code: TEN, gives: 10% off the order, budget: 5.00}
+  cart: [1 shoe at 100.00]
+  receipt: |
+    shoe 100.00 - Half 50.00 = 50.00
+    total 50.00
+    TEN: exclusion_rules_not_met
