@@ -88,7 +88,7 @@ func TestWritesKeepTheGiftsOfALatePayment(t *testing.T) {
 	const addedCap = `,{"product_id":"cap","price":500}`
 
 	for _, gift := range []string{"socks", "shirt"} {
-		listed := map[string]string{"socks": `,{"source_id":"socks","price":500}`, "shirt": `,{"product_id":"shirt","price":2000}`}[gift]
+		listed := map[string]string{"socks": `,{"product_id":"socks","price":500}`, "shirt": `,{"product_id":"shirt","price":2000}`}[gift]
 
 		for name, write := range map[string]struct {
 			fields string

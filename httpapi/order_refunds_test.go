@@ -405,14 +405,39 @@ func TestWriteOfTheKeptItemsChangesNoCash(t *testing.T) {
 }
 
 func TestWrittenGiftIsNoPayment(t *testing.T) {
-	s := startRecommendedShop(t)
-	s.admin(post, "/v1/products", `{"source_id":"cap","price":1500}`)
-	s.admin(post, "/v1/vouchers/GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}}`)
-	s.pay(true, "GIFT")
+	sellWithGift := func(t *testing.T) recommendedShop {
+		s := startRecommendedShop(t)
+		s.admin(post, "/v1/products", `{"source_id":"cap","price":1500}`)
+		s.admin(post, "/v1/vouchers/GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}}`)
+		s.pay(true, "GIFT")
 
-	s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"source_id":"cap","price":1500}]}`, jsonFields{"total_amount": "10000", "items.2.line": "2"})
-	s.refunds(`{"items":[{"line":2}]}`, 0)
-	s.cancels(jsonFields{"refund_amount": "10000"})
+		return s
+	}
+
+	for _, field := range []string{"source_id", "product_id", "sku_id"} {
+		t.Run("listed by "+field, func(t *testing.T) {
+			s := sellWithGift(t)
+
+			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"`+field+`":"cap","price":1500}]}`, jsonFields{"total_amount": "10000", "items.2.line": "2"})
+			s.refunds(`{"items":[{"line":2}]}`, 0)
+			s.cancels(jsonFields{"refund_amount": "10000"})
+		})
+	}
+
+	for name, fields := range map[string]string{
+		"the quote's amount":           `"amount":11500`,
+		"the quote's amount, and cart": `"amount":11500,"items":[` + wholeCart + `]`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := sellWithGift(t)
+
+			for range 2 { // the second write meets the lines of the first
+				s.post("/v1/orders", `{"source_id":"o",`+fields+`}`, jsonFields{"total_amount": "10000"})
+			}
+
+			s.cancels(jsonFields{"refund_amount": "10000"})
+		})
+	}
 }
 
 func TestPaidWriteAfterAReturnIsNoNewPayment(t *testing.T) {

@@ -100,8 +100,13 @@ func (l *Ledger) assignPositions() {
 		}
 
 		item := gift.AsItem(gift.Units, gift.Cost)
+		free := newLot(&item, gift.Units)
 
-		assign([]lot{newLot(&item, gift.Units)}, listed, func(_, line int, units int64) {
+		if line := &listed[gift.Line].Item; renames(line, &free.Item) {
+			free.SourceID, free.ProductID, free.SKUID = line.SourceID, line.ProductID, line.SKUID
+		}
+
+		assign([]lot{free}, listed, func(_, line int, units int64) {
 			gift.Line = line
 			l.Lines[line].addOrigin(gift.Position, units)
 		})

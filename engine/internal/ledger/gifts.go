@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,10 +33,10 @@ type Gift struct {
 	Returned, ReturnedCost int64
 	Charged, ChargedCost   int64 // kept and paid for, because a return voided the offer's condition
 
-	request, step, soldLine int     // where it was added
-	purchased               int64   // units of its product that were bought
-	isEnded                 bool    // its redemption is rolled back
-	coveredBy               *Return // nil if no return's sale has it
+	request, step, soldLine int          // where it was added
+	purchased               productUnits // of its product, that were bought
+	isEnded                 bool         // its redemption is rolled back
+	coveredBy               *Return      // nil if no return's sale has it
 }
 
 // Free returns the units that the customer still holds for free.
@@ -74,57 +73,11 @@ func (s *Sale) GiftsOf(step int, redemption coupon.ID) (gifts []Gift) {
 
 		gifts = append(gifts, Gift{
 			Redemption: redemption, Item: item, Position: None, Line: None, Units: free.Added, Cost: free.Cost,
-			step: step, soldLine: free.Line, purchased: unitsOf(&product, s.lines()),
+			step: step, soldLine: free.Line, purchased: countProduct(&product, s.lines()),
 		})
 	}
 
 	return gifts
-}
-
-// SplitCost returns the cost of the gifts that items include, and of the others.
-func SplitCost(gifts []Gift, items []wire.OrderItem) (listed, omitted int64) {
-	for i, line := range linesOfGifts(gifts, items) {
-		if line == None {
-			omitted += gifts[i].Cost
-		} else {
-			listed += gifts[i].Cost
-		}
-	}
-
-	return listed, omitted
-}
-
-// linesOfGifts returns a line that includes each gift, or None. Items include a gift if they have its
-// units beyond the purchased ones and those of earlier gifts.
-func linesOfGifts(gifts []Gift, items []wire.OrderItem) []int {
-	if len(gifts) == 0 {
-		return nil
-	}
-
-	type purchase struct {
-		line  int
-		units int64
-	}
-
-	listed := orderlines.AppendItems(nil, items)
-	lines := slices.Repeat([]int{None}, len(gifts))
-	consumed := map[purchase]int64{} // a request that bought more has already counted earlier gifts
-
-	for i := range gifts {
-		gift, product := &gifts[i], orderlines.ToItem(gifts[i].Item)
-		of := purchase{slices.IndexFunc(listed, func(it promo.Item) bool { return it.IsSame(&product) }), gift.purchased}
-
-		if surplus := unitsOf(&product, listed) - gift.purchased - consumed[of]; surplus < gift.Units {
-			continue
-		}
-
-		lines[i] = of.line
-		if !gift.isEnded {
-			consumed[of] += gift.Units
-		}
-	}
-
-	return lines
 }
 
 // FreeCost returns the cost of a redemption's gifts that the customer still holds for free.
@@ -187,7 +140,7 @@ func (l *Ledger) addGiftsOf(index int) {
 
 			if index > l.Basis { // the request lacks the units that were returned before it
 				product := orderlines.ToItem(gift.Item)
-				gift.purchased = max(gift.purchased, unitsOf(&product, l.Requests[l.Basis].lines()))
+				gift.purchased = gift.purchased.atLeast(countProduct(&product, l.Requests[l.Basis].lines()))
 			}
 
 			l.Gifts = append(l.Gifts, gift)

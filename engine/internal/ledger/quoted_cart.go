@@ -41,7 +41,7 @@ func NewQuotedCart(sale *Sale, ordered map[int]int64) *QuotedCart {
 
 	for i := range cart.gifts {
 		product := orderlines.ToItem(cart.gifts[i].Item)
-		cart.gifts[i].purchased = unitsOf(&product, purchased)
+		cart.gifts[i].purchased = countProduct(&product, purchased)
 	}
 
 	cart.Amounts = []int64{amount}

@@ -132,30 +132,47 @@ func WithoutGoods(req *wire.OrderPut) *wire.OrderPut {
 	return &own
 }
 
-// WithFullAmount restores the full amount of a write that sends the amount paid.
+// WithFullAmount restores the order's own amount in a write that copies another one from a response: the amount
+// paid, or the amount with gifts that the order's lines omit.
 func (o *ShopOrder) WithFullAmount(req *wire.OrderPut) (*wire.OrderPut, error) {
 	if !req.Amount.Set || len(o.Redemptions) == 0 {
 		return req, nil
 	}
+
 	b, err := o.sharedPurchase()
 	if err != nil || !b.Order.Amount.Set {
 		return req, err
 	}
+
 	whole, lines := b.GrossAmount, b.Order.Items
 	if o.Sale != nil {
 		if lines, whole, err = o.sharedLines(); err != nil {
 			return req, err
 		}
 	}
+
 	amount := req.Amount.Value
-	isPaidAmount := b.isBalanceDue(amount, whole-(b.GrossAmount-b.Order.Amount.Value)) || b.hasReturns() && amount == b.Ledger.NetBeforeReturns()
-	if amount >= whole || !isPaidAmount ||
-		len(req.Items) > 0 && (!areSameItems(req.Items, lines) || amount == ledger.OrderAmount(&wire.Order{Items: req.Items})) {
+
+	linesDecide := len(req.Items) > 0 && (!areSameItems(req.Items, lines) || amount == ledger.OrderAmount(&wire.Order{Items: req.Items}))
+	if linesDecide || !b.restatesAmount(amount, whole, lines) {
 		return req, nil
 	}
+
 	own := *req
 	own.Amount = wire.Some(whole)
+
 	return &own, nil
+}
+
+// restatesAmount reports whether a response has shown another amount for an order with these lines and a whole amount.
+func (b *PurchasedOrder) restatesAmount(amount, whole int64, lines []wire.OrderItem) bool {
+	if amount >= whole {
+		return amount > whole && amount == whole+b.Ledger.OmittedGiftCost(lines)
+	}
+
+	returned := b.GrossAmount - b.Order.Amount.Value
+
+	return b.isBalanceDue(amount, whole-returned) || b.hasReturns() && amount == b.Ledger.NetBeforeReturns()
 }
 
 // AsRedeemed returns the order without its stored version if that is unpaid and a later redemption
