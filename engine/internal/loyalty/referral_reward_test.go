@@ -17,6 +17,13 @@ import (
 func (w *world) settleAll() {
 	w.Helper()
 	ctx := w.Context()
+
+	// A follower can acknowledge a write before the leader has applied it.
+	for _, g := range w.Core.Shards {
+		_, err := g.Log.ReadIndex(ctx)
+		w.OK(err)
+	}
+
 	for range 2 {
 		w.OK(w.Customers.AwaitViews(ctx))
 		for _, c := range referralPrograms(w.Core.Catalog.View()) {
