@@ -140,7 +140,7 @@ func (b *DeleteCampaign) check() error {
 }
 
 func (b *CreateCampaign) apply(x *txn) Reply {
-	m, outcome := x.addCampaign(b, func(prefix string, _ uint32) string { return x.mint(prefix) })
+	m, outcome := x.addCampaign(b, nil, func(prefix string, _ uint32) string { return x.mint(prefix) })
 	if outcome != coupon.OK {
 		return reject(outcome)
 	}
@@ -148,12 +148,14 @@ func (b *CreateCampaign) apply(x *txn) Reply {
 	return x.doneIfFits(m.ID, m.Ordinal)
 }
 
-// addCampaign creates a campaign. mint makes its id and that of its assignment.
-func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign uint32) string) (*Campaign, coupon.Outcome) {
+// addCampaign creates a campaign. listing may be nil. mint makes its id and that of its assignment.
+func (x *txn) addCampaign(b *CreateCampaign, listing *Listing, mint func(prefix string, campaign uint32) string) (*Campaign, coupon.Outcome) {
 	if x.project(b.Project) == nil {
 		return nil, coupon.ResourceNotFound
 	}
-	if _, taken := x.next.campaignNames.Get(keyName(b.Project, b.Name)); taken || x.isSourceTaken(b.Project, b.SourceID) {
+	m := b.Campaign()
+	m.Listing = listing
+	if name, sourceID := (View{&x.next}).TakenIDs(m); name || sourceID {
 		return nil, coupon.DuplicateFound
 	}
 	for _, rule := range b.rules() {
@@ -162,7 +164,6 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 		}
 	}
 	ordinal := uint32(x.next.campaigns.Len()) + 1
-	m := b.Campaign()
 	m.ID, m.Ordinal = mint(coupon.PrefixCampaign, ordinal), ordinal
 	m.Created, m.Updated = x.next.now, x.next.now
 	m.CreatedIndex, m.Version = x.next.index, x.next.index

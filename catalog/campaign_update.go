@@ -148,6 +148,7 @@ func (b *UpdateCampaign) apply(x *txn) Reply {
 	if len(m.Metadata) > coupon.MetadataBytesMax {
 		return reject(coupon.CapacityExceeded)
 	}
+	m.ownEditedDates(old)
 	m.Updated, m.Version = x.next.now, x.next.index
 	if b.Dated {
 		m.recordTermsChange(old, x.next.now, x.next.index)

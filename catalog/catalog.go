@@ -93,6 +93,8 @@ type txn struct {
 	version uint32 // active log version
 	reply   Reply  // filled incrementally
 	adds    bool   // the command is subject to the quotas on objects and bytes
+
+	lastRecord uint64 // if nonzero, the sequence after which no journal record is written
 }
 
 // execute checks the receipt, deadline and actor, then applies the command. A rejection changes

@@ -50,6 +50,7 @@ func (r *root) indexDocument(d *Document) {
 func (r *root) unindexDocument(d *Document) {
 	r.countDocument(d, removed)
 	r.setTierLive(d, false)
+	r.setTierListed(d, false)
 	if rule, ok := r.ruleOfTerms(d); ok {
 		r.ruleTerms = r.ruleTerms.Delete(keyPair(rule.Ordinal, d.Ordinal))
 	}

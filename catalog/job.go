@@ -207,7 +207,7 @@ func (b *PutJob) apply(x *txn) Reply {
 	}
 	var created []uint32
 	for i := range b.Campaigns {
-		m, outcome := x.addCampaign(&b.Campaigns[i], x.mintFor)
+		m, outcome := x.addCampaign(&b.Campaigns[i], nil, x.mintFor)
 		if outcome != coupon.OK {
 			return reject(outcome)
 		}

@@ -13,6 +13,10 @@ type summary struct {
 
 // record appends to the journal, evicting the oldest record above JournalMax.
 func (x *txn) record(kind string, project uint32, object string, s summary) {
+	if x.lastRecord != 0 && x.next.lastSeq >= x.lastRecord {
+		return
+	}
+
 	x.next.lastSeq++
 	r := &Record{
 		Seq: x.next.lastSeq, Index: x.next.index, Generation: x.next.cluster.Generation, Stamp: x.next.now, Kind: kind,

@@ -70,7 +70,10 @@ func (r *root) classify(m *Campaign) {
 	for _, tier := range tiers {
 		period := periodOf(tier)
 		hasEnded := r.hasPassed(period.End)
-		r.setTierLive(tier, isOpen && m.Active && !period.Off && !hasEnded)
+		isLive := isOpen && m.Active && !period.Off && !hasEnded
+
+		r.setTierLive(tier, isLive)
+		r.setTierListed(tier, isLive && m.Listing.isNewest())
 
 		if !hasEnded {
 			remaining++
@@ -136,6 +139,19 @@ func (r *root) setTierLive(tier *Document, live bool) {
 	case wasLive && !live:
 		r.liveTiers = r.liveTiers.Delete(key)
 		r.liveTierCount = tally(r.liveTierCount, tier.Project, -1)
+	}
+}
+
+func (r *root) setTierListed(tier *Document, listed bool) {
+	key := key32(tier.Ordinal)
+
+	switch _, wasListed := r.listedTiers.Get(key); {
+	case listed && !wasListed:
+		r.listedTiers = r.listedTiers.Put(key, tier)
+		r.listedTierCount = tally(r.listedTierCount, tier.Project, 1)
+	case wasListed && !listed:
+		r.listedTiers = r.listedTiers.Delete(key)
+		r.listedTierCount = tally(r.listedTierCount, tier.Project, -1)
 	}
 }
 

@@ -95,6 +95,8 @@ type Project struct {
 	// Repricing is the API name of the policy that new sales record for their changes and returns.
 	// Empty means "fresh".
 	Repricing string `json:"repricing,omitempty" since:"6"`
+	// NewestPriceList lets the newest price list set a product's price, instead of the lowest.
+	NewestPriceList bool `json:"newest_price_list,omitempty" since:"8"`
 	// SessionSeconds limits reservations of offers without a maximum of their own; 0 means unset.
 	SessionSeconds int64 `json:"session_ttl_max,omitempty" since:"7"`
 	// Shipping and Fees identify order lines that are not merchandise.
@@ -181,6 +183,8 @@ type Campaign struct {
 	Automatic bool `json:"automatic,omitempty"`
 	// Sale makes an automatic promotion set the unit prices that all other offers start from.
 	Sale bool `json:"sale,omitempty"`
+	// Listing is set for a row of a price list.
+	Listing *Listing `json:"listing,omitempty" since:"8"`
 	// JoinBy is the time from which only customers who have already joined can redeem, or 0.
 	JoinBy int64 `json:"join_by,omitempty"`
 	// Archived hides an ended or disabled campaign from the overview.

@@ -3,6 +3,7 @@ package catalog
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -13,6 +14,13 @@ import (
 // PlanChangesMax bounds the time for which a plan blocks the catalog. At up to three records per
 // change, it also keeps a plan within the journal.
 const PlanChangesMax = 5_000
+
+// PlanPricesMax replaces it for the rows of a price list that has precedence, and for their withdrawal.
+const PlanPricesMax = 20_000
+
+// planRecordsMax bounds the journal records of a plan, whose rows can each replace several others. A plan with more
+// than PlanChangesMax changes writes none for them: they would take most of its time, and displace all other records.
+const planRecordsMax = 3 * PlanChangesMax
 
 // PromotionChange creates or edits one promotion. Exactly one of Create and Update is set.
 type PromotionChange struct {
@@ -25,6 +33,37 @@ type PromotionChange struct {
 	EndNow  bool        `json:"end_now,omitempty"`
 
 	Tier *TierChange `json:"tier,omitempty"`
+
+	// Listing marks the promotion as a row of a price list, and Adopts the earlier rows of its subject.
+	Listing Patch[Listing] `json:"listing,omitzero" since:"8"`
+	Adopts  []Adoption     `json:"adopts,omitempty" since:"8"`
+
+	// Withdrawn is the only change to such a row, which Update identifies.
+	Withdrawn Patch[bool] `json:"withdrawn,omitzero" since:"8"`
+}
+
+// ChangesAllowed returns the most changes that a plan with these may have.
+func ChangesAllowed(changes []PromotionChange) int {
+	isOrdinary := func(change PromotionChange) bool { return !change.Listing.value.Newest && change.Withdrawn.IsZero() }
+	if slices.ContainsFunc(changes, isOrdinary) {
+		return PlanChangesMax
+	}
+
+	return PlanPricesMax
+}
+
+// listingIn returns the listing that the change sets as part of a list, or nil.
+func (p *PromotionChange) listingIn(list uint32) *Listing {
+	listing, isSet := p.Listing.Get()
+	if !isSet {
+		return nil
+	}
+
+	if listing.List == 0 && !listing.IsAdopted {
+		listing.List = list
+	}
+
+	return &listing
 }
 
 // TierChange adds a tier to a promotion, or replaces one. See PutDocument for the fields.
@@ -56,6 +95,12 @@ func (p *PromotionChange) Check(project uint32) error {
 	if p.Tier != nil {
 		c.err = cmp.Or(c.err, p.Tier.command(project, 0).check())
 	}
+
+	if listing, isSet := p.Listing.Get(); isSet {
+		listing.check(&c)
+	}
+
+	c.require(len(p.Adopts) == 0 || p.Listing.set, "adopts", "needs a listing")
 
 	return c.err
 }
@@ -96,8 +141,13 @@ func (b *ApplyPlan) apply(x *txn) Reply {
 		return reject(coupon.Reevaluate)
 	}
 
-	if _, outcome := x.changePromotions(b.Project, changes); outcome != coupon.OK {
-		return reject(outcome)
+	kept, err := View{&x.next}.KeptRows(plan)
+	if err != nil {
+		return reject(coupon.Reevaluate)
+	}
+
+	if result := x.changePromotions(b.Project, plan.Ordinal, changes, kept); result.Outcome != coupon.OK {
+		return reject(result.Outcome)
 	}
 
 	x.addJob(b.Project, 0, &b.Job)
@@ -109,40 +159,63 @@ func (b *ApplyPlan) apply(x *txn) Reply {
 	return x.doneIfFits(plan.ID, plan.Ordinal)
 }
 
-// changePromotions returns the campaign ordinals of the changes up to the first that is rejected.
-func (x *txn) changePromotions(project uint32, changes []PromotionChange) ([]uint32, coupon.Outcome) {
-	if len(changes) > PlanChangesMax {
-		return nil, coupon.CapacityExceeded
+// changePromotions executes changes up to the first that is rejected. list numbers the rows of a price list. The result
+// has no view.
+func (x *txn) changePromotions(project, list uint32, changes []PromotionChange, kept []uint32) (result PlanTrial) {
+	if len(changes) > ChangesAllowed(changes) {
+		return PlanTrial{Outcome: coupon.CapacityExceeded}
 	}
 
 	pending := x.next.fences
-	campaigns := make([]uint32, 0, len(changes))
+	result.Campaigns = make([]uint32, 0, len(changes))
 
 	x.next.beginBulk()
 	defer x.next.endBulk()
 
-	for i := range changes {
-		campaign, outcome := x.changePromotion(project, &changes[i])
-		if outcome != coupon.OK {
-			return campaigns, outcome
+	if x.version >= Format8 {
+		x.lastRecord = x.next.lastSeq
+		if len(changes) <= PlanChangesMax {
+			x.lastRecord += planRecordsMax
 		}
 
-		campaigns = append(campaigns, campaign)
+		defer func() { x.lastRecord = 0 }()
+	}
+
+	relisted := x.restore(project, kept)
+
+	for i := range changes {
+		change := &changes[i]
+
+		campaign, outcome := x.changePromotion(project, list, change)
+		if outcome != coupon.OK {
+			result.Outcome = outcome
+			return result
+		}
+
+		result.Campaigns = append(result.Campaigns, campaign)
+
+		if !change.Listing.IsZero() || !change.Withdrawn.IsZero() {
+			relisted = append(append(relisted, campaign), x.adopt(project, change)...)
+		}
+	}
+
+	for _, change := range x.changedSubjects(relisted) {
+		result.Redated = append(result.Redated, x.deriveDates(project, &change)...)
 	}
 
 	// One fence for the project replaces those of its campaigns.
 	x.next.fences = pending
 	x.raiseFence(ProjectFence, project)
 
-	return campaigns, coupon.OK
+	return result
 }
 
-func (x *txn) changePromotion(project uint32, change *PromotionChange) (uint32, coupon.Outcome) {
+func (x *txn) changePromotion(project, list uint32, change *PromotionChange) (uint32, coupon.Outcome) {
 	if change.Check(project) != nil {
 		return 0, coupon.Reevaluate
 	}
 
-	m, outcome := x.putPromotion(change)
+	m, outcome := x.putPromotion(change, change.listingIn(list))
 	if outcome != coupon.OK {
 		return 0, outcome
 	}
@@ -154,9 +227,9 @@ func (x *txn) changePromotion(project uint32, change *PromotionChange) (uint32, 
 	return m.Ordinal, outcome
 }
 
-func (x *txn) putPromotion(change *PromotionChange) (*Campaign, coupon.Outcome) {
+func (x *txn) putPromotion(change *PromotionChange, listing *Listing) (*Campaign, coupon.Outcome) {
 	if change.Create != nil {
-		return x.addCampaign(change.Create, x.mintFor)
+		return x.addCampaign(change.Create, listing, x.mintFor)
 	}
 
 	update := *change.Update
@@ -164,6 +237,14 @@ func (x *txn) putPromotion(change *PromotionChange) (*Campaign, coupon.Outcome) 
 	old := x.campaign(update.Project, update.Campaign)
 	if old == nil {
 		return nil, coupon.ResourceNotFound
+	}
+
+	if withdrawn, isSet := change.Withdrawn.Get(); isSet {
+		if old.Listing == nil || old.Version != update.Basis {
+			return nil, coupon.Reevaluate
+		}
+
+		return x.setWithdrawn(old, withdrawn), coupon.OK
 	}
 
 	if change.EndNow {
@@ -180,7 +261,55 @@ func (x *txn) putPromotion(change *PromotionChange) (*Campaign, coupon.Outcome) 
 		reply = toggle.apply(x)
 	}
 
-	return x.campaign(old.Project, old.Ordinal), reply.Outcome
+	m := x.campaign(old.Project, old.Ordinal)
+	if listing != nil || change.Listing.IsClear() {
+		m = x.setListing(m, listing)
+	}
+
+	return m, reply.Outcome
+}
+
+// restore returns those of some rows that were withdrawn.
+func (x *txn) restore(project uint32, rows []uint32) (restored []uint32) {
+	for _, ordinal := range rows {
+		if m := x.campaign(project, ordinal); m != nil && m.Listing.isWithdrawn() {
+			restored = append(restored, x.setWithdrawn(m, false).Ordinal)
+		}
+	}
+
+	return restored
+}
+
+func (x *txn) setWithdrawn(old *Campaign, withdrawn bool) *Campaign {
+	m, listing := *old, *old.Listing
+	listing.Withdrawn = withdrawn
+	m.Listing, m.Version = &listing, x.next.index
+	x.next.putCampaign(old, &m)
+
+	return &m
+}
+
+// setListing keeps the campaign's version, so that an adoption outdates no plan.
+func (x *txn) setListing(old *Campaign, listing *Listing) *Campaign {
+	m := *old
+	m.Listing = listing
+	x.next.putCampaign(old, &m)
+
+	return &m
+}
+
+// adopt returns the rows that it has given a listing.
+func (x *txn) adopt(project uint32, change *PromotionChange) (adopted []uint32) {
+	newer := &change.Listing.value
+
+	for _, adoption := range change.Adopts {
+		if m := x.campaign(project, adoption.Campaign); m != nil && m.Listing == nil {
+			x.setListing(m, &Listing{IsAdopted: true, Newest: newer.Newest, Subject: newer.Subject, Terms: adoption.Terms})
+			adopted = append(adopted, m.Ordinal)
+		}
+	}
+
+	return adopted
 }
 
 func (x *txn) putTier(put *PutDocument) coupon.Outcome {
@@ -208,6 +337,8 @@ type PlanTrial struct {
 	Outcome coupon.Outcome
 	// Campaigns holds the ordinal of each change, up to the first that was rejected.
 	Campaigns []uint32
+	// Redated holds the rows of price lists whose dates follow from the changes.
+	Redated []uint32
 	// Exceeded is the quota that caused CapacityExceeded, if any.
 	Exceeded QuotaUsage
 }
@@ -217,8 +348,8 @@ func (v View) TryPlan(project uint32, changes []PromotionChange) PlanTrial {
 	x := &txn{next: *v.r, version: NewestVersion, adds: true}
 	x.next.index++
 
-	trial := PlanTrial{View: View{&x.next}}
-	trial.Campaigns, trial.Outcome = x.changePromotions(project, changes)
+	trial := x.changePromotions(project, x.next.lastDocument+1, changes, nil)
+	trial.View = View{&x.next}
 
 	if rejection, exceeded := x.checkQuotas(v.r, &ApplyPlan{Project: project}); exceeded && trial.Outcome == coupon.OK {
 		trial.Outcome, trial.Exceeded = rejection.Outcome, rejection.Exceeded

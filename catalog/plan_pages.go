@@ -13,8 +13,14 @@ import (
 // approval request.
 type PlanPart string
 
-// PlanChanges is the list of PromotionChange. Other parts are opaque here.
-const PlanChanges PlanPart = "changes"
+// Other parts than these are opaque here.
+const (
+	// PlanChanges is the list of PromotionChange.
+	PlanChanges PlanPart = "changes"
+	// PlanKept is optional, from format 8. It has the campaign ordinals of the earlier rows that a price list repeats.
+	// Applying the list restores those that were withdrawn while it waited.
+	PlanKept PlanPart = "kept"
+)
 
 const (
 	// planPageBytes fits a document as base64.
@@ -86,4 +92,14 @@ func (v View) ReadPlan(plan *Document, part PlanPart, value any) error {
 	}
 
 	return unmarshal(text, value)
+}
+
+// KeptRows returns the PlanKept of a plan.
+func (v View) KeptRows(plan *Document) (kept []uint32, err error) {
+	err = v.ReadPlan(plan, PlanKept, &kept)
+	if isAbsent := errors.Is(err, io.EOF); isAbsent {
+		return nil, nil
+	}
+
+	return kept, err
 }

@@ -61,6 +61,7 @@ type UpdateProject struct {
 
 	PricingCompatibility Patch[string] `json:"pricing_compatibility,omitzero" since:"8"`
 	ImportCompatibility  Patch[string] `json:"import_compatibility,omitzero" since:"8"`
+	NewestPriceList      Patch[bool]   `json:"newest_price_list,omitzero" since:"8"`
 
 	// Currency is rejected with Reevaluate if View.HasData. The proposer checks the shards.
 	Currency Patch[string] `json:"currency,omitzero" since:"8"`
@@ -222,6 +223,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.SessionSeconds.applyTo(&p.SessionSeconds, "session_ttl_max", &changed)
 	b.PricingCompatibility.applyTo(&p.PricingCompatibility, "pricing_compatibility", &changed)
 	b.ImportCompatibility.applyTo(&p.ImportCompatibility, "import_compatibility", &changed)
+	b.NewestPriceList.applyTo(&p.NewestPriceList, "newest_price_list", &changed)
 	b.Currency.applyTo(&p.Currency, "currency", &changed)
 	switches := len(changed)
 	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)

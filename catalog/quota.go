@@ -49,7 +49,7 @@ func (r *root) quotas(version, project uint32) []QuotaUsage {
 		{QuotaProjects, int64(r.projects.Len()), ProjectsMax},
 		{QuotaKeys, int64(r.keys.Len()) - u.revokedKeys, KeysMax},
 		{QuotaCampaigns, int64(r.liveCampaigns.Len()), CampaignsMax},
-		{QuotaLiveTiers, int64(countOf(r.liveTierCount, project)), LiveTiersMax},
+		{QuotaLiveTiers, int64(countOf(r.liveTierCount, project) - countOf(r.listedTierCount, project)), LiveTiersMax},
 		{QuotaRules, int64(r.rules.Len()) - u.historyRules, RulesMax},
 		{QuotaDocuments, int64(r.documents.Len()) - u.products - u.historyDocuments, DocumentsMax},
 		{QuotaBytes, r.limitedBytes(version), StateBytesMax},

@@ -64,14 +64,17 @@ type root struct {
 	documentCount    tree[int]          // by project and kind
 	documentChildren tree[Document]     // by parent and ordinal
 
-	codeCampaigns  tree[Campaign] // projectCampaigns without promotions
-	exclusiveCount tree[int]      // of campaigns, by project; no tombstones
-	ruleTerms      tree[Document] // by undeleted rule and ordinal
+	codeCampaigns  tree[Campaign]     // projectCampaigns without promotions
+	listings       nameTree[Campaign] // rows of price lists, by project, subject and list; with tombstones
+	exclusiveCount tree[int]          // of campaigns, by project; no tombstones
+	ruleTerms      tree[Document]     // by undeleted rule and ordinal
 
 	// See live.go and usage.go.
 	liveCampaigns     tree[Campaign]     // by project and ordinal
 	liveTiers         tree[Document]     // by project and ordinal
 	liveTierCount     tree[int]          // by project
+	listedTiers       tree[Document]     // the live tiers of rows that are Listing.Newest, by ordinal
+	listedTierCount   tree[int]          // by project
 	deadlines         nameTree[deadline] // by time and campaign
 	campaignDeadlines tree[deadline]     // by campaign
 	ruleUsers         tree[ruleUsers]    // by rule
@@ -94,8 +97,8 @@ func (r *root) trees() []anyTree {
 		&r.jobIDs, &r.projectJobs, &r.jobCount, &r.activeJobs, &r.finishedJobs,
 		&r.rules, &r.ruleIDs, &r.projectRules, &r.ruleCount, &r.assignments, &r.assignmentCount,
 		&r.documents, &r.documentIDs, &r.documentKeys, &r.documentLists, &r.documentCount, &r.documentChildren,
-		&r.codeCampaigns, &r.exclusiveCount, &r.ruleTerms,
-		&r.liveCampaigns, &r.liveTiers, &r.liveTierCount, &r.deadlines, &r.campaignDeadlines, &r.ruleUsers,
+		&r.codeCampaigns, &r.listings, &r.exclusiveCount, &r.ruleTerms,
+		&r.liveCampaigns, &r.liveTiers, &r.liveTierCount, &r.listedTiers, &r.listedTierCount, &r.deadlines, &r.campaignDeadlines, &r.ruleUsers,
 	}
 }
 
@@ -169,6 +172,7 @@ func (r *root) indexCampaign(old, m *Campaign) {
 	r.campaigns = r.campaigns.Put(key32(m.Ordinal), m)
 	r.campaignIDs = r.campaignIDs.Put(m.ID, m)
 	r.putAssignments(old, m)
+	r.indexListing(old, m)
 
 	if r.isLive(m.Project, m.Ordinal) {
 		r.liveCampaigns = r.liveCampaigns.Put(keyPair(m.Project, m.Ordinal), m)
@@ -184,11 +188,11 @@ func (r *root) listCampaign(m *Campaign) {
 	key := keyPair(m.Project, m.Ordinal)
 
 	r.campaignCount = tally(r.campaignCount, m.Project, 1)
-	r.campaignNames = r.campaignNames.Put(keyName(m.Project, m.Name), m)
+	r.campaignNames = r.campaignNames.Put(m.indexKey(m.Name), m)
 	r.projectCampaigns = r.projectCampaigns.Put(key, m)
 
 	if m.SourceID != "" {
-		r.campaignSources = r.campaignSources.Put(keyName(m.Project, m.SourceID), m)
+		r.campaignSources = r.campaignSources.Put(m.indexKey(m.SourceID), m)
 	}
 
 	if m.CampaignType != wire.CampaignPromotion {
@@ -204,8 +208,8 @@ func (r *root) unlistCampaign(m *Campaign) {
 	key := keyPair(m.Project, m.Ordinal)
 
 	r.campaignCount = tally(r.campaignCount, m.Project, -1)
-	r.campaignNames = r.campaignNames.Delete(keyName(m.Project, m.Name))
-	r.campaignSources = r.campaignSources.Delete(keyName(m.Project, m.SourceID))
+	r.campaignNames = r.campaignNames.Delete(m.indexKey(m.Name))
+	r.campaignSources = r.campaignSources.Delete(m.indexKey(m.SourceID))
 	r.projectCampaigns = r.projectCampaigns.Delete(key)
 	r.codeCampaigns = r.codeCampaigns.Delete(key)
 

@@ -89,16 +89,16 @@ func (v View) CampaignByRef(project uint32, ref string) (*Campaign, bool) {
 	if m, ok := v.r.campaignNames.Get(keyName(project, ref)); ok {
 		return m, true
 	}
-	m, ok := v.CampaignByID(project, ref)
-	if !ok || m.Deleted != 0 {
-		return nil, false
+	if m, ok := v.CampaignByID(project, ref); ok && m.Deleted == 0 {
+		return m, true
 	}
-	return m, true
+	return newestRow(sharing(v.r.campaignNames, project, ref))
 }
 
-// CampaignBySourceID finds an undeleted campaign by the shop's own ID.
+// CampaignBySourceID finds an undeleted campaign by the shop's own ID. Of rows that share it, that is the newest
+// whose list is not undone.
 func (v View) CampaignBySourceID(project uint32, sourceID string) (*Campaign, bool) {
-	return v.r.campaignSources.Get(keyName(project, sourceID))
+	return newestRow(v.CampaignsBySourceID(project, sourceID))
 }
 
 // CampaignByID finds a campaign, which may be deleted.

@@ -33,6 +33,7 @@ type call struct {
 	minimal  bool
 	branch   string
 	transfer bool // limited by stall detection instead of a deadline
+	slow     bool // one attempt may take all of Retry.Total
 	pricing  bool // a validation without a session
 	stale    *stalePolicy
 }

@@ -38,6 +38,13 @@ func planCall(file io.Reader, req wire.PlanImport, opts []Option) *call {
 	return q
 }
 
+// slowCall marks a call that can take many seconds for a large price list. A retry would only compete with its first attempt.
+func slowCall(q *call) *call {
+	q.slow = true
+
+	return q
+}
+
 // ExportPromotions streams the automatic promotions of a period as a plan file, with their results. A
 // zero after means now, and a zero before no bound. It does not retry.
 func (c *Client) ExportPromotions(ctx context.Context, after, before wire.Time, w io.Writer) error {
@@ -52,12 +59,12 @@ func (c *Client) ExportPromotions(ctx context.Context, after, before wire.Time, 
 
 // PreviewPromotionsChange returns the effect of ChangePromotions.
 func (c *Client) PreviewPromotionsChange(ctx context.Context, req *wire.PromotionsChange) (*wire.PromotionPlan, error) {
-	return send[wire.PromotionPlan](ctx, c, queryCall(nil, plansPath, "bulk", "preview"), req)
+	return send[wire.PromotionPlan](ctx, c, slowCall(queryCall(nil, plansPath, "bulk", "preview")), req)
 }
 
 // ChangePromotions ends or disables promotions together. Options: Key.
 func (c *Client) ChangePromotions(ctx context.Context, req *wire.PromotionsChange, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, plansPath, "bulk", "matching"), req)
+	return send[wire.Accepted](ctx, c, slowCall(writeCall(http.MethodPost, opts, plansPath, "bulk", "matching")), req)
 }
 
 // PromotionPlan returns a stored plan by its ID or its job's.
@@ -70,6 +77,11 @@ func (c *Client) PromotionPlanResults(ctx context.Context, id string) (*wire.Lis
 	return get[wire.List[wire.PromotionResults]](ctx, c, readCall(plansPath, id, "results"))
 }
 
+// PreviewPriceLists returns the prices that would change if the project's price_lists had its other value.
+func (c *Client) PreviewPriceLists(ctx context.Context) (*wire.PriceListsPreview, error) {
+	return get[wire.PriceListsPreview](ctx, c, readCall(plansPath, "price-lists", "preview"))
+}
+
 // ApplyPromotionPlan applies a stored plan, at most once. Approving its request does so too. Options: Key.
 func (c *Client) ApplyPromotionPlan(ctx context.Context, id string, opts ...Option) (*wire.Accepted, error) {
 	return get[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, plansPath, id, "apply"))
@@ -78,5 +90,5 @@ func (c *Client) ApplyPromotionPlan(ctx context.Context, id string, opts ...Opti
 // UndoPromotionPlan reverts a plan, given its ID or its job's. Unlike UndoJob, it needs no right to change
 // codes. Options: Key.
 func (c *Client) UndoPromotionPlan(ctx context.Context, id string, opts ...Option) (*wire.Accepted, error) {
-	return get[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, plansPath, id, "undo"))
+	return get[wire.Accepted](ctx, c, slowCall(writeCall(http.MethodPost, opts, plansPath, id, "undo")))
 }

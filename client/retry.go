@@ -97,7 +97,7 @@ func (c *Client) try(ctx context.Context, q *call, into any) *Error {
 	if err := ctx.Err(); err != nil {
 		return notSent(err)
 	}
-	if !q.transfer {
+	if !q.transfer && !q.slow {
 		each, cancel := context.WithTimeout(ctx, c.retry.Each)
 		defer cancel()
 		return c.attempt(each, q, into)

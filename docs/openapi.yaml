@@ -4750,6 +4750,19 @@ paths:
               schema: {$ref: '#/components/schemas/Accepted'}
               example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
+  /v1/promotion-plans/price-lists/preview:
+    get:
+      operationId: previewPriceLists
+      tags: [Promotions]
+      summary: Preview switching the rule for price lists
+      description: 'Returns the listed prices that would change if the project''s `price_lists` had its other value. It ignores other promotions, and assumes that budgets and rules hold. *Scrip extension.*'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PriceListsPreview'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/promotion-plans/{planId}:
     get:
       operationId: getPromotionPlan
@@ -5196,7 +5209,7 @@ paths:
                 applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
                 redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
                 no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
-                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, repricing: fresh, not_goods: {shipping: [], fees: []},
+                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, repricing: fresh, price_lists: lowest, not_goods: {shipping: [], fees: []},
                 public_keys: {origins: ['https://shop.example'], allow: [redeem, publish, track, update_customer]}, created_at: '2026-12-08T09:00:00.000Z',
                 object: project, sessions_take_over: true, releases: {campaigns: false, budget_above: null, card_above: null, codes_above: null}}
         default: {$ref: '#/components/responses/Error'}
@@ -12362,6 +12375,31 @@ components:
         regular_amount: {type: integer}
         final_amount: {type: integer}
         stacked_with: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The other promotions that contribute to `final_amount`.'}
+    PriceListsPreview:
+      description: The effect of switching `price_lists` to its other value.
+      type: object
+      required: [currency, object, partial, price_lists, prices, products_count]
+      properties:
+        object: {type: string, enum: [price_lists_preview]}
+        price_lists: {type: string, enum: [lowest, newest], description: 'The value after the switch.'}
+        currency: {type: string}
+        prices: {type: array, items: {$ref: '#/components/schemas/SwitchedPrice'}, description: 'The first 100 changes.'}
+        products_count: {type: integer, description: 'The number of products and SKUs with a catalog price that changes.'}
+        partial: {type: boolean, description: 'Whether the catalog is too large to check in full.'}
+    SwitchedPrice:
+      description: The price that lists set for a product or SKU in one period and place.
+      type: object
+      required: [amount_after, amount_before, id, in_store, name, quantity]
+      properties:
+        id: {type: string, description: 'The source ID, or else the ID.'}
+        name: {type: string}
+        start_date: {type: string, format: date-time}
+        expiration_date: {type: string, format: date-time}
+        in_store: {type: boolean, description: '`false` for the online price.'}
+        store: {type: string, description: 'Absent for the stores that no row names.'}
+        quantity: {type: integer, description: 'The amounts are for this many units.'}
+        amount_before: {type: integer}
+        amount_after: {type: integer}
     PlanField:
       description: 'A column with its values as in an export. An `expiration_date` of `now` is the time at which the plan is applied.'
       type: object
@@ -12749,6 +12787,7 @@ components:
         card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. `null` allows none.'}
         evaluation: {type: integer, minimum: 1, description: 'The default `evaluation` of new discounts. From 3, offers that can never apply, and offers or returns with an unsupported limiting field, are rejected instead of accepted with a notice.'}
         repricing: {type: string, enum: [fresh, as_sold], description: 'How order changes and `RECOMPUTE` returns price the goods that a customer keeps. `fresh`, the default, recalculates the order''s discounts. `as_sold` preserves what was settled, and selects among the offers of the sale.'}
+        price_lists: {type: string, enum: [lowest, newest], description: 'Which of several price lists sets a price. With `newest`, it is the newest approved list that covers the product, store and time. With `lowest`, the default, a list replaces only prices with the same conditions, and otherwise the lower one applies.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         public_keys: {$ref: '#/components/schemas/PublicKeys'}
@@ -12793,6 +12832,7 @@ components:
         card_sales_a_day: {type: [integer, 'null'], minimum: 1}
         evaluation: {type: integer, minimum: 1}
         repricing: {type: [string, 'null'], enum: [fresh, as_sold, null], description: 'Applies to later sales. An order keeps the value that it was sold with.'}
+        price_lists: {type: [string, 'null'], enum: [lowest, newest, null], description: 'Also applies to the lists that are running. `GET /v1/promotion-plans/price-lists/preview` shows the prices that change.'}
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}

@@ -1498,6 +1498,16 @@ func (e *Engine) PromotionPlan(ctx context.Context, c Call, id string) (*wire.Pr
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
+// PreviewPriceLists returns the listed prices that would change if the project's price_lists had the other value.
+func (e *Engine) PreviewPriceLists(ctx context.Context, c Call) (*wire.PriceListsPreview, error) {
+	ctx, failure := e.core.BeginRequest(ctx, &c)
+	if failure != nil {
+		return nil, failure
+	}
+	r0, failure := e.plans.PreviewPriceLists(ctx, c)
+	return r0, e.core.EndRequest(ctx, &c, failure)
+}
+
 // PreviewPromotionPlanUndo returns the effect of UndoPromotionPlan.
 func (e *Engine) PreviewPromotionPlanUndo(ctx context.Context, c Call, id string) (*wire.PromotionPlan, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)

@@ -118,7 +118,7 @@ func (b *Bid) SavingOn(run units.Run) Saving {
 		return Saving{Amount: run.Count * b.saleSaving(run.Price)}
 	}
 
-	if percent := b.discount.PercentOff; percent > 0 {
+	if percent := b.discount.PercentOff; percent > 0 || b.discount.IsZeroPercent() {
 		amount, fraction := mustDiv(coupon.MulDiv(run.Count*run.Price, int64(percent), int64(coupon.PercentMax)))
 		return Saving{amount, fraction}
 	}

@@ -15,7 +15,7 @@ import (
 //	with allocationBenefit: campaign, terms u64
 //	with allocationUnits:   count, then span and discount per unit; count, then required spans;
 //	                        count, then withheld spans
-//	for a revised promotion with units, allocationRevised u8
+//	for a competing promotion with units, further flags u8, unless they are zero
 //
 // An ordinary order-level discount takes one byte. All flags are in use, so a new field goes at the end.
 const (
@@ -29,8 +29,11 @@ const (
 	allocationTiesBySource // needs data format 7
 )
 
-// allocationRevised needs data format 7.
-const allocationRevised = 1
+// The further flags.
+const (
+	allocationRevised  = 1 << iota // needs data format 7
+	allocationConfined             // needs data format 8
+)
 
 // AppendAllocation appends what AppendStep leaves out of a step that was priced by unit.
 func AppendAllocation(dst []byte, s *Step) []byte {
@@ -63,8 +66,8 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 	}
 
 	dst = appendSet(appendSet(dst, a.required), a.withheld)
-	if use.Revised {
-		dst = append(dst, allocationRevised)
+	if further := flagOf(use.Revised)*allocationRevised | flagOf(use.Confined)*allocationConfined; further != 0 {
+		dst = append(dst, further)
 	}
 
 	return dst
@@ -121,9 +124,8 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 	if flags&allocationUnits != 0 {
 		s.allocation = allocation{discounted: r.shares(), required: r.set(), withheld: r.set()}
 
-		use.Revised = use.Competes && r.Len() == 1
-		if use.Revised && r.U8() != allocationRevised {
-			r.Fail("field of an allocation")
+		if use.Competes && r.Len() == 1 {
+			r.furtherFlags(&use)
 		}
 	}
 
@@ -142,6 +144,15 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 	}
 
 	return r.err()
+}
+
+func (r *reader) furtherFlags(use *Use) {
+	flags := r.U8()
+	if flags == 0 || flags&^(allocationRevised|allocationConfined) != 0 {
+		r.Fail("field of an allocation")
+	}
+
+	use.Revised, use.Confined = flags&allocationRevised != 0, flags&allocationConfined != 0
 }
 
 func (r *reader) shares() (shares []share) {

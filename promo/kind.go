@@ -207,3 +207,7 @@ func (d *Discount) Describe(currency string) string {
 func (d *Discount) isPartialPercentage() bool {
 	return d.Kind == Percent && d.PercentOff < coupon.PercentMax
 }
+
+// IsZeroPercent reports whether the discount takes nothing off. Only the blank row of a price list is stored that way,
+// from data format 8.
+func (d *Discount) IsZeroPercent() bool { return d.Kind == Percent && d.PercentOff == 0 }

@@ -6,11 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+const percentRange = "must be above 0 and at most 100"
+
 var percentSpec = kindSpec{
 	name:    wire.DiscountPercent,
 	effects: priceEffects,
 	fields: [numericFields]fieldRange{
-		fieldPercentOff:              {1, int64(coupon.PercentMax), "must be above 0 and at most 100"},
+		fieldPercentOff:              {0, int64(coupon.PercentMax), percentRange}, // see Validate
 		fieldAmountLimit:             optionalLimit,
 		fieldAggregatedAmountLimit:   optionalLimit,
 		fieldAggregatedQuantityLimit: optionalLimit,

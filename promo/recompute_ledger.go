@@ -98,7 +98,8 @@ func (s *Sale) outOfReach(step int, retained []Item) []units.Span {
 
 	// Spread over further units, a sale would make those sale items too, and a late promotion would
 	// reach goods that were bought before it.
-	keepsItsUnits := d.isSale && !d.limitsUnits || d.Use().Late && d.IsPerUnit()
+	isRestricted := d.Use().Late || d.Use().Confined
+	keepsItsUnits := d.isSale && !d.limitsUnits || isRestricted && d.IsPerUnit()
 
 	switch {
 	case own.isOrderLevel():

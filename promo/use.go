@@ -29,6 +29,10 @@ type Use struct {
 	// because it was edited after the sale. Its allocation then has their savings.
 	Revised bool
 
+	// Confined marks a row of a price list that another list has kept off some units. Like a late promotion, it never
+	// moves to other units of its sale.
+	Confined bool
+
 	// Excluded units take no part. They are not recorded.
 	Excluded units.Set
 

@@ -15,13 +15,17 @@ const amountRange = "must be from 1 to 9007199254740991"
 // Validate checks that d can be evaluated. Fields foreign to its kind and effect are rejected
 // rather than ignored. An error is a *wire.FieldError whose path starts with "discount".
 func (d *Discount) Validate() error {
+	if d.IsZeroPercent() {
+		return invalid("discount.percent_off", percentRange)
+	}
+
 	if err := d.validate(); err != nil {
 		return err
 	}
 	return cmp.Or(d.validateSameTargets(), d.validateSize())
 }
 
-// validate is Validate without the size limit.
+// validate is Validate for a stored discount, which may be larger.
 func (d *Discount) validate() error {
 	if !d.Kind.isValid() {
 		return invalid("discount.type", "is not a type of discount")

@@ -14,10 +14,10 @@ import (
 
 const upgradeProgram = `{"name":"Club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`
 
-// useNewSetting sends a node a setting that the previous release lacks. It leaves the prices as they are.
+// useNewSetting sends a node settings that the previous release lacks. They leave the prices as they are.
 func (s *upgradeShop) useNewSetting(node string) error {
 	c := clientOf(s.t, s.cluster.client(node).URL(), s.transport, client.Retry{Attempts: 1})
-	_, err := c.UpdateProject(s.t.Context(), &wire.ProjectUpdate{ImportCompatibility: "v1.5.0"})
+	_, err := c.UpdateProject(s.t.Context(), &wire.ProjectUpdate{ImportCompatibility: "v1.5.0", PriceLists: wire.Some(wire.PriceListsNewest)})
 
 	return err
 }
@@ -45,7 +45,7 @@ func (s *upgradeShop) createProgram() {
 }
 
 // writeByFormat makes each node write what is stored differently from format 8: edits of a loyalty
-// program, and an order that is created as paid. Replicas would diverge if a node did so too early.
+// program, a price list, and an order that is created as paid. Replicas would diverge if a node did so too early.
 func (s *upgradeShop) writeByFormat() {
 	for node := range upgradeNodes {
 		ctx, c := s.t.Context(), s.clientAt(node)
@@ -61,5 +61,21 @@ func (s *upgradeShop) writeByFormat() {
 		s.ok(err)
 
 		s.createdPaid++
+		s.listPrice(c)
 	}
+}
+
+// listPrice replaces the price of a product that no cart has, and that the audit does not count.
+func (s *upgradeShop) listPrice(c *client.Client) {
+	var product wire.ProductPut
+	s.ok(wire.Decode([]byte(`{"source_id":"listed","price":1000}`), &product))
+
+	_, err := c.PutProduct(s.t.Context(), &product)
+	s.ok(err)
+
+	file := fmt.Sprintf("SKU,Sale price,Start date\nlisted,6.00,%d-01-01\n", 1980+s.createdPaid)
+
+	_, err = c.ImportPromotions(s.t.Context(), strings.NewReader(file), wire.PlanImport{})
+	s.ok(err)
+	s.ok(c.DeleteProduct(s.t.Context(), "listed"))
 }

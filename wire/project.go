@@ -64,6 +64,8 @@ type Project struct {
 	// Repricing selects how changes and returns price the goods of new sales: RepricingFresh or
 	// RepricingAsSold.
 	Repricing string `json:"repricing,omitempty"`
+	// PriceLists selects which of several price lists sets a price: PriceListsLowest or PriceListsNewest.
+	PriceLists string `json:"price_lists,omitempty"`
 	// SessionTTLMax is the longest reservation in seconds, unless a campaign has its own maximum.
 	SessionTTLMax int64 `json:"session_ttl_max,omitempty"`
 	// Empty reports that the project has no data, so that its currency can still be changed.
@@ -76,6 +78,15 @@ const (
 	RepricingFresh = "fresh"
 	// RepricingAsSold preserves what was settled, and selects among the offers of the sale.
 	RepricingAsSold = "as_sold"
+)
+
+// Values of Project.PriceLists.
+const (
+	// PriceListsLowest replaces an earlier price only by one with the same conditions. Otherwise the lower one
+	// applies. It is the default.
+	PriceListsLowest = "lowest"
+	// PriceListsNewest applies the newest approved list that covers a product, store and time.
+	PriceListsNewest = "newest"
 )
 
 // ProjectUpdate changes project settings. Absent fields are unchanged; null restores the default.
@@ -105,6 +116,7 @@ type ProjectUpdate struct {
 	CaseSensitive Opt[bool]   `json:"case_sensitive,omitzero"`
 	Repricing     Opt[string] `json:"repricing,omitzero" null:"keep"`
 	SessionTTLMax Opt[int64]  `json:"session_ttl_max,omitzero" null:"keep"`
+	PriceLists    Opt[string] `json:"price_lists,omitzero" null:"keep"`
 }
 
 // NotGoods identifies non-merchandise lines by product, SKU or source ID.

@@ -67,6 +67,7 @@ var table = []Field{
 	{Path: "ID", Generous: Never},
 	{Path: "Ordinal", Generous: Never},
 	{Path: "Project", Generous: Never},
+	{Path: "Listing", Generous: Never},
 	{Path: "Former", Generous: Never},
 	{Path: "Terms", Generous: Never},
 	{Path: "Created", Generous: Never},

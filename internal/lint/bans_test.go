@@ -10,7 +10,7 @@ import (
 
 // deterministic are the packages whose every replica must come to the same result
 // from the same commands.
-var deterministic = []string{"shard", "catalog", "promo", "internal/units"}
+var deterministic = []string{"shard", "catalog", "promo", "internal/timespan", "internal/units"}
 
 // integersOnly are the packages whose results are compared bit by bit between
 // processors; promo meets decimals at its edge (JSON, CEL) and turns them into

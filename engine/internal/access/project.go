@@ -161,6 +161,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
+	out.PriceLists = domain.PriceListsOf(p)
 	out.Empty = e.isKnownEmpty(p)
 	out.Compatibility = e.core.CompatibilityOf(p)
 	out.PricingCompatibility, out.ImportCompatibility = e.core.PricingCompatibilityOf(p), e.core.ImportCompatibilityOf(p)

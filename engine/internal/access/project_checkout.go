@@ -59,6 +59,13 @@ func patchCheckout(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, bo
 		}
 	}
 
+	if req.PriceLists.Set || req.PriceLists.Null {
+		body.NewestPriceList, err = patchPriceLists(c, p, req.PriceLists.Or(wire.PriceListsLowest))
+		if err != nil {
+			return err
+		}
+	}
+
 	if req.SessionTTLMax.Set || req.SessionTTLMax.Null {
 		body.SessionSeconds, err = patchSessionSeconds(c, p, req.SessionTTLMax.Or(coupon.SessionSecondsDefault))
 	}
@@ -81,6 +88,18 @@ func patchRepricing(c *core.Call, p *catalog.Project, value string) (patch catal
 }
 
 func repricingOf(p *catalog.Project) string { return cmp.Or(p.Repricing, wire.RepricingFresh) }
+
+// patchPriceLists omits an unchanged value, like patchDefaults.
+func patchPriceLists(c *core.Call, p *catalog.Project, value string) (patch catalog.Patch[bool], err error) {
+	switch value {
+	case domain.PriceListsOf(p):
+		return patch, nil
+	case wire.PriceListsLowest, wire.PriceListsNewest:
+		return catalog.Set(value == wire.PriceListsNewest), nil
+	}
+
+	return patch, core.Field(c, wire.KeyInvalidPayload, "price_lists", "must be lowest or newest")
+}
 
 // patchSessionSeconds omits an unchanged value, like patchDefaults.
 func patchSessionSeconds(c *core.Call, p *catalog.Project, seconds int64) (patch catalog.Patch[int64], err error) {

@@ -26,7 +26,12 @@ type offerChange struct {
 
 func (svc *Service) offerChangeOf(v catalog.View, change *catalog.PromotionChange) (o offerChange, err error) {
 	if change.Create != nil {
-		o.after = svc.offerOf(v, change.Create.Campaign())
+		m := change.Create.Campaign()
+		if listing, isRow := change.Listing.Get(); isRow {
+			m.Listing = &listing
+		}
+
+		o.after = svc.offerOf(v, m)
 	} else {
 		old := v.Campaign(change.Update.Campaign)
 
@@ -133,13 +138,16 @@ func (svc *Service) ReviewPlan(v catalog.View, rules catalog.Releases, changes [
 			return review, err
 		}
 
-		m := o.after.campaign
-		_, isNameTaken := v.CampaignByRef(m.Project, m.Name)
-		_, isSourceTaken := v.CampaignBySourceID(m.Project, m.SourceID)
+		isNameTaken, isSourceTaken := takenIDs(v, o)
 		basis = fmt.Appendln(basis, o.after.digest(), isNameTaken, isSourceTaken)
 
 		if review.Kind == "" && rules != (catalog.Releases{}) {
 			review.Kind = svc.requestKindOf(rules, o)
+		}
+
+		// Withdrawing a row can bring back a lower price.
+		if review.Kind == "" && rules.Campaigns && !changes[i].Withdrawn.IsZero() {
+			review.Kind = wire.RequestCampaign
 		}
 	}
 
@@ -147,6 +155,19 @@ func (svc *Service) ReviewPlan(v catalog.View, rules catalog.Releases, changes [
 	review.Basis = hex.EncodeToString(sum[:16])
 
 	return review, nil
+}
+
+// takenIDs reports whether some campaign has the name and the source ID that a change leaves.
+func takenIDs(v catalog.View, o offerChange) (name, sourceID bool) {
+	m := o.after.campaign
+	if o.before == nil && m.Listing != nil {
+		return v.TakenIDs(m)
+	}
+
+	_, name = v.CampaignByRef(m.Project, m.Name)
+	_, sourceID = v.CampaignBySourceID(m.Project, m.SourceID)
+
+	return name, sourceID
 }
 
 func (svc *Service) requestKindOf(rules catalog.Releases, o offerChange) string {

@@ -20,6 +20,7 @@ const (
 	ManualTier                // any other tier
 	Stack                     // a promotion stack
 	Campaign                  // a code that a campaign could issue
+	RegularPrice              // a blank row of a price list
 	kinds
 )
 
@@ -86,6 +87,10 @@ func (ix *Index) newEntry(id uint32) (*Entry, *promo.Discount) {
 	e.kind, e.hierarchy = ManualTier, tier.Hierarchy
 	if e.Campaign.Automatic {
 		e.kind = AutomaticTier
+	}
+
+	if e.Campaign.Automatic && offerterms.IsRegularPrice(e.Campaign, &tier.CompiledDiscount) {
+		e.kind = RegularPrice
 	}
 
 	e.Tier = ix.compileTier(e, tier)

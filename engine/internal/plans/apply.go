@@ -43,7 +43,7 @@ func (svc *Service) submit(ctx context.Context, c *core.Call, r request, fill fu
 		return svc.replay(ctx, c, r.digest, err)
 	case len(d.changes)+len(d.preview.Skipped) == 0:
 		return svc.acceptEmpty(ctx, c, r)
-	case len(d.changes) > svc.batchSize:
+	case len(d.changes) > d.changesPerBatch():
 		return d.applyBatches(ctx, r)
 	}
 

@@ -12,12 +12,17 @@ import (
 
 // checkApproval rejects a stored plan that is outdated, or needs an approval that the call lacks.
 func (svc *Service) checkApproval(c *core.Call, v catalog.View, plan *catalog.Document, h *header, changes []catalog.PromotionChange) error {
-	review, err := svc.review(c, v, changes)
+	review, err := svc.review(c, v, changes, h.RaisesPrice)
 	if err != nil {
 		return err
 	}
 
-	if review.Basis != h.Basis {
+	kept, err := v.KeptRows(plan)
+	if err != nil {
+		return core.AsWire(c, err)
+	}
+
+	if basisWithKept(v, review.Basis, kept) != h.Basis {
 		return errOutdated(c)
 	}
 
@@ -71,6 +76,7 @@ func (svc *Service) hasBasis(v catalog.View, plan *catalog.Document) bool {
 	}
 
 	review, err := svc.campaigns.ReviewPlan(v, catalog.Releases{}, changes)
+	kept, keptErr := v.KeptRows(plan)
 
-	return err == nil && review.Basis == h.Basis
+	return err == nil && keptErr == nil && basisWithKept(v, review.Basis, kept) == h.Basis
 }

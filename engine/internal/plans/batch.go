@@ -1,6 +1,7 @@
 package plans
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,15 +15,18 @@ import (
 // A project can run more promotions than one plan can change. Stopping them needs no atomicity, so a
 // larger bulk change or undo is applied in batches, each of which is a plan with its own job.
 
+func (d *draft) changesPerBatch() int { return cmp.Or(d.batchSize, catalog.ChangesAllowed(d.changes)) }
+
 // tryBatches executes the draft's changes on a private copy of the catalog.
 func (d *draft) tryBatches() catalog.PlanTrial {
-	trial := d.view.TryPlan(d.project.Ordinal, d.changes[:min(len(d.changes), d.batchSize)])
+	size := d.changesPerBatch()
+	trial := d.view.TryPlan(d.project.Ordinal, d.changes[:min(len(d.changes), size)])
 
 	for trial.Outcome == coupon.OK && len(trial.Campaigns) < len(d.changes) {
 		tried := trial.Campaigns
 		rest := d.changes[len(tried):]
 
-		trial = trial.View.TryPlan(d.project.Ordinal, rest[:min(len(rest), d.batchSize)])
+		trial = trial.View.TryPlan(d.project.Ordinal, rest[:min(len(rest), size)])
 		trial.Campaigns = slices.Concat(tried, trial.Campaigns)
 	}
 
@@ -39,7 +43,7 @@ func (d *draft) applyBatches(ctx context.Context, r request) (accepted *wire.Acc
 
 	var jobs []string
 
-	for from := 0; from < len(d.changes); from += d.batchSize {
+	for from := 0; from < len(d.changes); from += d.changesPerBatch() {
 		accepted, err = d.applyBatch(ctx, r, from, jobs)
 		if err != nil {
 			return nil, d.errAfter(from, err)
@@ -55,7 +59,7 @@ func (d *draft) applyBatches(ctx context.Context, r request) (accepted *wire.Acc
 
 // applyBatch applies the batch that starts at an index of d.changes.
 func (d *draft) applyBatch(ctx context.Context, r request, from int, earlierJobs []string) (*wire.Accepted, error) {
-	until := min(from+d.batchSize, len(d.changes))
+	until := min(from+d.changesPerBatch(), len(d.changes))
 
 	batch := *d
 	batch.changes, batch.reversals = d.changes[from:until], d.reversals[from:until]

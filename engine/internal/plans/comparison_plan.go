@@ -20,7 +20,7 @@ func (d *draft) comparedPromotions(trial catalog.PlanTrial) (prices []comparedPr
 
 	for i, ordinal := range trial.Campaigns {
 		after := planned.promotionOf(trial.View.Campaign(ordinal))
-		p := comparedPrice{id: idOf(after.campaign), after: planned.stateOf(after), isRow: d.preview.Changes[i].Line != 0}
+		p := comparedPrice{id: d.preview.Changes[i].ID, after: planned.stateOf(after), isRow: d.preview.Changes[i].Line != 0}
 
 		if p.after.isDiscounted {
 			p.after.reduction = max(reductions[p.id], statedReduction(&after.terms))
@@ -79,7 +79,7 @@ func (s *shop) stateOf(p *promotion) priceState {
 	start, end := max(t.Start, t.Tier.Start), min(cmp.Or(t.End, t.Tier.End), cmp.Or(t.Tier.End, t.End))
 
 	hasEnded := end != 0 && end <= s.view.Time()
-	if !t.Active || t.Tier.Off || p.campaign.Draft || hasEnded {
+	if !t.Active || t.Tier.Off || p.campaign.Draft || hasEnded || isRegularPrice(t) {
 		return priceState{}
 	}
 

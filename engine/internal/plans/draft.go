@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/timespan"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,6 +30,10 @@ type draft struct {
 	names     map[string]bool // that the changes give to campaigns
 	basis     string          // see campaigns.PlanReview
 	undoes    string          // a job ID, if any
+
+	priceList   string   // see header
+	kept        []uint32 // campaign ordinals; see kept_rows.go
+	raisesPrice bool     // see header
 
 	notes   rowNotes
 	learned map[string]wire.ImportAnswer // see Upload
@@ -81,8 +86,8 @@ func (d *draft) isValid() bool {
 
 // complete tries the changes, and adds what depends on their result.
 func (d *draft) complete(ctx context.Context, applied catalog.View) error {
-	if d.preview.Origin == wire.PlanOfFile && len(d.changes) > catalog.PlanChangesMax {
-		return core.Fail(d.call, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can change at most %d promotions, and this one changes %d: split it", catalog.PlanChangesMax, len(d.changes)))
+	if allowed := catalog.ChangesAllowed(d.changes); d.preview.Origin == wire.PlanOfFile && len(d.changes) > allowed {
+		return core.Fail(d.call, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can change at most %d promotions, and this one changes %d: split it", allowed, len(d.changes)))
 	}
 
 	if err := d.checkMemory(d.call, d.preview.Counts.New); err != nil {
@@ -99,15 +104,20 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 	}
 
 	for i, ordinal := range trial.Campaigns {
-		d.reversals[i].Result = fingerprint(trial.View, trial.View.Campaign(ordinal), trial.View.Time())
+		if !d.reversals[i].IsShared {
+			d.reversals[i].Result = fingerprint(trial.View, trial.View.Campaign(ordinal), trial.View.Time())
+		}
 	}
+
+	d.noteRedated(trial)
+	d.raisesPrice = d.onlyRaisesListedPrices(applied, trial)
 
 	if err := d.addReview(); err != nil {
 		return err
 	}
 
 	// Pricing can take seconds, which only an undo that waits for approval anyway can spare.
-	isReviewed := d.preview.NeedsApproval && len(d.changes) <= d.batchSize
+	isReviewed := d.preview.NeedsApproval && len(d.changes) <= d.changesPerBatch()
 	if d.preview.Origin != wire.PlanOfFile && !isReviewed {
 		return nil
 	}
@@ -135,23 +145,45 @@ func (d *draft) price(ctx context.Context, applied catalog.View, trial catalog.P
 	return nil
 }
 
+// noteRedated names the rows of other lists that the changes end or bring back.
+func (d *draft) noteRedated(trial catalog.PlanTrial) {
+	isChanged := map[uint32]bool{}
+	for _, ordinal := range trial.Campaigns {
+		isChanged[ordinal] = true
+	}
+
+	for _, ordinal := range trial.Redated {
+		before, after := d.view.Campaign(ordinal), trial.View.Campaign(ordinal)
+
+		switch {
+		case isChanged[ordinal]:
+		case cmp.Or(after.End, timespan.Never) > cmp.Or(before.End, timespan.Never):
+			d.notes.restored = append(d.notes.restored, idOf(before))
+		default:
+			d.notes.replaced = append(d.notes.replaced, idOf(before))
+		}
+	}
+}
+
 // addReview records the state that the changes depend on, and whether they need approval.
 func (d *draft) addReview() error {
-	review, err := d.review(d.call, d.view, d.changes)
+	review, err := d.review(d.call, d.view, d.changes, d.raisesPrice)
 	if err != nil {
 		return err
 	}
 
-	d.basis = review.Basis
+	d.basis = basisWithKept(d.view, review.Basis, d.kept)
 	d.preview.NeedsApproval = review.Kind != ""
-	d.preview.Selection = digestOf(d.changes, review.Basis)
+	d.preview.Selection = digestOf(d.changes, d.basis)
 
 	return nil
 }
 
 // review reviews changes under the approval settings that apply to the caller.
-func (svc *Service) review(c *core.Call, v catalog.View, changes []catalog.PromotionChange) (campaigns.PlanReview, error) {
+func (svc *Service) review(c *core.Call, v catalog.View, changes []catalog.PromotionChange, raisesPrice bool) (campaigns.PlanReview, error) {
 	rules, _ := svc.vouchers.ApprovalSettings(c) // empty for an exempt caller
+	rules.Campaigns = rules.Campaigns && !raisesPrice
+
 	review, err := svc.campaigns.ReviewPlan(v, rules, changes)
 
 	return review, domain.WireError(c, err)

@@ -20,6 +20,8 @@ type edit struct {
 
 	// endsNow ends the promotion at the moment when the plan is applied.
 	endsNow bool
+
+	adopts []catalog.Adoption // see catalog.PromotionChange
 }
 
 // add compiles an edit, unless it changes nothing.
@@ -61,7 +63,7 @@ func (d *draft) add(e *edit) error {
 	shown.Name = cmp.Or(e.after.DisplayName, e.after.Name)
 
 	d.changes = append(d.changes, *change)
-	d.reversals = append(d.reversals, reversalOf(e.promotion))
+	d.reversals = append(d.reversals, reversalOf(e))
 	d.preview.Changes = append(d.preview.Changes, shown)
 
 	return nil
@@ -130,11 +132,11 @@ func isDefault(column, cell string) bool {
 }
 
 func (d *draft) compile(e *edit) (change *catalog.PromotionChange, err error) {
-	if e.after.Name != e.terms.Name {
+	if sharesName := e.isNew() && e.after.Listing.SharesIDs(); e.after.Name != e.terms.Name && !sharesName {
 		e.after.Name = d.takeName(e.after.Name)
 	}
 
-	change = &catalog.PromotionChange{EndNow: e.endsNow}
+	change = &catalog.PromotionChange{EndNow: e.endsNow, Listing: listingPatch(e), Adopts: e.adopts}
 	tier := domain.MustJSON(&e.after.Tier)
 
 	if e.isNew() {
@@ -152,6 +154,20 @@ func (d *draft) compile(e *edit) (change *catalog.PromotionChange, err error) {
 	change.Enabled = patch(e.terms.Active, e.after.Active)
 
 	return change, nil
+}
+
+// listingPatch also sets a listing that is merely equal, so that the catalog derives the row's dates again.
+func listingPatch(e *edit) catalog.Patch[catalog.Listing] {
+	switch before, after := e.terms.Listing, e.after.Listing; {
+	case before == after:
+		return catalog.Patch[catalog.Listing]{}
+	case after != nil:
+		return catalog.Set(*after)
+	case before.IsAdopted:
+		return catalog.Set(*before)
+	}
+
+	return catalog.Clear[catalog.Listing]()
 }
 
 // takeName returns a campaign name that is free, by numbering it if necessary.

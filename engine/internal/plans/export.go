@@ -79,7 +79,7 @@ func (s *shop) validBetween(after, before int64) (found []*catalog.Campaign) {
 
 func (s *shop) exportRow(m *catalog.Campaign, results *wire.PromotionResults) (row []string) {
 	p := s.promotionOf(m)
-	cells := s.cellsOf(p, &p.terms)
+	cells := s.exportedCells(p)
 
 	for _, column := range planfile.Columns() {
 		row = append(row, cells[column])

@@ -102,6 +102,10 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 		return nil
 	}
 
+	if plan.IsPriceList && d.core.AllowsVersion(catalog.Format8) {
+		d.priceList, d.needsFormat8 = digestOf(sha256.Sum256(file), u.Map), true
+	}
+
 	return d.addRows(ctx, plan)
 }
 
@@ -112,27 +116,35 @@ func (d *draft) addRows(ctx context.Context, plan *mapping.Plan) error {
 		return domain.ViewError(d.call, err)
 	}
 
-	reader := &rowReader{draft: d, items: items, dateOrder: plan.DateOrder, hasItemNumbers: plan.HasItemNumbers, lines: map[string]int64{}}
+	reader := &rowReader{
+		draft: d, items: items, dateOrder: plan.DateOrder, hasItemNumbers: plan.HasItemNumbers,
+		lines: map[string]int64{}, subjects: map[string]string{},
+	}
+
+	if err := reader.preparePriceList(); err != nil {
+		return core.AsWire(d.call, err)
+	}
+
 	rows, invalid := reader.promotionRows(plan.Rows)
 	problems := append(d.preview.Errors, slices.Concat(plan.Unreadable, invalid)...)
 
 	var edits []*edit
 
 	for _, row := range rows {
-		e, err := reader.editOf(row)
-		if err == nil {
-			edits = append(edits, e)
-			d.notes.add(e, d.view.Time())
-			err = d.add(e)
-		}
-
-		if err != nil {
+		if e, err := reader.editOf(row); err != nil {
 			problems = append(problems, reader.problemsOf(row, err)...)
+		} else {
+			edits = append(edits, e)
 		}
 	}
 
-	if plan.IsPriceList {
-		problems = append(problems, reader.replaceEarlierPrices(edits, plan.Blank)...)
+	switch {
+	case reader.prefersNewest:
+		problems = append(problems, reader.addNewestList(edits, plan.Blank)...)
+	case plan.IsPriceList:
+		problems = append(problems, reader.addLowestList(edits, plan.Blank)...)
+	default:
+		problems = append(problems, reader.addEdits(edits)...)
 	}
 
 	slices.SortStableFunc(problems, func(a, b wire.PlanProblem) int { return cmp.Compare(a.Line, b.Line) })

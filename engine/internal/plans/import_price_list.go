@@ -6,16 +6,15 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Changing how IDs are derived would duplicate the promotions of a list that is uploaded again.
-const (
-	priceIDPrefix   = "price:"
-	priceIDBytesMax = 100 // a longer ID is replaced by its digest
-)
+// priceIDBytesMax is the length above which an ID is replaced by its digest. Changing how IDs are derived would duplicate
+// the promotions of a list that is uploaded again.
+const priceIDBytesMax = 100
 
 // priceNameBytesMax keeps the name of a product within the limit of a display name.
 const priceNameBytesMax = 100
@@ -24,6 +23,7 @@ const priceNameBytesMax = 100
 // products, start and stores, but not on their spelling, so a corrected list updates its promotions.
 func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	zone := r.domain.ZoneOf(r.project, new(catalog.Campaign))
+	parent := r.expandParents(cells)
 
 	subject, targets, subjectErr := r.parseSubject(cells)
 	start, startErr := cells.Time(planfile.Start, r.dateOrder, zone)
@@ -33,29 +33,46 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 		return err
 	}
 
+	// The names are exact from here on, which saves resolving a barcode again.
+	cells[planfile.Products], cells[planfile.Collections] = subject.products, subject.collections
+	subject.products = cmp.Or(parent, subject.products)
+
 	parts := []string{subject.products, planfile.FormatTime(planfile.Start, start, zone), r.formatStores(stores), subject.collections}
 
-	id := priceIDPrefix + strings.TrimRight(strings.Join(parts, ":"), ":")
+	id := offerterms.PriceIDPrefix + strings.TrimRight(strings.Join(parts, ":"), ":")
 	if len(id) > priceIDBytesMax {
-		id = priceIDPrefix + digestOf(parts)
+		id = offerterms.PriceIDPrefix + digestOf(parts)
 	}
 
-	// The names are exact from here on, which saves resolving a barcode again.
-	cells[planfile.ID], cells[planfile.Products], cells[planfile.Collections] = id, subject.products, subject.collections
+	cells[planfile.ID], r.subjects[id] = id, subject.key(r.formatStores(stores))
 
 	earlier, exists := r.findCampaign(id)
+	updatesEarlier := exists && !r.prefersNewest
 
 	// The ID cannot be changed, so an ended promotion would block the product's price for good.
-	if _, hasEnd := cells[planfile.End]; !hasEnd && exists && r.promotionOf(earlier).terms.hasEndedBy(r.view.Time()) {
+	if _, hasEnd := cells[planfile.End]; !hasEnd && updatesEarlier && r.promotionOf(earlier).terms.hasEndedBy(r.view.Time()) {
 		cells[planfile.Start], cells[planfile.End] = planfile.FormatTime(planfile.Start, start, zone), ""
 	}
 
-	if !exists && cells[planfile.Name] == "" && len(targets) == 1 {
-		title := r.titleOf(r.nameOfTarget(targets[0]))
-		cells[planfile.Name] = strings.ToValidUTF8(title[:min(len(title), priceNameBytesMax)], "")
+	if !updatesEarlier && cells[planfile.Name] == "" {
+		if name := r.defaultName(parent, targets); name != "" {
+			cells[planfile.Name] = name
+		}
 	}
 
 	return nil
+}
+
+// defaultName returns the name of a row's only product, or "".
+func (r *rowReader) defaultName(parent string, targets []wire.DiscountTarget) (title string) {
+	switch {
+	case parent != "":
+		title = r.titleOf(targetName{planfile.Products, parent})
+	case len(targets) == 1:
+		title = r.titleOf(r.nameOfTarget(targets[0]))
+	}
+
+	return strings.ToValidUTF8(title[:min(len(title), priceNameBytesMax)], "")
 }
 
 // parseSubject returns the exact, sorted names of a row's targets.

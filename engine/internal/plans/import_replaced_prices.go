@@ -2,46 +2,18 @@ package plans
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/timespan"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Checkout selects the lowest price. A newer price list therefore takes its dates away from the promotions
-// of earlier lists, or else it could neither raise nor remove a price.
-
-// never is the end of a span that has none.
-const never = math.MaxInt64
-
-// span is an interval in Unix milliseconds, without its end.
-type span struct{ start, end int64 }
-
-func spanOf(start, end, now int64) span { return span{max(start, now), cmp.Or(end, never)} }
-
-func (s span) isEmpty() bool { return s.start >= s.end }
-
-func (s span) overlaps(other span) bool { return max(s.start, other.start) < min(s.end, other.end) }
-
-// trim removes the parts of s that others cover at either end. It cannot remove a part in the middle.
-func (s span) trim(others []span) span {
-	for _, o := range slices.SortedFunc(slices.Values(others), func(a, b span) int { return cmp.Compare(a.start, b.start) }) {
-		if o.start <= s.start {
-			s.start = max(s.start, o.end)
-		}
-	}
-
-	for _, o := range slices.SortedFunc(slices.Values(others), func(a, b span) int { return cmp.Compare(b.end, a.end) }) {
-		if o.end >= s.end {
-			s.end = min(s.end, o.start)
-		}
-	}
-
-	return s
-}
+// Unless the newest list sets the price, checkout selects the lowest. A newer list then takes its dates away from the
+// promotions of earlier lists, or else it could neither raise nor remove a price.
 
 // priceSubject is what a row of a price list reduces.
 type priceSubject struct{ products, collections string }
@@ -69,7 +41,7 @@ func conditionsOf(cells planfile.Cells) string {
 
 // listedPrice is a row of a price list.
 type listedPrice struct {
-	span
+	timespan.Span
 	channels   *catalog.Campaign // only its InStore and Branches
 	conditions string
 	isBlank    bool // the row has no value, and stands for all conditions in its list
@@ -79,17 +51,17 @@ type listedPrice struct {
 type priceList struct {
 	rows       map[priceSubject][]listedPrice
 	conditions map[string]bool
-	inStore    bool // some row applies in a store
-	whole      span // from the first start to the last end
+	inStore    bool          // some row applies in a store
+	whole      timespan.Span // from the first start to the last end
 }
 
 // replaceEarlierPrices shortens or ends the promotions of earlier price lists, given the edits of this one
-// and its rows without a value.
+// and its rows without a value. It leaves those alone that a waiting list changes.
 func (r *rowReader) replaceEarlierPrices(edits []*edit, blank []planfile.Row) (problems []wire.PlanProblem) {
 	earlier := slices.DeleteFunc(r.validBetween(0, 0), func(m *catalog.Campaign) bool {
 		_, isInFile := r.lines[m.SourceID]
 
-		return isInFile || !m.Active || !strings.HasPrefix(m.SourceID, priceIDPrefix)
+		return isInFile || !m.Active || !offerterms.IsPriceRow(m) || r.waiting.campaigns[m.Ordinal]
 	})
 	if len(earlier) == 0 {
 		return nil
@@ -114,7 +86,7 @@ func (r *rowReader) replaceEarlierPrices(edits []*edit, blank []planfile.Row) (p
 
 func (r *rowReader) priceListOf(edits []*edit) *priceList {
 	now := r.view.Time()
-	list := &priceList{rows: map[priceSubject][]listedPrice{}, conditions: map[string]bool{}, whole: span{start: never}}
+	list := &priceList{rows: map[priceSubject][]listedPrice{}, conditions: map[string]bool{}, whole: timespan.Span{Start: timespan.Never}}
 
 	for _, e := range edits {
 		if e.after.isIdle(now) {
@@ -124,12 +96,12 @@ func (r *rowReader) priceListOf(edits []*edit) *priceList {
 		cells := r.cellsOf(e.promotion, &e.after)
 		subject := subjectOf(cells)
 		channels := &catalog.Campaign{InStore: e.after.InStore, Branches: e.after.Stores}
-		row := listedPrice{span: spanOf(e.after.Start, e.after.End, now), channels: channels, conditions: conditionsOf(cells)}
+		row := listedPrice{Span: timespan.From(now, e.after.Start, e.after.End), channels: channels, conditions: conditionsOf(cells)}
 
 		list.rows[subject] = append(list.rows[subject], row)
 		list.conditions[row.conditions] = true
 		list.inStore = list.inStore || e.after.InStore
-		list.whole = span{min(list.whole.start, row.start), max(list.whole.end, row.end)}
+		list.whole = timespan.Span{Start: min(list.whole.Start, row.Start), End: max(list.whole.End, row.End)}
 	}
 
 	return list
@@ -152,9 +124,9 @@ func (r *rowReader) addBlankRow(list *priceList, cells planfile.Cells) error {
 		return err
 	}
 
-	dates := span{cmp.Or(start, list.whole.start), cmp.Or(end, list.whole.end)}
+	dates := timespan.Span{Start: cmp.Or(start, list.whole.Start), End: cmp.Or(end, list.whole.End)}
 	channels := &catalog.Campaign{InStore: list.inStore || len(stores) > 0, Branches: stores}
-	list.rows[subject] = append(list.rows[subject], listedPrice{span: dates, channels: channels, isBlank: true})
+	list.rows[subject] = append(list.rows[subject], listedPrice{Span: dates, channels: channels, isBlank: true})
 
 	return nil
 }
@@ -179,19 +151,19 @@ func (r *rowReader) replacePrice(p *promotion, list *priceList) error {
 	cells := r.cellsOf(p, &p.terms)
 	rows, conditions := list.rows[subjectOf(cells)], conditionsOf(cells)
 
-	var replacements []span
+	var replacements []timespan.Span
 
 	for _, row := range rows {
 		isAlike := row.conditions == conditions || row.isBlank && list.conditions[conditions]
 		if isAlike && coversChannels(row.channels, p.campaign) {
-			replacements = append(replacements, row.span)
+			replacements = append(replacements, row.Span)
 		}
 	}
 
-	before := spanOf(p.terms.Start, p.terms.End, r.view.Time())
-	rest := before.trim(replacements)
+	before := timespan.From(r.view.Time(), p.terms.Start, p.terms.End)
+	rest := before.Trim(replacements)
 
-	if slices.ContainsFunc(rows, func(row listedPrice) bool { return row.overlaps(rest) && shareChannel(row.channels, p.campaign) }) {
+	if slices.ContainsFunc(rows, func(row listedPrice) bool { return row.Overlaps(rest) && shareChannel(row.channels, p.campaign) }) {
 		r.notes.unreplaced = append(r.notes.unreplaced, idOf(p.campaign))
 	}
 
@@ -199,13 +171,13 @@ func (r *rowReader) replacePrice(p *promotion, list *priceList) error {
 		return nil
 	}
 
-	e := &edit{promotion: p, after: p.terms, endsNow: rest.isEmpty()}
-	if !e.endsNow && rest.start != before.start {
-		e.after.Start = rest.start
+	e := &edit{promotion: p, after: p.terms, endsNow: rest.IsEmpty()}
+	if !e.endsNow && rest.Start != before.Start {
+		e.after.Start = rest.Start
 	}
 
-	if !e.endsNow && rest.end != before.end {
-		e.after.End = rest.end
+	if !e.endsNow && rest.End != before.End {
+		e.after.End = rest.End
 	}
 
 	return r.add(e)

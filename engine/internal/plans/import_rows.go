@@ -3,6 +3,7 @@ package plans
 import (
 	"fmt"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
@@ -16,7 +17,13 @@ type rowReader struct {
 
 	hasItemNumbers bool // see mapping.Plan
 
-	lines map[string]int64 // of each promotion so far
+	lines    map[string]int64  // of each promotion so far
+	subjects map[string]string // the catalog.Listing.Subject of each row without an ID
+
+	// These apply to a price list, from format 8.
+	prefersNewest bool
+	waiting       waitingLists
+	variants      map[string][]*catalog.Document // see variantsByParent
 }
 
 // promotionRows returns one row in Scrip's own columns for each promotion.
@@ -50,16 +57,16 @@ func (r *rowReader) promotionRows(written []planfile.Row) (rows []planfile.Row, 
 }
 
 func (r *rowReader) editOf(row planfile.Row) (*edit, error) {
-	p, err := r.promotionByID(row.Cells[planfile.ID])
+	p, err := r.promotionOfRow(row.Cells[planfile.ID])
 	if err != nil {
 		return nil, err
 	}
 
-	if first, isRepeated := r.lines[idOf(p.campaign)]; isRepeated {
+	if first, isRepeated := r.lines[r.refOf(p.campaign)]; isRepeated {
 		return nil, planfile.Invalid(planfile.ID, fmt.Sprintf("is already in line %d", first))
 	}
 
-	r.lines[idOf(p.campaign)] = row.Line
+	r.lines[r.refOf(p.campaign)] = row.Line
 
 	after, err := r.parseRow(p, row.Cells)
 	if err != nil {
@@ -67,6 +74,27 @@ func (r *rowReader) editOf(row planfile.Row) (*edit, error) {
 	}
 
 	return &edit{promotion: p, line: row.Line, after: *after}, nil
+}
+
+func (r *rowReader) promotionOfRow(id string) (*promotion, error) {
+	if r.prefersNewest {
+		return newPromotion(id), nil
+	}
+
+	return r.promotionByID(id)
+}
+
+// addEdits adds the edits of rows, and returns their problems.
+func (r *rowReader) addEdits(edits []*edit) (problems []wire.PlanProblem) {
+	for _, e := range edits {
+		r.notes.add(e, r.view.Time())
+
+		if err := r.add(e); err != nil {
+			problems = append(problems, r.problemOf(e.line, idOf(e.campaign), err))
+		}
+	}
+
+	return problems
 }
 
 // problemsOf describes the error of a row. In a merged row, each unknown product gets its own line.

@@ -95,6 +95,13 @@ func (d *draft) matchIDs(ids []string) (matches []*catalog.Campaign, err error) 
 		}
 
 		matches = append(matches, m)
+
+		// Stopping only the newest row with the ID would leave an older price running.
+		for other := range d.view.CampaignsBySourceID(d.project.Ordinal, id) {
+			if d.view.IsLive(other) {
+				matches = append(matches, other)
+			}
+		}
 	}
 
 	return matches, nil

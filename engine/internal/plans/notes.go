@@ -21,7 +21,10 @@ type rowNotes struct {
 	unchecked, otherTerms   []string
 
 	parents, mispriced []string // products, not rows
-	unreplaced         []string // promotions of earlier price lists
+
+	// Promotions of earlier price lists.
+	unreplaced, outlasting, fallbacks []string
+	replaced, restored                []string
 }
 
 func (n *rowNotes) add(e *edit, now int64) {
@@ -54,7 +57,7 @@ func (n *rowNotes) addDiscount(id string, e *edit) {
 	const onePercent = 100
 
 	d := discountOf(&e.after)
-	if d == nil {
+	if d == nil || isRegularPrice(&e.after) {
 		return
 	}
 
@@ -77,6 +80,10 @@ func (n *rowNotes) list() (notes noteList) {
 	notes.add(n.unchecked, "Rows whose regular price could not be compared with the catalog: %s")
 	notes.add(n.otherTerms, "Rows whose other terms differ from the promotion: %s. A file cannot change those")
 	notes.add(n.unreplaced, "Earlier prices that still apply on the dates of this list: %s. They have other stores or conditions, or run both before and after it. End them if they are wrong")
+	notes.add(n.outlasting, "Earlier prices that apply again when rows of this list have ended: %s. End them if they are wrong")
+	notes.add(n.fallbacks, "Earlier prices that apply once a budget of this list is spent, or if its conditions are not met: %s. End them if they are wrong")
+	notes.add(n.replaced, "Earlier prices that this list ends or shortens: %s")
+	notes.add(n.restored, "Earlier prices that apply again: %s")
 	notes.add(n.reopened, "Rows that reopen an ended promotion: %s")
 	notes.add(n.resumed, "Rows that resume a paused promotion: %s")
 	notes.add(n.tiny, "Rows with less than one percent off: %s. Write 20 for twenty percent, not 0.2")

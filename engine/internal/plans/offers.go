@@ -48,9 +48,20 @@ func (svc *Service) describeWaiting(ctx context.Context, c *core.Call, v catalog
 		return err
 	}
 
+	numberRows(changes, plan.Ordinal)
 	svc.refreshPrices(ctx, c, v, changes, preview)
 
 	return svc.describeOffers(v, changes, preview)
+}
+
+// numberRows gives the rows of a stored price list their rank, which a trial would otherwise take to be the newest.
+func numberRows(changes []catalog.PromotionChange, list uint32) {
+	for i := range changes {
+		if listing, isRow := changes[i].Listing.Get(); isRow && listing.List == 0 && !listing.IsAdopted {
+			listing.List = list
+			changes[i].Listing = catalog.Set(listing)
+		}
+	}
 }
 
 // fullPreview returns the preview of a draft that will not be stored.

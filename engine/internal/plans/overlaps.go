@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
@@ -98,7 +99,7 @@ func (s *overlapSearch) listLosers() {
 
 	for _, c := range s.contest.All() {
 		row := s.rows[c.Campaign.Ordinal]
-		if row == nil || !row.hasLost {
+		if row == nil || !row.hasLost || offerterms.IsRegularPrice(c.Campaign, c.Discount) {
 			continue
 		}
 

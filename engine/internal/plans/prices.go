@@ -21,9 +21,12 @@ func (d *draft) addPrices(s *priceSearch, trial catalog.PlanTrial) {
 
 	hasPrice := map[string]bool{}
 
+	planned := d.shop
+	planned.view = trial.View
+
 	for _, ordinal := range deepestFirst {
 		m := trial.View.Campaign(ordinal)
-		if !m.Active || m.Draft || !trial.View.IsLive(m) {
+		if !m.Active || m.Draft || !trial.View.IsLive(m) || planned.isBlankRow(m) {
 			continue
 		}
 

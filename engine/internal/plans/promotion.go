@@ -18,13 +18,15 @@ type shop struct {
 	view     catalog.View
 	project  *catalog.Project
 	currency coupon.Currency
+
+	takenIDs map[string]bool // the source IDs that new rows will take from earlier ones
 }
 
 func (svc *Service) shopOf(c *core.Call, v catalog.View) (shop, error) {
 	project := domain.ProjectOf(c, v)
 	currency, err := coupon.ParseCurrency(project.Currency)
 
-	return shop{Service: svc, view: v, project: project, currency: currency}, domain.WireError(c, err)
+	return shop{Service: svc, view: v, project: project, currency: currency, takenIDs: map[string]bool{}}, domain.WireError(c, err)
 }
 
 // terms holds everything that a plan can change in a promotion. It is stored for undo.
@@ -38,6 +40,8 @@ type terms struct {
 	Sale        bool            `json:"sale,omitempty"`
 	Stores      []string        `json:"stores,omitempty"`
 	Limits      []catalog.Limit `json:"limits,omitempty"`
+
+	Listing *catalog.Listing `json:"listing,omitempty"` // from format 8
 
 	// Tier is empty unless the promotion has exactly one.
 	Tier offerterms.TierBody `json:"tier"`
@@ -66,7 +70,7 @@ type promotion struct {
 func (s *shop) promotionOf(m *catalog.Campaign) *promotion {
 	p := &promotion{campaign: m, terms: terms{
 		Name: m.Name, DisplayName: m.DisplayName, Start: m.Start, End: m.End,
-		Active: m.Active, InStore: m.InStore, Sale: m.Sale, Stores: m.Branches, Limits: m.Limits,
+		Active: m.Active, InStore: m.InStore, Sale: m.Sale, Stores: m.Branches, Limits: m.Limits, Listing: m.Listing,
 	}}
 
 	if tiers := s.domain.TiersOf(s.view, m.Ordinal); len(tiers) == 1 {
@@ -98,9 +102,22 @@ func (s *shop) findCampaign(id string) (*catalog.Campaign, bool) {
 
 func idOf(m *catalog.Campaign) string { return cmp.Or(m.SourceID, m.ID) }
 
+// refOf returns the ID by which a file can name a campaign. A source ID that rows share names only the newest.
+func (s *shop) refOf(m *catalog.Campaign) string {
+	if isStored := s.view.Campaign(m.Ordinal) != nil; !isStored || !offerterms.IsPriceRow(m) {
+		return idOf(m)
+	}
+
+	if holder, found := s.view.CampaignBySourceID(m.Project, m.SourceID); found && holder.Ordinal == m.Ordinal && !s.takenIDs[m.SourceID] {
+		return m.SourceID
+	}
+
+	return m.ID
+}
+
 // identify describes a campaign, which may exist only in a trial.
 func (s *shop) identify(m *catalog.Campaign) wire.PlanPromotion {
-	out := wire.PlanPromotion{ID: idOf(m), Name: cmp.Or(m.DisplayName, m.Name)}
+	out := wire.PlanPromotion{ID: s.refOf(m), Name: cmp.Or(m.DisplayName, m.Name)}
 	if s.view.Campaign(m.Ordinal) != nil {
 		out.CampaignID = m.ID
 	}

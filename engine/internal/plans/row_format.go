@@ -47,6 +47,19 @@ func (s *shop) cellsOf(p *promotion, t *terms) planfile.Cells {
 	return cells
 }
 
+// exportedCells returns the row of a stored promotion. Another project could not repeat what a blank row, or one that
+// shares its ID with a newer one, means for other lists.
+func (s *shop) exportedCells(p *promotion) planfile.Cells {
+	cells := s.cellsOf(p, &p.terms)
+	cells[planfile.ID] = s.refOf(p.campaign)
+
+	if cells[planfile.ID] != idOf(p.campaign) || isRegularPrice(&p.terms) {
+		cells[planfile.OtherTerms] = planfile.FormatList(append(cells.List(planfile.OtherTerms), "price_list"))
+	}
+
+	return cells
+}
+
 // otherTerms names the restrictions that have no column. The discount may be nil.
 func (s *shop) otherTerms(p *promotion, t *terms, discount *wire.Discount) (names []string) {
 	add := func(name string, applies bool) {

@@ -34,7 +34,7 @@ func (r *rowParser) parse() (*terms, error) {
 	p, given := r.promotion, r.given
 
 	if !p.isNew() {
-		r.exported = r.cellsOf(p, &p.terms)
+		r.exported = r.exportedCells(p)
 	} else if other := given[planfile.OtherTerms]; other != "" {
 		return nil, planfile.Invalid(planfile.OtherTerms, "is "+planfile.Quote(other)+", which a file cannot create: skip the row, or clear the cell to create the promotion without them")
 	}

@@ -33,7 +33,7 @@ type Service struct {
 	campaigns     *campaigns.Service
 	reports       *reports.Service
 
-	batchSize  int           // changes per plan; tests lower it
+	batchSize  int           // if set, by tests, the changes per plan
 	drafting   chan struct{} // semaphore
 	refreshing chan struct{} // semaphore, so that readers cannot block drafts
 	wake       chan struct{} // signals a new job
@@ -45,7 +45,6 @@ func New(b *bootstrap.Base) *Service {
 	return &Service{
 		core: b.Core, domain: b.Domain, lists: b.Lists, redemption: b.Redemption, qualification: b.Qualification,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports,
-		batchSize:  catalog.PlanChangesMax,
 		drafting:   make(chan struct{}, draftsMax),
 		refreshing: make(chan struct{}, 1),
 		wake:       make(chan struct{}, 1),

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"iter"
 	"slices"
 	"strings"
 
@@ -46,6 +47,27 @@ type header struct {
 
 	// EarlierJobs is set on the last batch of a change, from format 7. It lists the jobs of the others.
 	EarlierJobs []string `json:"earlier_jobs,omitempty"`
+
+	// PriceList identifies the content of a price list, from format 8.
+	PriceList string `json:"price_list,omitempty"`
+	// RaisesPrice marks the undo of a price list that lowers no price.
+	RaisesPrice bool `json:"raises_price,omitempty"`
+}
+
+// storedPlans iterates over the complete, readable plans.
+func (s *shop) storedPlans() iter.Seq2[*catalog.Document, *header] {
+	var plans []*catalog.Document
+
+	s.view.EachDocument(s.project.Ordinal, catalog.DocumentPlan, func(plan *catalog.Document) { plans = append(plans, plan) })
+
+	return func(yield func(*catalog.Document, *header) bool) {
+		for _, plan := range plans {
+			h := new(header)
+			if plan.Key != "" && json.Unmarshal(plan.Body, h) == nil && !yield(plan, h) {
+				return
+			}
+		}
+	}
 }
 
 // findPlan finds a complete plan by its ID or key.
@@ -122,9 +144,13 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 
 // findCreated finds a campaign that an applied plan created.
 func findCreated(v catalog.View, plan *catalog.Document, sourceID string) (*catalog.Campaign, bool) {
-	m, found := v.CampaignBySourceID(plan.Project, sourceID)
+	for m := range v.CampaignsBySourceID(plan.Project, sourceID) {
+		if m.CreatedIndex == plan.Version {
+			return m, true
+		}
+	}
 
-	return m, found && m.CreatedIndex == plan.Version
+	return nil, false
 }
 
 // linkCreated adds the IDs of the campaigns that an applied plan created.
@@ -147,6 +173,10 @@ func linkCreated(v catalog.View, plan *catalog.Document, out *wire.PromotionPlan
 // store returns the ID of a waiting plan with the draft's changes.
 func (d *draft) store(ctx context.Context, r request) (string, error) {
 	key := digestOf(r.digest, d.preview.Selection)
+	if d.priceList != "" { // uploading a list again puts it after those that came between
+		key = digestOf(key, d.newestOtherList())
+	}
+
 	if plan, exists := findPlan(d.core.Catalog.View(), d.project.Ordinal, key); exists {
 		return plan.ID, nil
 	}
@@ -162,6 +192,7 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 
 	h := header{Request: r.digest, Basis: d.basis, Counts: d.preview.Counts, Job: jobParams{Changed: int64(len(d.changes)), Skipped: int64(len(d.preview.Skipped)), Undoes: d.undoes}}
 	h.EarlierJobs, h.Job.File.Name = d.earlierJobs, d.preview.Name
+	h.PriceList, h.RaisesPrice = d.priceList, d.raisesPrice
 	put := catalog.PutDocument{Project: d.project.Ordinal, Kind: catalog.DocumentPlan, Body: json.RawMessage(domain.MustJSON(&h))}
 
 	created, err := d.write(ctx, &put)
@@ -212,13 +243,14 @@ func (d *draft) pages(ctx context.Context) ([]catalog.DocumentEntry, error) {
 	mapping, mappingErr := d.mappingPages()
 	prices, pricesErr := d.pricePages()
 	standings, standingsErr := d.standingPages()
+	kept, keptErr := d.keptPages()
 
-	err = errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr, standingsErr)
+	err = errors.Join(changesErr, reversalsErr, shownErr, mappingErr, pricesErr, standingsErr, keptErr)
 	if errors.Is(err, catalog.ErrPlanTooLarge) {
 		return nil, core.Fail(d.call, wire.KeyPayloadTooLarge, "The plan is too large: split it, or use collections instead of long lists of products")
 	}
 
-	return slices.Concat(changes, reversals, shown, mapping, prices, fileNotes, standings), domain.WireError(d.call, err)
+	return slices.Concat(changes, reversals, shown, mapping, prices, fileNotes, standings, kept), domain.WireError(d.call, err)
 }
 
 // write proposes a command that has no effect on promotions, and so does not use the caller's key.

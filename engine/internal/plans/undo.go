@@ -20,23 +20,30 @@ type reversal struct {
 
 	// Result is the promotion's fingerprint after the change.
 	Result string `json:"result"`
+
+	// IsShared marks a row that is withdrawn or restored whatever has happened to it, and has neither Before nor
+	// Result. Restores selects the latter. Both need format 8.
+	IsShared bool `json:"shared,omitempty"`
+	Restores bool `json:"restores,omitempty"`
 }
 
-func reversalOf(p *promotion) reversal {
-	if p.isNew() {
-		return reversal{ID: idOf(p.campaign)}
+func reversalOf(e *edit) reversal {
+	if e.isNew() {
+		return reversal{ID: idOf(e.campaign), IsShared: e.after.Listing.SharesIDs()}
 	}
 
-	return reversal{ID: idOf(p.campaign), Campaign: p.campaign.Ordinal, Before: &p.terms}
+	return reversal{ID: idOf(e.campaign), Campaign: e.campaign.Ordinal, Before: &e.terms}
 }
 
 // campaignIn returns the campaign that a plan changed or created, or nil.
 func (r reversal) campaignIn(v catalog.View, plan *catalog.Document) *catalog.Campaign {
-	if m, found := findCreated(v, plan, r.ID); found {
-		return m
+	if r.Campaign != 0 {
+		return v.Campaign(r.Campaign)
 	}
 
-	return v.Campaign(r.Campaign)
+	m, _ := findCreated(v, plan, r.ID)
+
+	return m
 }
 
 // fingerprint identifies a promotion's content rather than its version, so that several plans can be
@@ -45,6 +52,7 @@ func fingerprint(v catalog.View, stored *catalog.Campaign, appliedAt int64) stri
 	m := *stored
 	m.ID, m.Ordinal, m.CreatedIndex, m.Version = "", 0, 0, 0
 	m.Created, m.Updated, m.Terms, m.Archived = 0, 0, 0, false
+	m.Listing = nil
 
 	if endedByPlan := m.End == appliedAt; endedByPlan {
 		m.Start, m.End = 0, -1
@@ -132,17 +140,33 @@ func (d *draft) addReversalsOfBatch(job string) error {
 		return core.AsWire(d.call, err)
 	}
 
+	others, err := d.listsInEffectWithout(plan)
+	if err != nil {
+		return core.AsWire(d.call, err)
+	}
+
 	for _, r := range reversals {
-		if err := d.addReversal(plan, r); err != nil {
+		if err := d.addReversal(plan, r, others); err != nil {
 			d.preview.Skipped = append(d.preview.Skipped, d.problemOf(0, r.ID, err))
 		}
 	}
 
-	return nil
+	return d.withdrawKept(plan, others)
 }
 
-func (d *draft) addReversal(plan *catalog.Document, r reversal) error {
+func (d *draft) addReversal(plan *catalog.Document, r reversal, others *listsInEffect) error {
 	m := r.campaignIn(d.view, plan)
+
+	if m != nil && m.Deleted == 0 && r.isWithdrawal(m) {
+		if !r.Restores && others.kept[m.Ordinal] {
+			return core.Fail(d.call, wire.KeyOutdatedCopy, "A newer price list has the same price")
+		}
+
+		d.setWithdrawn(m, !r.Restores)
+
+		return nil
+	}
+
 	if m == nil || fingerprint(d.view, m, plan.Updated) != r.Result {
 		return core.Fail(d.call, wire.KeyOutdatedCopy, "It has been modified since")
 	}

@@ -22,7 +22,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	use := p.Discount.Use()
 	use.Competes = p.stage() == promo.StageItems // its terms alone do not identify a shop's own shipping
 
-	if use.Late {
+	if keepsItsUnits(use) {
 		use.Excluded = change.allButLast(change.heldOrAdded(p.Held.Record.ID))
 	}
 
@@ -40,6 +40,9 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 
 	withholdGifts(s.cart, p)
 }
+
+// keepsItsUnits reports whether a promotion must not move to other old units of a changed order.
+func keepsItsUnits(use promo.Use) bool { return use.Late || use.Confined }
 
 // classOfHeld returns the class of a held promotion. As sold, it does not depend on whether the promotion
 // has ended since.

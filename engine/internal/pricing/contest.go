@@ -2,6 +2,7 @@ package pricing
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 )
 
@@ -36,6 +37,24 @@ func (c Contest) Select(promotions []*Offer) []selection.Pick {
 			Class:    p.class(),
 			Campaign: p.Campaign.Ordinal,
 			Budget:   coupon.AmountMax,
+		}
+	}
+
+	rows := contestedRows(&r.Cart, &r.memory.bids, len(promotions), func(i int) *Offer { return promotions[i] })
+	for i := range rows {
+		rows[i].discount, rows[i].budget = offers[rows[i].position].Discount, coupon.AmountMax
+	}
+
+	overrule(&r.Cart, rows)
+
+	for _, row := range rows {
+		offer := &offers[row.position]
+		offer.Discount = confine(offer.Discount, unitsOn(&r.Cart, row.overruled))
+	}
+
+	for i, p := range promotions {
+		if offerterms.IsRegularPrice(p.Campaign, p.Discount) {
+			offers[i].Discount = confine(offers[i].Discount, r.Cart.Stack.Runs().Set())
 		}
 	}
 

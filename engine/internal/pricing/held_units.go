@@ -45,8 +45,7 @@ func confineToHoldings(cart *Cart, tiers []*Verdict, change *cartChange) {
 		state := h.part.Selection
 		state.unheld = h.place(old, front, back)
 
-		if h.isLate || change.isAsSold() || !h.part.mayGrow() {
-			use := state.offer.Discount.Use()
+		if use := state.offer.Discount.Use(); h.isLate || use.Confined || change.isAsSold() || !h.part.mayGrow() {
 			use.Excluded = units.Union(state.unheld, withoutFirst(use.Excluded, old))
 			state.offer.Discount, state.isConfined = state.offer.Discount.WithUse(use), true
 		}

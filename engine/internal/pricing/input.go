@@ -79,6 +79,7 @@ type PromotionScope uint8
 const (
 	NoPromotions      PromotionScope = iota
 	EarlierPromotions                // only those that the order has
+	OnlySales                        // other candidates can only take precedence over them
 	AllPromotions
 )
 
@@ -146,7 +147,7 @@ func (in *Input) reservesPromotions() bool { return in.Purpose == ForPayment }
 
 func (in *Input) hasPromotions() bool { return in.Promotions != NoPromotions }
 
-func (in *Input) selectsPromotions() bool { return in.Promotions == AllPromotions }
+func (in *Input) selectsPromotions() bool { return in.Promotions >= OnlySales }
 
 // named returns the offers that the request names.
 func (in *Input) named() []*Offer { return in.Offers[:len(in.Offers)-in.Candidates] }

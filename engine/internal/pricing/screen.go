@@ -21,6 +21,9 @@ type TierSelection struct {
 	unreserved    bool  // the request's session does not hold it
 	lacksGifts    bool  // all of its gifts are unavailable
 
+	overruled   units.Set // the units that another price list has
+	isOverruled bool      // those are all that it matches
+
 	screened   *promo.Discount   // before an order change restricted the offer; see admit
 	fallbacks  []*promo.Discount // of a held promotion, for when its limits do not fund the offer; best first
 	unheld     units.Set         // the old units of a changed order that it did not discount; see holding
@@ -42,6 +45,8 @@ func (r *Result) screenTiers() (tiers []*Verdict, sales []AppliedSale) {
 		p.Selection.Lost = wire.LostIneligible
 		p.Selection.unreserved = r.Input.Purpose == ForReservation
 	}
+
+	r.rankPriceLists(tiers)
 
 	if slices.ContainsFunc(tiers, (*Verdict).isSale) {
 		return tiers, r.screenWithSales(tiers)
@@ -110,6 +115,8 @@ func (s screener) screen(tiers []*Verdict) {
 		case p.IsAutomaticTier():
 			s.screenCandidate(p)
 		}
+
+		applyPrecedence(s.cart.in, p)
 	}
 }
 

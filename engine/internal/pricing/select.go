@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/internal/slab"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,6 +16,7 @@ const selectionsMax = 8
 // selectionBuffers is the memory of selection that a Result reuses.
 type selectionBuffers struct {
 	work     selection.Work
+	bids     promo.Bids
 	states   slab.Slab[TierSelection]
 	offers   slab.Slab[selection.Offer]
 	verdicts slab.Slab[*Verdict]
@@ -22,6 +24,7 @@ type selectionBuffers struct {
 
 func (b *selectionBuffers) reset() {
 	b.work.Reset()
+	b.bids.Reset()
 	b.states.Reset()
 	b.offers.Reset()
 	b.verdicts.Reset()

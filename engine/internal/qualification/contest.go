@@ -112,7 +112,16 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 	return t
 }
 
-func contestKinds() []offerindex.Kind { return []offerindex.Kind{offerindex.AutomaticTier} }
+// PreferNewestList sets the project's rule for price lists in this contest. Call it before Select.
+func (t *Contest) PreferNewestList(prefer bool) {
+	project := *t.input.Project
+	project.NewestPriceList = prefer
+	t.input.Project = &project
+}
+
+func contestKinds() []offerindex.Kind {
+	return []offerindex.Kind{offerindex.AutomaticTier, offerindex.RegularPrice}
+}
 
 func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
 	m, tier := entry.Campaign, entry.Tier

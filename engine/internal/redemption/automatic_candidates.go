@@ -24,7 +24,7 @@ func (ld *loader) matchingTiers() ([]*offerindex.Entry, error) {
 		items = slices.Concat(items, bought.Order.Items)
 	}
 
-	indexed := ld.matchingEntries(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}})
+	indexed := ld.matchingEntries(items, offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier, offerindex.RegularPrice}})
 
 	return ld.withAssumedTiers(indexed), nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/messages"
@@ -89,13 +90,24 @@ func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
 		return false
 	}
 
-	if ld.automatic.extent != wholeCart && !campaign.Sale {
+	// Another row of a price list may take precedence over a sale.
+	if ld.automatic.extent != wholeCart && !campaign.Sale && !offerterms.IsPriceRow(campaign) {
 		return false
 	}
 
+	return ld.isOfferedHere(campaign) && !slices.Contains(ld.automatic.onOrder.campaigns, campaign.Ordinal)
+}
+
+func (ld *loader) isOfferedHere(campaign *catalog.Campaign) bool {
 	atStore := ld.req.Options.InStore || ld.location != shard.Spot{}
 
-	return (campaign.InStore || !atStore) && !slices.Contains(ld.automatic.onOrder.campaigns, campaign.Ordinal)
+	return campaign.InStore || !atStore
+}
+
+// checksPrecedence reports whether a change that selects no promotions still loads the rows of price lists. They keep
+// the order's own rows off added goods that a newer list covers.
+func (ld *loader) checksPrecedence() bool {
+	return !ld.automatic.selects && ld.replaces != nil && !ld.replaces.IgnoresLimits && ld.Project.NewestPriceList
 }
 
 // loadCandidates appends the tiers that selection considers: those that match the cart, and those of
@@ -189,7 +201,7 @@ func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
 		}
 	}
 
-	if !ld.automatic.selects || ld.reliesOnQuote() {
+	if !ld.automatic.selects && !ld.checksPrecedence() || ld.reliesOnQuote() {
 		return tiers, nil
 	}
 
@@ -197,7 +209,9 @@ func (ld *loader) candidateTiers() (tiers []candidateTier, err error) {
 	tiers = slices.Grow(tiers, len(matching))
 
 	for _, tier := range matching {
-		if !slices.Contains(listed, tier.Document.ID) && ld.isSelectable(tier.Campaign) {
+		mayOverrule := ld.checksPrecedence() && offerterms.IsPriceRow(tier.Campaign) && ld.isOfferedHere(tier.Campaign)
+
+		if !slices.Contains(listed, tier.Document.ID) && (mayOverrule || ld.isSelectable(tier.Campaign)) {
 			tiers = append(tiers, newCandidateTier(tier.Document.ID, tier))
 		}
 	}

@@ -107,6 +107,8 @@ func (ld *loader) purpose() pricing.Purpose {
 
 func (m *automaticMode) scope() pricing.PromotionScope {
 	switch {
+	case m.selects && m.extent != wholeCart:
+		return pricing.OnlySales
 	case m.selects:
 		return pricing.AllPromotions
 	case m.enabled:

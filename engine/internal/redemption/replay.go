@@ -93,7 +93,7 @@ func (r *Replayer) SetOrder(order *wire.Order, at int64, id coupon.ID, customer 
 
 // MatchingTiers returns the IDs of the enabled automatic tiers that may apply to the order.
 func (r *Replayer) MatchingTiers() (ids []string) {
-	query := offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier}}
+	query := offerindex.Query{Kinds: []offerindex.Kind{offerindex.AutomaticTier, offerindex.RegularPrice}}
 
 	for _, entry := range r.co.matchIn(r.index(), r.request.Order.Items, query) {
 		ids = append(ids, entry.Document.ID)

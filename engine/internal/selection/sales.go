@@ -85,7 +85,7 @@ func SalePrices(cart *promo.Stack, sales []Offer, covers func(sale int, price in
 	}
 
 	for i := range sales {
-		bid := work.bids.New(cart, sales[i].Discount, promo.Use{Competes: true})
+		bid := work.bids.New(cart, sales[i].Discount, promo.Use{Competes: true, Excluded: sales[i].Discount.Use().Excluded})
 
 		for _, line := range bid.Lines() {
 			price := &prices[line]

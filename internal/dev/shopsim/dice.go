@@ -11,6 +11,7 @@ type dice struct {
 // Streams of a seed. Drivers use the numbers in between.
 const (
 	mainStream       = 0
+	precedenceStream = 97
 	priceListStream  = 98
 	planStream       = 99
 	variationStream  = 100

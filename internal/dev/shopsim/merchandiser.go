@@ -3,6 +3,7 @@ package shopsim
 import (
 	"fmt"
 	"net/http"
+	"strings"
 )
 
 const plansPath = "/v1/promotion-plans/"
@@ -12,6 +13,7 @@ const plansPath = "/v1/promotion-plans/"
 type merchandiser struct {
 	dice
 	lists dice // for price lists
+	rules dice // for the precedence among them
 	plans int
 }
 
@@ -19,7 +21,7 @@ func plannedProducts() []string { return []string{"kettle", "teapot", "strainer"
 
 // addPlans attaches plans to a finished workload's steps (G4).
 func (g *generator) addPlans(w *Workload) {
-	m := &merchandiser{dice: newDice(w.seed, planStream), lists: newDice(w.seed, priceListStream)}
+	m := &merchandiser{dice: newDice(w.seed, planStream), lists: newDice(w.seed, priceListStream), rules: newDice(w.seed, precedenceStream)}
 
 	var s shop
 	for _, product := range plannedProducts() {
@@ -61,10 +63,24 @@ func (m *merchandiser) planAndSell() []Operation {
 	order := m.name("planned")
 	sale := object{"options": object{"automatic_promotions": true}, "order": object{"source_id": order, "items": lines}}
 
+	return append(m.maybeSwitchPrecedence(),
+		Operation{Kind: kindPlan, Request: change, Binds: m.name("plan")},
+		Operation{Kind: kindRedeem, Request: post("/v1/redemptions", sale), Binds: order, order: order},
+		Operation{Kind: kindReturn, Request: refund, order: previous},
+	)
+}
+
+// maybeSwitchPrecedence also adds a row for all products, which later lists overrule in part.
+func (m *merchandiser) maybeSwitchPrecedence() []Operation {
+	if m.seed < FirstGrocerSeed || !m.rules.chance(40) {
+		return nil
+	}
+
+	file := fmt.Sprintf("Products,Offer name,Discount %%\n%s,Planned,%d\n", strings.Join(plannedProducts(), "|"), pick(m.rules, 10, 45))
+
 	return []Operation{
-		{Kind: kindPlan, Request: change, Binds: m.name("plan")},
-		{Kind: kindRedeem, Request: post("/v1/redemptions", sale), Binds: order, order: order},
-		{Kind: kindReturn, Request: refund, order: previous},
+		{Kind: kindSetUp, Request: put("/v1/project", object{"price_lists": pick(m.rules, "newest", "newest", "lowest")})},
+		{Kind: kindPlan, Request: Request{Method: http.MethodPost, Path: plansPath + "importCSV", Body: file}},
 	}
 }
 

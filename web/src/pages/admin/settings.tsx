@@ -20,6 +20,7 @@ import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
 import { approvalChanges, ApprovalSettings, approvalsFormOf } from '../approvals/settings'
 import { DefaultsChanges, DefaultsField, recommendedDefaults } from './defaults'
+import { PriceListsField, SwitchedPrices } from './price-lists'
 import { DiscountBasis } from './discount-basis'
 import './admin.css'
 
@@ -40,6 +41,7 @@ const formOf = (p: Project, f: Formats) => ({
   origins: p.public_keys.origins, allow: p.public_keys.allow,
   evaluation: String(p.evaluation), shipping: p.not_goods.shipping, fees: p.not_goods.fees,
   repricing: p.repricing ?? 'fresh',
+  priceLists: p.price_lists ?? 'lowest',
   minutes: String((p.session_ttl_max ?? 900) / 60),
   releases: approvalsFormOf(p.releases, f),
 })
@@ -60,6 +62,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('twice') && { idempotency_source: now.twice }),
     ...(!same('questions') && { questions_stop_imports: now.questions === 'stop' }),
     ...(!same('repricing') && { repricing: now.repricing }),
+    ...(!same('priceLists') && { price_lists: now.priceLists }),
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window ? (readCount(now.days) ?? 1) * daySeconds : null }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
@@ -160,6 +163,8 @@ function Edit({ project }: { project: Project }) {
       <SettingsSection id="discounts" title={t.navigation.settings.discounts} disabled={fixed}>
         <DiscountBasis value={form.evaluation} onChange={(evaluation) => set({ evaluation })} />
         {changes.evaluation !== undefined && changes.evaluation > project.evaluation && <Note tone="warn">{t.u.countsNew}</Note>}
+        <PriceListsField value={form.priceLists} onChange={(priceLists) => set({ priceLists })} />
+        {form.priceLists !== was.priceLists && <SwitchedPrices current={was.priceLists} />}
         <TagsInput label={t.u.shipping} description={t.u.shippingHelp} disabled={fixed} value={form.shipping} onChange={(shipping) => set({ shipping })} acceptValueOnBlur />
         <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
       </SettingsSection>

@@ -26,10 +26,14 @@ export function usePromotionLabel(plan: Plan) {
 
   const variants = variantNames(plan)
   const listed = new Set(plan.changes.filter((change) => change.line).map((change) => change.id))
+  const priceNames = new Set(plan.changes.filter(({ id }) => isPriceId(id)).map(({ name }) => name))
 
   return (promotion: Promotion): string => {
     const label = variants.get(promotion.id) ?? labelOf(promotion)
-    const isEarlier = plan.origin === 'file' && isPriceId(promotion.id) && !listed.has(promotion.id)
+    // A row whose ID a newer one has taken is named by its campaign.
+    const isPrice =
+      isPriceId(promotion.id) || (promotion.id === promotion.campaign_id && priceNames.has(promotion.name))
+    const isEarlier = plan.origin === 'file' && isPrice && !listed.has(promotion.id)
 
     return isEarlier ? text.earlierPrice(label) : label
   }

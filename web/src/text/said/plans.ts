@@ -41,6 +41,12 @@ export const plans: Record<string, string> = {
   'Products whose variants are separate products: {}. List the variants to reduce their prices':
     'Produkte, deren Varianten eigene Produkte sind: {1}. Führen Sie die Varianten auf, um deren Preise zu senken',
   'Earlier prices that this list ends or shortens: {}': 'Frühere Preise, die diese Liste beendet oder verkürzt: {1}',
+  'Earlier prices that apply again when rows of this list have ended: {}. End them if they are wrong':
+    'Frühere Preise, die nach dem Ende von Zeilen dieser Liste wieder gelten: {1}. Beenden Sie sie, wenn sie falsch sind',
+  'Earlier prices that apply once a budget of this list is spent, or if its conditions are not met: {}. End them if they are wrong':
+    'Frühere Preise, die gelten, sobald ein Budget dieser Liste aufgebraucht ist oder ihre Bedingungen nicht erfüllt sind: {1}. Beenden Sie sie, wenn sie falsch sind',
+  'Earlier prices that apply again: {}': 'Frühere Preise, die wieder gelten: {1}',
+  'A newer price list has the same price': 'Eine neuere Preisliste enthält denselben Preis',
   'Earlier prices that still apply on the dates of this list: {}. They have other stores or conditions, or run both before and after it. End them if they are wrong':
     'Frühere Preise, die im Zeitraum dieser Liste weiter gelten: {1}. Sie haben andere Filialen oder Bedingungen oder gelten sowohl davor als auch danach. Beenden Sie sie, wenn sie falsch sind',
   'Rows that reopen an ended promotion: {}': 'Zeilen, die eine beendete Aktion wieder starten: {1}',

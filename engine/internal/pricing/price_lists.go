@@ -1,0 +1,216 @@
+package pricing
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/units"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// Rows of different price lists never both reduce a unit. Before selection, one list keeps the others off the lines
+// that they share (docs/adr/0083). For a product of 10.00 with an older row of 30% off, and a newer sale price of 8.00:
+//
+//	the newest list sets the price   8.00
+//	otherwise                        7.00, the lower of the two
+
+// listedRow is a row of a price list that shares a line with a row of another list.
+type listedRow struct {
+	position int // among the tiers
+	rank     offerterms.ListRank
+	isSale   bool
+	lines    []int // that it matches, ascending
+
+	// discount is nil unless the row's dates, rules and limits let it apply.
+	discount *promo.Discount
+	budget   int64
+
+	overruled []int // those of its lines on which it must not apply, ascending
+}
+
+func isListed(p *Offer) bool {
+	return p.Campaign != nil && offerterms.IsPriceRow(p.Campaign) && p.TierDocument != nil && p.Discount != nil
+}
+
+// haveSeveralLists reports whether precedence can matter. It spares most carts any further work.
+func haveSeveralLists(in *Input, count int, tier func(int) *Offer) bool {
+	var oldest, newest offerterms.ListRank
+
+	for i := range count {
+		if p := tier(i); isListed(p) {
+			rank := offerterms.RankOf(p.Campaign, p.TierDocument)
+			oldest, newest = min(cmp.Or(oldest, rank), rank), max(newest, rank)
+		}
+	}
+
+	// An upgrade changes no price, and a product page shows a sale even if the cart finds a lower price.
+	prefersLowest := newest.IsNumbered() && in.Purpose != ForProductPage
+
+	return oldest != newest && (in.Project.NewestPriceList || prefersLowest)
+}
+
+// contestedRows returns the rows among some tiers that share a line with another list, newest first.
+func contestedRows(cart *Cart, bids *promo.Bids, count int, tier func(int) *Offer) (rows []listedRow) {
+	if !haveSeveralLists(cart.in, count, tier) {
+		return nil
+	}
+
+	const contested = ^offerterms.ListRank(0)
+
+	ranks := make([]offerterms.ListRank, len(cart.Stack.Result().Lines))
+	rows = make([]listedRow, 0, count)
+
+	for i := range count {
+		p := tier(i)
+		if !isListed(p) {
+			continue
+		}
+
+		row := listedRow{position: i, rank: offerterms.RankOf(p.Campaign, p.TierDocument), isSale: p.isSale()}
+		row.lines = bids.New(&cart.Stack, p.Discount, promo.Use{Competes: true}).Lines()
+		rows = append(rows, row)
+
+		for _, line := range row.lines {
+			if ranks[line] = cmp.Or(ranks[line], row.rank); ranks[line] != row.rank {
+				ranks[line] = contested
+			}
+		}
+	}
+
+	rows = slices.DeleteFunc(rows, func(row listedRow) bool {
+		return !slices.ContainsFunc(row.lines, func(line int) bool { return ranks[line] == contested })
+	})
+
+	slices.SortStableFunc(rows, func(a, b listedRow) int { return cmp.Compare(b.rank, a.rank) })
+
+	return rows
+}
+
+// overrule sets the overruled lines of contested rows.
+func overrule(cart *Cart, rows []listedRow) {
+	if cart.in.Project.NewestPriceList {
+		preferNewest(cart, rows)
+	} else {
+		preferLowest(cart, rows)
+	}
+}
+
+// preferNewest gives each line to the newest list that covers it.
+func preferNewest(cart *Cart, rows []listedRow) {
+	// The list that covers each line, for sales and for other rows. A row that excludes sale items yields to a sale.
+	lines := len(cart.Stack.Result().Lines)
+	ofSales, ofOthers := make([]offerterms.ListRank, lines), make([]offerterms.ListRank, lines)
+
+	for i := range rows {
+		row, owners := &rows[i], ofOthers
+		if row.isSale {
+			owners = ofSales
+		}
+
+		open := slices.DeleteFunc(slices.Clone(row.lines), func(line int) bool { return owners[line] > row.rank })
+		covered := row.cover(cart, open)
+
+		// A row that does not hold on its own must not apply on top of an older one either.
+		row.overruled = slices.DeleteFunc(slices.Clone(row.lines), func(line int) bool {
+			_, isCovered := slices.BinarySearch(covered, line)
+			return isCovered
+		})
+
+		for _, line := range covered {
+			ofOthers[line] = max(ofOthers[line], row.rank)
+
+			if !row.discount.ExcludeSaleItems {
+				ofSales[line] = max(ofSales[line], row.rank)
+			}
+		}
+	}
+}
+
+// cover returns those of some lines for which the row's conditions and budget hold. A price above the regular one
+// covers them too, but a multibuy only if the cart has a set.
+func (row *listedRow) cover(cart *Cart, lines []int) []int {
+	if row.discount == nil {
+		return nil
+	}
+
+	isPerUnit := row.discount.IsPerUnit()
+	if isPerUnit && row.budget == coupon.AmountMax {
+		return lines
+	}
+
+	if cart.in.Purpose == ForProductPage { // each line is a cart of its own
+		return slices.DeleteFunc(lines, func(line int) bool { return !isPerUnit || row.claim(cart, line).Saving > row.budget })
+	}
+
+	if claim := row.claim(cart, lines...); claim.Saving > row.budget || !isPerUnit && !claim.HasEffect() {
+		return nil
+	}
+
+	return lines
+}
+
+// claim returns what the row takes off some lines at their list prices.
+func (row *listedRow) claim(cart *Cart, lines ...int) promo.Claim {
+	pool := cart.Stack.Runs().In(unitsOn(cart, lines))
+	claim, _ := cart.Stack.BidWith(row.discount, promo.Use{Competes: true}).Claim(pool) // a decline saves nothing
+
+	return claim
+}
+
+func unitsOn(cart *Cart, lines []int) (set units.Set) {
+	for _, line := range lines {
+		if quantity := cart.Stack.Result().Lines[line].Quantity; quantity > 0 {
+			set = append(set, units.Span{Line: line, Count: quantity})
+		}
+	}
+
+	return set
+}
+
+// preferLowest keeps a sale and another row from applying on top of each other. Selection compares all other pairs.
+func preferLowest(cart *Cart, rows []listedRow) {
+	competes := func(row *listedRow) bool {
+		return row.discount != nil && row.discount.IsPerUnit() && !row.discount.ExcludeSaleItems
+	}
+
+	lines := len(cart.Stack.Result().Lines)
+	winners, savings := make([]*listedRow, lines), make([]int64, lines)
+
+	for i := range rows {
+		row := &rows[i]
+		if !competes(row) || row.claim(cart, row.lines...).Saving > row.budget {
+			continue
+		}
+
+		for _, line := range row.lines {
+			if saving := row.claim(cart, line).Saving; saving > savings[line] {
+				winners[line], savings[line] = row, saving
+			}
+		}
+	}
+
+	for i := range rows {
+		row := &rows[i]
+
+		for _, line := range row.lines {
+			if winner := winners[line]; winner != nil && competes(row) && winner.wouldStackWith(row) {
+				row.overruled = append(row.overruled, line)
+			}
+		}
+	}
+}
+
+// wouldStackWith ignores two rows from before format 8, whose prices an upgrade must not change.
+func (row *listedRow) wouldStackWith(other *listedRow) bool {
+	return row.isSale != other.isSale && row.rank != other.rank && max(row.rank, other.rank).IsNumbered()
+}
+
+// confine keeps a discount off some units.
+func confine(d *promo.Discount, overruled units.Set) *promo.Discount {
+	use := d.Use()
+	use.Excluded, use.Confined = units.Union(use.Excluded, overruled), true
+
+	return d.WithUse(use)
+}

@@ -1,0 +1,83 @@
+package pricing
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// rankPriceLists records the units on which a row of a price list gives way to another list. Screening applies that.
+func (r *Result) rankPriceLists(tiers []*Verdict) {
+	rows := contestedRows(&r.Cart, &r.memory.bids, len(tiers), func(i int) *Offer { return &tiers[i].Offer })
+	if len(rows) == 0 {
+		return
+	}
+
+	s := newScreener(r)
+	clear(s.limiter.pendingUsage)
+
+	trial := new(Verdict)
+
+	for i := range rows {
+		s.screenRow(&rows[i], tiers[rows[i].position], trial)
+	}
+
+	overrule(&r.Cart, rows)
+
+	for i := range rows {
+		row, p := &rows[i], tiers[rows[i].position]
+		p.Selection.overruled = unitsOn(&r.Cart, row.overruled)
+		p.Selection.isOverruled = len(row.overruled) == len(row.lines)
+
+		// A changed order keeps the prices of its sale.
+		if change := r.Cart.cartChange(); p.Held != nil {
+			p.Selection.overruled = r.Cart.Stack.Runs().In(p.Selection.overruled).NotIn(change.allButLast(change.added)).Set()
+		}
+	}
+}
+
+// screenRow sets the discount and budget of a row that can apply at list prices. It checks a copy in trial, because p is
+// screened again in its turn.
+func (s screener) screenRow(row *listedRow, p, trial *Verdict) {
+	switch {
+	case p.Held != nil && p.IsRunning():
+		row.discount, row.budget = p.Discount, coupon.AmountMax
+	case p.Held == nil && p.IsAutomaticTier():
+		trial.reset()
+		trial.copyFrom(&p.Offer)
+		trial.Selection = new(TierSelection)
+
+		s.checkAlone(trial)
+
+		if !trial.Check.Refuses {
+			row.discount, row.budget = trial.Selection.offer.Discount, trial.budgetLeft()
+		}
+	}
+}
+
+// applyPrecedence restricts the offer of a screened tier to the units that no other price list has.
+func applyPrecedence(in *Input, p *Verdict) {
+	state := p.Selection
+	if state.offer.Discount == nil || !isListed(&p.Offer) {
+		return
+	}
+
+	isOutOfScope := in.Promotions == OnlySales && !p.isSale() || in.Promotions == EarlierPromotions && in.Change != nil
+	onlyOverrules := isOutOfScope || offerterms.IsRegularPrice(p.Campaign, p.Discount)
+
+	switch isNew := p.Held == nil; {
+	case isNew && onlyOverrules:
+		state.offer.Discount, state.Lost = nil, wire.LostNoEffect
+	case isNew && state.isOverruled:
+		state.offer.Discount, state.Lost = nil, wire.LostOutbid
+	case len(state.overruled) > 0:
+		state.offer.Discount = confine(state.offer.Discount, state.overruled)
+	}
+}
+
+// mayBeAlternative is false for a row that an order change could otherwise apply without the list that overruled it.
+func mayBeAlternative(p *Verdict) bool {
+	isOverruled := p.Selection != nil && len(p.Selection.overruled) > 0
+
+	return !isOverruled && !offerterms.IsRegularPrice(p.Campaign, p.Discount)
+}

@@ -1,0 +1,265 @@
+package httpapi
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// listShop has products of 10.00, two stores, and a marketer whose price lists need approval.
+type listShop struct{ recommendedShop }
+
+func startListShop(t *testing.T, priceLists string) listShop {
+	t.Helper()
+
+	s := listShop{recommendedShop{startTeam(t, `{"campaigns":true}`)}}
+	s.admin(put, "/v1/project", `{"defaults":"2027-01","price_lists":"`+priceLists+`"}`)
+
+	for _, product := range listedProducts() {
+		s.admin(post, "/v1/products", `{"source_id":"`+product+`","price":1000}`)
+	}
+
+	for _, store := range []string{"north", "south"} {
+		s.admin(post, "/v1/branches", `{"source_id":"`+store+`","name":"`+store+`"}`)
+	}
+
+	key := s.admin(post, "/v1/keys", `{"role":"SHOP"}`)
+	s.sessions["SHOP"] = key["app_id"] + " " + key["app_token"]
+
+	return s
+}
+
+func listedProducts() []string { return []string{"TEA", "MUG", "CAP"} }
+
+func (s listShop) request(file string) string {
+	s.t.Helper()
+
+	return s.asks("ivo", post, importPlanPath, file)
+}
+
+// approve returns the job.
+func (s listShop) approve(request string) string {
+	s.t.Helper()
+
+	return s.has(s.call("olga", post, request+"/release", ""), jsonFields{"status": "done"})["result_id"]
+}
+
+func (s listShop) apply(files ...string) (lastJob string) {
+	s.t.Helper()
+
+	for _, file := range files {
+		lastJob = s.approve(s.request(file))
+	}
+
+	return lastJob
+}
+
+func undoPath(job string) string { return "/v1/promotion-plans/" + job + "/undo" }
+
+// prices returns what each of listedProducts costs in one cart. day and store may be empty.
+func (s listShop) prices(day, store string) (prices []string) {
+	s.t.Helper()
+
+	var header []string
+	if store != "" {
+		header = []string{"X-Scrip-Branch", store}
+	}
+
+	if day != "" {
+		day = `"dry":true,"now":"` + day + `T12:00:00Z",`
+	}
+
+	const cart = `"options":{"automatic_promotions":true},"order":{"items":[{"source_id":"TEA"},{"source_id":"MUG"},{"source_id":"CAP"}]}`
+
+	quote := s.call("first", post, "/v1/validations", "{"+day+cart+"}", header...)
+
+	for i := range listedProducts() {
+		prices = append(prices, quote[fmt.Sprintf("order.items.%d.subtotal_amount", i)])
+	}
+
+	return prices
+}
+
+func (s listShop) wantTea(want int) {
+	s.t.Helper()
+
+	if got := s.prices("", "")[0]; got != strconv.Itoa(want) {
+		s.t.Errorf("tea = %s, want %d", got, want)
+	}
+}
+
+func eachPriceRule(t *testing.T, test func(t *testing.T, s listShop, isNewest bool)) {
+	t.Helper()
+
+	for _, rule := range []string{wire.PriceListsLowest, wire.PriceListsNewest} {
+		t.Run(rule, func(t *testing.T) { test(t, startListShop(t, rule), rule == wire.PriceListsNewest) })
+	}
+}
+
+const salePrices = "SKU,Sale price,Start date\n"
+
+func TestListsThatWaitTogetherTakeEffectInOrderOfUpload(t *testing.T) {
+	for name, test := range map[string]struct {
+		running, older, newer string
+		newerFirst            bool
+		want                  int
+	}{
+		"later start":                      {"", "TEA,6.00,2020-01-01", "TEA,8.00,2020-01-08", false, 800},
+		"later start, approved first":      {"", "TEA,6.00,2020-01-01", "TEA,8.00,2020-01-08", true, 800},
+		"later start after a running list": {"TEA,5.00,2019-01-01", "TEA,6.00,2020-01-01", "TEA,8.00,2020-01-08", false, 800},
+		"correction":                       {"", "TEA,3.00,", "TEA,8.00,", false, 800},
+		"correction, approved first":       {"", "TEA,3.00,", "TEA,8.00,", true, 800},
+		"correction of an update":          {"TEA,6.00,", "TEA,3.00,", "TEA,8.00,", false, 800},
+		"correction to the running price":  {"TEA,6.00,", "TEA,3.00,", "TEA,6.00,", false, 600},
+		"correction to the regular price":  {"", "TEA,3.00,", "TEA,,\nMUG,8.00,", false, 1000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			eachPriceRule(t, func(t *testing.T, s listShop, _ bool) {
+				if test.running != "" {
+					s.apply(salePrices + test.running)
+				}
+
+				first, second := s.request(salePrices+test.older), s.request(salePrices+test.newer)
+				if retry := s.request(salePrices + test.newer); retry != second {
+					t.Errorf("a retry created %s, want %s", retry, second)
+				}
+
+				if test.newerFirst {
+					first, second = second, first
+				}
+
+				s.approve(first)
+				s.approve(second)
+				s.wantTea(test.want)
+			})
+		})
+	}
+}
+
+func TestUndoOfAPriceListNeedsApprovalOnlyIfAPriceFalls(t *testing.T) {
+	eachPriceRule(t, func(_ *testing.T, s listShop, _ bool) {
+		typo := s.apply(salePrices+"TEA,6.00,2020-01-01", salePrices+"TEA,1.00,2020-01-08")
+		undone := s.field(s.want(202, "ivo", post, undoPath(typo), ""), "async_action_id")
+		s.wantTea(600)
+
+		s.team.has(s.want(403, "ivo", post, undoPath(undone), ""), wire.KeyReleaseRequired)
+
+		raised := s.apply(salePrices + "TEA,8.00,2020-01-15")
+		s.approve(s.asks("ivo", post, undoPath(raised), ""))
+		s.wantTea(600)
+	})
+}
+
+func TestRestoringAStorewideRowNeedsApprovalWithoutACatalog(t *testing.T) {
+	s := listShop{recommendedShop{startTeam(t, `{"campaigns":true}`)}}
+	s.apply("Products,Discount %\n*,30\n")
+
+	ended := s.field(s.want(202, "ivo", post, "/v1/promotion-plans/bulk/matching", `{"action":"end","all":true}`), "async_action_id")
+	s.team.has(s.want(403, "ivo", post, undoPath(ended), ""), wire.KeyReleaseRequired)
+}
+
+func TestRowsOfTwoListsNeverStack(t *testing.T) {
+	eachPriceRule(t, func(t *testing.T, s listShop, isNewest bool) {
+		// Each list names other products than its predecessor, which therefore keeps running.
+		s.apply("SKU,Discount %\nTEA,30\n", "SKU,Sale price\nTEA|MUG,8.00\n", "SKU,Discount %\nMUG,10\n")
+
+		cart, page, other, switched := "700 800 1000", jsonFields{"data.0.sale_price": "800", "data.1.sale_price": "800"}, "newest", "800"
+		if isNewest {
+			cart, page["data.1.sale_price"], other, switched = "800 900 1000", "1000", "lowest", "700"
+		}
+
+		if got := strings.Join(s.prices("", ""), " "); got != cart {
+			t.Errorf("cart = %s, want %s", got, cart)
+		}
+
+		s.post("/v1/prices", `{"order":{"items":[{"source_id":"TEA"},{"source_id":"MUG"}]}}`, page)
+		s.has(s.call("olga", get, "/v1/promotion-plans/price-lists/preview", ""), jsonFields{
+			"price_lists": other, "products_count": "2", "prices.0.id": "TEA", "prices.0.amount_before": cart[:3], "prices.0.amount_after": switched,
+		})
+
+		s.admin(put, "/v1/project", `{"price_lists":"`+other+`"}`)
+		s.has(jsonFields{"tea": s.prices("", "")[0]}, jsonFields{"tea": switched})
+	})
+}
+
+func TestCorrectionSurvivesTheUndoOfItsMistake(t *testing.T) {
+	s := startListShop(t, wire.PriceListsNewest)
+
+	mistake := s.apply(salePrices + "TEA,1.00,\nMUG,8.00,")
+	correction := s.request(salePrices + "TEA,7.00,\nMUG,8.00,")
+
+	s.want(202, "ivo", post, undoPath(mistake), "")
+	s.approve(correction)
+
+	if got := strings.Join(s.prices("", ""), " "); got != "700 800 1000" {
+		t.Errorf("cart = %s, want 700 800 1000", got)
+	}
+}
+
+func TestUndoNeedsApprovalIfAPriceMayFall(t *testing.T) {
+	for name, files := range map[string][]string{
+		"no catalog price":     {"SKU,Sale price\nRUG,60.00\n", "SKU,Discount %\nRUG,50\n"},
+		"unit beyond multibuy": {"SKU,Sale price\nTEA,6.00\n", "SKU,type,value,quantity\nTEA,bundle_price,15.00,3\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startListShop(t, wire.PriceListsNewest)
+			s.admin(post, "/v1/products", `{"source_id":"RUG"}`)
+
+			s.team.has(s.want(403, "ivo", post, undoPath(s.apply(files...)), ""), wire.KeyReleaseRequired)
+		})
+	}
+}
+
+func TestRepeatedChangeKeepsThePricesOfTwoLists(t *testing.T) {
+	const change = `{"options":{"automatic_promotions":true},"order":{"items":[{"source_id":"TEA","quantity":%d}]}}`
+
+	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
+		for name, newer := range map[string]string{"overruled": "SKU,Sale price\nTEA|MUG,8.00\n", "postponed": "SKU,Sale price,To\nTEA,8.00,2090-01-01\n"} {
+			t.Run(repricing+"/"+name, func(t *testing.T) {
+				s := startListShop(t, wire.PriceListsNewest)
+				s.admin(put, "/v1/project", `{"repricing":"`+repricing+`"}`)
+
+				s.apply("SKU,Sale price\nTEA,6.00\n")
+				s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
+					"order":{"source_id":"o","status":"PAID","items":[{"source_id":"TEA","quantity":3}]}}`, jsonFields{"order.total_amount": "1800"})
+				s.apply(newer)
+
+				for i, step := range []struct{ quantity, due int }{{4, 800}, {4, 0}, {5, 800}, {3, -1600}} {
+					want := jsonFields{"difference_due": strconv.Itoa(step.due)}
+					s.post("/v1/orders/o/changes", fmt.Sprintf(change, step.quantity), want, "Idempotency-Key", fmt.Sprint("change-", i))
+				}
+			})
+		}
+	}
+}
+
+func TestOverruledRowStaysOffItsUnitsAfterTheSale(t *testing.T) {
+	const (
+		tea, mug, hat = `{"source_id":"TEA"}`, `{"source_id":"MUG"}`, `{"source_id":"CAP"}`
+		code          = `{"discount":{"type":"AMOUNT","amount_off":100,"effect":"APPLY_TO_ITEMS_BY_QUANTITY","applicable_to":[{"source_id":"TEA"}]}}`
+	)
+
+	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
+		for name, after := range map[string]func(s listShop){
+			"return":   func(s listShop) { s.refunds(`{"policy":"RECOMPUTE","items":[{"source_id":"CAP"}]}`, 500) },
+			"removal":  func(s listShop) { s.changes(tea+","+mug, -500) },
+			"addition": func(s listShop) { s.changes(`{"source_id":"TEA","quantity":2},`+mug+","+hat, 700) },
+			"blank":    func(s listShop) { s.changes(tea+`,{"source_id":"MUG","quantity":2},`+hat, 1000) },
+		} {
+			t.Run(repricing+"/"+name, func(t *testing.T) {
+				s := startListShop(t, wire.PriceListsNewest)
+				s.admin(put, "/v1/project", `{"repricing":"`+repricing+`"}`)
+				s.admin(post, "/v1/vouchers/ONE", code)
+
+				s.apply("Products,Discount %\n*,50\n", "SKU,Sale price\nTEA,4.00\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01\nMUG,,")
+
+				s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},"redeemables":[{"object":"voucher","id":"ONE"}],
+					"order":{"source_id":"o","status":"PAID","items":[`+tea+","+mug+","+hat+`]}}`, jsonFields{"order.total_amount": "2200"})
+				after(s)
+			})
+		}
+	}
+}
