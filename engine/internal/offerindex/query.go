@@ -76,6 +76,10 @@ func (ix *Index) eachEntry() iter.Seq2[uint32, *Entry] {
 
 // appendPosted appends the entries under the cart's keys whose rules the cart may meet.
 func (ix *Index) appendPosted(found []*Entry, table *postings.Table, s *Search) []*Entry {
+	if table.Len() == 0 {
+		return found
+	}
+
 	s.ids = postings.Distinct(table.AppendIDs(s.ids[:0], s.keys...))
 
 	return slices.DeleteFunc(ix.appendEntries(found, s.ids), func(e *Entry) bool { return !s.meets(e.ruleNeeds) })
