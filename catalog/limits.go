@@ -16,7 +16,8 @@ const (
 	// snapshot.
 	CampaignsMax = 100_000
 	// LiveTiersMax bounds a project's running and scheduled promotion tiers, and thus the offer index
-	// and the work for a cart that matches every tier.
+	// and the work for a cart that matches every tier. Rows that are Listing.Newest count only
+	// against CampaignsMax.
 	LiveTiersMax = 10_000
 	// ProductsMax bounds the products and SKUs together, and ProductBytesMax their encoded size.
 	ProductsMax     = 1_000_000

@@ -130,28 +130,24 @@ func (r *root) advanceTo(now int64) {
 }
 
 func (r *root) setTierLive(tier *Document, live bool) {
-	key := keyPair(tier.Project, tier.Ordinal)
-
-	switch _, wasLive := r.liveTiers.Get(key); {
-	case live && !wasLive:
-		r.liveTiers = r.liveTiers.Put(key, tier)
-		r.liveTierCount = tally(r.liveTierCount, tier.Project, 1)
-	case wasLive && !live:
-		r.liveTiers = r.liveTiers.Delete(key)
-		r.liveTierCount = tally(r.liveTierCount, tier.Project, -1)
-	}
+	setCounted(&r.liveTiers, &r.liveTierCount, tier, live)
 }
 
 func (r *root) setTierListed(tier *Document, listed bool) {
-	key := key32(tier.Ordinal)
+	setCounted(&r.listedTiers, &r.listedTierCount, tier, listed)
+}
 
-	switch _, wasListed := r.listedTiers.Get(key); {
-	case listed && !wasListed:
-		r.listedTiers = r.listedTiers.Put(key, tier)
-		r.listedTierCount = tally(r.listedTierCount, tier.Project, 1)
-	case wasListed && !listed:
-		r.listedTiers = r.listedTiers.Delete(key)
-		r.listedTierCount = tally(r.listedTierCount, tier.Project, -1)
+// setCounted adds a tier to an index or removes it, and keeps the count of its project.
+func setCounted(index *tree[Document], counts *tree[int], tier *Document, isMember bool) {
+	key := keyPair(tier.Project, tier.Ordinal)
+
+	switch _, wasMember := index.Get(key); {
+	case isMember && !wasMember:
+		*index = index.Put(key, tier)
+		*counts = tally(*counts, tier.Project, 1)
+	case wasMember && !isMember:
+		*index = index.Delete(key)
+		*counts = tally(*counts, tier.Project, -1)
 	}
 }
 

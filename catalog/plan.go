@@ -269,7 +269,7 @@ func (x *txn) putPromotion(change *PromotionChange, listing *Listing) (*Campaign
 	return m, reply.Outcome
 }
 
-// restore returns those of some rows that were withdrawn.
+// restore reverses the withdrawal of some rows, and returns those that it has changed.
 func (x *txn) restore(project uint32, rows []uint32) (restored []uint32) {
 	for _, ordinal := range rows {
 		if m := x.campaign(project, ordinal); m != nil && m.Listing.isWithdrawn() {

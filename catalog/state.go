@@ -73,7 +73,7 @@ type root struct {
 	liveCampaigns     tree[Campaign]     // by project and ordinal
 	liveTiers         tree[Document]     // by project and ordinal
 	liveTierCount     tree[int]          // by project
-	listedTiers       tree[Document]     // the live tiers of rows that are Listing.Newest, by ordinal
+	listedTiers       tree[Document]     // the live tiers of rows that are Listing.Newest, by project and ordinal
 	listedTierCount   tree[int]          // by project
 	deadlines         nameTree[deadline] // by time and campaign
 	campaignDeadlines tree[deadline]     // by campaign

@@ -79,7 +79,9 @@ func (s *shop) stateOf(p *promotion) priceState {
 	start, end := max(t.Start, t.Tier.Start), min(cmp.Or(t.End, t.Tier.End), cmp.Or(t.Tier.End, t.End))
 
 	hasEnded := end != 0 && end <= s.view.Time()
-	if !t.Active || t.Tier.Off || p.campaign.Draft || hasEnded || isRegularPrice(t) {
+	isEnabled := t.Active && !t.Tier.Off && !p.campaign.Draft
+
+	if !isEnabled || hasEnded || isRegularPrice(t) {
 		return priceState{}
 	}
 

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// Rows of different price lists never both reduce a unit. Before selection, one list keeps the others off the lines
-// that they share (docs/adr/0083). For a product of 10.00 with an older row of 30% off, and a newer sale price of 8.00:
+// Before selection, one price list keeps the others off the lines that they share (docs/adr/0083). For a product of
+// 10.00 with an older row of 30% off, and a newer sale price of 8.00:
 //
 //	the newest list sets the price   8.00
 //	otherwise                        7.00, the lower of the two

@@ -70,7 +70,7 @@ func (m *merchandiser) planAndSell() []Operation {
 	)
 }
 
-// maybeSwitchPrecedence also adds a row for all products, which later lists overrule in part.
+// maybeSwitchPrecedence also adds a row for all planned products, which later lists overrule in part.
 func (m *merchandiser) maybeSwitchPrecedence() []Operation {
 	if m.seed < FirstGrocerSeed || !m.rules.chance(40) {
 		return nil
