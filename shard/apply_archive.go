@@ -5,6 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Archive removes old records and their index entries from the state. They remain in the history, a
@@ -40,31 +42,31 @@ type History interface {
 	Durable() uint64
 }
 
-func (r *Archive) fields(c *coder) *coder {
-	c.u64(&r.Seq)
-	if c.more(r.Witness != 0 || r.Early) {
-		c.u64(&r.Witness)
-		if c.more(r.Early) {
-			c.bool(&r.Early)
-			c.check(r.Early && r.Witness == 0, "early archive")
+func (r *Archive) fields(c *codec.Coder) *codec.Coder {
+	c.U64(&r.Seq)
+	if c.More(r.Witness != 0 || r.Early) {
+		c.U64(&r.Witness)
+		if c.More(r.Early) {
+			c.Bool(&r.Early)
+			c.Check(r.Early && r.Witness == 0, "early archive")
 		}
-		c.check(r.Early || r.Witness > r.Seq, "witness")
+		c.Check(r.Early || r.Witness > r.Seq, "witness")
 	}
 	return c
 }
 
 // AppendArchive appends the body to dst.
-func AppendArchive(dst []byte, r *Archive) []byte { return r.fields(newEncoder(dst)).out }
+func AppendArchive(dst []byte, r *Archive) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // isOld reports whether the record's idempotency key has expired.
 func (j *journal) isOld(seq uint64, now int64) bool {
-	return seq <= j.rows.len() && now >= j.at(seq).stamp()+coupon.KeyMemoryMillis
+	return seq <= j.rows.len() && now >= j.at(seq).Stamp()+coupon.KeyMemoryMillis
 }
 
 // applyArchive is idempotent and writes no record. Reply.Seq is the last archived record.
 func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	var q Archive
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	j := &s.journal
@@ -86,7 +88,7 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	chain := j.archivedChain
 	for seq := j.archived + 1; seq <= q.Seq; seq++ {
 		f := j.at(seq)
-		chain = chainDigest(chain, f)
+		chain = record.ChainDigest(chain, f)
 		s.accountRecord(f, -1)
 		s.unindexRecord(f)
 	}
@@ -101,17 +103,17 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 }
 
 // unindexRecord removes a record from all indexes. No stripe may be held.
-func (s *Shard) unindexRecord(f encodedRecord) {
-	slot := f.id().Slot
+func (s *Shard) unindexRecord(f record.Encoded) {
+	slot := f.ID().Slot
 	p := s.lock(slot)
 	defer p.mu.Unlock()
 	t := &s.slots[slot]
-	invariant.Check(eventSeq(t.events.at(t.a, uint64(t.archived), eventRowBytes)) == f.seq(), "S11: a slot's events are archived out of order")
+	invariant.Check(eventSeq(t.events.at(t.a, uint64(t.archived), eventRowBytes)) == f.Seq(), "S11: a slot's events are archived out of order")
 	t.archived++
 	s.unindexReceipt(f)
 	s.unindexOrder(f)
-	if kind := f.reversalKind(); kind == KindRollback || kind == KindReturn {
-		t.rollbacks.remove(t.a, seqHash(unpackID(f.anchor()).Seq), f.seq())
+	if kind := f.ReversalKind(); kind == KindRollback || kind == KindReturn {
+		t.rollbacks.remove(t.a, codec.SeqHash(codec.UnpackID(f.Anchor()).Seq), f.Seq())
 	}
 }
 
@@ -135,7 +137,7 @@ func (s *Shard) freeRecords(end uint64) {
 	for j.freed < end {
 		row := j.rows.at(j.a, j.freed, journalRowBytes)
 		f := j.at(j.freed + 1)
-		t := &s.slots[f.id().Slot]
+		t := &s.slots[f.ID().Slot]
 		t.events.drop(t.a, uint64(t.archived), eventRowBytes)
 		j.bytes -= int64(len(f))
 		j.arenaOf(j.freed+1).Free(refAt(row), recordBlock(len(f)))
@@ -225,9 +227,9 @@ func (s *Shard) Archivable(now int64) (seq uint64, all int64) {
 	defer j.mu.RUnlock()
 	end := j.rows.len()
 	seq = j.newestOld(j.archived, end, now)
-	if seq < end && j.at(seq+1).stamp() > now {
+	if seq < end && j.at(seq+1).Stamp() > now {
 		// Skip records stamped before time was turned back.
-		after := seq + 1 + uint64(sort.Search(int(end-seq-1), func(i int) bool { return j.at(seq+2+uint64(i)).stamp() <= now }))
+		after := seq + 1 + uint64(sort.Search(int(end-seq-1), func(i int) bool { return j.at(seq+2+uint64(i)).Stamp() <= now }))
 		if old := j.newestOld(after, end, now); old > after {
 			seq = old
 		}
@@ -247,4 +249,4 @@ func (s *Shard) AppendEncoded(dst []byte, seq uint64) []byte {
 }
 
 // Chain extends a running digest by one record; see Archived.
-func Chain(chain uint64, encoded []byte) uint64 { return chainDigest(chain, encoded) }
+func Chain(chain uint64, encoded []byte) uint64 { return record.ChainDigest(chain, encoded) }

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // campaignState holds a campaign's defaults, fence and counters. It is guarded by meta.
@@ -74,7 +75,7 @@ func (s *Shard) countCampaign(ordinal uint32, f func(*campaignState)) {
 // applyCampaign creates or ends a campaign. It is idempotent.
 func (s *Shard) applyCampaign(h *Header, body []byte, r *Reply) error {
 	var q Campaign
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if q.Ordinal >= campaignsMax || q.Project >= projectsMax || s.reserveExhausted(recordOverheadMax) {
@@ -125,7 +126,7 @@ func (s *Shard) growMeta(campaign, project uint32) {
 // applyFence raises a fence; a lower one changes nothing (P7).
 func (s *Shard) applyFence(_ *Header, body []byte, r *Reply) error {
 	var q Fence
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	s.meta.Lock()

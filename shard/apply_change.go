@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Enable, Update, Delete and Balance share their initial checks and each end in one record.
@@ -61,7 +63,7 @@ func (s *Shard) finishChange(h *Header, ordinal uint32, row codeRow, rec *Record
 
 func (s *Shard) applyEnable(h *Header, body []byte, r *Reply) error {
 	var q Enable
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -87,7 +89,7 @@ func (s *Shard) applyEnable(h *Header, body []byte, r *Reply) error {
 
 func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 	var q Update
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -169,7 +171,7 @@ func (sp *Spec) patch(set *Spec, clear SpecMask) {
 
 func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
 	var q Delete
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -197,7 +199,7 @@ func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
 // applyBalance adjusts a card's balance within [0, coupon.AmountMax].
 func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	var q Balance
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -217,7 +219,7 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
 		return nil
 	}
-	if q.Amount < 0 && sum < s.reservations.credits[packPlace(h.Slot, q.Ordinal)] {
+	if q.Amount < 0 && sum < s.reservations.credits[record.PackPlace(h.Slot, q.Ordinal)] {
 		r.Outcome, r.Balance = coupon.LockedBySession, v.Balance
 		return nil
 	}
@@ -229,9 +231,9 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	extra.put(extraIssued, issued)
 	moved := s.moveLots(row, v, &q)
 	rec := s.newRecord(h)
-	rec.Gift, rec.Details = q.Amount, appendLots(q.Details[:len(q.Details):len(q.Details)], moved)
+	rec.Gift, rec.Details = q.Amount, record.AppendLots(q.Details[:len(q.Details):len(q.Details)], moved)
 	debt := min(v.Debt+q.Debt, coupon.AmountMax)
-	rec.Details = appendDebt(rec.Details, debt-v.Debt, debt)
+	rec.Details = record.AppendDebt(rec.Details, debt-v.Debt, debt)
 	if debt != v.Debt {
 		s.setDebt(h.Slot, q.Ordinal, row, debt)
 	}
@@ -249,14 +251,14 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 
 // moveLots applies a balance change to the card's lots and returns the lots moved. v is the card
 // before the change. The stripe must be held.
-func (s *Shard) moveLots(row codeRow, v *CodeView, q *Balance) (moved lots) {
+func (s *Shard) moveLots(row codeRow, v *CodeView, q *Balance) (moved record.Lots) {
 	all := v.lots
 	switch {
 	case q.Amount < 0 && all != nil:
-		all, moved = all.take(-q.Amount, q.Until)
+		all, moved = all.Take(-q.Amount, q.Until)
 	case q.Amount > 0 && q.Until != 0:
-		moved = lots(nil).with(q.Until, q.Amount)
-		all = all.with(q.Until, q.Amount)
+		moved = record.Lots(nil).With(q.Until, q.Amount)
+		all = all.With(q.Until, q.Amount)
 	default:
 		return nil
 	}

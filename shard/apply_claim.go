@@ -2,6 +2,8 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Claim binds an idempotency key to a request before its first change. It is needed when the
@@ -16,30 +18,30 @@ type Claim struct {
 // expires at most this long, plus one command lifetime, before the receipts written under it.
 const claimFreshMillis = coupon.CommandMillisMax
 
-func (r *Claim) fields(c *coder) *coder {
-	c.u32(&r.Project, &r.Campaign)
+func (r *Claim) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project, &r.Campaign)
 	return c
 }
 
 // AppendClaim appends the body to dst.
-func AppendClaim(dst []byte, r *Claim) []byte { return r.fields(newEncoder(dst)).out }
+func AppendClaim(dst []byte, r *Claim) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // applyClaim stores one claim per key. A retry renews an old claim, so that a request that succeeds
 // hours later still has its key retained for a full day.
 func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	var q Claim
-	if err := q.fields(newDecoder(body)).end(); err != nil || h.Key.IsZero() {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil || h.Key.IsZero() {
 		return err
 	}
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
-	old := s.receipt(s.now, KindClaim, h.Slot, claimAnchor, h.Key)
+	old := s.receipt(s.now, KindClaim, h.Slot, record.ClaimAnchor, h.Key)
 	if old == nil {
 		old = s.carriedReceipt(h)
 	}
 	if old != nil {
 		err := s.replayReceipt(old, h, r)
-		if err != nil || r.Outcome != coupon.OK || s.now < old.stamp()+claimFreshMillis {
+		if err != nil || r.Outcome != coupon.OK || s.now < old.Stamp()+claimFreshMillis {
 			return err
 		}
 	}
@@ -63,14 +65,11 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// claimAnchor is constant because slot and key identify a claim.
-const claimAnchor = 0
-
 // indexClaim makes f the only claim for its key, so that a restored shard finds the same one (S1).
 // The stripe must be held.
-func (s *Shard) indexClaim(slot uint16, f encodedRecord) {
-	if old := s.receipt(s.now, KindClaim, slot, claimAnchor, f.key()); old != nil {
-		s.slots[slot].receipts.remove(s.arenaOf(slot), receiptHash(f.key(), claimAnchor), old.seq())
+func (s *Shard) indexClaim(slot uint16, f record.Encoded) {
+	if old := s.receipt(s.now, KindClaim, slot, record.ClaimAnchor, f.Key()); old != nil {
+		s.slots[slot].receipts.remove(s.arenaOf(slot), record.ReceiptHash(f.Key(), record.ClaimAnchor), old.Seq())
 	}
 	s.indexReceipt(slot, f)
 }
@@ -82,5 +81,5 @@ func (s *Shard) Claimed(slot uint16, key coupon.Hash, rec *Record) bool {
 	}
 	p := s.rlock(slot)
 	defer p.mu.RUnlock()
-	return s.receipt(s.time.Load(), KindClaim, slot, claimAnchor, key).copyTo(rec)
+	return s.receipt(s.time.Load(), KindClaim, slot, record.ClaimAnchor, key).CopyTo(rec)
 }

@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"encoding/binary"
-
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // applyCustomer creates a customer, or replaces their profile and adds identifiers and merges.
@@ -109,7 +109,7 @@ func (s *Shard) changeCustomer(h *Header, q *Customer, row customerRow, ordinal 
 	rec := s.newRecord(h)
 	rec.Project, rec.Ordinal, rec.Customer = q.Project, ordinal, id
 	if len(q.Merged) > 0 {
-		rec.Details = appendMerged(rec.Details, q.Merged)
+		rec.Details = record.AppendMerged(rec.Details, q.Merged)
 	}
 	s.commit(h.Slot, rec)
 	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
@@ -215,7 +215,7 @@ func (s *Shard) createCustomer(h *Header, q *Customer) coupon.ID {
 	id := s.commit(slot, rec)
 	s.indexReceipt(slot, s.journal.at(rec.Seq))
 	row := customerRow(b)
-	appendHash(row[:0], q.Source)
+	codec.AppendHash(row[:0], q.Source)
 	row.put64(16, id.Seq)
 	row.put32(88, q.Project)
 	row.put64(24, uint64(s.now))
@@ -231,20 +231,4 @@ func (s *Shard) createCustomer(h *Header, q *Customer) coupon.ID {
 	t.customerIndex.add(t.a, q.Source.Lo, uint64(ordinal))
 	s.addNames(row, q.Names, id)
 	return id
-}
-
-func appendMerged(details []byte, merged []Merged) []byte {
-	var ids []byte
-	for _, m := range merged {
-		ids = binary.LittleEndian.AppendUint64(ids, packID(m.ID))
-	}
-	return AppendDetail(details, TagMerged, ids)
-}
-
-// MergedInto appends to dst the IDs that rec merged into its customer.
-func MergedInto(dst []coupon.ID, rec *Record) []coupon.ID {
-	for b := DetailOf(rec.Details, TagMerged); len(b) >= 8; b = b[8:] {
-		dst = append(dst, unpackID(binary.LittleEndian.Uint64(b)))
-	}
-	return dst
 }

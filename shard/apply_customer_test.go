@@ -34,7 +34,7 @@ func TestNameAndMergeLimits(t *testing.T) {
 		if i == PersonsMax-1 {
 			want = coupon.CapacityExceeded
 		}
-		if o := change(Customer{Merged: []Merged{{create(fmt.Sprint("guest", i)), 1}}}); o != want {
+		if o := change(Customer{Merged: []Merged{{ID: create(fmt.Sprint("guest", i)), Version: 1}}}); o != want {
 			t.Fatalf("merge %d: %v", i+1, o)
 		}
 	}
@@ -68,7 +68,7 @@ func TestGuestsAreCountedOnce(t *testing.T) {
 			t.Fatalf("%d uses after %d merges, want 3", n, merged)
 		}
 		if merged < 2 { // first the guests with each other, then with the customer
-			q := &Customer{Project: 1, ID: ids[1-merged], Merged: []Merged{{ids[2-merged], uint32(1 + merged)}}}
+			q := &Customer{Project: 1, ID: ids[1-merged], Merged: []Merged{{ID: ids[2-merged], Version: uint32(1 + merged)}}}
 			if r := w.apply(AppendCustomer(w.header(KindCustomer, q.ID.Slot, ""), q)); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}

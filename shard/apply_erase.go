@@ -4,13 +4,15 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // applyForget erases a customer with all their IDs and identifiers. The rows remain as tombstones.
 // Destroying the data key makes the copies in the log unreadable.
 func (s *Shard) applyForget(h *Header, body []byte, r *Reply) error {
 	var q Forget
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if !s.owns(q.ID.Slot) {
@@ -43,7 +45,7 @@ func (s *Shard) applyForget(h *Header, body []byte, r *Reply) error {
 		names = s.identifierLocations(names, person)
 	}
 	for _, place := range names {
-		slot, _ := unpackPlace(place)
+		slot, _ := record.UnpackPlace(place)
 		stripes.add(slot)
 	}
 	s.lockAll(&stripes)
@@ -82,7 +84,7 @@ func (s *Shard) recordErasure(id coupon.ID, stamp int64) {
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	_, row := s.erasures.add(s.common, erasureRowBytes)
-	binary.LittleEndian.PutUint64(row, packID(id))
+	binary.LittleEndian.PutUint64(row, codec.PackID(id))
 	binary.LittleEndian.PutUint64(row[8:], uint64(stamp))
 	s.grow(erasureRowBytes)
 }
@@ -108,5 +110,5 @@ func (s *Shard) Forgotten(i uint32) (Forgotten, bool) {
 		return Forgotten{}, false
 	}
 	row := s.erasures.at(s.common, i, erasureRowBytes)
-	return Forgotten{ID: unpackID(binary.LittleEndian.Uint64(row)), Stamp: int64(binary.LittleEndian.Uint64(row[8:]))}, true
+	return Forgotten{ID: codec.UnpackID(binary.LittleEndian.Uint64(row)), Stamp: int64(binary.LittleEndian.Uint64(row[8:]))}, true
 }

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // What an Excess has charged to each limit, and its cost, are kept in meters of their own: its holdings. A
 // statement moves each holding to its new total, and the limit by the same difference. Racing returns and
@@ -8,7 +11,7 @@ import "github.com/scrip-engine/scrip/coupon"
 
 // holdingOf returns the name of the holding of a limit's meter. The holding of the cost is Account itself.
 func (e *Excess) holdingOf(meter coupon.Hash) coupon.Hash {
-	return coupon.Hash{Hi: seqHash(e.Account.Hi ^ seqHash(meter.Hi)), Lo: seqHash(e.Account.Lo ^ meter.Lo)}.In(e.Account.Slot())
+	return coupon.Hash{Hi: codec.SeqHash(e.Account.Hi ^ codec.SeqHash(meter.Hi)), Lo: codec.SeqHash(e.Account.Lo ^ meter.Lo)}.In(e.Account.Slot())
 }
 
 // excessFence returns the highest fence of the campaigns whose limits the statements have.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Historical redemptions are imported during a migration, so that existing customers do not count
@@ -31,7 +32,7 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	ok := len(r.Parts) == 1 && r.Name == 0 && r.Session.IsZero() && r.Parts[0].isHistorical()
 	for i := range r.Parts[0].Takes {
 		t := &r.Parts[0].Takes[i]
-		ok = ok && t.Measure.ignoresAmounts() && !t.Meter.IsZero()
+		ok = ok && record.IgnoresAmounts(t.Measure) && !t.Meter.IsZero()
 	}
 	if !ok {
 		return fmt.Errorf("historical redemption: %w", ErrFormat)

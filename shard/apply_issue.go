@@ -6,12 +6,14 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // applyCreate issues one code. Its idempotency key is scoped to the code's text.
 func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	var q Create
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if q.Code.Hash.Slot() != h.Slot {
@@ -77,7 +79,7 @@ func (s *Shard) createCode(h *Header, q *Create, old codeRow, ordinal uint32) *R
 
 // receiptOfCreate returns the code's creation record if it is the receipt for key. row may be nil
 // or deleted.
-func (s *Shard) receiptOfCreate(now int64, row codeRow, key coupon.Hash) encodedRecord {
+func (s *Shard) receiptOfCreate(now int64, row codeRow, key coupon.Hash) record.Encoded {
 	if row == nil || key.IsZero() {
 		return nil
 	}
@@ -138,18 +140,20 @@ func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 			return err
 		}
 		if o != coupon.OK {
-			s.failed = append(s.failed, FailedRow{uint32(i), o})
+			s.failed = append(s.failed, FailedRow{Row: uint32(i), Outcome: o})
 			continue
 		}
-		s.marked = appendMarked(s.marked, at, &q.Codes[i].Spec)
+		if sp := &q.Codes[i].Spec; sp.has(SpecDisabled | SpecHolder) {
+			s.marked = record.AppendMarked(s.marked, Marked{Offset: at, Off: sp.has(SpecDisabled), Holder: sp.Holder})
+		}
 		s.noteIssued(h, q.Campaign, &q.Codes[i].Spec)
 	}
 	rec := s.newRecord(h)
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Uses = q.Project, q.Campaign, first, int64(s.order.n-first)
-	rec.Details = AppendDetail(rec.Details, TagFailedRows, appendFailed(nil, s.failed))
+	rec.Details = AppendDetail(rec.Details, TagFailedRows, record.AppendFailed(nil, s.failed))
 	rec.Details = AppendDetail(rec.Details, TagJob, binary.LittleEndian.AppendUint64(nil, q.Job))
 	rec.Details = AppendDetail(rec.Details, TagMarked, s.marked)
-	rec.Details = AppendDetail(rec.Details, TagIssued, appendIssued(nil, s.issued))
+	rec.Details = AppendDetail(rec.Details, TagIssued, record.AppendIssued(nil, s.issued))
 	p := s.lock(h.Slot)
 	s.commit(h.Slot, rec)
 	p.mu.Unlock()
@@ -305,7 +309,7 @@ func (s *Shard) issue(issue, campaign uint32, n *NewCode, dead codeRow, deadOrdi
 	t.codeIndex.add(t.a, n.Hash.Lo, uint64(ordinal))
 	s.meta.Lock()
 	_, place := s.order.add(s.common, orderRowBytes)
-	binary.LittleEndian.PutUint32(place, packPlace(slot, ordinal))
+	binary.LittleEndian.PutUint32(place, record.PackPlace(slot, ordinal))
 	s.meta.Unlock()
 	s.countCampaign(campaign, func(c *campaignState) { c.codes++ })
 	if n.Spec.Opening != nil {
@@ -314,4 +318,41 @@ func (s *Shard) issue(issue, campaign uint32, n *NewCode, dead codeRow, deadOrdi
 		}
 	}
 	return ordinal
+}
+
+// noteIssued adds a card to the chunk's sorted totals.
+func (s *Shard) noteIssued(h *Header, campaign uint32, sp *Spec) {
+	gift, currency, ok := s.initialBalance(campaign, sp)
+	if !ok || h.Flags&FlagIssued == 0 {
+		return
+	}
+	if sp.Opening != nil && sp.has(SpecGift) {
+		gift = sp.Opening.Balance
+	}
+	s.issued = record.AddIssued(s.issued, Issued{Currency: currency, Origin: sp.Mask.Origin(), Amount: gift})
+}
+
+// lastChunkSucceeded reports whether the job's newest chunk is in memory and had no failures.
+func (s *Shard) lastChunkSucceeded(job *jobState) bool {
+	f := s.journal.read(job.last)
+	var rec Record
+	return f != nil && DecodeRecord(f, &rec) == nil && len(DetailOf(rec.Details, TagFailedRows)) == 0
+}
+
+// replayChunk replies to a duplicate chunk. Failures are available only for the newest chunk, which
+// is the one a resumed job resends.
+func (s *Shard) replayChunk(job *jobState, chunk uint32, r *Reply) error {
+	*r = Reply{Outcome: coupon.OK, Replayed: true, Stamp: s.now}
+	if chunk != job.chunk {
+		return nil
+	}
+	f := s.journal.read(job.last)
+	if r.Seq = job.last; f == nil {
+		return nil // archived; the caller reads the history
+	}
+	var rec Record
+	if err := DecodeRecord(f, &rec); err != nil {
+		return err
+	}
+	return ReplayChunk(&rec, r)
 }

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // Queue messages are deduplicated permanently: by the shard while the record is in memory, and
 // afterward by the consumer, which checks the history before proposing. A message is recorded
@@ -66,13 +69,13 @@ func (s *Shard) recordMessage(h *Header, m *Message, changeID coupon.ID) *Record
 }
 
 // indexMessage indexes a message until its record is archived. The stripe must be held.
-func (s *Shard) indexMessage(slot uint16, f encodedRecord) {
-	s.slots[slot].receipts.add(s.arenaOf(slot), receiptHash(f.key(), messageAnchor), f.seq())
+func (s *Shard) indexMessage(slot uint16, f record.Encoded) {
+	s.slots[slot].receipts.add(s.arenaOf(slot), record.ReceiptHash(f.Key(), messageAnchor), f.Seq())
 }
 
-func (s *Shard) message(slot uint16, key coupon.Hash) (found encodedRecord) {
-	s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(key, messageAnchor), func(seq uint64) bool {
-		if f := s.journal.read(seq); f != nil && f.kind() == KindMessage && f.key() == key {
+func (s *Shard) message(slot uint16, key coupon.Hash) (found record.Encoded) {
+	s.slots[slot].receipts.find(s.arenaOf(slot), record.ReceiptHash(key, messageAnchor), func(seq uint64) bool {
+		if f := s.journal.read(seq); f != nil && f.Kind() == KindMessage && f.Key() == key {
 			found = f
 		}
 		return found != nil
@@ -87,7 +90,7 @@ func (s *Shard) Message(slot uint16, key coupon.Hash, rec *Record) bool {
 	}
 	p := s.rlock(slot)
 	defer p.mu.RUnlock()
-	return s.message(slot, key).copyTo(rec)
+	return s.message(slot, key).CopyTo(rec)
 }
 
 // MessageTrace returns the history index key of a message.

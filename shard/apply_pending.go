@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // ChangePending adds pending points to the card at (Header.Slot, Ordinal), or adjusts or activates
@@ -20,29 +21,29 @@ type ChangePending struct {
 	Details          []byte // for this record and the activation record
 }
 
-func (r *ChangePending) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	c.id(&r.ID)
-	c.varint(&r.Amount, &r.From, &r.Until)
-	c.bool(&r.Now)
-	c.bytes(&r.Details, pendingDetailsMax)
+func (r *ChangePending) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	c.ID(&r.ID)
+	c.Varint(&r.Amount, &r.From, &r.Until)
+	c.Bool(&r.Now)
+	c.Bytes(&r.Details, pendingDetailsMax)
 	isNew := r.ID == coupon.ID{}
 	hasStrayDates := r.From != 0 || r.Until != 0 && !HasField(r.Details, TagShared)
 	if r.Amount < -coupon.AmountMax || r.Amount > coupon.AmountMax || r.Until < 0 || r.Until > stampMax || r.From < 0 || r.From > stampMax ||
 		isNew && (r.Amount <= 0 || r.From == 0 || r.Now) || !isNew && hasStrayDates || r.Now == (r.Amount != 0) {
-		c.in.Fail("pending points")
+		c.In.Fail("pending points")
 	}
 	return c
 }
 
 // AppendChangePending appends the body to dst.
 func AppendChangePending(dst []byte, r *ChangePending) []byte {
-	return r.fields(newEncoder(dst)).out
+	return r.fields(codec.NewEncoder(dst)).Out
 }
 
 func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 	var q ChangePending
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)

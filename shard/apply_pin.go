@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Every PIN attempt is a command, even a correct one (S16). Otherwise many concurrent guesses could
@@ -29,20 +30,20 @@ type TryPIN struct {
 	Typed   coupon.PIN
 }
 
-func (r *TryPIN) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	c.pin(&r.Typed)
+func (r *TryPIN) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	pinFields(c, &r.Typed)
 	return c
 }
 
 // AppendTryPIN appends the body to dst.
-func AppendTryPIN(dst []byte, r *TryPIN) []byte { return r.fields(newEncoder(dst)).out }
+func AppendTryPIN(dst []byte, r *TryPIN) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // applyTryPIN replies OK, WrongPIN, PINWait, or LookAgain if the card has changed. It writes no
 // record and uses no memory. Repeating a wrong PIN counts once, so retries are safe.
 func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 	var q TryPIN
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)

@@ -79,7 +79,7 @@ func TestAPINStaysWhileItsCardChanges(t *testing.T) {
 	w.tryPIN("CARD", rightPIN.Hash, coupon.PINWait)
 	whole := func(pin coupon.PIN) {
 		t.Helper()
-		if v := w.look("CARD").View; v.PIN != pin || v.Balance != 105 || v.lots.len() != 1 || len(v.pending.list()) != 1 || string(v.Metadata) != `{"a":1}` || !v.history.valid() {
+		if v := w.look("CARD").View; v.PIN != pin || v.Balance != 105 || v.lots.Len() != 1 || len(v.pending.list()) != 1 || string(v.Metadata) != `{"a":1}` || !v.history.valid() {
 			t.Errorf("%+v", v)
 		}
 	}

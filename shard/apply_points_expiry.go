@@ -1,27 +1,28 @@
 package shard
 
 import (
-	"encoding/binary"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Expire writes the ledger entry for expired points of the card at (Header.Slot, Ordinal). The
 // points expire whether or not it runs.
 type Expire struct{ Ordinal uint32 }
 
-func (r *Expire) fields(c *coder) *coder {
-	c.u32(&r.Ordinal)
+func (r *Expire) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal)
 	return c
 }
 
 // AppendExpire appends the body to dst.
-func AppendExpire(dst []byte, r *Expire) []byte { return r.fields(newEncoder(dst)).out }
+func AppendExpire(dst []byte, r *Expire) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 func (s *Shard) applyExpire(h *Header, body []byte, r *Reply) error {
 	var q Expire
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -54,11 +55,11 @@ func (s *Shard) recordDuePoints(h *Header, row codeRow, v *CodeView) *Record {
 		return nil
 	}
 	rec := s.recordActivations(h, row, v)
-	n, _ := v.lots.expired(s.now)
-	gone, left := v.lots[:n*lotBytes], append(lots(nil), v.lots[n*lotBytes:]...)
+	n, _ := v.lots.Expired(s.now)
+	gone, left := v.lots[:n*record.LotBytes], append(record.Lots(nil), v.lots[n*record.LotBytes:]...)
 	if v.Ended > 0 {
 		rec = s.newLedgerRecord(h, v, KindExpire)
-		rec.Gift, rec.Balance, rec.Details = -v.Ended, v.Balance, appendLots(nil, gone)
+		rec.Gift, rec.Balance, rec.Details = -v.Ended, v.Balance, record.AppendLots(nil, gone)
 		s.commit(v.Slot, rec)
 	}
 	extra := s.mutableExtra(v.Slot, v.Ordinal, row)
@@ -90,9 +91,9 @@ func (s *Shard) recordActivations(h *Header, row codeRow, v *CodeView) (rec *Rec
 		rec = s.newLedgerRecord(h, v, KindBalance)
 		rec.Gift, rec.Balance, rec.Ref, rec.Details = e.Amount, balance, e.ID, slices.Clone(e.Details)
 		if e.Until != 0 {
-			rec.Details = appendLots(rec.Details, lots(nil).with(e.Until, e.Amount))
+			rec.Details = record.AppendLots(rec.Details, record.Lots(nil).With(e.Until, e.Amount))
 		}
-		rec.Details = appendDebt(rec.Details, 0, debt)
+		rec.Details = record.AppendDebt(rec.Details, 0, debt)
 		s.commit(v.Slot, rec)
 		if repaid := min(e.Amount, debt); repaid > 0 {
 			balance, debt = balance-repaid, debt-repaid
@@ -107,47 +108,4 @@ func (s *Shard) newLedgerRecord(h *Header, v *CodeView, kind Kind) *Record {
 	s.record = Record{Kind: kind, Flags: RecordIsGift, Stamp: s.now, CatalogIndex: h.CatalogIndex,
 		Project: v.Project, Campaign: v.Campaign, Ordinal: v.Ordinal, Currency: v.Currency, Uses: v.Used}
 	return &s.record
-}
-
-func appendLots(details []byte, l lots) []byte {
-	if len(l) == 0 {
-		return details
-	}
-	var b []byte
-	for i := range l.len() {
-		b = binary.AppendUvarint(binary.AppendUvarint(b, uint64(l.until(i))), uint64(l.amount(i)))
-	}
-	return AppendDetail(details, TagLots, b)
-}
-
-// EachLot calls f for each lot that rec credited or debited, in order of expiration.
-func EachLot(rec *Record, f func(until, points int64)) {
-	for c := newCursor(DetailOf(rec.Details, TagLots)); c.Len() > 0; {
-		if until, points := int64(c.Uvarint()), int64(c.Uvarint()); c.err() == nil && until > 0 && points > 0 {
-			f(until, points)
-		}
-	}
-}
-
-// lotsOf returns the lots that a redemption spent.
-func lotsOf(rec *Record) (l lots) {
-	if rec.Flags&RecordIsGift != 0 && HasField(rec.Details, TagLots) {
-		EachLot(rec, func(until, points int64) { l = l.with(until, points) })
-	}
-	return l
-}
-
-// EndedAtOnce returns how many of the points that r credited had already expired, excluding those
-// that repay debt.
-func (r *Record) EndedAtOnce() (n int64) {
-	if r.Kind == KindRollback || r.Kind == KindBalance && r.Gift > 0 {
-		EachLot(r, func(until, points int64) {
-			if until <= r.Stamp {
-				n += points
-			}
-		})
-		_, debt := r.Debt()
-		n = max(n-debt, 0)
-	}
-	return n
 }

@@ -2,6 +2,8 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Publishing assigns codes to a customer. A repeated request, by source or under Once, returns the
@@ -116,7 +118,7 @@ func (s *Shard) holderOf(p CodePlace) (holder coupon.ID, exists bool) {
 		return coupon.ID{}, false
 	}
 	if extra := s.extraOf(p.Slot, row); extra != nil {
-		holder = unpackID(uint64(extra.i64(extraHolder)))
+		holder = codec.UnpackID(uint64(extra.i64(extraHolder)))
 	}
 	return holder, true
 }
@@ -185,7 +187,7 @@ func (s *Shard) checkPublish(q *Publish, p CodePlace) coupon.Outcome {
 		return coupon.NotTheHolder
 	case v.Limit != Unlimited && v.Used >= v.Limit, chosen && v.Used > 0:
 		return coupon.QuantityExceeded
-	case chosen && s.reservations.units != 0 && s.reservations.uses[p.pack()] > 0:
+	case chosen && s.reservations.units != 0 && s.reservations.uses[record.Pack(p)] > 0:
 		return coupon.LockedBySession
 	}
 	return coupon.OK
@@ -211,7 +213,7 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	issue.Kind, issue.Key, issue.Flags = KindCreate, coupon.Hash{}, 0
 	for i := range q.New {
 		created := s.createCode(&issue, &Create{Project: q.Project, Campaign: q.Campaign, Rules: q.Rules, Code: q.New[i]}, dead[i].row, dead[i].view.Ordinal)
-		q.Codes = append(q.Codes, CodePlace{created.ID.Slot, created.Ordinal})
+		q.Codes = append(q.Codes, CodePlace{Slot: created.ID.Slot, Ordinal: created.Ordinal})
 	}
 	for _, p := range q.Codes {
 		s.assignCode(q, p)
@@ -221,7 +223,7 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	if q.Shared {
 		rec.Flags |= RecordShared
 	}
-	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagPublished, appendLocations(nil, q.Codes))
+	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagPublished, record.AppendLocations(nil, q.Codes))
 	id := s.commit(h.Slot, rec)
 	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
 	if !q.Source.IsZero() {
@@ -258,7 +260,7 @@ func (s *Shard) assignCode(q *Publish, p CodePlace) {
 	row := s.codeRow(p.Slot, p.Ordinal)
 	extra := s.mutableExtra(p.Slot, p.Ordinal, row)
 	mask := extra.mask() | SpecHolder
-	extra.put(extraHolder, int64(packID(q.Customer)))
+	extra.put(extraHolder, int64(codec.PackID(q.Customer)))
 	if end := s.now + q.Lasts; q.Lasts != 0 && (mask&SpecUntil == 0 || end < extra.i64(extraUntil)) {
 		mask |= SpecUntil
 		extra.put(extraUntil, end)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // A redemption or reservation is decided in a fixed order on every replica: slot ownership,
@@ -27,7 +28,7 @@ type redemption struct {
 	views           []MeterView
 	stripes         stripeSet
 	children        []coupon.ID
-	takes           []meterUsage
+	takes           []record.Usage
 	sharedUses      []sharedUse
 	excess          []Excess
 	details         []byte
@@ -68,10 +69,10 @@ func (s *Shard) applyOrder(h *Header, body []byte, r *Reply) error {
 func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	for i := range o.Parts {
 		p := &o.Parts[i]
-		p.Foreign, p.Order = h.Flags&FlagForeign != 0, o.Amount-added(p.Applied-p.Discount, p.Details)
+		p.Foreign, p.Order = h.Flags&FlagForeign != 0, o.Amount-record.Added(p.Applied-p.Discount, p.Details)
 		if len(p.Takes) > 0 || p.Keeps {
-			p.Units, _ = unitsOf(p.Details)
-			p.Order = lessUnquoted(p.Order, p.Details)
+			p.Units, _ = record.UnitsOf(p.Details)
+			p.Order = record.LessUnquoted(p.Order, p.Details)
 		}
 	}
 	o.excess = nil

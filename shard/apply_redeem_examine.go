@@ -174,7 +174,7 @@ func (s *Shard) hasCapacity(o *redemption, body int) bool {
 	for i := range o.codes {
 		if v := &o.codes[i].view; v.lots != nil || v.pending != nil || v.Come != 0 { // the records may list every lot
 			extra := s.extraOf(o.Parts[i].Slot, o.codes[i].row)
-			body += 2 * (extra.lots().size() + extra.pendings().size())
+			body += 2 * (extra.lots().Size() + extra.pendings().size())
 		}
 	}
 	if s.fullForPermanent(body+recordOverheadMax) && s.addsPermanentState(o) {
@@ -191,7 +191,7 @@ func (s *Shard) hasCapacity(o *redemption, body int) bool {
 		units += 1 + len(o.Parts[i].Takes)
 	}
 	for _, use := range o.sharedUses {
-		units += int(use.parts) // see sharedUseMark
+		units += int(use.parts) // see SharedUseMark
 	}
 	if o.own != nil {
 		units -= o.own.units()

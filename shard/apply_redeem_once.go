@@ -6,6 +6,8 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Deduplication by order (P3). Shops without idempotency keys resend a paid order whenever it
@@ -35,28 +37,19 @@ func (s *Shard) onceFor(h *Header, slot uint16, ordinal uint32, row codeRow) boo
 }
 
 func orderHash(ordinal uint32, source []byte) uint64 {
-	return xxhash.Sum64(source) ^ seqHash(uint64(ordinal)|1<<40)
-}
-
-// OrderNumber returns the order source ID by which a redemption is indexed, or nil. Records that
-// predate FlagOrder have one if their key was derived from the body.
-func (r *Record) OrderNumber() []byte {
-	if r.Kind != KindRedeem || r.Flags&(RecordOrder|RecordDerived) == 0 {
-		return nil
-	}
-	return DetailOf(r.Details, TagOrderSource)
+	return xxhash.Sum64(source) ^ codec.SeqHash(uint64(ordinal)|1<<40)
 }
 
 // redeemedFor returns the code's active redemption for an order, or nil, and decodes it into rec.
 // If past is set, rolled-back historical redemptions also match, so that they are not imported
 // twice.
-func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []byte, past bool, rec *Record) encodedRecord {
-	isActive := func(f encodedRecord) bool {
-		if f == nil || f.kind() != KindRedeem || DecodeRecord(f, rec) != nil || rec.Ordinal != ordinal || !bytes.Equal(rec.OrderNumber(), source) {
+func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []byte, past bool, rec *Record) record.Encoded {
+	isActive := func(f record.Encoded) bool {
+		if f == nil || f.Kind() != KindRedeem || DecodeRecord(f, rec) != nil || rec.Ordinal != ordinal || !bytes.Equal(rec.OrderNumber(), source) {
 			return false
 		}
 		rollback := s.newestReversal(KindRollback, rec.ID)
-		return rollback == nil || rollback.flags()&RecordEnd == 0 || past && rec.IsPast()
+		return rollback == nil || rollback.Flags()&RecordEnd == 0 || past && rec.IsPast()
 	}
 	if len(source) == 0 {
 		return nil
@@ -109,33 +102,16 @@ func (s *Shard) dedupeByOrder(h *Header, slot uint16, ordinal uint32, details []
 	return true
 }
 
-// SameOrder reports whether a request deduplicated by order matches r. Only the amount can be
-// compared for reconciled records and for keyed redemptions of the first release.
-func (r *Record) SameOrder(version uint8, fingerprint uint64, amount int64) bool {
-	if r.FPVersion == coupon.ListedFingerprintVersion {
-		return r.Fingerprint == 0 || r.Fingerprint == uint64(amount)
-	}
-	if r.FPVersion == version || r.ByOrder() {
-		return r.Fingerprint == fingerprint
-	}
-	return r.Order == amount
-}
-
-// ByOrder reports whether r has an order fingerprint, with or without an explicit key.
-func (r *Record) ByOrder() bool {
-	return r.FPVersion == coupon.OrderFingerprintVersion || r.FPVersion == coupon.KeyedOrderFingerprintVersion
-}
-
 // indexOrder indexes a redemption by its order. The stripe must be held.
 func (s *Shard) indexOrder(slot uint16, rec *Record) {
 	if source := rec.OrderNumber(); len(source) > 0 && s.codeRow(slot, rec.Ordinal).has(flagExtra) {
 		s.slots[slot].receipts.add(s.arenaOf(slot), orderHash(rec.Ordinal, source), rec.Seq)
-		s.grow(rec.orderIndexCost())
+		s.grow(orderIndexCost(rec))
 	}
 }
 
 // indexEncodedOrder is indexOrder for an encoded record.
-func (s *Shard) indexEncodedOrder(slot uint16, f encodedRecord) {
+func (s *Shard) indexEncodedOrder(slot uint16, f record.Encoded) {
 	var rec Record
 	if DecodeRecord(f, &rec) == nil {
 		s.indexOrder(slot, &rec)
@@ -143,8 +119,8 @@ func (s *Shard) indexEncodedOrder(slot uint16, f encodedRecord) {
 }
 
 // unindexOrder undoes indexOrder. The stripe must be held.
-func (s *Shard) unindexOrder(f encodedRecord) {
-	if f.kind() != KindRedeem || f.flags()&(RecordOrder|RecordDerived) == 0 {
+func (s *Shard) unindexOrder(f record.Encoded) {
+	if f.Kind() != KindRedeem || f.Flags()&(RecordOrder|RecordDerived) == 0 {
 		return
 	}
 	var rec Record
@@ -153,13 +129,13 @@ func (s *Shard) unindexOrder(f encodedRecord) {
 	}
 	source := rec.OrderNumber()
 	if len(source) > 0 && s.codeRow(rec.ID.Slot, rec.Ordinal).has(flagExtra) && s.slots[rec.ID.Slot].receipts.remove(s.arenaOf(rec.ID.Slot), orderHash(rec.Ordinal, source), rec.Seq) {
-		s.grow(-rec.orderIndexCost())
+		s.grow(-orderIndexCost(&rec))
 	}
 }
 
 // orderIndexCost returns the budget cost of r's order index entry. It is 0 for commands that predate
 // FlagOrder, which must replay unchanged (S1).
-func (r *Record) orderIndexCost() int {
+func orderIndexCost(r *Record) int {
 	if r.Flags&RecordOrder == 0 {
 		return 0
 	}

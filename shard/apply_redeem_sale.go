@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // A redemption can carry the write that marks its order as paid (Order.Paid). The proposer cannot know
@@ -17,12 +19,12 @@ type OrderWrite struct {
 }
 
 func (w *OrderWrite) append(dst []byte) []byte {
-	return appendBytes(binary.LittleEndian.AppendUint16(dst, w.Slot), AppendSale(nil, &w.Sale))
+	return codec.AppendBytes(binary.LittleEndian.AppendUint16(dst, w.Slot), AppendSale(nil, &w.Sale))
 }
 
-func (c *cursor) orderWrite(of *Order) *OrderWrite {
+func readOrderWrite(c *codec.Cursor, of *Order) *OrderWrite {
 	w := &OrderWrite{Slot: c.U16()}
-	err := w.Sale.fields(newDecoder(c.Bytes(longDetailsMax + recordOverheadMax))).end()
+	err := w.Sale.fields(codec.NewDecoder(c.Bytes(longDetailsMax + recordOverheadMax))).End()
 
 	isOfRedemption := of.ReserveUntil == 0 && w.Sale.Project == of.Project
 	if err != nil || w.Slot >= coupon.Slots || !isOfRedemption || !HasField(w.Sale.Details, TagOrderSource) {
@@ -40,8 +42,8 @@ func (s *Shard) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasP
 		codes = []coupon.ID{request}
 	}
 
-	o.details = appendChildren(append(o.details[:0], o.Paid.Sale.Details...), codes)
-	resolvePendingLines(o.details, request)
+	o.details = record.AppendChildren(append(o.details[:0], o.Paid.Sale.Details...), codes)
+	record.ResolvePendingLines(o.details, request)
 
 	sale := o.Paid.Sale
 	sale.Order, sale.Details = cmp.Or(sale.Order, request), o.details
@@ -53,7 +55,7 @@ func (s *Shard) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasP
 // IDs are provisional; see PendingPart. If q has no parent record, parent is its only redemption.
 func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView) (parent Record, codes []Record) {
 	parent = Record{
-		Kind: KindOrder, ID: coupon.ID{Seq: pendingParentSeq}, Seq: last + 1, Stamp: now,
+		Kind: KindOrder, ID: coupon.ID{Seq: record.PendingParentSeq}, Seq: last + 1, Stamp: now,
 		Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer, Currency: q.Currency, Order: q.Amount,
 	}
 
@@ -61,7 +63,7 @@ func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView)
 	ids := make([]coupon.ID, len(q.Parts))
 
 	for i := range q.Parts {
-		ids[i] = coupon.ID{Slot: q.Parts[i].Slot, Seq: pendingParentSeq + 1 + uint64(i)}
+		ids[i] = coupon.ID{Slot: q.Parts[i].Slot, Seq: record.PendingParentSeq + 1 + uint64(i)}
 		codes[i] = previewPart(&parent, &q.Parts[i], codeOf(i))
 		codes[i].ID, codes[i].Seq = ids[i], parent.Seq+1+uint64(i)
 
@@ -77,7 +79,7 @@ func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView)
 		return codes[0], codes
 	}
 
-	parent.Details = appendChildren(q.Details[:len(q.Details):len(q.Details)], ids)
+	parent.Details = record.AppendChildren(q.Details[:len(q.Details):len(q.Details)], ids)
 
 	return parent, codes
 }
@@ -96,15 +98,12 @@ func previewPart(parent *Record, p *Part, v *CodeView) Record {
 	return rec
 }
 
-// pendingParentSeq starts the provisional IDs. No slot has that many records in one generation.
-const pendingParentSeq = coupon.SeqMax - 1<<16
-
 // PendingPart returns the index of the part that an ID from Order.Preview refers to. For a committed
 // record, ok is false.
 func PendingPart(id coupon.ID) (part int, ok bool) {
-	if id.Seq <= pendingParentSeq {
+	if id.Seq <= record.PendingParentSeq {
 		return 0, false
 	}
 
-	return int(id.Seq - pendingParentSeq - 1), true
+	return int(id.Seq - record.PendingParentSeq - 1), true
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // A request for one code writes one redemption record. A request for several writes a parent
@@ -43,21 +45,21 @@ func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 
 // appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a
 // rollback always refunds them.
-func (s *Shard) appendUsage(all []meterUsage, o *redemption, part int) []meterUsage {
+func (s *Shard) appendUsage(all []record.Usage, o *redemption, part int) []record.Usage {
 	p := &o.Parts[part]
 	for i := range p.Takes {
 		t := &p.Takes[i]
 		switch name := t.meterOf(p.Campaign, o.customer); {
 		case t.Meter.IsZero(), t.PerOrder && o.ReserveUntil == 0:
 		case t.PerOrder:
-			all = append(all, meterUsage{meter: name, measure: measureSharedUse})
-		case t.Measure.enrolls() && o.ReserveUntil == 0:
+			all = append(all, record.Usage{Meter: name, Measure: record.MeasureSharedUse})
+		case record.Enrolls(t.Measure) && o.ReserveUntil == 0:
 			all = append(all, s.enrollment(t, p.Campaign, o.customer))
 		case t.Measure == MeasureDuration, s.hasPlace(t, o.customer): // nothing to reserve
 		case o.isShared(part, i):
-			all = append(all, meterUsage{meter: name, measure: measureShared})
+			all = append(all, record.Usage{Meter: name, Measure: record.MeasureShared})
 		case !t.Again, t.Measure == MeasureCustomers:
-			all = append(all, meterUsage{meter: name, measure: t.Measure})
+			all = append(all, record.Usage{Meter: name, Measure: t.Measure})
 		}
 	}
 	return o.appendSharedUse(all, p)
@@ -160,12 +162,12 @@ func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
 		p := &o.Parts[i]
 		rec.Discount += p.Discount
 		rec.Applied += p.Applied
-		rec.Gift += money(o.codes[i].view.Currency, p.Gift)
+		rec.Gift += record.Money(o.codes[i].view.Currency, p.Gift)
 		o.children = append(o.children, coupon.ID{Slot: p.Slot})
 	}
 	s.planIDs(h.Slot, o.children)
 	s.startDetails(o, o.Details, o.own != nil)
-	o.details = appendNamed(appendChildren(o.details, o.children), o.Name)
+	o.details = record.AppendNamed(record.AppendChildren(o.details, o.children), o.Name)
 	rec.Details = o.details
 	s.commit(h.Slot, rec)
 	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
@@ -194,7 +196,7 @@ func (s *Shard) planIDs(first uint16, ids []coupon.ID) {
 func (s *Shard) startDetails(o *redemption, request []byte, session bool) {
 	o.details = append(o.details[:0], request...)
 	if session {
-		o.details = appendHash(append(o.details, byte(TagSession), sessionBytes), o.Session)
+		o.details = codec.AppendHash(append(o.details, byte(TagSession), record.SessionBytes), o.Session)
 		if o.own.multiCapture && o.replaces == nil {
 			o.details = AppendDetail(o.details, TagUncaptured, binary.AppendUvarint(nil, uint64(s.uncaptured(o).credits())))
 		}
@@ -206,7 +208,7 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 	p, c := &o.Parts[i], &o.codes[i]
 	rec := s.newRecord(h)
 	rec.Kind, rec.Ref = KindRedeem, parent
-	rec.setRedemption(o, p, &c.view)
+	setRedemption(rec, o, p, &c.view)
 	standalone := parent == coupon.ID{}
 	if !standalone {
 		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived) | RecordChild
@@ -219,19 +221,19 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 	}
 	if len(o.takes) > 0 {
 		rec.Flags |= RecordTakes
-		o.details = appendUsageDetail(o.details, o.takes)
+		o.details = record.AppendUsageDetail(o.details, o.takes)
 	}
 	if o.replaces != nil {
-		o.details = appendDebt(s.appendPredecessor(o.details, p), 0, c.view.Debt)
+		o.details = record.AppendDebt(s.appendPredecessor(o.details, p), 0, c.view.Debt)
 	}
-	var left lots
+	var left record.Lots
 	past := o.isHistorical(p)
 	if past {
 		s.mutableExtra(p.Slot, p.Ordinal, c.row) // needed to index a redemption that consumes no use
 	} else if c.view.lots != nil {
-		var spent lots
+		var spent record.Lots
 		left, spent = s.spendLots(p, c.view.lots, rec.Gift)
-		o.details = appendLots(o.details, spent)
+		o.details = record.AppendLots(o.details, spent)
 	}
 	rec.Details = o.details
 	s.countUse(p.Slot, c.row, &c.view, rec)
@@ -261,7 +263,7 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 		if t.Meter.IsZero() || t.PerOrder {
 			continue
 		}
-		if t.Measure.enrolls() {
+		if record.Enrolls(t.Measure) {
 			s.enroll(s.enrollment(t, p.Campaign, o.customer), s.usedAt(p), until)
 			continue
 		}
@@ -273,7 +275,7 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 	}
 }
 
-func (rec *Record) setRedemption(o *redemption, p *Part, v *CodeView) {
+func setRedemption(rec *Record, o *redemption, p *Part, v *CodeView) {
 	gift := int64(0)
 	if v.IsGift {
 		gift = min(p.Gift, v.free())

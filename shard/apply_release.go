@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // A reservation counts against limits and balances for all other sessions until it is replaced,
@@ -78,7 +80,7 @@ func (s *Shard) shiftReservations(by int64) {
 
 func (s *Shard) applyRelease(h *Header, body []byte, r *Reply) error {
 	var q Release
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if s.now > h.NotAfter {
@@ -106,7 +108,7 @@ func (s *Shard) applyRelease(h *Header, body []byte, r *Reply) error {
 // the Apply goroutine or meta.
 func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) {
 	x := &s.reservations
-	place := packPlace(v.Slot, v.Ordinal)
+	place := record.PackPlace(v.Slot, v.Ordinal)
 	v.Reserved, v.ReservedBalance = x.uses[place], x.credits[place]
 	for _, person := range s.customerIDs(customer) {
 		v.CustomerReserved += x.byPerson[personUse{place, person}]

@@ -6,6 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Replace follows the normal redemption path. The checks exclude the order's existing usage, which
@@ -25,7 +27,7 @@ type replacement struct {
 // carriedTake is the usage that a retained code keeps in its original period.
 type carriedTake struct {
 	part int
-	meterUsage
+	record.Usage
 	used, until int64 // of the meter
 }
 
@@ -62,7 +64,7 @@ func (s *Shard) findReplacedSelections(x *replacement, seen uint64) (outcome cou
 func (s *Shard) returnedSince(parent coupon.ID, seen uint64) bool {
 	f := s.newestReversal(KindReturn, parent)
 
-	return f != nil && f.seq() > seen
+	return f != nil && f.Seq() > seen
 }
 
 // findReplaced loads the order's redemptions into s.refunds and checks that they match the
@@ -99,7 +101,7 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 		return coupon.LookAgain
 	}
 	if x.Sale != nil {
-		x.sale.setSale(x.Sale)
+		setSale(&x.sale, x.Sale)
 		if !s.saleUnchanged(h.Seen, &x.sale) {
 			return coupon.LookAgain
 		}
@@ -134,22 +136,22 @@ func (s *Shard) addRefundedUsage(o *redemption) {
 	for i := range s.refunds {
 		b := &s.refunds[i]
 		for m := MeasureUses; m <= MeasureCredits && !b.red.IsPast(); m++ {
-			free(campaignMeter(b.red.Campaign, m), b.amountIn(m))
+			free(record.CampaignMeter(b.red.Campaign, m), b.amountIn(m))
 		}
-		eachUsage(&b.red, func(t meterUsage) {
-			if t.measure != measureShared || s.isFirstFreed(i, t) {
-				free(t.meter, b.amountIn(t.measure))
+		record.EachUsage(&b.red, func(t record.Usage) {
+			if t.Measure != record.MeasureShared || s.isFirstFreed(i, t) {
+				free(t.Meter, b.amountIn(t.Measure))
 			}
 		})
 	}
 }
 
 // isFirstFreed reports whether no earlier refund counted the same order on the meter.
-func (s *Shard) isFirstFreed(at int, t meterUsage) bool {
+func (s *Shard) isFirstFreed(at int, t record.Usage) bool {
 	first := true
 	for i := range at {
 		if s.refunds[i].red.Ref == s.refunds[at].red.Ref {
-			eachUsage(&s.refunds[i].red, func(other meterUsage) { first = first && other != t })
+			record.EachUsage(&s.refunds[i].red, func(other record.Usage) { first = first && other != t })
 		}
 	}
 	return first
@@ -216,14 +218,14 @@ func (s *Shard) carry(o *redemption) {
 				continue
 			}
 			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
-			eachUsage(&b.red, func(t meterUsage) {
-				if t.measure == measureSharedUse {
+			record.EachUsage(&b.red, func(t record.Usage) {
+				if t.Measure == record.MeasureSharedUse {
 					return // see continueSharedUse
 				}
-				if !t.measure.ignoresAmounts() && !carries {
+				if !record.IgnoresAmounts(t.Measure) && !carries {
 					return
 				}
-				if row, _ := s.meter(t.meter); row != nil {
+				if row, _ := s.meter(t.Meter); row != nil {
 					x.carried = append(x.carried, carriedTake{i, t, row.used(), row.until()})
 				}
 			})
@@ -232,10 +234,10 @@ func (s *Shard) carry(o *redemption) {
 	}
 }
 
-func (x *replacement) appendCarried(all []meterUsage, part int) []meterUsage {
+func (x *replacement) appendCarried(all []record.Usage, part int) []record.Usage {
 	for _, t := range x.carried {
 		if t.part == part {
-			all = append(all, t.meterUsage)
+			all = append(all, t.Usage)
 		}
 	}
 	return all
@@ -246,11 +248,11 @@ func (s *Shard) chargeCarried(o *redemption, part int) {
 	for _, t := range o.replaces.carried {
 		switch {
 		case t.part != part:
-		case t.measure.enrolls():
-			s.enroll(t.meterUsage, t.used, t.until)
+		case record.Enrolls(t.Measure):
+			s.enroll(t.Usage, t.used, t.until)
 		default:
-			take := Take{Measure: t.measure}
-			s.charge(t.meter, take.cost(&o.Parts[part]), t.until)
+			take := Take{Measure: t.Measure}
+			s.charge(t.Meter, take.cost(&o.Parts[part]), t.until)
 		}
 	}
 }
@@ -291,7 +293,7 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 	ids = ids[len(selections):]
 	next := ids[len(s.refunds):]
 	for i := range selections {
-		details := appendReplaced(slices.Clip(o.replaces.Empty[i].Details), Replaced{By: next[0]})
+		details := record.AppendReplaced(slices.Clip(o.replaces.Empty[i].Details), Replaced{By: next[0]})
 		s.endEmptySelection(&selections[i], s.newReplacedRecord(h), details)
 	}
 	for i := range s.refunds {
@@ -301,7 +303,7 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 				by.Next = next[k+1]
 			}
 		}
-		q.Details = appendReplaced(q.Details[:len(q.Details):len(q.Details)], by)
+		q.Details = record.AppendReplaced(q.Details[:len(q.Details):len(q.Details)], by)
 		rec := s.newReplacedRecord(h)
 		s.writeRollback(b, q, rec)
 		invariant.Check(rec.ID == ids[i], "S6: a rollback got another id than was planned")
@@ -329,20 +331,20 @@ func (s *Shard) newReplacedRecord(h *Header) *Record {
 
 // spendLots takes points from a card's lots. A retained payment takes those that it was just
 // refunded, so that an order change never extends an expiration.
-func (s *Shard) spendLots(p *Part, all lots, points int64) (left, spent lots) {
+func (s *Shard) spendLots(p *Part, all record.Lots, points int64) (left, spent record.Lots) {
 	if !p.Keeps {
-		return all.take(points, 0)
+		return all.Take(points, 0)
 	}
-	var refunded lots
+	var refunded record.Lots
 	for i := range s.refunds {
 		if b := &s.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
-			refunded = refunded.merge(b.lots())
+			refunded = refunded.Merge(b.lots())
 		}
 	}
-	_, spent = refunded.take(points, 0)
+	_, spent = refunded.Take(points, 0)
 	left = slices.Clone(all)
-	for i := range spent.len() {
-		left, _ = left.take(spent.amount(i), spent.until(i))
+	for i := range spent.Len() {
+		left, _ = left.Take(spent.Amount(i), spent.Until(i))
 	}
 	return left, spent
 }
@@ -356,7 +358,7 @@ func (s *Shard) appendPredecessor(details []byte, p *Part) []byte {
 	if i < 0 {
 		return details
 	}
-	return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, packID(s.refunds[i].red.ID)))
+	return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, codec.PackID(s.refunds[i].red.ID)))
 }
 
 // writeSale writes an order as part of a redemption or a change. The stripes must be held.
@@ -365,7 +367,7 @@ func (s *Shard) writeSale(h *Header, slot uint16, sale *Sale) {
 		return
 	}
 	rec := s.newRecord(h)
-	rec.setSale(sale)
+	setSale(rec, sale)
 	rec.Key, rec.Flags = coupon.Hash{}, rec.Flags&RecordForeign
 	s.commit(slot, rec)
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // applyReversal applies a KindOrderRollback or KindReturn, ignoring fences. It writes a parent
@@ -21,7 +23,7 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 	var order Record
 	known, missed := s.loadOrder(h, q, &order)
 	if known {
-		if f := s.receipt(s.now, h.Kind, h.Slot, packID(q.Parent), h.Key); f != nil {
+		if f := s.receipt(s.now, h.Kind, h.Slot, codec.PackID(q.Parent), h.Key); f != nil {
 			return s.replayReceipt(f, h, r)
 		}
 	}
@@ -71,14 +73,14 @@ func (s *Shard) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bo
 	if missed {
 		return false, true
 	}
-	return f != nil && f.kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
+	return f != nil && f.Kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
 }
 
 // hasNewerReturn reports whether another return followed the computation of the amounts. The proposer has
 // seen any archived return, or the order lookup would have missed.
 func (s *Shard) hasNewerReturn(q *Reversal) bool {
 	if f := s.newestReversal(KindReturn, q.Parent); f != nil {
-		return f.seq() != q.Before
+		return f.Seq() != q.Before
 	}
 	return q.Before > s.journal.archived
 }
@@ -87,7 +89,7 @@ func (s *Shard) hasNewerReturn(q *Reversal) bool {
 // any archived rollback, or the redemption lookup would have missed.
 func (s *Shard) reversedSince(red coupon.ID, seen uint64) bool {
 	f := s.newestReversal(KindRollback, red)
-	return f != nil && f.seq() > seen
+	return f != nil && f.Seq() > seen
 }
 
 // planRefunds computes s.refunds for the order's redemptions.
@@ -164,7 +166,7 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 				rec.Flags &^= RecordEnd
 			}
 			ids = append(ids, coupon.ID{Slot: b.red.ID.Slot})
-			rec.Gift += money(b.red.Currency, b.credits())
+			rec.Gift += record.Money(b.red.Currency, b.credits())
 			if b.red.IsDiscount() {
 				rec.Discount += b.discount()
 			}
@@ -173,7 +175,7 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	s.planIDs(h.Slot, ids)
 	rec.Project, rec.Ordinal, rec.Customer, rec.Ref = order.Project, order.Ordinal, order.Customer, q.Parent
 	rec.Currency, rec.Order = order.Currency, order.Order
-	rec.Details = appendChildren(slices.Clip(s.lowerExcess(q.Details)), ids)
+	rec.Details = record.AppendChildren(slices.Clip(s.lowerExcess(q.Details)), ids)
 	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
 	s.commit(h.Slot, rec)
 	if q.Goods {

@@ -3,6 +3,8 @@ package shard
 import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // applyRollback refunds a redemption's uses, gift card credits, points and limit usage, the last in
@@ -19,7 +21,7 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	b := &s.refund
 	known, missed := s.loadRedemption(&q, h.Seen, &b.red)
 	if known {
-		if f := s.receipt(s.now, KindRollback, h.Slot, packID(q.Redemption), h.Key); f != nil {
+		if f := s.receipt(s.now, KindRollback, h.Slot, codec.PackID(q.Redemption), h.Key); f != nil {
 			return s.replayReceipt(f, h, r)
 		}
 	}
@@ -103,8 +105,8 @@ func (rf *refund) credits() int64 {
 }
 
 // lots returns the expiring points that the refund restores.
-func (rf *refund) lots() lots {
-	return lotsOf(&rf.red).refunded(rf.red.Gift, rf.red.CreditsFor(rf.refunded), rf.credits())
+func (rf *refund) lots() record.Lots {
+	return record.LotsOf(&rf.red).Refunded(rf.red.Gift, rf.red.CreditsFor(rf.refunded), rf.credits())
 }
 
 func (rf *refund) discount() int64 {
@@ -122,7 +124,7 @@ func (rf *refund) stripesOf(stripes *stripeSet) {
 	if rf.red.Flags&RecordChild != 0 {
 		stripes.add(rf.red.Ref.Slot) // the order's key may be released; see indexRollback
 	}
-	eachUsage(&rf.red, func(t meterUsage) { stripes.add(t.meter.Slot()) })
+	record.EachUsage(&rf.red, func(t record.Usage) { stripes.add(t.Meter.Slot()) })
 }
 
 // refundable computes the amounts of b and checks that the refund is allowed.
@@ -130,13 +132,13 @@ func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
 	b.refunded, b.retained, b.units, b.exhausted = 0, 0, 0, false
 	f := s.newestReversal(KindRollback, q.Redemption)
 	if f == nil && len(q.Back) > 0 {
-		f = encodedRecord(q.Back)
+		f = record.Encoded(q.Back)
 	}
 	if f != nil {
-		if b.exhausted = f.flags()&RecordEnd != 0; b.exhausted {
+		if b.exhausted = f.Flags()&RecordEnd != 0; b.exhausted {
 			return coupon.AlreadyRolledBack
 		}
-		b.refunded = f.applied()
+		b.refunded = f.Applied()
 	}
 	b.setUnits(q, f)
 	if !b.setAmount(q.Amount) || s.now >= h.ValidUntil || s.refundOverflows(b) {
@@ -171,12 +173,12 @@ func (s *Shard) loadRedemption(q *Rollback, seen uint64, rec *Record) (known, mi
 	if missed {
 		return false, true
 	}
-	known = f != nil && f.kind() == KindRedeem && DecodeRecord(f, rec) == nil && rec.Project == q.Project
+	known = f != nil && f.Kind() == KindRedeem && DecodeRecord(f, rec) == nil && rec.Project == q.Project
 	return known && s.codeRow(q.Redemption.Slot, rec.Ordinal) != nil, false
 }
 
 // recordOrAttached returns a record from the journal or, if it is archived, the command's copy.
-func (s *Shard) recordOrAttached(id coupon.ID, attached []byte, seen uint64) (f encodedRecord, missed bool) {
+func (s *Shard) recordOrAttached(id coupon.ID, attached []byte, seen uint64) (f record.Encoded, missed bool) {
 	if !s.isArchived(id) {
 		return s.event(id), false
 	}
@@ -185,7 +187,7 @@ func (s *Shard) recordOrAttached(id coupon.ID, attached []byte, seen uint64) (f 
 }
 
 // event returns the in-memory record with the ID, or nil. The stripe must be held.
-func (s *Shard) event(id coupon.ID) encodedRecord {
+func (s *Shard) event(id coupon.ID) record.Encoded {
 	if id.Slot >= coupon.Slots {
 		return nil
 	}
@@ -195,7 +197,7 @@ func (s *Shard) event(id coupon.ID) encodedRecord {
 		return nil
 	}
 	f := s.journal.read(eventSeq(t.events.at(t.a, uint64(n)-1, eventRowBytes)))
-	if f == nil || f.id() != id {
+	if f == nil || f.ID() != id {
 		return nil
 	}
 	return f
@@ -228,12 +230,12 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 	}
 	invariant.Check(rec.Uses >= 0, "S5: more uses rolled back than redeemed")
 	refundedLots := b.lots()
-	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], refundedLots)
-	rec.Details = appendDebt(rec.Details, 0, v.Debt)
+	rec.Details = record.AppendLots(rec.Details[:len(rec.Details):len(rec.Details)], refundedLots)
+	rec.Details = record.AppendDebt(rec.Details, 0, v.Debt)
 	s.commit(slot, rec)
 	s.restoreUse(slot, row, v, rec)
 	if len(refundedLots) > 0 {
-		s.setLots(slot, v.Ordinal, row, v.lots.merge(refundedLots))
+		s.setLots(slot, v.Ordinal, row, v.lots.Merge(refundedLots))
 	}
 	if end && red.Customer != (coupon.ID{}) && v.wasCounted(red) {
 		s.addUse(slot, red.Ordinal, red.Customer, -1)
@@ -249,11 +251,11 @@ func (s *Shard) refundMeters(b *refund) {
 	red, end := &b.red, b.isFinal()
 	b.useRemains = end && s.leaveSharedUse(red)
 
-	eachUsage(red, func(t meterUsage) {
-		if t.measure.enrolls() && end {
+	record.EachUsage(red, func(t record.Usage) {
+		if record.Enrolls(t.Measure) && end {
 			s.unenroll(t)
-		} else if t.measure != measureShared || b.isFinal() && s.releaseShare(t.meter, red.Ref) {
-			s.charge(t.meter, -b.amountIn(t.measure), 0)
+		} else if t.Measure != record.MeasureShared || b.isFinal() && s.releaseShare(t.Meter, red.Ref) {
+			s.charge(t.Meter, -b.amountIn(t.Measure), 0)
 		}
 	})
 }
@@ -291,10 +293,10 @@ func (rf *refund) amountIn(m Measure) int64 {
 		return rf.red.Summed(rf.discount())
 	case m == MeasureUnits:
 		return rf.units
-	case !rf.isFinal(), m.enrolls():
-	case m == measureSharedUse && rf.useRemains:
-	case m == MeasureOrder || m == measureShared:
-		return rf.red.limitedOrder()
+	case !rf.isFinal(), record.Enrolls(m):
+	case m == record.MeasureSharedUse && rf.useRemains:
+	case m == MeasureOrder || m == record.MeasureShared:
+		return record.LimitedOrder(&rf.red)
 	default:
 		return 1
 	}
@@ -312,4 +314,18 @@ func (s *Shard) restoreUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 		row.setFlag(flagUsed, rec.Uses > 0)
 	}
 	row.bump()
+}
+
+// setUnits computes the units that q releases. newest is the redemption's latest rollback, or nil.
+func (rf *refund) setUnits(q *Rollback, newest record.Encoded) {
+	held, counted := rf.red.Units()
+	if !counted {
+		return
+	}
+	var rollback Record
+	if newest != nil && DecodeRecord(newest, &rollback) == nil {
+		held, _ = rollback.Units()
+	}
+	retained, _ := record.UnitsOf(q.Details)
+	rf.units = max(held-retained, 0)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // An order's entire state is its newest KindSale record, so orders are archived like redemptions
@@ -12,14 +13,14 @@ import (
 
 func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 	q := new(Sale)
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	rec, err := s.beginRecordOnly(h, q.Project, len(body), r)
 	if rec == nil || err != nil {
 		return err
 	}
-	rec.setSale(q)
+	setSale(rec, q)
 	if !s.saleUnchanged(h.Seen, rec) || h.Flags&FlagOrderGuard != 0 && s.redeemedSince(h.Seen, rec) {
 		r.Outcome = coupon.Reevaluate
 		return nil
@@ -51,23 +52,23 @@ func (s *Shard) changedSince(seen uint64, project uint32, name []byte) bool {
 	var rec Record
 	for seq := seen + 1; seq <= last; seq++ {
 		f := s.journal.read(seq)
-		if f.kind() == KindOrder && DecodeRecord(f, &rec) == nil && rec.Project == project && bytes.Equal(DetailOf(rec.Details, TagOrderName), name) {
+		if f.Kind() == KindOrder && DecodeRecord(f, &rec) == nil && rec.Project == project && bytes.Equal(DetailOf(rec.Details, TagOrderName), name) {
 			return true
 		}
 	}
 	return false
 }
 
-func (rec *Record) setSale(q *Sale) {
+func setSale(rec *Record, q *Sale) {
 	rec.Kind, rec.Project = KindSale, q.Project
 	rec.Ref, rec.Customer, rec.Currency, rec.Details = q.Order, q.Customer, q.Currency, q.Details
 	rec.Order, rec.Discount, rec.Uses = q.Amount, q.Discount, q.Count
-	rec.Balance = int64(boolByte(q.Over) | boolByte(q.GivesBack)<<1)
+	rec.Balance = int64(codec.BoolByte(q.Over) | codec.BoolByte(q.GivesBack)<<1)
 }
 
 func (s *Shard) applyHappening(h *Header, body []byte, r *Reply) error {
 	var q Happening
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	rec, err := s.beginRecordOnly(h, q.Project, len(body), r)

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Settings changes parameters that affect Apply. They go through the log because every replica and
@@ -14,20 +15,20 @@ type Settings struct {
 	Generation uint16
 }
 
-func (r *Settings) fields(c *coder) *coder {
-	c.i64(&r.Budget)
-	c.u16(&r.Generation)
-	c.check(r.Budget >= 0 && r.Budget <= BudgetBytesMax, "budget")
+func (r *Settings) fields(c *codec.Coder) *codec.Coder {
+	c.I64(&r.Budget)
+	c.U16(&r.Generation)
+	c.Check(r.Budget >= 0 && r.Budget <= BudgetBytesMax, "budget")
 	return c
 }
 
 // AppendSettings appends the body to dst.
-func AppendSettings(dst []byte, r *Settings) []byte { return r.fields(newEncoder(dst)).out }
+func AppendSettings(dst []byte, r *Settings) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // applySettings is idempotent and writes no record.
 func (s *Shard) applySettings(_ *Header, body []byte, _ *Reply) error {
 	var q Settings
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if q.Budget != 0 {

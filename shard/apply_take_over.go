@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // A takeover lets a customer continue on another device without being blocked by their own cart.
@@ -22,16 +23,16 @@ type TakeOver struct {
 	Customer coupon.ID
 }
 
-func (r *TakeOver) fields(c *coder) *coder {
-	c.u32(&r.Project, &r.Ordinal, &r.Campaign)
-	c.hash(&r.Session)
-	c.id(&r.Customer)
-	c.check(!r.Session.IsZero() && r.Customer != (coupon.ID{}), "take-over without a session or a customer")
+func (r *TakeOver) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project, &r.Ordinal, &r.Campaign)
+	c.Hash(&r.Session)
+	c.ID(&r.Customer)
+	c.Check(!r.Session.IsZero() && r.Customer != (coupon.ID{}), "take-over without a session or a customer")
 	return c
 }
 
 // AppendTakeOver appends the body to dst.
-func AppendTakeOver(dst []byte, r *TakeOver) []byte { return r.fields(newEncoder(dst)).out }
+func AppendTakeOver(dst []byte, r *TakeOver) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 func (r *TakeOver) matcher(slot uint16) func(reservedPart) bool {
 	return func(p reservedPart) bool {
@@ -49,7 +50,7 @@ func (s *Shard) CanTakeOver(slot uint16, q *TakeOver) bool {
 
 func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
 	var q TakeOver
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if !s.admit(h, s.projectFence(q.Project), r) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // A shard that decided for slots it does not own would be a second truth about
@@ -26,7 +27,7 @@ func TestOtherOwnersSlots(t *testing.T) {
 	q := Import{Project: 1, Rules: testRules, Job: 1, Chunk: 1, Codes: []NewCode{
 		{Hash: far, Issued: []byte("there")}, {Hash: w.hash("here"), Issued: []byte("here")}}}
 	r := w.apply(AppendImport(w.header(KindImport, own, ""), &q))
-	if r.Created != 1 || len(r.FailedRows) != 1 || r.FailedRows[0] != (FailedRow{0, coupon.Moved}) {
+	if r.Created != 1 || len(r.FailedRows) != 1 || r.FailedRows[0] != (FailedRow{Row: 0, Outcome: coupon.Moved}) {
 		t.Fatalf("import: %+v", r)
 	}
 	if r := w.redeem("here", "", Redeem{NewCustomer: &Customer{Source: far}}); r.Outcome != coupon.Moved {
@@ -61,7 +62,7 @@ func TestApplyRejectsMalformedCommands(t *testing.T) {
 	f("text of a code", w.now, AppendImport(w.header(KindImport, 0, ""), &Import{Project: 1, Rules: testRules, Job: 1, Chunk: 1, Codes: []NewCode{{Issued: []byte{0xff}}}}))
 	f("rules", w.now, AppendCreate(w.header(KindCreate, 0, ""), &Create{Project: 1, Code: NewCode{Issued: []byte("a")}}))
 	for _, q := range []Redeem{{Order: -1}, {Order: coupon.AmountMax + 1}, {Applied: math.MaxInt64}, {Discount: math.MinInt64}, {GiftMax: -1},
-		{Lines: []int64{1 << 62}}, {Lines: make([]int64, linesMax+1)}, {NewCustomer: &Customer{}}, {Details: make([]byte, longDetailsMax+1)},
+		{Lines: []int64{1 << 62}}, {Lines: make([]int64, record.LinesMax+1)}, {NewCustomer: &Customer{}}, {Details: make([]byte, longDetailsMax+1)},
 		{Customer: coupon.ID{Slot: coupon.Slots}}} {
 		f("command 1 of 1", w.now, AppendRedeem(w.header(KindRedeem, 0, ""), &q))
 	}

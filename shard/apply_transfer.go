@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // TransferVersion is the first log version that supports Transfer.
@@ -26,21 +28,21 @@ type Transfer struct {
 	Details  []byte
 }
 
-func (r *Transfer) fields(c *coder) *coder {
-	c.u32(&r.Project, &r.Ordinal, &r.FromOrdinal)
-	c.u16(&r.FromSlot)
-	c.varint(&r.Free)
-	c.check(r.FromSlot < coupon.Slots && coupon.CheckAmount(r.Free) == nil, "transferred points")
-	if c.more(r.Replaces) {
-		c.bits(&r.Replaces)
-		c.bytes(&r.Details, coupon.TailBytesMax/2)
-		c.check(r.Replaces, "kind of a transfer")
+func (r *Transfer) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project, &r.Ordinal, &r.FromOrdinal)
+	c.U16(&r.FromSlot)
+	c.Varint(&r.Free)
+	c.Check(r.FromSlot < coupon.Slots && coupon.CheckAmount(r.Free) == nil, "transferred points")
+	if c.More(r.Replaces) {
+		c.Bits(&r.Replaces)
+		c.Bytes(&r.Details, coupon.TailBytesMax/2)
+		c.Check(r.Replaces, "kind of a transfer")
 	}
 	return c
 }
 
 // AppendTransfer appends the body to dst.
-func AppendTransfer(dst []byte, r *Transfer) []byte { return r.fields(newEncoder(dst)).out }
+func AppendTransfer(dst []byte, r *Transfer) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Spare returns the points that can be spent or transferred at time now.
 func (v *CodeView) Spare(now int64) int64 {
@@ -50,24 +52,11 @@ func (v *CodeView) Spare(now int64) int64 {
 	return v.free()
 }
 
-// IsTransfer reports whether r is one of the two ledger entries of a Transfer.
-func (r *Record) IsTransfer() bool { return r.Kind == KindBalance && HasField(r.Details, TagOtherCard) }
-
-// OtherCard returns the counterpart of a transfer.
-func (r *Record) OtherCard() (at CodePlace, ok bool) {
-	b := DetailOf(r.Details, TagOtherCard)
-	if r.Kind != KindBalance || len(b) != 4 {
-		return at, false
-	}
-	at.Slot, at.Ordinal = unpackPlace(binary.LittleEndian.Uint32(b))
-	return at, true
-}
-
 // applyTransfer writes a ledger entry for each card. The earliest-expiring points move first and
 // keep their expiration.
 func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	var q Transfer
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if !s.owns(q.FromSlot) {
@@ -90,8 +79,8 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	if !s.admit(h, to.Fence, r) {
 		return nil
 	}
-	to.ReservedBalance = s.reservations.credits[packPlace(to.Slot, to.Ordinal)]
-	from.ReservedBalance = s.reservations.credits[packPlace(from.Slot, from.Ordinal)]
+	to.ReservedBalance = s.reservations.credits[record.PackPlace(to.Slot, to.Ordinal)]
+	from.ReservedBalance = s.reservations.credits[record.PackPlace(from.Slot, from.Ordinal)]
 	amount, outcome := s.transferAmount(&q, &to, &from)
 	switch r.Outcome = outcome; {
 	case amount <= 0:
@@ -105,10 +94,10 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 		q.Details = AppendDetail(nil, TagRepays, []byte{1})
 	}
 	s.recordDuePoints(h, fromRow, &from)
-	left, moved := from.lots.take(amount, 0)
-	s.writeTransfer(h, fromRow, &from, left, -amount, appendLots(appendOtherCard(q.Details, &to), moved))
+	left, moved := from.lots.Take(amount, 0)
+	s.writeTransfer(h, fromRow, &from, left, -amount, record.AppendLots(appendOtherCard(q.Details, &to), moved))
 	s.recordDuePoints(h, toRow, &to)
-	r.fill(s.writeTransfer(h, toRow, &to, to.lots.merge(moved), amount, appendLots(appendOtherCard(q.Details, &from), moved)))
+	r.fill(s.writeTransfer(h, toRow, &to, to.lots.Merge(moved), amount, record.AppendLots(appendOtherCard(q.Details, &from), moved)))
 	s.repay(h, h.Slot, q.Ordinal)
 	return nil
 }
@@ -144,12 +133,12 @@ func (s *Shard) sameMember(a, b *CodeView) bool {
 }
 
 func appendOtherCard(details []byte, v *CodeView) []byte {
-	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, packPlace(v.Slot, v.Ordinal)))
+	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, record.PackPlace(v.Slot, v.Ordinal)))
 }
 
 // writeTransfer applies and records one side of a transfer. v is the card before the change. The
 // stripe must be held.
-func (s *Shard) writeTransfer(h *Header, row codeRow, v *CodeView, all lots, amount int64, details []byte) *Record {
+func (s *Shard) writeTransfer(h *Header, row codeRow, v *CodeView, all record.Lots, amount int64, details []byte) *Record {
 	extra := s.mutableExtra(v.Slot, v.Ordinal, row)
 	extra.put(extraBalance, v.Balance+amount)
 	extra.put(extraIssued, v.Issued+amount)
@@ -160,7 +149,7 @@ func (s *Shard) writeTransfer(h *Header, row codeRow, v *CodeView, all lots, amo
 	s.saveUndo(v.Slot, tableCodes, v.Ordinal, row)
 	row.bump()
 	rec := s.newLedgerRecord(h, v, KindBalance)
-	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, appendDebt(details, 0, v.Debt)
+	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, record.AppendDebt(details, 0, v.Debt)
 	s.commit(v.Slot, rec)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
 		addSaturating(&c.creditsIn, max(amount, 0))

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // Deleting a code writes a record, which may not fit when memory is full. A bulk deletion therefore
 // first withdraws its codes by setting a bit in each row. Withdrawn codes act as disabled until
@@ -10,7 +13,7 @@ import "github.com/scrip-engine/scrip/coupon"
 // trail. It skips the same used codes as the deletion.
 func (s *Shard) applyWithdraw(h *Header, body []byte, r *Reply) error {
 	q := &s.withdrawBody
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	for _, p := range q.Codes {

@@ -22,7 +22,7 @@ func TestWithdrawnCodesAreDeclined(t *testing.T) {
 		}
 		w.create(code, 1, spec)
 		v := w.look(code).View
-		places = append(places, CodePlace{v.Slot, v.Ordinal})
+		places = append(places, CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
 	}
 	w.redeem("used", "u", Redeem{})
 	update := &Update{Ordinal: places[2].Ordinal, Project: 1, Set: Spec{Mask: SpecHolder, Holder: coupon.ID{Slot: 1, Seq: 1}}}
@@ -48,7 +48,7 @@ func TestWithdrawnCodesAreDeclined(t *testing.T) {
 					want = want || o == code
 				}
 				v := world.look(code).View
-				if v.Disabled != want || world.s.IsFree(CodePlace{v.Slot, v.Ordinal}, true) != (!want && code != "held") {
+				if v.Disabled != want || world.s.IsFree(CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}, true) != (!want && code != "held") {
 					t.Errorf("%s is off: %v, want %v", code, v.Disabled, want)
 				}
 				if r := world.redeem(code, "", Redeem{}); (r.Outcome == coupon.VoucherDisabled) != want {
@@ -87,7 +87,7 @@ func (g *generator) withdraw() *command {
 	q := &Withdraw{Project: pick(g, "project", uint32(1), 1, 1, 2), Back: pick(g, "back", false, false, true), Used: pick(g, "used", false, true)}
 	for range rapid.IntRange(0, 3).Draw(g.t, "codes") {
 		c := g.place()
-		q.Codes = append(q.Codes, CodePlace{c.place.Slot, uint32(c.place.Seq)})
+		q.Codes = append(q.Codes, CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)})
 	}
 	return &command{Header{Kind: KindWithdraw, Slot: 3}, q}
 }

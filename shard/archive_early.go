@@ -31,7 +31,7 @@ func (s *Shard) HasArchivedKeys() bool { return s.time.Load() < s.early.until.Lo
 func (s *Shard) advanceEarlyArchive(upTo uint64) {
 	until := s.early.until.Load()
 	for seq := s.journal.archived + 1; seq <= upTo; seq++ {
-		until = max(until, s.journal.at(seq).stamp()+coupon.KeyMemoryMillis)
+		until = max(until, s.journal.at(seq).Stamp()+coupon.KeyMemoryMillis)
 	}
 	s.early.set(upTo, until)
 }

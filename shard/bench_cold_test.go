@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // A batch of unique codes out of very many: each row, text and index page is in
@@ -54,10 +56,10 @@ func coldApply(b *testing.B, s *Shard, cmds ...[]byte) {
 // coldCode is the text of code n and a hash as good as the keyed one.
 func coldCode(dst []byte, n uint64) (coupon.Hash, []byte) {
 	const digits = "0123456789abcdefghjkmnpqrstvwxyz"
-	for i, x := 0, seqHash(n); i < 12; i, x = i+1, x>>5 {
+	for i, x := 0, codec.SeqHash(n); i < 12; i, x = i+1, x>>5 {
 		dst = append(dst, digits[x&31])
 	}
-	return coupon.Hash{Hi: seqHash(n + coldCodes), Lo: seqHash(n + 2*coldCodes)}, dst
+	return coupon.Hash{Hi: codec.SeqHash(n + coldCodes), Lo: codec.SeqHash(n + 2*coldCodes)}, dst
 }
 
 const coldBatch = 100
@@ -75,7 +77,7 @@ func BenchmarkColdLook(b *testing.B) {
 			for k := range queries {
 				q := &queries[k]
 				q.Project, q.Rules = 1, testRules
-				q.Hash, q.Folded = coldCode(q.Folded[:0], seqHash(n+uint64(k))%coldCodes)
+				q.Hash, q.Folded = coldCode(q.Folded[:0], codec.SeqHash(n+uint64(k))%coldCodes)
 				hashes[k] = q.Hash
 				s.PrefetchIndex(q.Hash)
 			}
@@ -103,12 +105,12 @@ func BenchmarkColdApply(b *testing.B) {
 			h.Kind, places = KindRedeem, places[:0]
 			for i := range uint32(coldCodes) {
 				slot, ordinal, _ := s.Place(i * 0x9E3779B1 % coldCodes)
-				places = append(places, packPlace(slot, ordinal))
+				places = append(places, record.PackPlace(slot, ordinal))
 			}
 			b.StartTimer()
 		}
-		h.Slot, q.Ordinal = unpackPlace(places[n%coldCodes])
-		h.Key = coupon.Hash{Hi: seqHash(n), Lo: n + 1}
+		h.Slot, q.Ordinal = record.UnpackPlace(places[n%coldCodes])
+		h.Key = coupon.Hash{Hi: codec.SeqHash(n), Lo: n + 1}
 		i := n % coldBatch
 		cmds[i] = AppendRedeem(AppendHeader(cmds[i][:0], h), &q)
 		if i < coldBatch-1 {

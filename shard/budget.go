@@ -1,5 +1,7 @@
 package shard
 
+import "github.com/scrip-engine/scrip/shard/internal/record"
+
 // The memory budget has priorities. Bulk creation leaves space for redemptions, which leave space
 // for disabling, deleting and rolling back. Decisions depend only on the records and the active log
 // version (P10).
@@ -101,7 +103,7 @@ func (s *Shard) IsFullForDeletions() bool {
 }
 
 // ChangeBytes is the minimum budget cost of an update or deletion record.
-const ChangeBytes = eventBytes + recordHeaderBytes
+const ChangeBytes = eventBytes + record.HeaderBytes
 
 // The following functions predict the cost of bulk creation, using the same accounting as Apply.
 
@@ -126,17 +128,17 @@ func CodeNeed(n *NewCode, inCards bool) int64 {
 }
 
 const (
-	// markedBytes bounds the output of appendMarked.
+	// markedBytes bounds the output of AppendMarked.
 	markedBytes = 2 + 1 + 10
 	// recordRestBytes is the variable part of a chunk or new-customer record.
 	recordRestBytes = 24
 	// ChunkNeed is the overhead of a chunk, and RefusedNeed the cost of a duplicate code in it.
-	ChunkNeed, RefusedNeed = issueRowBytes + eventBytes + recordHeaderBytes + 2*recordRestBytes, 3
+	ChunkNeed, RefusedNeed = issueRowBytes + eventBytes + record.HeaderBytes + 2*recordRestBytes, 3
 )
 
 // CustomerNeed returns the cost of a new customer.
 func CustomerNeed(q *Customer) int64 {
-	return int64(customerRowBytes + len(q.Profile) + nameBytes*len(q.Names) + eventBytes + recordHeaderBytes + recordRestBytes)
+	return int64(customerRowBytes + len(q.Profile) + nameBytes*len(q.Names) + eventBytes + record.HeaderBytes + recordRestBytes)
 }
 
 // ChunksNeed returns the free space required to admit chunks whose commands total the given bytes.

@@ -56,7 +56,7 @@ func TestDeletionsPreserveRedemptionCapacity(t *testing.T) {
 			code := fmt.Sprint("code-", i)
 			w.create(code, 0, Spec{})
 			v := w.look(code).View
-			places = append(places, CodePlace{v.Slot, v.Ordinal})
+			places = append(places, CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
 		}
 		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
 		w.s.logical = full

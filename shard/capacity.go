@@ -3,6 +3,7 @@ package shard
 import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Memory estimates include each row's share of the indexes. A test keeps them within 10% of arena
@@ -55,7 +56,7 @@ const (
 func Estimate(l *Load) (n Need) {
 	code := int64(codeRowBytes + orderRowBytes + narrowEntryBytes + l.CodeBytes + 1)
 	n.Codes = (l.Codes+l.Cards)*code + l.Cards*int64(arena.SizeClass(extraFixedBytes))
-	creation := blockBytes(recordHeaderBytes+23) + recordLookupBytes
+	creation := blockBytes(record.HeaderBytes+23) + recordLookupBytes
 	n.Customers = l.Customers * (customerRowBytes + narrowEntryBytes + int64(arena.SizeClass(l.ProfileBytes)) + creation)
 	n.Records = l.Records*(blockBytes(recordBlock(l.RecordBytes))+recordLookupBytes) + l.KeyedCards*wideEntryBytes
 	n.Limits = l.Limits*(meterRowBytes+wideEntryBytes) + l.Sessions*(reservationBytes+sessionUnits*reservedUnitBytes)

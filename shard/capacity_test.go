@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // filler fills a shard with what a Load says, by commands.
@@ -100,6 +101,6 @@ func TestEstimateMatchesArenas(t *testing.T) {
 	check("customers", Load{Customers: n})
 	check("redemptions of codes", Load{Codes: n, Records: n})
 	check("redemptions of cards", Load{Cards: n, Records: n, KeyedCards: n})
-	check("limits", Load{Codes: n, Records: n, Limits: n, RecordBytes: recordHeaderBytes + 18 + 2 + usageBytes})
+	check("limits", Load{Codes: n, Records: n, Limits: n, RecordBytes: record.HeaderBytes + 18 + 2 + record.UsageBytes})
 	check("everything", Load{Codes: n, Cards: n / 2, Customers: n / 2, Records: n + n/2, KeyedCards: n / 2})
 }

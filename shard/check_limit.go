@@ -22,32 +22,6 @@ const (
 	ScopeSessions         Scope = 7 // a customer's open sessions
 )
 
-// Measure is the quantity that a limit counts. The values are persisted and must not change.
-type Measure uint8
-
-const (
-	MeasureNone     Measure = 0
-	MeasureUses     Measure = 1 // redemptions
-	MeasureDiscount Measure = 2 // discounts, in minor units
-	MeasureCredits  Measure = 3 // gift card payments, in minor units
-	MeasureOrder    Measure = 4 // order amounts before discounts, in minor units
-	// measureShared replaces MeasureOrder in records and reservations when several codes of an
-	// order share a meter. It never appears in a Take.
-	measureShared Measure = 5
-
-	// The following measures need format 4.
-
-	MeasureUnits     Measure = 6 // discounted units; see TagUnits
-	MeasureCustomers Measure = 7 // distinct customers
-	// MeasureDuration limits the time since a customer's first use. Its meter holds the time of that
-	// use, and Take.Limit is in milliseconds.
-	MeasureDuration Measure = 8
-
-	// measureSharedUse replaces MeasureUses in records and reservations for a PerOrder take. It needs
-	// format 7, and never appears in a Take.
-	measureSharedUse Measure = 9
-)
-
 // Take charges a redemption against a limit other than the code's own. Usage accumulates in a
 // meter, a counter identified by an opaque hash.
 type Take struct {

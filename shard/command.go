@@ -2,79 +2,21 @@ package shard
 
 import (
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"math"
-	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
-
-// Kind is the type of a command. The values are persisted and must not change.
-type Kind uint16
-
-const (
-	KindRedeem        Kind = 1
-	KindRollback      Kind = 2
-	KindCreate        Kind = 3 // one code
-	KindImport        Kind = 4 // one chunk of a job's codes
-	KindEnable        Kind = 5 // enable or disable a code
-	KindUpdate        Kind = 6 // dates, holder, metadata of one code
-	KindDelete        Kind = 7 // one code
-	KindBalance       Kind = 8 // add to or remove from a gift or loyalty card
-	KindFence         Kind = 9 // raise the fence of a campaign or a project
-	KindCustomer      Kind = 10
-	KindForget        Kind = 11 // erase a customer and their data key
-	KindCampaign      Kind = 12 // create or end a campaign
-	KindSettings      Kind = 13 // the budget, or the generation of ids
-	KindClaim         Kind = 14 // bind a key to a request
-	KindArchive       Kind = 15 // archive old records
-	KindOrder         Kind = 16 // redeem or reserve the codes of one order, all or none
-	KindRelease       Kind = 17 // release a reservation
-	KindOrderRollback Kind = 18 // roll back all redemptions of an order
-	KindReturn        Kind = 19 // refund returned items
-	KindPublish       Kind = 22 // assign codes to a customer
-	KindSale          Kind = 20 // store the state of an order
-	KindHappening     Kind = 21 // record a custom event
-	KindExpire        Kind = 24 // record expired points
-	KindPending       Kind = 25 // change pending points
-	KindWithdraw      Kind = 26 // withdraw codes before deletion, or reinstate them
-	KindReplace       Kind = 27 // replace an order's redemptions
-	KindPast          Kind = 28 // import a historical redemption; recorded as KindRedeem
-	KindMessage       Kind = 29 // wrap a command from a queue
-	KindTransfer      Kind = 30 // move value between cards; recorded as two KindBalance
-	KindTryPIN        Kind = 31 // check a card's PIN
-	KindTakeOver      Kind = 32 // move reservations between a customer's sessions
-)
-
-// String returns the unique, stable name used in logs and events.
-func (k Kind) String() string {
-	if int(k) < len(kindNames) && kindNames[k] != "" {
-		return kindNames[k]
-	}
-	return "kind_" + strconv.Itoa(int(k))
-}
-
-var kindNames = [...]string{
-	KindRedeem: "redeem", KindRollback: "rollback", KindCreate: "create", KindImport: "import",
-	KindEnable: "enable", KindUpdate: "update", KindDelete: "delete", KindBalance: "balance",
-	KindFence: "fence", KindCustomer: "customer", KindForget: "forget", KindCampaign: "campaign",
-	KindSettings: "tune", KindClaim: "claim", KindArchive: "seal",
-	// "return" and "goods" predate the Go names.
-	KindOrder: "order", KindRelease: "release", KindOrderRollback: "return", KindReturn: "goods",
-	KindPublish: "publish",
-	KindSale:    "sale", KindHappening: "happening", KindExpire: "expire", KindPending: "pending",
-	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message", KindTransfer: "transfer",
-	KindTryPIN: "try_pin", KindTakeOver: "take_over",
-}
 
 // Command flags.
 const (
 	// FlagMinted marks a key generated at ingress, so that a command with an unknown outcome can be
 	// proposed again. It is retained only for coupon.MintedKeyMillis.
-	FlagMinted uint16 = 1 << 0
+	FlagMinted = RecordMinted
 	// FlagDerived marks a key derived from the request body. A full rollback releases it (P3).
-	FlagDerived uint16 = 1 << 1
+	FlagDerived = RecordDerived
 	// FlagOnce, with FlagOrder, deduplicates by order under any key. Cards are exempt.
 	FlagOnce uint16 = 1 << 2
 	// FlagPaid makes the reply Reevaluate if the order may have been redeemed on or updated after
@@ -100,12 +42,12 @@ const (
 	FlagUnread uint16 = 1 << 9
 	// FlagOrder indexes a redemption by its order source ID. With FlagDerived, a code is redeemed
 	// at most once per order.
-	FlagOrder uint16 = 1 << 11
+	FlagOrder = RecordOrder
 	// FlagNeeds sets Facts.Needs. Older commands lack it and replay unchanged (S1).
 	FlagNeeds uint16 = 1 << 10
 	// FlagShown records in a rollback whether the code was disabled or deleted. Older commands lack
 	// it and replay unchanged (S1).
-	FlagShown uint16 = 1 << 12
+	FlagShown = RecordShown
 	// FlagFree allows immediate reuse of the text of a deleted, unused code. Without it the text is
 	// blocked for a day (S1).
 	FlagFree uint16 = 1 << 14
@@ -115,7 +57,7 @@ const (
 	FlagPast uint16 = 1 << 13
 	// FlagForeign marks an order that is not in the project's currency. Its amounts are excluded
 	// from totals and budgets.
-	FlagForeign uint16 = 1 << 15
+	FlagForeign = RecordForeign
 )
 
 // The format of a command header; see Header.
@@ -183,10 +125,6 @@ type Header struct {
 	HistoryMayGrow bool
 }
 
-// ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
-// entry it stops the group.
-var ErrFormat = errors.New("unknown or damaged format")
-
 // AppendHeader appends the encoded header to dst.
 func AppendHeader(dst []byte, h *Header) []byte {
 	if h.Message != nil {
@@ -214,12 +152,12 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	dst = le.AppendUint64(dst, uint64(h.ValidUntil))
 	dst = le.AppendUint32(dst, h.BasisVersion)
 	dst = le.AppendUint32(dst, h.BasisMask)
-	dst = appendHash(dst, h.Key)
+	dst = codec.AppendHash(dst, h.Key)
 	dst = append(dst, h.FingerprintVersion)
 	dst = le.AppendUint64(dst, h.Fingerprint)
 	dst = le.AppendUint32(dst, h.Actor)
 	if dst = le.AppendUint64(dst, h.Seen); h.At.Branch != 0 {
-		return h.At.appendTo(dst)
+		return record.AppendLocation(dst, h.At)
 	}
 	return dst
 }
@@ -249,7 +187,7 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 		ValidUntil:         int64(le.Uint64(b[36:])),
 		BasisVersion:       le.Uint32(b[44:]),
 		BasisMask:          le.Uint32(b[48:]),
-		Key:                hashAt(b[headerKeyAt:]),
+		Key:                codec.HashAt(b[headerKeyAt:]),
 		FingerprintVersion: b[68],
 		Fingerprint:        le.Uint64(b[69:]),
 		Actor:              le.Uint32(b[77:]),
@@ -263,18 +201,9 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if body = b[HeaderBytes:]; layoutOf(b) == CommandVersion {
 		return body, nil
 	}
-	if len(body) < locationBytes || decodeLocation(body).Branch == 0 {
+	if len(body) < record.LocationBytes || record.DecodeLocation(body).Branch == 0 {
 		return nil, fmt.Errorf("spot of a command: %w", ErrFormat)
 	}
-	h.At = decodeLocation(body)
-	return body[locationBytes:], nil
-}
-
-func appendHash(dst []byte, h coupon.Hash) []byte {
-	dst = binary.BigEndian.AppendUint64(dst, h.Hi)
-	return binary.BigEndian.AppendUint64(dst, h.Lo)
-}
-
-func hashAt(b []byte) coupon.Hash {
-	return coupon.Hash{Hi: binary.BigEndian.Uint64(b), Lo: binary.BigEndian.Uint64(b[8:])}
+	h.At = record.DecodeLocation(body)
+	return body[record.LocationBytes:], nil
 }

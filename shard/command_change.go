@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // Enable enables or disables the code at (Header.Slot, Ordinal).
 type Enable struct {
@@ -9,14 +12,14 @@ type Enable struct {
 	On      bool
 }
 
-func (r *Enable) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	c.bool(&r.On)
+func (r *Enable) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	c.Bool(&r.On)
 	return c
 }
 
 // AppendEnable appends the body to dst.
-func AppendEnable(dst []byte, r *Enable) []byte { return r.fields(newEncoder(dst)).out }
+func AppendEnable(dst []byte, r *Enable) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Update changes a code. Fields in Set.Mask are written, and fields in Clear revert to the
 // campaign's values.
@@ -49,31 +52,31 @@ const (
 // Updatable is the set of fields that Update may change. Use Balance for the balance.
 const Updatable = Terms | SpecFrom | SpecUntil | SpecHolder | SpecMetadata | SpecInfo | SpecCategory | SpecDisabled | SpecHolderOnly
 
-func (r *Update) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	flags := uint16(r.Clear) | uint16(boolByte(r.Merged))*updateMerged | uint16(boolByte(r.Terms))*updateTerms
-	if c.u16(&flags); !c.writes {
+func (r *Update) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	flags := uint16(r.Clear) | uint16(codec.BoolByte(r.Merged))*updateMerged | uint16(codec.BoolByte(r.Terms))*updateTerms
+	if c.U16(&flags); !c.Writes {
 		r.Clear, r.Merged, r.Terms = SpecMask(flags&^(updateMerged|updateTerms)), flags&updateMerged != 0, flags&updateTerms != 0
 	}
 	r.Set.fields(c)
-	c.bytes(&r.Details, coupon.TailBytesMax)
+	c.Bytes(&r.Details, coupon.TailBytesMax)
 	if r.Merged {
-		c.bytes(&r.Was, coupon.MetadataBytesMax)
+		c.Bytes(&r.Was, coupon.MetadataBytesMax)
 	}
 	if r.Terms {
-		c.varint(&r.Seen)
+		c.Varint(&r.Seen)
 	}
-	if c.more(r.DropsPIN || r.EndsPINWait) {
-		c.bits(&r.DropsPIN, &r.EndsPINWait)
-		c.check(r.DropsPIN || r.EndsPINWait, "change of a PIN")
+	if c.More(r.DropsPIN || r.EndsPINWait) {
+		c.Bits(&r.DropsPIN, &r.EndsPINWait)
+		c.Check(r.DropsPIN || r.EndsPINWait, "change of a PIN")
 	}
 	changed := r.Clear | r.Set.Mask
-	c.check(changed&^Updatable == 0 && (changed&Terms == 0 || r.Terms) && r.Clear&r.Set.Mask == 0, "fields of an update")
+	c.Check(changed&^Updatable == 0 && (changed&Terms == 0 || r.Terms) && r.Clear&r.Set.Mask == 0, "fields of an update")
 	return c
 }
 
 // AppendUpdate appends the body to dst.
-func AppendUpdate(dst []byte, r *Update) []byte { return r.fields(newEncoder(dst)).out }
+func AppendUpdate(dst []byte, r *Update) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Delete deletes a code but not its redemptions. Its text cannot be reissued while it has live
 // receipts.
@@ -85,17 +88,17 @@ type Delete struct {
 	Untouched bool
 }
 
-func (r *Delete) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	if c.more(r.Untouched) {
-		c.bits(&r.Untouched)
-		c.check(r.Untouched, "kind of a deletion")
+func (r *Delete) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	if c.More(r.Untouched) {
+		c.Bits(&r.Untouched)
+		c.Check(r.Untouched, "kind of a deletion")
 	}
 	return c
 }
 
 // AppendDelete appends the body to dst.
-func AppendDelete(dst []byte, r *Delete) []byte { return r.fields(newEncoder(dst)).out }
+func AppendDelete(dst []byte, r *Delete) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Balance adds Amount, which may be negative, to a card.
 type Balance struct {
@@ -110,24 +113,24 @@ type Balance struct {
 	Debt int64
 }
 
-func (r *Balance) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	c.varint(&r.Amount)
-	c.bytes(&r.Details, coupon.TailBytesMax)
-	if c.more(r.Until != 0 || r.Debt != 0) {
-		c.varint(&r.Until)
-		if c.more(r.Debt != 0) {
-			c.varint(&r.Debt)
-			c.check(r.Debt > 0 && r.Debt <= coupon.AmountMax, "debt")
+func (r *Balance) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	c.Varint(&r.Amount)
+	c.Bytes(&r.Details, coupon.TailBytesMax)
+	if c.More(r.Until != 0 || r.Debt != 0) {
+		c.Varint(&r.Until)
+		if c.More(r.Debt != 0) {
+			c.Varint(&r.Debt)
+			c.Check(r.Debt > 0 && r.Debt <= coupon.AmountMax, "debt")
 		}
-		c.check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= stampMax, "points expiration")
+		c.Check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= stampMax, "points expiration")
 	}
-	c.check(r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax, "amount of a balance change")
+	c.Check(r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax, "amount of a balance change")
 	return c
 }
 
 // AppendBalance appends the body to dst.
-func AppendBalance(dst []byte, r *Balance) []byte { return r.fields(newEncoder(dst)).out }
+func AppendBalance(dst []byte, r *Balance) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // FenceScope is the kind of object that a fence protects.
 type FenceScope uint8
@@ -153,23 +156,23 @@ type Fence struct {
 	Gift        int64 // for cards issued afterward
 }
 
-func (r *Fence) fields(c *coder) *coder {
-	c.u8((*uint8)(&r.Scope))
-	c.u32(&r.Ordinal)
-	c.u64(&r.Index)
-	c.check(r.Scope >= FenceProject && r.Scope <= FenceSoft && r.Ordinal != 0, "scope of a fence")
-	if c.more(r.Terms) {
-		if !c.writes {
+func (r *Fence) fields(c *codec.Coder) *codec.Coder {
+	c.U8((*uint8)(&r.Scope))
+	c.U32(&r.Ordinal)
+	c.U64(&r.Index)
+	c.Check(r.Scope >= FenceProject && r.Scope <= FenceSoft && r.Ordinal != 0, "scope of a fence")
+	if c.More(r.Terms) {
+		if !c.Writes {
 			r.Terms = true
 		}
-		c.varint(&r.Limit, &r.PerCustomer, &r.Gift)
-		c.check(r.Scope == FenceCampaign && boundedLimits(r.Limit, r.PerCustomer, r.Gift), "terms of a campaign")
+		c.Varint(&r.Limit, &r.PerCustomer, &r.Gift)
+		c.Check(r.Scope == FenceCampaign && boundedLimits(r.Limit, r.PerCustomer, r.Gift), "terms of a campaign")
 	}
 	return c
 }
 
 // AppendFence appends the body to dst.
-func AppendFence(dst []byte, r *Fence) []byte { return r.fields(newEncoder(dst)).out }
+func AppendFence(dst []byte, r *Fence) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Campaign registers a campaign before its first code, or ends it, which deletes its codes.
 type Campaign struct {
@@ -186,23 +189,23 @@ type Campaign struct {
 	Referral bool
 }
 
-func (r *Campaign) fields(c *coder) *coder {
-	c.u32(&r.Ordinal, &r.Project)
-	c.u64(&r.CreatedIndex)
-	c.varint(&r.Limit, &r.PerCustomer, &r.Gift)
-	c.bool(&r.IsGift)
-	c.u16(&r.Currency)
-	c.bool(&r.Ended)
-	c.check(r.Ordinal != 0 && boundedLimits(r.Limit, r.PerCustomer, r.Gift), "ordinal, limits or balance of a campaign")
-	if c.more(r.Referral) {
-		c.bits(&r.Referral)
-		c.check(r.Referral, "kind of a campaign")
+func (r *Campaign) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Ordinal, &r.Project)
+	c.U64(&r.CreatedIndex)
+	c.Varint(&r.Limit, &r.PerCustomer, &r.Gift)
+	c.Bool(&r.IsGift)
+	c.U16(&r.Currency)
+	c.Bool(&r.Ended)
+	c.Check(r.Ordinal != 0 && boundedLimits(r.Limit, r.PerCustomer, r.Gift), "ordinal, limits or balance of a campaign")
+	if c.More(r.Referral) {
+		c.Bits(&r.Referral)
+		c.Check(r.Referral, "kind of a campaign")
 	}
 	return c
 }
 
 // AppendCampaign appends the body to dst.
-func AppendCampaign(dst []byte, r *Campaign) []byte { return r.fields(newEncoder(dst)).out }
+func AppendCampaign(dst []byte, r *Campaign) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Forget erases a customer and destroys their data key.
 type Forget struct {
@@ -210,11 +213,11 @@ type Forget struct {
 	ID      coupon.ID
 }
 
-func (r *Forget) fields(c *coder) *coder {
-	c.u32(&r.Project)
-	c.id(&r.ID)
+func (r *Forget) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project)
+	c.ID(&r.ID)
 	return c
 }
 
 // AppendForget appends the body to dst.
-func AppendForget(dst []byte, r *Forget) []byte { return r.fields(newEncoder(dst)).out }
+func AppendForget(dst []byte, r *Forget) []byte { return r.fields(codec.NewEncoder(dst)).Out }

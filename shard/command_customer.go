@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Customer creates or updates the customer identified by Source, or by ID if Source is zero.
@@ -31,12 +32,6 @@ type Customer struct {
 	Accounts bool
 }
 
-// Merged identifies a customer to merge and their expected version.
-type Merged struct {
-	ID      coupon.ID
-	Version uint32
-}
-
 // DataKeyBytes is the length of a customer's data key: AES-256.
 const DataKeyBytes = 32
 
@@ -53,30 +48,30 @@ const (
 // AppendCustomer appends the body to dst.
 func AppendCustomer(dst []byte, r *Customer) []byte {
 	dst = binary.LittleEndian.AppendUint32(dst, r.Project)
-	dst = appendHash(dst, r.Source)
-	dst = binary.LittleEndian.AppendUint64(dst, packID(r.ID))
+	dst = codec.AppendHash(dst, r.Source)
+	dst = binary.LittleEndian.AppendUint64(dst, codec.PackID(r.ID))
 	more := len(r.Names)+len(r.Merged) > 0
-	dst = append(dst, boolByte(r.Minted)|boolByte(r.Fresh)<<1|boolByte(r.Nameless)<<2|boolByte(r.Accounts)<<3|boolByte(more)<<4|
-		boolByte(r.Email)<<5)
+	dst = append(dst, codec.BoolByte(r.Minted)|codec.BoolByte(r.Fresh)<<1|codec.BoolByte(r.Nameless)<<2|codec.BoolByte(r.Accounts)<<3|codec.BoolByte(more)<<4|
+		codec.BoolByte(r.Email)<<5)
 	dst = append(dst, r.DataKey[:]...)
-	dst = appendBytes(dst, r.Profile)
+	dst = codec.AppendBytes(dst, r.Profile)
 	if !more {
 		return dst
 	}
 	dst = binary.AppendUvarint(dst, uint64(len(r.Names)))
 	for _, n := range r.Names {
-		dst = append(appendHash(dst, n.Hash), byte(n.Kind))
+		dst = append(codec.AppendHash(dst, n.Hash), byte(n.Kind))
 	}
 	dst = binary.AppendUvarint(dst, uint64(len(r.Merged)))
 	for _, m := range r.Merged {
-		dst = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint64(dst, packID(m.ID)), m.Version)
+		dst = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint64(dst, codec.PackID(m.ID)), m.Version)
 	}
 	return dst
 }
 
-func (c *cursor) customer(r *Customer) {
+func readCustomer(c *codec.Cursor, r *Customer) {
 	names, merged := r.Names[:0], r.Merged[:0]
-	*r = Customer{Project: c.U32(), Source: c.hash(), ID: c.id()}
+	*r = Customer{Project: c.U32(), Source: c.Hash(), ID: c.ID()}
 	flags := c.U8()
 	r.Minted, r.Fresh = flags&customerBodyMinted != 0, flags&customerBodyFresh != 0
 	r.Nameless, r.Accounts, r.Email = flags&customerBodyNameless != 0, flags&customerBodyAccounts != 0, flags&customerBodyEmail != 0
@@ -84,10 +79,10 @@ func (c *cursor) customer(r *Customer) {
 	r.Profile = c.Bytes(customerBytesMax)
 	if flags&customerBodyNames != 0 {
 		for range c.Count(namesPerCommandMax) {
-			names = append(names, Name{c.hash(), NameKind(c.U8())})
+			names = append(names, Name{c.Hash(), NameKind(c.U8())})
 		}
 		for range c.Count(namesPerCommandMax) {
-			merged = append(merged, Merged{c.id(), c.U32()})
+			merged = append(merged, Merged{ID: c.ID(), Version: c.U32()})
 		}
 	}
 	r.Names, r.Merged = names, merged
@@ -117,7 +112,7 @@ func (r *Customer) validNames() bool {
 }
 
 func decodeCustomer(b []byte, r *Customer) error {
-	c := newCursor(b)
-	c.customer(r)
-	return c.end()
+	c := codec.NewCursor(b)
+	readCustomer(&c, r)
+	return c.End()
 }

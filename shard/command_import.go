@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Import issues one chunk of a job's codes. Chunks apply in order and at most once.
@@ -20,48 +21,48 @@ type Import struct {
 	Codes        []NewCode
 }
 
-func (r *Import) head(c *coder) {
-	c.owner(&r.Project, &r.Campaign, &r.Rules)
-	c.u64(&r.Job)
-	c.u32(&r.Chunk)
-	c.u64(&r.OldestActive)
-	c.check(r.Chunk != 0, "chunk 0")
+func (r *Import) head(c *codec.Coder) {
+	ownerFields(c, &r.Project, &r.Campaign, &r.Rules)
+	c.U64(&r.Job)
+	c.U32(&r.Chunk)
+	c.U64(&r.OldestActive)
+	c.Check(r.Chunk != 0, "chunk 0")
 }
 
 // AppendImport appends the body to dst.
 func AppendImport(dst []byte, r *Import) []byte {
-	c := newEncoder(dst)
+	c := codec.NewEncoder(dst)
 	r.head(c)
-	length(c, &r.Codes, 0)
+	codec.Length(c, &r.Codes, 0)
 	for i := range r.Codes {
-		at := len(c.out)
+		at := len(c.Out)
 		r.Codes[i].fields(c)
 		if i == 0 { // the others are about as long
-			c.out = slices.Grow(c.out, (len(c.out)-at)*len(r.Codes)*9/8)
+			c.Out = slices.Grow(c.Out, (len(c.Out)-at)*len(r.Codes)*9/8)
 		}
 	}
-	return c.out
+	return c.Out
 }
 
 func decodeImport(b []byte, r *Import) error {
-	c := newDecoder(b)
+	c := codec.NewDecoder(b)
 	r.head(c)
-	length(c, &r.Codes, coupon.ImportChunkCodesMax)
+	codec.Length(c, &r.Codes, coupon.ImportChunkCodesMax)
 	for i := range r.Codes {
 		r.Codes[i].fields(c)
 	}
-	return c.end()
+	return c.End()
 }
 
 // verifyImport decodes an Import and folds each text as Apply will, without retaining the codes.
 func verifyImport(b []byte) error {
 	var r Import
-	c := newDecoder(b)
+	c := codec.NewDecoder(b)
 	r.head(c)
 	var folded []byte
-	for i := range c.in.Count(coupon.ImportChunkCodesMax) {
+	for i := range c.In.Count(coupon.ImportChunkCodesMax) {
 		var code NewCode
-		if code.fields(c); !c.in.Ok() {
+		if code.fields(c); !c.In.Ok() {
 			break
 		}
 		var err error
@@ -69,5 +70,5 @@ func verifyImport(b []byte) error {
 			return fmt.Errorf("text of code %d: %w", i, ErrFormat)
 		}
 	}
-	return c.end()
+	return c.End()
 }

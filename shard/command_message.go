@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Message identifies a queue message. It is recorded atomically with its command, so redelivery has
@@ -29,24 +30,24 @@ func (m *Message) header(h *Header) Header {
 // appendEnvelope appends the envelope that precedes the command with header h.
 func (m *Message) appendEnvelope(dst []byte, h *Header) []byte {
 	around := m.header(h)
-	return m.fields(newEncoder(AppendHeader(dst, &around))).out
+	return m.fields(codec.NewEncoder(AppendHeader(dst, &around))).Out
 }
 
 // AppendAnswered appends a command that records a message without a change. It uses only the epoch,
 // deadline, catalog index and actor of h.
 func AppendAnswered(dst []byte, h *Header, m *Message) []byte { return m.appendEnvelope(dst, h) }
 
-func (m *Message) fields(c *coder) *coder {
-	c.u32(&m.Project)
-	c.bytes(&m.Answer, coupon.TailBytesMax)
+func (m *Message) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&m.Project)
+	c.Bytes(&m.Answer, coupon.TailBytesMax)
 	return c
 }
 
 // decodeMessage decodes the envelope and returns the inner command, which aliases b.
 func decodeMessage(b []byte, m *Message) (command []byte, err error) {
-	c := m.fields(newDecoder(b))
-	rest := c.in.Len()
-	if err := c.in.err(); err != nil {
+	c := m.fields(codec.NewDecoder(b))
+	rest := c.In.Len()
+	if err := c.In.Err(); err != nil {
 		return nil, err
 	}
 	return b[len(b)-rest:], nil

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Opening is the prior usage of an imported code. It appears only in commands, at the end of a Spec
@@ -22,16 +23,6 @@ type CustomerUses struct {
 	Uses     int64
 }
 
-// Origin is the source of a card's funds. The values are persisted in view keys.
-type Origin uint8
-
-const (
-	OriginSold     Origin = 0 // also the default
-	OriginGiven    Origin = 1
-	OriginGoodwill Origin = 2
-	OriginBrought  Origin = 3 // imported balance
-)
-
 const originBits = SpecGiven | SpecGoodwill | SpecOpening
 
 // Origin returns the source of a card's funds for accounting.
@@ -47,20 +38,20 @@ func (m SpecMask) Origin() Origin {
 	return OriginSold
 }
 
-func (o *Opening) fields(c *coder) *coder {
-	c.natural(&o.Uses)
-	c.natural(&o.Balance)
-	length(c, &o.By, coupon.CarriedCustomersMax)
+func (o *Opening) fields(c *codec.Coder) *codec.Coder {
+	c.Natural(&o.Uses)
+	c.Natural(&o.Balance)
+	codec.Length(c, &o.By, coupon.CarriedCustomersMax)
 	for i := range o.By {
 		u := &o.By[i]
-		customer := packID(u.Customer)
-		if c.uvarint(&customer); !c.writes {
-			u.Customer = unpackID(customer)
+		customer := codec.PackID(u.Customer)
+		if c.Uvarint(&customer); !c.Writes {
+			u.Customer = codec.UnpackID(customer)
 		}
-		c.natural(&u.Uses)
-		c.check(u.Customer.Slot < coupon.Slots && u.Uses >= 1 && u.Uses <= math.MaxInt32, "uses of a customer")
+		c.Natural(&u.Uses)
+		c.Check(u.Customer.Slot < coupon.Slots && u.Uses >= 1 && u.Uses <= math.MaxInt32, "uses of a customer")
 	}
-	c.check(o.Uses >= 0 && o.Uses <= coupon.IntMax && o.Balance >= 0, "imported usage of a code")
+	c.Check(o.Uses >= 0 && o.Uses <= coupon.IntMax && o.Balance >= 0, "imported usage of a code")
 	return c
 }
 

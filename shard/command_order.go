@@ -6,6 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Order atomically redeems or reserves the codes of an order. A single code without a session or
@@ -71,14 +73,8 @@ func (q *Order) orderDetails() []byte {
 	return q.Parts[0].Details
 }
 
-// NoCode is the ordinal of a nonexistent code.
-const NoCode = ^uint32(0)
-
-// nameBit distinguishes text anchors from ordinal anchors.
-const nameBit = 1 << 63
-
 // NameOf returns the idempotency key anchor for the code text with lookup hash h.
-func NameOf(h coupon.Hash) uint64 { return h.Lo | nameBit }
+func NameOf(h coupon.Hash) uint64 { return h.Lo | record.NameBit }
 
 // Part is one code of an Order and its evaluation.
 type Part struct {
@@ -128,17 +124,17 @@ const (
 func AppendOrder(dst []byte, r *Order) []byte {
 	le := binary.LittleEndian
 	quoted := len(r.Quote) > 0 || r.QuoteSeen != 0
-	dst = append(dst, boolByte(quoted)*orderQuoted|boolByte(r.NewCustomer != nil)*orderCreates|boolByte(r.Name != 0)*orderNamed|boolByte(r.Kept)*orderKept|
-		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying|boolByte(r.MultiCapture)*orderMultiCapture|boolByte(r.Paid != nil)*orderPaid)
+	dst = append(dst, codec.BoolByte(quoted)*orderQuoted|codec.BoolByte(r.NewCustomer != nil)*orderCreates|codec.BoolByte(r.Name != 0)*orderNamed|codec.BoolByte(r.Kept)*orderKept|
+		codec.BoolByte(r.Shared)*orderShared|codec.BoolByte(r.Paying)*orderPaying|codec.BoolByte(r.MultiCapture)*orderMultiCapture|codec.BoolByte(r.Paid != nil)*orderPaid)
 	dst = le.AppendUint32(dst, r.Project)
 	dst = le.AppendUint16(dst, r.Currency)
 	dst = le.AppendUint32(dst, r.Anchor)
 	dst = binary.AppendVarint(dst, r.Amount)
-	dst = le.AppendUint64(dst, packID(r.Customer))
-	dst = appendHash(dst, r.Session)
+	dst = le.AppendUint64(dst, codec.PackID(r.Customer))
+	dst = codec.AppendHash(dst, r.Session)
 	dst = le.AppendUint64(dst, uint64(r.ReserveUntil))
 	dst = le.AppendUint32(dst, r.SessionsMax)
-	dst = appendBytes(dst, r.Details)
+	dst = codec.AppendBytes(dst, r.Details)
 	if r.NewCustomer != nil {
 		dst = AppendCustomer(dst, r.NewCustomer)
 	}
@@ -146,7 +142,7 @@ func AppendOrder(dst []byte, r *Order) []byte {
 		dst = le.AppendUint64(dst, r.Name)
 	}
 	if quoted {
-		dst = le.AppendUint64(appendBytes(dst, r.Quote), r.QuoteSeen)
+		dst = le.AppendUint64(codec.AppendBytes(dst, r.Quote), r.QuoteSeen)
 	}
 	if r.Paid != nil {
 		dst = r.Paid.append(dst)
@@ -167,17 +163,17 @@ func appendPart(dst []byte, p *Part) []byte {
 	for _, v := range [...]int64{p.Discount, p.Applied, p.Gift, p.GiftMax, p.GiftAsked} {
 		dst = binary.AppendVarint(dst, v)
 	}
-	dst = appendLines(dst, p.Lines)
+	dst = record.AppendLines(dst, p.Lines)
 	dst = binary.AppendUvarint(dst, uint64(len(p.Takes)))
 	for i := range p.Takes {
 		dst = appendTake(dst, &p.Takes[i])
 	}
-	return appendBytes(dst, p.Details)
+	return codec.AppendBytes(dst, p.Details)
 }
 
 func appendTake(dst []byte, t *Take) []byte {
-	dst = appendHash(dst, t.Meter)
-	dst = append(dst, byte(t.Measure), byte(t.Scope), boolByte(t.ByCustomer)*takeByCustomer|boolByte(t.PerOrder)*takePerOrder)
+	dst = codec.AppendHash(dst, t.Meter)
+	dst = append(dst, byte(t.Measure), byte(t.Scope), codec.BoolByte(t.ByCustomer)*takeByCustomer|codec.BoolByte(t.PerOrder)*takePerOrder)
 	dst = binary.AppendVarint(dst, t.Limit)
 
 	return binary.LittleEndian.AppendUint64(dst, uint64(t.Until))
@@ -190,13 +186,13 @@ func decodeOrder(b []byte, r *Order, customer *Customer) error {
 
 // decodeOrderOf is decodeOrder with a minimum number of parts.
 func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
-	c := newCursor(b)
+	c := codec.NewCursor(b)
 	parts := r.Parts[:0]
 	flags := c.U8()
-	*r = Order{Project: c.U32(), Currency: c.U16(), Anchor: c.U32(), Amount: c.Varint(), Customer: c.id(),
-		Session: c.hash(), ReserveUntil: c.i64(), SessionsMax: c.U32(), Details: c.requestDetails()}
+	*r = Order{Project: c.U32(), Currency: c.U16(), Anchor: c.U32(), Amount: c.Varint(), Customer: c.ID(),
+		Session: c.Hash(), ReserveUntil: c.I64(), SessionsMax: c.U32(), Details: readRequestDetails(&c)}
 	if flags&orderCreates != 0 {
-		c.customer(customer)
+		readCustomer(&c, customer)
 		r.NewCustomer = customer
 	}
 	if flags&orderNamed != 0 {
@@ -205,10 +201,10 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	r.Kept, r.Shared, r.Paying = flags&orderKept != 0, flags&orderShared != 0, flags&orderPaying != 0
 	r.MultiCapture = flags&orderMultiCapture != 0
 	if flags&orderQuoted != 0 {
-		c.quote(r)
+		readQuote(&c, r)
 	}
 	if flags&orderPaid != 0 {
-		r.Paid = c.orderWrite(r)
+		r.Paid = readOrderWrite(&c, r)
 	}
 	n := c.Count(ordersize.RedemptionsMax)
 	if n == 0 && r.Name != 0 && HasField(r.Details, TagAutomatic) {
@@ -216,11 +212,11 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	}
 	parts = slices.Grow(parts, n)[:n]
 	for i := range parts {
-		c.part(&parts[i])
+		readPart(&c, &parts[i])
 	}
 	r.Parts = parts
 	switch {
-	case flags&^orderFlags != 0 || (flags&orderNamed != 0) != (r.Name&nameBit != 0):
+	case flags&^orderFlags != 0 || (flags&orderNamed != 0) != (r.Name&record.NameBit != 0):
 		c.Fail("flags of an order")
 	case r.NewCustomer != nil && r.NewCustomer.Source.IsZero():
 		c.Fail("new customer without source")
@@ -231,7 +227,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	case r.ReserveUntil < 0 || r.ReserveUntil > stampMax || r.ReserveUntil != 0 && r.Session.IsZero():
 		c.Fail("reservation without a name or expiration")
 	}
-	return c.end()
+	return c.End()
 }
 
 func hasDuplicateCode(parts []Part) bool {
@@ -245,16 +241,16 @@ func hasDuplicateCode(parts []Part) bool {
 	return false
 }
 
-func (c *cursor) part(p *Part) {
+func readPart(c *codec.Cursor, p *Part) {
 	lines, takes := p.Lines[:0], p.Takes[:0]
 	*p = Part{Slot: c.U16(), Ordinal: c.U32(), Campaign: c.U32(), BasisVersion: c.U32(), BasisMask: c.U32(),
 		Discount: c.Varint(), Applied: c.Varint(), Gift: c.Varint(), GiftMax: c.Varint(), GiftAsked: c.Varint()}
-	p.Lines = c.lines(lines, true)
+	p.Lines = record.ReadLines(c, lines, true)
 	for n := c.Count(TakesMax); n > 0; n-- {
-		takes = append(slices.Grow(takes, n), c.takeOf())
+		takes = append(slices.Grow(takes, n), readTake(c))
 	}
 	p.Takes = takes
-	p.Details = c.requestDetails()
+	p.Details = readRequestDetails(c)
 	for _, v := range [...]int64{p.Discount, p.Applied, p.Gift, p.GiftMax, p.GiftAsked} {
 		if coupon.CheckAmount(v) != nil {
 			c.Fail("amount of a code")
@@ -265,12 +261,12 @@ func (c *cursor) part(p *Part) {
 	}
 }
 
-func (c *cursor) takeOf() Take {
-	t := Take{Meter: c.hash(), Measure: Measure(c.U8()), Scope: Scope(c.U8())}
+func readTake(c *codec.Cursor) Take {
+	t := Take{Meter: c.Hash(), Measure: Measure(c.U8()), Scope: Scope(c.U8())}
 	flags := c.U8()
 	t.ByCustomer, t.PerOrder = flags&takeByCustomer != 0, flags&takePerOrder != 0
-	t.Limit, t.Until = c.Varint(), c.i64()
-	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == measureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
+	t.Limit, t.Until = c.Varint(), c.I64()
+	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == record.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
 		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
 		c.Fail("take")
 	}
@@ -281,11 +277,11 @@ func (t *Take) allowsFlags(flags uint8) bool {
 	return flags&^takeFlags == 0 && (flags&takePerOrder == 0 || t.Measure == MeasureUses)
 }
 
-// requestDetails reads details, and rejects tags reserved for the shard and a malformed Excess.
-func (c *cursor) requestDetails() []byte {
+// readRequestDetails reads details, and rejects tags reserved for the shard and a malformed Excess.
+func readRequestDetails(c *codec.Cursor) []byte {
 	details := c.Bytes(longDetailsMax)
-	for f := newCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
-		switch Tag(f.U8()) &^ tagCompressed {
+	for f := codec.NewCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
+		switch Tag(f.U8()) &^ record.CompressedBit {
 		case TagTakes, TagSession, TagChildren, TagNamed, TagLots:
 			c.Fail("detail reserved for the shard")
 			return nil

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Publish atomically assigns codes to a customer. The proposer picks candidates and the shard
@@ -36,45 +38,37 @@ type Publish struct {
 	Details []byte
 }
 
-// CodePlace is the location of a code's row.
-type CodePlace struct {
-	Slot    uint16
-	Ordinal uint32
-}
-
-func (p CodePlace) pack() uint32 { return packPlace(p.Slot, p.Ordinal) }
-
-func (r *Publish) fields(c *coder) *coder {
+func (r *Publish) fields(c *codec.Coder) *codec.Coder {
 	lasts, issues := r.Lasts != 0, len(r.New) > 0
-	c.bits(&r.Once, &r.Named, &r.Shared, &lasts, &issues)
-	c.u32(&r.Project, &r.Campaign)
-	c.id(&r.Customer)
-	c.hash(&r.Source)
+	c.Bits(&r.Once, &r.Named, &r.Shared, &lasts, &issues)
+	c.U32(&r.Project, &r.Campaign)
+	c.ID(&r.Customer)
+	c.Hash(&r.Source)
 	if lasts {
-		c.natural(&r.Lasts)
+		c.Natural(&r.Lasts)
 	}
-	c.locations(&r.Codes, coupon.PublishedCodesMax)
+	record.PlaceFields(c, &r.Codes, coupon.PublishedCodesMax)
 	if issues {
-		c.rules(&r.Rules)
-		length(c, &r.New, coupon.PublishedCodesMax)
+		rulesFields(c, &r.Rules)
+		codec.Length(c, &r.New, coupon.PublishedCodesMax)
 		for i := range r.New {
 			r.New[i].fields(c)
 		}
 	}
-	c.bytes(&r.Details, coupon.TailBytesMax)
-	c.check(r.valid(), "codes of a publication")
+	c.Bytes(&r.Details, coupon.TailBytesMax)
+	c.Check(r.valid(), "codes of a publication")
 	return c
 }
 
 // AppendPublish appends the body to dst.
-func AppendPublish(dst []byte, r *Publish) []byte { return r.fields(newEncoder(dst)).out }
+func AppendPublish(dst []byte, r *Publish) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // decodePublish decodes a Publish, reusing the slices of r.
 func decodePublish(b []byte, r *Publish) error {
-	c := newDecoder(b)
+	c := codec.NewDecoder(b)
 	*r = Publish{Codes: r.Codes[:0], New: r.New[:0]}
 	r.fields(c)
-	return c.end()
+	return c.End()
 }
 
 // verifyPublish reads a Publish and folds every new text as Apply will do.
@@ -105,21 +99,4 @@ func (r *Publish) valid() bool {
 	}
 	return n <= coupon.PublishedCodesMax && r.Customer.Seq != 0 && r.Lasts >= 0 && r.Lasts <= stampMax &&
 		(n <= 1 || !r.Once) && (!r.Named || n == 1) && (len(r.New) == 0 || !r.Named) && (r.Campaign != 0 || r.Named)
-}
-
-func appendLocations(dst []byte, locations []CodePlace) []byte {
-	c := newEncoder(dst)
-	c.locations(&locations, 0)
-	return c.out
-}
-
-// Published appends the codes of a publication record to dst.
-func Published(dst []CodePlace, rec *Record) []CodePlace {
-	if rec.Kind != KindPublish {
-		return dst
-	}
-	var locations []CodePlace
-	c := newDecoder(DetailOf(rec.Details, TagPublished))
-	c.locations(&locations, coupon.PublishedCodesMax)
-	return append(dst, locations...)
 }

@@ -2,8 +2,11 @@ package shard
 
 import (
 	"encoding/binary"
+	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Decoded bodies alias the command. Hand-written encoders and decoders must list the same fields.
@@ -50,9 +53,9 @@ func AppendRedeem(dst []byte, r *Redeem) []byte {
 	dst = binary.AppendVarint(dst, r.Applied)
 	dst = binary.AppendVarint(dst, r.GiftMax)
 	dst = binary.AppendVarint(dst, r.GiftAsked)
-	dst = le.AppendUint64(dst, packID(r.Customer))
-	dst = appendLines(dst, r.Lines)
-	dst = appendBytes(dst, r.Details)
+	dst = le.AppendUint64(dst, codec.PackID(r.Customer))
+	dst = record.AppendLines(dst, r.Lines)
+	dst = codec.AppendBytes(dst, r.Details)
 	if r.NewCustomer != nil {
 		dst = AppendCustomer(dst, r.NewCustomer)
 	}
@@ -78,18 +81,18 @@ func verifyRedeem(b []byte) error {
 
 // readRedeem leaves NewCustomer to its caller, so that none of its arguments escapes.
 func readRedeem(b []byte, r *Redeem, customer *Customer, keepLines bool) (creates bool, err error) {
-	c := newCursor(b)
+	c := codec.NewCursor(b)
 	lines := r.Lines[:0]
 	flags := c.U8()
 	*r = Redeem{
 		Ordinal: c.U32(), Project: c.U32(), Campaign: c.U32(), Currency: c.U16(),
 		Order: c.Varint(), Discount: c.Varint(), Applied: c.Varint(), GiftMax: c.Varint(), GiftAsked: c.Varint(),
-		Customer: c.id(),
+		Customer: c.ID(),
 	}
-	r.Lines = c.lines(lines, keepLines)
+	r.Lines = record.ReadLines(&c, lines, keepLines)
 	r.Details = c.Bytes(longDetailsMax)
 	if creates = flags&redeemCreates != 0; creates {
-		c.customer(customer)
+		readCustomer(&c, customer)
 	}
 	for _, v := range [...]int64{r.Order, r.Discount, r.Applied, r.GiftMax, r.GiftAsked} {
 		if coupon.CheckAmount(v) != nil {
@@ -99,28 +102,7 @@ func readRedeem(b []byte, r *Redeem, customer *Customer, keepLines bool) (create
 	if creates && customer.Source.IsZero() {
 		c.Fail("new customer without source")
 	}
-	return creates, c.end()
-}
-
-func appendLines(dst []byte, lines []int64) []byte {
-	dst = binary.AppendUvarint(dst, uint64(len(lines)))
-	for _, v := range lines {
-		dst = binary.AppendVarint(dst, v)
-	}
-	return dst
-}
-
-func (c *cursor) lines(dst []int64, keep bool) []int64 {
-	for range c.Count(linesMax) {
-		v := c.Varint()
-		if v < -coupon.AmountMax || v > coupon.AmountMax {
-			c.Fail("amount of a line")
-		}
-		if keep {
-			dst = append(dst, v)
-		}
-	}
-	return dst
+	return creates, c.End()
 }
 
 // Rollback reverses a redemption. Gift card payments may be refunded in part.
@@ -139,26 +121,26 @@ const RollbackAll = int64(-1)
 
 // AppendRollback appends the body to dst.
 func AppendRollback(dst []byte, r *Rollback) []byte {
-	dst = binary.LittleEndian.AppendUint64(dst, packID(r.Redemption))
+	dst = binary.LittleEndian.AppendUint64(dst, codec.PackID(r.Redemption))
 	dst = binary.LittleEndian.AppendUint32(dst, r.Project)
 	dst = binary.AppendVarint(dst, r.Amount)
-	dst = appendBytes(dst, r.Details)
-	return appendBytes(appendBytes(dst, r.Archived), r.Back)
+	dst = codec.AppendBytes(dst, r.Details)
+	return codec.AppendBytes(codec.AppendBytes(dst, r.Archived), r.Back)
 }
 
 func decodeRollback(b []byte, r *Rollback) error {
-	c := newCursor(b)
-	c.rollback(r, false)
-	if err := c.end(); err != nil {
+	c := codec.NewCursor(b)
+	readRollback(&c, r, false)
+	if err := c.End(); err != nil {
 		return err
 	}
 	return r.verifyArchived()
 }
 
-// rollback decodes a Rollback. The amount may be zero in a return.
-func (c *cursor) rollback(r *Rollback, isReturn bool) {
-	*r = Rollback{Redemption: c.id(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax + refundFieldsBytesMax)}
-	r.Archived, r.Back = c.Bytes(archivedBytesMax), c.Bytes(archivedBytesMax)
+// readRollback decodes a Rollback. The amount may be zero in a return.
+func readRollback(c *codec.Cursor, r *Rollback, isReturn bool) {
+	*r = Rollback{Redemption: c.ID(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax + record.RefundFieldsBytesMax)}
+	r.Archived, r.Back = c.Bytes(record.ArchivedBytesMax), c.Bytes(record.ArchivedBytesMax)
 	if r.Amount < RollbackAll || r.Amount == 0 && !isReturn || r.Amount == RollbackAll && isReturn || r.Amount > coupon.AmountMax {
 		c.Fail("amount of a rollback")
 	}
@@ -180,39 +162,56 @@ type Create struct {
 	Details  []byte
 }
 
-func (r *Create) fields(c *coder) *coder {
-	c.owner(&r.Project, &r.Campaign, &r.Rules)
+func (r *Create) fields(c *codec.Coder) *codec.Coder {
+	ownerFields(c, &r.Project, &r.Campaign, &r.Rules)
 	r.Code.fields(c)
-	c.bytes(&r.Details, coupon.TailBytesMax)
+	c.Bytes(&r.Details, coupon.TailBytesMax)
 	return c
 }
 
 // AppendCreate appends the body to dst.
-func AppendCreate(dst []byte, r *Create) []byte { return r.fields(newEncoder(dst)).out }
+func AppendCreate(dst []byte, r *Create) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-func (n *NewCode) fields(c *coder) *coder {
-	c.hash(&n.Hash)
-	c.bytes(&n.Issued, coupon.CodeBytesMax)
+func (n *NewCode) fields(c *codec.Coder) *codec.Coder {
+	c.Hash(&n.Hash)
+	c.Bytes(&n.Issued, coupon.CodeBytesMax)
 	n.Spec.fields(c)
-	c.check(len(n.Issued) > 0, "empty code")
+	c.Check(len(n.Issued) > 0, "empty code")
 	return c
 }
 
-func (c *coder) owner(project, campaign *uint32, rules *coupon.CodeRules) {
-	c.u32(project, campaign)
-	c.rules(rules)
-	c.check(*project < projectsMax, "project of codes")
+func ownerFields(c *codec.Coder, project, campaign *uint32, rules *coupon.CodeRules) {
+	c.U32(project, campaign)
+	rulesFields(c, rules)
+	c.Check(*project < projectsMax, "project of codes")
 }
 
-func (c *coder) rules(rules *coupon.CodeRules) {
-	c.u8(&rules.Version)
-	c.bool(&rules.Fold)
-	c.check(rules.Version == coupon.CodeRulesVersion, "rules of codes")
+func rulesFields(c *codec.Coder, rules *coupon.CodeRules) {
+	c.U8(&rules.Version)
+	c.Bool(&rules.Fold)
+	c.Check(rules.Version == coupon.CodeRulesVersion, "rules of codes")
 }
 
-func boolByte(b bool) byte {
-	if b {
-		return 1
+// verifyArchived checks that the attached records belong to the redemption.
+func (r *Rollback) verifyArchived() error { return r.verifyAttached(KindRedeem, KindRollback) }
+
+func (r *Rollback) verifyAttached(redemption, rollback Kind) error {
+	var rec Record
+	if len(r.Archived) > 0 {
+		if err := DecodeRecord(r.Archived, &rec); err != nil {
+			return err
+		}
+		if rec.Kind != redemption || rec.ID != r.Redemption {
+			return fmt.Errorf("archived record of a redemption: %w", ErrFormat)
+		}
 	}
-	return 0
+	if len(r.Back) > 0 {
+		if err := DecodeRecord(r.Back, &rec); err != nil {
+			return err
+		}
+		if rec.Kind != rollback || rec.Ref != r.Redemption || len(r.Archived) == 0 {
+			return fmt.Errorf("archived record of a rollback: %w", ErrFormat)
+		}
+	}
+	return nil
 }

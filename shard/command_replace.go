@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Replace atomically rolls back Was and redeems Order, so other requests cannot take the order's
@@ -54,13 +55,13 @@ func appendKeeps(dst []byte, parts []Part) []byte {
 			dst = binary.AppendUvarint(dst, word)
 			word = 0
 		}
-		word |= uint64(boolByte(parts[i].Keeps)) << (i % keepsPerWord)
+		word |= uint64(codec.BoolByte(parts[i].Keeps)) << (i % keepsPerWord)
 	}
 
 	return binary.AppendUvarint(dst, word)
 }
 
-func (c *cursor) keeps(parts []Part) {
+func readKeeps(c *codec.Cursor, parts []Part) {
 	word := c.Uvarint()
 
 	for i := range parts {
@@ -78,7 +79,7 @@ func (c *cursor) keeps(parts []Part) {
 
 // AppendReplace appends the body to dst.
 func AppendReplace(dst []byte, r *Replace) []byte {
-	dst = appendBytes(dst, AppendOrder(nil, &r.Order))
+	dst = codec.AppendBytes(dst, AppendOrder(nil, &r.Order))
 	dst = appendKeeps(dst, r.Order.Parts)
 	dst = binary.LittleEndian.AppendUint64(dst, uint64(r.BackUntil))
 	dst = binary.AppendUvarint(dst, uint64(len(r.Was)))
@@ -89,30 +90,30 @@ func AppendReplace(dst []byte, r *Replace) []byte {
 	if r.Sale != nil {
 		sale = AppendSale(nil, r.Sale)
 	}
-	dst = appendBytes(binary.LittleEndian.AppendUint16(dst, r.SaleSlot), sale)
+	dst = codec.AppendBytes(binary.LittleEndian.AppendUint16(dst, r.SaleSlot), sale)
 	return appendEmptySelections(dst, r.Empty)
 }
 
 // decodeReplace decodes a Replace into r and the reusable order and customer.
 func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error {
-	c, previous := newCursor(b), r.Was[:0]
+	c, previous := codec.NewCursor(b), r.Was[:0]
 	if err := decodeOrderOf(c.Bytes(replaceBytesMax), order, customer, 0); err != nil {
 		return err
 	}
-	c.keeps(order.Parts)
-	r.BackUntil, r.Sale = c.i64(), nil // do not reset r.Order, which order may point to
+	readKeeps(&c, order.Parts)
+	r.BackUntil, r.Sale = c.I64(), nil // do not reset r.Order, which order may point to
 	for range c.Count(replacedMax) {
 		previous = append(previous, Rollback{})
-		c.rollback(&previous[len(previous)-1], false)
+		readRollback(&c, &previous[len(previous)-1], false)
 	}
 	r.Was, r.SaleSlot = previous, c.U16()
 	sale := c.Bytes(longDetailsMax + recordOverheadMax)
-	r.Empty = c.emptySelections()
+	r.Empty = readEmptySelections(&c)
 	switch {
 	case order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(previous)+len(r.Empty) == 0:
 		c.Fail("replacement order")
 	}
-	if err := c.end(); err != nil {
+	if err := c.End(); err != nil {
 		return err
 	}
 	for i := range order.Parts {
@@ -123,7 +124,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	}
 	if len(sale) > 0 {
 		r.Sale = new(Sale)
-		if err := r.Sale.fields(newDecoder(sale)).end(); err != nil {
+		if err := r.Sale.fields(codec.NewDecoder(sale)).End(); err != nil {
 			return err
 		}
 	}
@@ -141,39 +142,4 @@ func (r *Replace) verifyWas() error {
 		}
 	}
 	return nil
-}
-
-// Replaced links a rollback to the redemptions that replaced it (TagReplaced).
-type Replaced struct {
-	By   coupon.ID // the new parent record
-	Next coupon.ID // the code's new redemption; zero if it was removed
-}
-
-// Replaced returns the TagReplaced field, if present.
-func (r *Record) Replaced() (by Replaced, ok bool) {
-	b := DetailOf(r.Details, TagReplaced)
-	if r.ReversalKind() != KindRollback || len(b) != 16 {
-		return by, false
-	}
-	return Replaced{unpackID(binary.LittleEndian.Uint64(b)), unpackID(binary.LittleEndian.Uint64(b[8:]))}, true
-}
-
-func appendReplaced(details []byte, by Replaced) []byte {
-	b := binary.LittleEndian.AppendUint64(make([]byte, 0, 16), packID(by.By))
-	return AppendDetail(details, TagReplaced, binary.LittleEndian.AppendUint64(b, packID(by.Next)))
-}
-
-// AppendChanged marks the details of a Sale as changing together with its redemptions.
-func AppendChanged(details []byte) []byte { return AppendDetail(details, TagGoesOn, []byte{1}) }
-
-// IsChanged reports whether r was marked by AppendChanged. Its amount is then a changed purchase,
-// not a correction.
-func (r *Record) IsChanged() bool { return r.Kind == KindSale && HasField(r.Details, TagGoesOn) }
-
-// GoesOnFrom returns the redemption that r replaced (TagGoesOn), or zero.
-func (r *Record) GoesOnFrom() coupon.ID {
-	if b := DetailOf(r.Details, TagGoesOn); r.Kind == KindRedeem && len(b) == 8 {
-		return unpackID(binary.LittleEndian.Uint64(b))
-	}
-	return coupon.ID{}
 }

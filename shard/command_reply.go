@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // Reply is the result of a command. The outcome and command kind determine which fields are set.
 type Reply struct {
@@ -28,12 +31,6 @@ type Reply struct {
 	Failed        uint32
 	// FailedRows lists the declined codes of an import chunk. The receiver owns the slice.
 	FailedRows []FailedRow
-}
-
-// FailedRow is one code of a chunk that could not be issued.
-type FailedRow struct {
-	Row     uint32 // index in the chunk
-	Outcome coupon.Outcome
 }
 
 // fill builds both first replies and replays from the record, so they cannot differ (P3) except in
@@ -68,4 +65,15 @@ func (r *Reply) fill(rec *Record) {
 func (r *Reply) replay(rec *Record) {
 	r.fill(rec)
 	r.Replayed = true
+}
+
+// ReplayChunk fills r from the record of an import chunk.
+func ReplayChunk(rec *Record, r *Reply) error {
+	failed, err := record.DecodeFailed(DetailOf(rec.Details, TagFailedRows))
+	if err != nil {
+		return err
+	}
+	r.replay(rec)
+	r.Failed, r.FailedRows = uint32(len(failed)), failed
+	return nil
 }

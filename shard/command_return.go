@@ -6,6 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Release releases a reservation, or one code of it. It writes no record. The reply is NotFound if
@@ -17,16 +19,16 @@ type Release struct {
 	Ordinal uint32
 }
 
-func (r *Release) fields(c *coder) *coder {
-	c.hash(&r.Session)
-	c.bool(&r.OneCode)
-	c.u32(&r.Ordinal)
-	c.check(!r.Session.IsZero(), "release without a session")
+func (r *Release) fields(c *codec.Coder) *codec.Coder {
+	c.Hash(&r.Session)
+	c.Bool(&r.OneCode)
+	c.U32(&r.Ordinal)
+	c.Check(!r.Session.IsZero(), "release without a session")
 	return c
 }
 
 // AppendRelease appends the body to dst.
-func AppendRelease(dst []byte, r *Release) []byte { return r.fields(newEncoder(dst)).out }
+func AppendRelease(dst []byte, r *Release) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
 // Reversal is the body of KindOrderRollback and KindReturn. Children holds a Rollback for every
 // redemption of the order, in any sequence. Those already rolled back are skipped; if all are, the
@@ -79,10 +81,10 @@ func AppendReversal(dst []byte, r *Reversal) []byte {
 	if r.Goods {
 		dst = binary.LittleEndian.AppendUint64(dst, r.Before)
 	}
-	dst = binary.LittleEndian.AppendUint64(dst, packID(r.Parent))
+	dst = binary.LittleEndian.AppendUint64(dst, codec.PackID(r.Parent))
 	dst = binary.LittleEndian.AppendUint32(dst, r.Project)
-	dst = appendBytes(dst, r.Details)
-	dst = appendBytes(dst, r.Archived)
+	dst = codec.AppendBytes(dst, r.Details)
+	dst = codec.AppendBytes(dst, r.Archived)
 	dst = binary.AppendUvarint(dst, uint64(len(r.Children)))
 	for i := range r.Children {
 		dst = AppendRollback(dst, &r.Children[i])
@@ -91,23 +93,23 @@ func AppendReversal(dst []byte, r *Reversal) []byte {
 }
 
 func decodeReversal(kind Kind, b []byte, r *Reversal) error {
-	c := newCursor(b)
+	c := codec.NewCursor(b)
 	children, isReturn, before := r.Children[:0], kind == KindReturn, uint64(0)
 	if isReturn {
 		before = c.U64()
 	}
-	*r = Reversal{Parent: c.id(), Project: c.U32(), Details: c.requestDetails(), Archived: c.Bytes(archivedBytesMax), Goods: isReturn, Before: before}
+	*r = Reversal{Parent: c.ID(), Project: c.U32(), Details: readRequestDetails(&c), Archived: c.Bytes(record.ArchivedBytesMax), Goods: isReturn, Before: before}
 	n := c.Count(ordersize.RedemptionsMax)
 	for range n {
 		children = append(children, Rollback{})
-		c.rollback(&children[len(children)-1], isReturn)
+		readRollback(&c, &children[len(children)-1], isReturn)
 	}
 	r.Children = children
-	r.Empty = c.emptySelections()
+	r.Empty = readEmptySelections(&c)
 	if !isReturn && !r.hasRollbackTarget() {
 		c.Fail("empty reversal")
 	}
-	if err := c.end(); err != nil {
+	if err := c.End(); err != nil {
 		return err
 	}
 	for i := range children {

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // Sale stores the complete new state of an order, which the proposer read as of Header.Seen.
 type Sale struct {
@@ -32,27 +35,27 @@ type Happening struct {
 // saleCountMax bounds the earlier orders of a customer.
 const saleCountMax = 1 << 30
 
-func (r *Sale) fields(c *coder) *coder {
-	c.u32(&r.Project)
-	c.id(&r.Order)
-	c.id(&r.Customer)
-	c.u16(&r.Currency)
-	c.varint(&r.Amount, &r.Discount, &r.Count)
-	c.bits(&r.Over, &r.GivesBack)
-	c.bytes(&r.Details, longDetailsMax)
-	c.check(r.Amount >= 0 && r.Discount >= 0 && r.Count >= 0 && r.Count <= saleCountMax && (r.Over || !r.GivesBack), "amounts of an order")
+func (r *Sale) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project)
+	c.ID(&r.Order)
+	c.ID(&r.Customer)
+	c.U16(&r.Currency)
+	c.Varint(&r.Amount, &r.Discount, &r.Count)
+	c.Bits(&r.Over, &r.GivesBack)
+	c.Bytes(&r.Details, longDetailsMax)
+	c.Check(r.Amount >= 0 && r.Discount >= 0 && r.Count >= 0 && r.Count <= saleCountMax && (r.Over || !r.GivesBack), "amounts of an order")
 	return c
 }
 
 // AppendSale appends the body to dst.
-func AppendSale(dst []byte, r *Sale) []byte { return r.fields(newEncoder(dst)).out }
+func AppendSale(dst []byte, r *Sale) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-func (r *Happening) fields(c *coder) *coder {
-	c.u32(&r.Project)
-	c.id(&r.Customer)
-	c.bytes(&r.Details, coupon.TailBytesMax)
+func (r *Happening) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project)
+	c.ID(&r.Customer)
+	c.Bytes(&r.Details, coupon.TailBytesMax)
 	return c
 }
 
 // AppendHappening appends the body to dst.
-func AppendHappening(dst []byte, r *Happening) []byte { return r.fields(newEncoder(dst)).out }
+func AppendHappening(dst []byte, r *Happening) []byte { return r.fields(codec.NewEncoder(dst)).Out }

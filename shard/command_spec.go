@@ -1,6 +1,10 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // SpecMask is the set of fields present in a Spec. The bits are persisted and must not change.
 type SpecMask uint16
@@ -48,7 +52,7 @@ type Spec struct {
 	PIN         coupon.PIN // it has no bit in Mask
 
 	history termsHistory // this and the next four are never in commands
-	lots    lots
+	lots    record.Lots
 	pending pendings
 	tries   pinTries
 	debt    int64
@@ -57,49 +61,49 @@ type Spec struct {
 
 func (s *Spec) has(m SpecMask) bool { return s.Mask&m != 0 }
 
-func (s *Spec) fields(c *coder) *coder {
+func (s *Spec) fields(c *codec.Coder) *codec.Coder {
 	mask := s.Mask
 	if !s.PIN.IsZero() {
 		mask |= specPIN
 	}
-	if c.u16((*uint16)(&mask)); !c.writes {
+	if c.U16((*uint16)(&mask)); !c.Writes {
 		s.Mask = mask &^ specPIN
 	}
 	if mask&specPIN != 0 {
-		c.pin(&s.PIN)
+		pinFields(c, &s.PIN)
 	}
 	if s.has(SpecLimit) {
-		c.varint(&s.Limit)
+		c.Varint(&s.Limit)
 	}
 	if s.has(SpecPerCustomer) {
-		c.varint(&s.PerCustomer)
+		c.Varint(&s.PerCustomer)
 	}
 	if s.has(SpecGift) {
-		c.varint(&s.Gift)
-		c.u16(&s.Currency)
+		c.Varint(&s.Gift)
+		c.U16(&s.Currency)
 	}
 	if s.has(SpecFrom) {
-		c.i64(&s.From)
+		c.I64(&s.From)
 	}
 	if s.has(SpecUntil) {
-		c.i64(&s.Until)
+		c.I64(&s.Until)
 	}
 	if s.has(SpecHolder) {
-		c.id(&s.Holder)
+		c.ID(&s.Holder)
 	}
 	for _, f := range s.blobs() {
 		if s.has(f.bit) {
-			c.bytes(f.b, f.max)
+			c.Bytes(f.b, f.max)
 		}
 	}
 	if s.has(SpecOpening) {
-		if !c.writes {
+		if !c.Writes {
 			s.Opening = new(Opening)
 		}
 		s.Opening.fields(c)
-		c.check(s.Opening.Balance <= s.Gift, "imported usage of a code")
+		c.Check(s.Opening.Balance <= s.Gift, "imported usage of a code")
 	}
-	c.check(boundedLimits(s.Limit, s.PerCustomer, s.Gift), "limits or balance of a code")
+	c.Check(boundedLimits(s.Limit, s.PerCustomer, s.Gift), "limits or balance of a code")
 	return c
 }
 

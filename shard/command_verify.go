@@ -2,6 +2,8 @@ package shard
 
 import (
 	"fmt"
+
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Verify decodes a command without applying it. Proposers must call it, because a malformed
@@ -47,62 +49,62 @@ func verifyBody(kind Kind, body []byte) error {
 	case KindImport:
 		return verifyImport(body)
 	case KindEnable:
-		return new(Enable).fields(newDecoder(body)).end()
+		return new(Enable).fields(codec.NewDecoder(body)).End()
 	case KindUpdate:
-		return new(Update).fields(newDecoder(body)).end()
+		return new(Update).fields(codec.NewDecoder(body)).End()
 	case KindDelete:
-		return new(Delete).fields(newDecoder(body)).end()
+		return new(Delete).fields(codec.NewDecoder(body)).End()
 	case KindBalance:
-		return new(Balance).fields(newDecoder(body)).end()
+		return new(Balance).fields(codec.NewDecoder(body)).End()
 	case KindFence:
-		return new(Fence).fields(newDecoder(body)).end()
+		return new(Fence).fields(codec.NewDecoder(body)).End()
 	case KindCustomer:
 		return decodeCustomer(body, new(Customer))
 	case KindForget:
-		return new(Forget).fields(newDecoder(body)).end()
+		return new(Forget).fields(codec.NewDecoder(body)).End()
 	case KindSettings:
-		return new(Settings).fields(newDecoder(body)).end()
+		return new(Settings).fields(codec.NewDecoder(body)).End()
 	case KindClaim:
-		return new(Claim).fields(newDecoder(body)).end()
+		return new(Claim).fields(codec.NewDecoder(body)).End()
 	case KindArchive:
-		return new(Archive).fields(newDecoder(body)).end()
+		return new(Archive).fields(codec.NewDecoder(body)).End()
 	case KindReplace:
 		return decodeReplace(body, new(Replace), new(Order), new(Customer))
 	case KindPast:
 		return decodePast(body, new(Order), new(Customer))
 	case KindRelease:
-		return new(Release).fields(newDecoder(body)).end()
+		return new(Release).fields(codec.NewDecoder(body)).End()
 	case KindOrderRollback, KindReturn:
 		return decodeReversal(kind, body, new(Reversal))
 	case KindPublish:
 		return verifyPublish(body)
 	case KindSale:
-		return new(Sale).fields(newDecoder(body)).end()
+		return new(Sale).fields(codec.NewDecoder(body)).End()
 	case KindHappening:
-		return new(Happening).fields(newDecoder(body)).end()
+		return new(Happening).fields(codec.NewDecoder(body)).End()
 	case KindExpire:
-		return new(Expire).fields(newDecoder(body)).end()
+		return new(Expire).fields(codec.NewDecoder(body)).End()
 	case KindPending:
-		return new(ChangePending).fields(newDecoder(body)).end()
+		return new(ChangePending).fields(codec.NewDecoder(body)).End()
 	case KindWithdraw:
-		return new(Withdraw).fields(newDecoder(body)).end()
+		return new(Withdraw).fields(codec.NewDecoder(body)).End()
 	case KindTransfer:
-		return new(Transfer).fields(newDecoder(body)).end()
+		return new(Transfer).fields(codec.NewDecoder(body)).End()
 	case KindTryPIN:
-		return new(TryPIN).fields(newDecoder(body)).end()
+		return new(TryPIN).fields(codec.NewDecoder(body)).End()
 	case KindTakeOver:
-		return new(TakeOver).fields(newDecoder(body)).end()
+		return new(TakeOver).fields(codec.NewDecoder(body)).End()
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:
-		return new(Campaign).fields(newDecoder(body)).end()
+		return new(Campaign).fields(codec.NewDecoder(body)).End()
 	}
 	return fmt.Errorf("kind %d: %w", kind, ErrFormat)
 }
 
 func verifyCreate(body []byte) error {
 	q := new(Create)
-	if err := q.fields(newDecoder(body)).end(); err != nil {
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
 	if _, err := q.Rules.AppendFolded(nil, q.Code.Issued); err != nil { // as Apply will do

@@ -1,6 +1,10 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // WithdrawVersion is the first log version that supports Withdraw.
 const WithdrawVersion = 3
@@ -15,12 +19,12 @@ type Withdraw struct {
 	Codes []CodePlace // of this shard, up to coupon.ImportChunkCodesMax
 }
 
-func (r *Withdraw) fields(c *coder) *coder {
-	c.u32(&r.Project)
-	c.bits(&r.Back, &r.Used)
-	c.locations(&r.Codes, coupon.ImportChunkCodesMax)
+func (r *Withdraw) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Project)
+	c.Bits(&r.Back, &r.Used)
+	record.PlaceFields(c, &r.Codes, coupon.ImportChunkCodesMax)
 	return c
 }
 
 // AppendWithdraw appends the body to dst.
-func AppendWithdraw(dst []byte, r *Withdraw) []byte { return r.fields(newEncoder(dst)).out }
+func AppendWithdraw(dst []byte, r *Withdraw) []byte { return r.fields(codec.NewEncoder(dst)).Out }

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Debt is value that was reversed after the card's holder had spent it. It is stored apart from
@@ -22,7 +23,7 @@ func (b extraBlock) debtField() []byte {
 	if binary.LittleEndian.Uint32(b)&hasDebt == 0 {
 		return nil
 	}
-	end := len(b) - b.lots().size() - b.pendings().size() - len(b.pin())
+	end := len(b) - b.lots().Size() - b.pendings().size() - len(b.pin())
 	if end-debtBytes < extraFixedBytes {
 		return nil
 	}
@@ -65,7 +66,7 @@ func (s *Shard) repay(h *Header, slot uint16, ordinal uint32) {
 	}
 	balance, debt := extra.i64(extraBalance), extra.debt()
 	amount := min(balance, debt)
-	left, _ := extra.lots().take(amount, 0)
+	left, _ := extra.lots().Take(amount, 0)
 	var v CodeView
 	s.view(slot, ordinal, row, &v)
 	s.recordRepayment(h, &v, amount, balance-amount, debt-amount)
@@ -90,31 +91,8 @@ func (s *Shard) repayFromRefunds(h *Header) {
 // recordRepayment writes the ledger entry of a repayment, with the balance and debt that remain.
 func (s *Shard) recordRepayment(h *Header, v *CodeView, amount, balance, debt int64) *Record {
 	rec := s.newLedgerRecord(h, v, KindBalance)
-	rec.Gift, rec.Balance, rec.Details = -amount, balance, appendDebt(nil, -amount, debt)
+	rec.Gift, rec.Balance, rec.Details = -amount, balance, record.AppendDebt(nil, -amount, debt)
 	s.commit(v.Slot, rec)
 	s.countCampaign(v.Campaign, func(c *campaignState) { addSaturating(&c.creditsOut, amount) })
 	return rec
-}
-
-// appendDebt adds TagDebt to a copy of details, unless there is no debt to report.
-func appendDebt(details []byte, change, total int64) []byte {
-	if change == 0 && total == 0 {
-		return details
-	}
-	field := binary.AppendVarint(binary.AppendVarint(nil, change), total)
-	return AppendDetail(details[:len(details):len(details)], TagDebt, field)
-}
-
-// Debt returns how the record changed the debt of its card, and the debt after it. The record of
-// a credit has both a Balance and a debt: the repayment is a later record of the same command.
-func (r *Record) Debt() (change, total int64) {
-	if r.Flags&RecordIsGift == 0 {
-		return 0, 0
-	}
-	field := DetailOf(r.Details, TagDebt)
-	if field == nil {
-		return 0, 0
-	}
-	c := newCursor(field)
-	return c.Varint(), c.Varint()
 }

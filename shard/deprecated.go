@@ -4,6 +4,8 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Filter is the former name of BloomFilter.
@@ -109,14 +111,14 @@ func TailField(tail []byte, tag Tag) []byte { return DetailOf(tail, tag) }
 // RollbackAnchor returns the anchor of the idempotency keys of a redemption's rollbacks.
 //
 // Deprecated: Use Shard.ReversalReceipt to find a rollback by its key.
-func RollbackAnchor(redemption coupon.ID) uint64 { return packID(redemption) }
+func RollbackAnchor(redemption coupon.ID) uint64 { return codec.PackID(redemption) }
 
 // SessionOf returns the session that a redemption consumed, or zero if there was none.
 //
 // Deprecated: Use DetailOf with TagSession.
 func SessionOf(rec *Record) coupon.Hash {
-	if b := DetailOf(rec.Details, TagSession); len(b) == sessionBytes {
-		return hashAt(b)
+	if b := DetailOf(rec.Details, TagSession); len(b) == record.SessionBytes {
+		return codec.HashAt(b)
 	}
 	return coupon.Hash{}
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 func TestDeprecatedEncodingsMatchTheFirstRelease(t *testing.T) {
@@ -15,7 +16,7 @@ func TestDeprecatedEncodingsMatchTheFirstRelease(t *testing.T) {
 		t.Errorf("AppendTune = %x", got)
 	}
 	session := coupon.Hash{Hi: 1, Lo: 2}
-	rec := Record{Details: AppendTail(nil, TagSession, appendHash(nil, session))}
+	rec := Record{Details: AppendTail(nil, TagSession, codec.AppendHash(nil, session))}
 	if got := SessionOf(&rec); got != session {
 		t.Errorf("SessionOf = %v, want %v", got, session)
 	}

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 func formatHeader(kind Kind) Header {
@@ -48,7 +50,7 @@ func formatCommands() []*command {
 		&command{formatHeader(KindArchive), &Archive{Seq: 7}}, formatOrder(full.Holder, &creation, details),
 		&command{formatHeader(KindRelease), &Release{coupon.Hash{Hi: 5, Lo: 6}, true, 1}}, formatReversal(KindOrderRollback, details),
 		&command{formatHeader(KindCustomer), &Customer{Project: 1, ID: creation.ID, Profile: []byte("s"), Accounts: true,
-			Names: []Name{{source, NameSource}, {coupon.Hash{Hi: 7, Lo: 8}, NamePhone}}, Merged: []Merged{{full.Holder, 5}}}},
+			Names: []Name{{source, NameSource}, {coupon.Hash{Hi: 7, Lo: 8}, NamePhone}}, Merged: []Merged{{ID: full.Holder, Version: 5}}}},
 		&command{formatHeader(KindCustomer), &Customer{Project: 1, Source: source, Minted: true, Fresh: true, Email: true, Profile: []byte("s"),
 			Names: []Name{{coupon.Hash{Hi: 7, Lo: 8}, NameEmail}}}}, several, formatReversal(KindReturn, details),
 		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: patch, Details: details, Merged: true, Was: []byte("{}")}},
@@ -56,11 +58,11 @@ func formatCommands() []*command {
 		&command{formatHeader(KindCreate), &Create{2, 3, testRules, NewCode{Hash: source, Issued: []byte("C"), Spec: Spec{Mask: SpecGift | SpecGiven | SpecOpening, Gift: 1000, Currency: 978,
 			Opening: &Opening{300, 70, []CustomerUses{{full.Holder, 2}}}}}, []byte{}}},
 		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Source: coupon.Hash{Hi: 7, Lo: 8}, Once: true,
-			Lasts: 86_400_000, Codes: []CodePlace{{0x123, 4}}, Details: details}},
-		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Shared: true, Codes: []CodePlace{{0x123, 4}, {1, 2}},
+			Lasts: 86_400_000, Codes: []CodePlace{{Slot: 0x123, Ordinal: 4}}, Details: details}},
+		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Shared: true, Codes: []CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}},
 			New: []NewCode{{Hash: source, Issued: []byte("N")}}, Rules: testRules, Details: details}},
 		&command{formatHeader(KindCampaign), &Campaign{Ordinal: 3, Project: 2, CreatedIndex: 99, Limit: Unlimited, Referral: true}},
-		&command{formatHeader(KindSale), &Sale{2, archived.ID, full.Holder, 978, 1000, 100, 1, true, true, AppendBefore(details, Counted{full.Holder, 1, 900, true})}},
+		&command{formatHeader(KindSale), &Sale{2, archived.ID, full.Holder, 978, 1000, 100, 1, true, true, AppendBefore(details, Counted{Customer: full.Holder, Orders: 1, Amount: 900, Settled: true})}},
 		&command{formatHeader(KindHappening), &Happening{2, full.Holder, details}},
 		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Clear: SpecLimit, Terms: true, Seen: 7,
 			Set: Spec{Mask: SpecPerCustomer | SpecDiscount, PerCustomer: 2, Discount: []byte("d")}, Details: details}},
@@ -71,7 +73,7 @@ func formatCommands() []*command {
 			{Slot: 0x123, Takes: []Take{{source, MeasureOrder, ScopeCampaign, false, 5000, AlwaysUntil, false, false}}, Details: details}}}},
 		&command{formatHeader(KindBalance), &Balance{1, 2, 5, details, 7, 0}}, &command{formatHeader(KindExpire), &Expire{1}},
 		&command{formatHeader(KindPending), &ChangePending{1, 2, coupon.ID{}, 5, 6, 7, false, details}},
-		&command{formatHeader(KindWithdraw), &Withdraw{1, true, false, []CodePlace{{0x123, 4}, {1, 2}}}},
+		&command{formatHeader(KindWithdraw), &Withdraw{1, true, false, []CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}}}},
 		&command{formatHeader(KindReplace), &Replace{BackUntil: 9_000, Was: []Rollback{{archived.ID, 2, RollbackAll, details, AppendArchived(nil, &archived), AppendArchived(nil, &back)}},
 			Order: Order{Project: 2, Currency: 978, Amount: 1000, Anchor: NoCode, Name: NameOf(source), Details: details,
 				Parts: []Part{{Slot: 0x123, Ordinal: 1, Details: details, Keeps: true}, {Slot: 0x124, Ordinal: 2, Details: details}}},
@@ -100,11 +102,11 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 func formatReversal(kind Kind, details []byte) *command {
 	dropped := slices.Clip(AppendDetail(nil, TagMetadata, []byte("{}"))) // by AppendArchived
 	children := []coupon.ID{{Slot: 0x123, Seq: 10}, {Slot: 1, Seq: 2}}
-	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: appendChildren(dropped, children)}
+	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: record.AppendChildren(dropped, children)}
 	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0, nil}
 	for i, id := range children {
 		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
-			Details: appendUsageDetail(dropped, []meterUsage{{meter: coupon.Hash{Hi: 7, Lo: 8}, measure: MeasureUses}})}
+			Details: record.AppendUsageDetail(dropped, []record.Usage{{Meter: coupon.Hash{Hi: 7, Lo: 8}, Measure: MeasureUses}})}
 		back := Record{Kind: KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
 		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, AppendArchived(nil, &child), AppendArchived(nil, &back)})
 		if kind == KindReturn {
@@ -129,7 +131,7 @@ func TestFormatsAreFrozen(t *testing.T) {
 		fmt.Fprintf(&got, "command %v %x\n", c.h.Kind, c.encode())
 	}
 	rec := formatRecord()
-	fmt.Fprintf(&got, "record %x\n", appendRecord(nil, &rec))
+	fmt.Fprintf(&got, "record %x\n", record.Append(nil, &rec))
 	got.WriteString(snapshotSections(t, formatWorld(t, life1+life2+life3).s))
 	golden(t, "testdata/formats.golden", got.String())
 }
@@ -316,7 +318,7 @@ func TestRoundTrips(t *testing.T) {
 	}
 	want := formatRecord()
 	var got Record
-	if err := DecodeRecord(appendRecord(nil, &want), &got); err != nil || !reflect.DeepEqual(got, want) {
+	if err := DecodeRecord(record.Append(nil, &want), &got); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("record %+v, %v; want %+v", got, err, want)
 	}
 }
@@ -328,58 +330,58 @@ func decodeBody(kind Kind, b []byte, into any) error {
 	case *Rollback:
 		return decodeRollback(b, q)
 	case *Create:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Import:
 		return decodeImport(b, q)
 	case *Enable:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Update:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Delete:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Balance:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Fence:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Customer:
 		return decodeCustomer(b, q)
 	case *Forget:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Campaign:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Settings:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Claim:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Archive:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Order:
 		return decodeOrder(b, q, &Customer{})
 	case *Release:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Reversal:
 		return decodeReversal(kind, b, q)
 	case *Publish:
 		return decodePublish(b, q)
 	case *Sale:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Happening:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Expire:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *TakeOver:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *TryPIN:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *ChangePending:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Message:
 		_, err := decodeMessage(b, q)
 		return err
 	case *Withdraw:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Transfer:
-		return q.fields(newDecoder(b)).end()
+		return q.fields(codec.NewDecoder(b)).End()
 	case *Replace:
 		return decodeReplace(b, q, &q.Order, &Customer{})
 	}

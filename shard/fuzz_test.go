@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // fuzzShard is small and has something to meet in slot 0x123: a code, a gift card, a
@@ -148,7 +149,7 @@ func FuzzDecodeHeader(f *testing.F) {
 // Journal records come from snapshots and, later, from segments on disk.
 func FuzzDecodeRecord(f *testing.F) {
 	rec := formatRecord()
-	f.Add(appendRecord(nil, &rec))
+	f.Add(record.Append(nil, &rec))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var rec, again Record
 		if err := DecodeRecord(b, &rec); err != nil {
@@ -160,7 +161,7 @@ func FuzzDecodeRecord(f *testing.F) {
 		for tag := range Tag(20) {
 			DetailOf(rec.Details, tag)
 		}
-		if err := DecodeRecord(appendRecord(nil, &rec), &again); err != nil || again.Seq != rec.Seq || encodedRecord(b).anchor() == math.MaxUint64 {
+		if err := DecodeRecord(record.Append(nil, &rec), &again); err != nil || again.Seq != rec.Seq || record.Encoded(b).Anchor() == math.MaxUint64 {
 			t.Fatalf("%+v, read again: %+v, %v", rec, again, err)
 		}
 	})

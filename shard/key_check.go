@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Apply cannot read the history. While that holds live idempotency keys, the proposer searches it
@@ -21,7 +23,7 @@ const (
 
 type keyCheck struct {
 	upTo    uint64
-	receipt encodedRecord // empty if the key is unused
+	receipt record.Encoded // empty if the key is unused
 }
 
 // WithKeyCheck returns a copy of cmd with the result of searching the history up to a record.
@@ -63,9 +65,9 @@ func (s *Shard) missesArchivedKeys(h *Header) bool {
 
 // carriedReceipt returns the receipt that came with the command, unless it has expired or a
 // rollback has released its key since.
-func (s *Shard) carriedReceipt(h *Header) encodedRecord {
+func (s *Shard) carriedReceipt(h *Header) record.Encoded {
 	f := s.keyCheck.receipt
-	if len(f) == 0 || f.id().Slot != h.Slot || !s.isReceiptFor(s.now, f, f.kind(), h.Key) {
+	if len(f) == 0 || f.ID().Slot != h.Slot || !s.isReceiptFor(s.now, f, f.Kind(), h.Key) {
 		return nil
 	}
 	return f
@@ -84,7 +86,7 @@ type KeyRef struct {
 
 func (k *KeyRef) anchor() uint64 {
 	if k.Of != (coupon.ID{}) {
-		return packID(k.Of)
+		return codec.PackID(k.Of)
 	}
 	return k.Anchor
 }
@@ -94,9 +96,9 @@ func (k *KeyRef) Trace() uint64 { return ReceiptTrace(k.Kind, k.Slot, k.anchor()
 
 // IsReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
 // whether a rollback has released the key.
-func (s *Shard) IsReceipt(k *KeyRef, record []byte) bool {
-	f := encodedRecord(record)
-	if f.key() != k.Key || keyKind(f.kind()) != keyKind(k.Kind) || f.id().Slot != k.Slot || !f.anchoredAt(k.anchor()) || !receiptLive(s.Now(), f) {
+func (s *Shard) IsReceipt(k *KeyRef, encoded []byte) bool {
+	f := record.Encoded(encoded)
+	if f.Key() != k.Key || record.KeyKind(f.Kind()) != record.KeyKind(k.Kind) || f.ID().Slot != k.Slot || !f.AnchoredAt(k.anchor()) || !receiptLive(s.Now(), f) {
 		return false
 	}
 	if k.Code == nil {
@@ -106,7 +108,7 @@ func (s *Shard) IsReceipt(k *KeyRef, record []byte) bool {
 	defer p.mu.RUnlock()
 	s.meta.RLock()
 	defer s.meta.RUnlock()
-	return s.sameText(k.Slot, f.ordinal(), k.Code.Project, k.Code.Rules, k.Code.Folded, new([]byte))
+	return s.sameText(k.Slot, f.Ordinal(), k.Code.Project, k.Code.Rules, k.Code.Folded, new([]byte))
 }
 
 // KeyRefsOf returns where Apply looks for the receipt of a command, in order of precedence.
@@ -135,7 +137,7 @@ func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
 		k.Of = q.Parent
 	case KindCreate:
 		var q Create
-		if err := q.fields(newDecoder(body)).end(); err != nil {
+		if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 			return refs, err
 		}
 		k.Code = &Query{Project: q.Project, Rules: q.Rules}
@@ -178,23 +180,23 @@ func codeAnchor(kind Kind, body []byte) (uint64, error) {
 		return uint64(q.Ordinal), err
 	case KindEnable:
 		var q Enable
-		err := q.fields(newDecoder(body)).end()
+		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
 	case KindUpdate:
 		var q Update
-		err := q.fields(newDecoder(body)).end()
+		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
 	case KindDelete:
 		var q Delete
-		err := q.fields(newDecoder(body)).end()
+		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
 	case KindBalance:
 		var q Balance
-		err := q.fields(newDecoder(body)).end()
+		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
 	default:
 		var q ChangePending
-		err := q.fields(newDecoder(body)).end()
+		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
 	}
 }

@@ -1,7 +1,5 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
-
 // Internal limits. Those visible to callers are in coupon/limits.go.
 const (
 	// discountBytesMax bounds an encoded discount; the largest kind takes a few
@@ -27,11 +25,6 @@ const (
 	PersonsMax = 32
 	// namesPerCommandMax bounds the identifiers in one command: source ID, email and phone.
 	namesPerCommandMax = 4
-	// linesMax bounds the lines of a redemption: those of the order and as many
-	// that a discount added.
-	linesMax = 2 * coupon.OrderItemsMax
-	// TakesMax bounds the limits of one part. It equals the maximum per campaign.
-	TakesMax = 16
 	// reservedUnitsMax bounds the reserved codes and limits of all sessions: 1,000 checkouts per
 	// second for 15 minutes, with one of each. Expiring all at once, after an idle period, takes
 	// two seconds.
@@ -41,9 +34,6 @@ const (
 	longDetailsMax = 512 << 10
 	// replaceBytesMax bounds the order of a Replace: as large as its log entry may be.
 	replaceBytesMax = 2 << 20
-	// recordBytesMax bounds a record with long details and linesMax amounts. The history has the
-	// same limit.
-	recordBytesMax = 1 << 20
 	// recordOverheadMax is the most by which a record exceeds its command. Capacity decisions depend on
 	// it, so it must not change (S1).
 	recordOverheadMax = 64 << 10

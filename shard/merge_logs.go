@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Early releases could split the slots across several logs. Join merges their states offline. Rows
@@ -104,7 +105,7 @@ func (l *joinedLog) readStamps() (err error) {
 		if b, err = l.encoded(b[:0], uint64(i)+1); err != nil {
 			return err
 		}
-		l.seqs[i] = uint64(encodedRecord(b).stamp())
+		l.seqs[i] = uint64(record.Encoded(b).Stamp())
 	}
 	for i := len(l.seqs) - 2; i >= 0; i-- {
 		l.seqs[i] = min(l.seqs[i], l.seqs[i+1])
@@ -117,7 +118,7 @@ func (l *joinedLog) encoded(dst []byte, seq uint64) ([]byte, error) {
 		return b, nil
 	}
 	b, err := l.Archived(dst, seq)
-	if err == nil && (len(b) < recordHeaderBytes || encodedRecord(b).seq() != seq) {
+	if err == nil && (len(b) < record.HeaderBytes || record.Encoded(b).Seq() != seq) {
 		err = ErrFormat
 	}
 	if err != nil {
@@ -192,7 +193,7 @@ func (j *Joining) Next(dst []byte) (_ []byte, err error) {
 	}
 	rec.Seq = j.given
 	start := len(dst)
-	dst = appendRecord(dst, rec)
+	dst = record.Append(dst, rec)
 	j.keep(l, dst[start:])
 	return dst, nil
 }
@@ -207,16 +208,16 @@ func (j *Joining) nextLog() *joinedLog {
 }
 
 // keep adds a record to the joined journal or accounts for it as archived.
-func (j *Joining) keep(l *joinedLog, f encodedRecord) {
-	id := f.id()
+func (j *Joining) keep(l *joinedLog, f record.Encoded) {
+	id := f.ID()
 	t := &l.State.slots[id.Slot]
-	if f.seq() > j.archived {
-		binary.LittleEndian.PutUint64(t.events.at(t.a, uint64(uint32(id.Seq))-1, eventRowBytes), f.seq())
+	if f.Seq() > j.archived {
+		binary.LittleEndian.PutUint64(t.events.at(t.a, uint64(uint32(id.Seq))-1, eventRowBytes), f.Seq())
 		j.joined.journal.appendEncoded(f)
 		return
 	}
 	t.archived = max(t.archived, uint32(id.Seq))
-	if j.chain = chainDigest(j.chain, f); f.seq() == j.archived {
+	if j.chain = record.ChainDigest(j.chain, f); f.Seq() == j.archived {
 		j.joined.journal.begin(j.archived, j.chain)
 	}
 }
@@ -235,7 +236,7 @@ func (j *Joining) joinIssues(l *joinedLog, upTo uint64) {
 				break
 			}
 			_, at := merged.order.add(merged.common, orderRowBytes)
-			binary.LittleEndian.PutUint32(at, place.pack())
+			binary.LittleEndian.PutUint32(at, record.Pack(place))
 			row.setIssue(issue)
 			l.renumberCode(place.Slot, row)
 		}

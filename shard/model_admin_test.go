@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // command is one command as it was before it was encoded.
@@ -70,7 +71,7 @@ func (c *command) encode() []byte {
 	case *Replace:
 		return AppendReplace(b, q)
 	case *Message:
-		return q.fields(newEncoder(b)).out
+		return q.fields(codec.NewEncoder(b)).Out
 	}
 	panic("a body without an encoder")
 }
@@ -275,7 +276,7 @@ func (m *model) importChunk(h *Header, q *Import) Reply {
 			panic(err)
 		}
 		if o := m.mayIssue(h, q.Project, string(folded)); o != coupon.OK {
-			e.reply.FailedRows = append(e.reply.FailedRows, FailedRow{uint32(i), o})
+			e.reply.FailedRows = append(e.reply.FailedRows, FailedRow{Row: uint32(i), Outcome: o})
 			continue
 		}
 		m.issue(q.Project, q.Campaign, &q.Codes[i])

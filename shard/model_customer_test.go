@@ -111,7 +111,7 @@ func (p *people) change() {
 	others := rapid.SliceOfNDistinct(rapid.SampledFrom(p.all), 0, 2, rapid.ID[*modelPerson]).Draw(p.t, "others")
 	want := coupon.OK
 	for _, o := range others {
-		q.Merged = append(q.Merged, Merged{o.ids[0], o.version})
+		q.Merged = append(q.Merged, Merged{ID: o.ids[0], Version: o.version})
 		if o == m || o.forgotten || o.account && !q.Accounts {
 			want = coupon.Reevaluate
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Points that end once more, point by point.
@@ -167,10 +168,10 @@ func (g *generator) end(c *modelCode) int64 {
 
 // lots compares when the points of a card end, and what the engine is told to write down.
 func (p *pair) lots(c *modelCode, v *CodeView) {
-	n, ended := v.lots.expired(p.m.now)
+	n, ended := v.lots.Expired(p.m.now)
 	got := modelEnds{}
-	for i := n; i < v.lots.len(); i++ {
-		got[v.lots.until(i)] = v.lots.amount(i)
+	for i := n; i < v.lots.Len(); i++ {
+		got[v.lots.Until(i)] = v.lots.Amount(i)
 	}
 	var coming []Pending
 	v.EachPending(func(e Pending) { e.Details = nil; coming = append(coming, e) })
@@ -185,12 +186,12 @@ func (p *pair) lots(c *modelCode, v *CodeView) {
 // endings compares the cards whose records the engine is to ask for.
 func (p *pair) endings(s *Shard) {
 	got := s.EndedCards(nil, p.m.now, 1000)
-	slices.SortFunc(got, func(a, b CodePlace) int { return int(a.pack()) - int(b.pack()) })
+	slices.SortFunc(got, func(a, b CodePlace) int { return int(record.Pack(a)) - int(record.Pack(b)) })
 	var want []CodePlace
 	next := AlwaysUntil
 	for _, c := range p.m.codes {
 		if c.ended > 0 || len(c.come) > 0 {
-			want = append(want, CodePlace{c.place.Slot, uint32(c.place.Seq)})
+			want = append(want, CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)})
 		}
 		for _, e := range c.pending {
 			next = min(next, e.From)
@@ -199,7 +200,7 @@ func (p *pair) endings(s *Shard) {
 			next = min(next, end)
 		}
 	}
-	slices.SortFunc(want, func(a, b CodePlace) int { return int(a.pack()) - int(b.pack()) })
+	slices.SortFunc(want, func(a, b CodePlace) int { return int(record.Pack(a)) - int(record.Pack(b)) })
 	if !slices.Equal(got, want) || s.NextEnd() > next {
 		p.t.Fatalf("the points of %v have ended, and the next end at %d; want %v and at most %d", got, s.NextEnd(), want, next)
 	}

@@ -6,6 +6,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // dayMillis is the period of the limits by day. It is short: a run has many of them.
@@ -107,7 +108,7 @@ func (g *generator) order() *command {
 		} else {
 			q.Anchor = uint32(first.place.Seq)
 		}
-		q.Name = NameOf(coupon.Hash{Lo: packID(first.place)})
+		q.Name = NameOf(coupon.Hash{Lo: codec.PackID(first.place)})
 	}
 	q.Details = AppendDetail(nil, TagOrderSource, []byte("o"))
 	return &command{Header{Kind: KindOrder, Slot: first.place.Slot, Seen: g.seen()}, q}

@@ -190,7 +190,7 @@ func (g *generator) publish() *command {
 	if q.Customer == (coupon.ID{}) {
 		q.Customer = coupon.ID{Slot: 9, Seq: 999}
 	}
-	code, none := CodePlace{c.place.Slot, uint32(c.place.Seq)}, false
+	code, none := CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)}, false
 	switch pick(g, "how", "pool", "pool", "once", "once", "named", "several", "new", "new once", "none") {
 	case "named":
 		q.Named, q.Shared = true, pick(g, "shared", false, false, true)
@@ -198,7 +198,7 @@ func (g *generator) publish() *command {
 		q.Once = true
 	case "several":
 		if other := g.place(); other.place != c.place {
-			q.Codes = []CodePlace{{other.place.Slot, uint32(other.place.Seq)}}
+			q.Codes = []CodePlace{{Slot: other.place.Slot, Ordinal: uint32(other.place.Seq)}}
 		}
 	case "none":
 		none, q.Once = true, pick(g, "once", false, true)

@@ -14,14 +14,14 @@ func (m *model) sale(h *Header, q *Sale) Reply {
 	}
 	name := string(DetailOf(q.Details, TagOrderSource))
 	if name == "" && q.Order != (coupon.ID{}) {
-		name = string(nameAfter(orderNameOfRecord, q.Order))
+		name = string(NameOfOrder(q.Order))
 	}
 	if name != "" && (h.Seen < m.archived || m.changedSince(h.Seen, orderBucket(q.Project, []byte(name)))) {
 		return Reply{Outcome: coupon.Reevaluate}
 	}
 	e := m.event(h, h.Slot, KindSale)
 	if name == "" {
-		name = string(nameAfter(orderNameOfRecord, e.reply.ID))
+		name = string(NameOfOrder(e.reply.ID))
 	}
 	e.project, e.customer, e.sale = q.Project, q.Customer, modelSale{name: name}
 	if HasField(q.Details, TagBefore) {
@@ -59,7 +59,7 @@ func (g *generator) sale() *command {
 		}
 	}
 	if pick(g, "counted", false, true) {
-		q.Details = AppendBefore(q.Details, Counted{customer, 1, 500, true})
+		q.Details = AppendBefore(q.Details, Counted{Customer: customer, Orders: 1, Amount: 500, Settled: true})
 	}
 	return &command{Header{Kind: KindSale, Slot: 7, Seen: g.seen()}, q}
 }
@@ -69,7 +69,7 @@ func (sc *script) saleLine(a args) string {
 	q := Sale{Project: 1, Order: sc.named[a.opts["of"]].ID, Customer: sc.customers[a.opts["customer"]], Amount: a.num("amount", 0), Count: a.num("count", 1), Over: a.num("over", 0) != 0,
 		Details: AppendDetail(nil, TagOrderSource, []byte(a.opts["number"]))}
 	if was, ok := sc.customers[a.opts["was"]]; ok {
-		q.Details = AppendBefore(q.Details, Counted{was, 1, 0, true})
+		q.Details = AppendBefore(q.Details, Counted{Customer: was, Orders: 1, Amount: 0, Settled: true})
 	}
 	h := Header{}
 	cmd := sc.head(KindSale, 7, a)

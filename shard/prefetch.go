@@ -6,6 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
 	"github.com/scrip-engine/scrip/internal/prefetch"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Each code in a batch misses the CPU cache on its slot, index page, row and text. Prefetching each
@@ -93,7 +95,7 @@ func (s *Shard) prefetchCommands(cmds [][]byte) {
 			prefetch.Line(&row[0])
 		}
 		t := &s.slots[slot]
-		t.receipts.fetch(t.a, receiptHash(hashAt(cmd[headerKeyAt:]), uint64(ordinal)))
+		t.receipts.fetch(t.a, record.ReceiptHash(codec.HashAt(cmd[headerKeyAt:]), uint64(ordinal)))
 		if t.events.rows.n > 0 {
 			prefetch.Line(&t.events.rows.at(t.a, t.events.rows.n-1, eventRowBytes)[0])
 		}
@@ -147,14 +149,14 @@ func (s *Shard) prefetchCheckouts(cmds [][]byte) {
 	}
 	for _, c := range created {
 		id := s.nextID(c.slot, uint32(s.slots[c.slot].events.len())+1)
-		s.namesOf.fetch(s.common, seqHash(packID(id)))
+		s.namesOf.fetch(s.common, codec.SeqHash(codec.PackID(id)))
 		s.prefetchUse(c.code, id)
 	}
 }
 
 func (s *Shard) prefetchUse(code codePlace, customer coupon.ID) {
 	t := &s.slots[code.slot]
-	t.useIndex.fetch(t.a, useHash(code.ordinal, packID(customer)))
+	t.useIndex.fetch(t.a, useHash(code.ordinal, codec.PackID(customer)))
 	prefetch.Line(&s.newest[customerBucket(customer)])
 }
 

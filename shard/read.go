@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Readers run concurrently with Apply and never see a partial command, since one stripe guards all
@@ -80,7 +81,7 @@ func (s *Shard) Look(q *Query, l *Look) {
 		return
 	}
 	if t := &s.slots[slot]; !q.Key.IsZero() {
-		t.receipts.fetch(t.a, receiptHash(q.Key, uint64(ordinal)))
+		t.receipts.fetch(t.a, record.ReceiptHash(q.Key, uint64(ordinal)))
 		t.receipts.fetch(t.a, orderHash(ordinal, q.Order))
 	}
 	s.view(slot, ordinal, row, &l.View)
@@ -130,7 +131,7 @@ func (l *Look) detach() {
 	}
 }
 
-func (s *Shard) receiptAt(now int64, q *Query, slot uint16, ordinal uint32, row codeRow) encodedRecord {
+func (s *Shard) receiptAt(now int64, q *Query, slot uint16, ordinal uint32, row codeRow) record.Encoded {
 	if q.Key.IsZero() {
 		return nil
 	}
@@ -148,7 +149,7 @@ func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
 	if ordinal >= s.order.n {
 		return 0, 0, false
 	}
-	slot, inSlot = unpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, ordinal, orderRowBytes)))
+	slot, inSlot = record.UnpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, ordinal, orderRowBytes)))
 	return slot, inSlot, true
 }
 
@@ -179,7 +180,7 @@ func (s *Shard) readLocations(first uint32, locations []codePlace) (ok bool) {
 	}
 	for i := range locations {
 		p := &locations[i]
-		p.slot, p.ordinal = unpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, first+uint32(i), orderRowBytes)))
+		p.slot, p.ordinal = record.UnpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, first+uint32(i), orderRowBytes)))
 	}
 	return true
 }
@@ -215,9 +216,9 @@ func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 		return CampaignInfo{}, false
 	}
 	n, reserved := &c.Counters, &s.reservations
-	uses := reserved.meter(campaignMeter(ordinal, MeasureUses))
-	applied := reserved.meter(campaignMeter(ordinal, MeasureDiscount))
-	credits := reserved.meter(campaignMeter(ordinal, MeasureCredits))
+	uses := reserved.meter(record.CampaignMeter(ordinal, MeasureUses))
+	applied := reserved.meter(record.CampaignMeter(ordinal, MeasureDiscount))
+	credits := reserved.meter(record.CampaignMeter(ordinal, MeasureCredits))
 	return CampaignInfo{c.Campaign, c.fence, n.codes, n.redeemed, n.rolledBack, n.applied, n.appliedBack,
 		n.credits, n.creditsBack, n.creditsIn, n.creditsOut, uses, applied, credits, uses, applied, credits}, true
 }

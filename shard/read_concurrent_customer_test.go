@@ -56,7 +56,7 @@ func TestCustomerReadsDuringMerges(t *testing.T) {
 	besideMerges(t, func(i int) coupon.ID { return create(fmt.Sprint("guest", i)) },
 		func(id coupon.ID) bool { return w.s.Customer(1, id, &v) && len(v.Profile) != 0 },
 		func(i int, id coupon.ID) {
-			q := &Customer{Project: 1, ID: create(fmt.Sprint("customer", i)), Profile: []byte("both"), Merged: []Merged{{id, 1}}}
+			q := &Customer{Project: 1, ID: create(fmt.Sprint("customer", i)), Profile: []byte("both"), Merged: []Merged{{ID: id, Version: 1}}}
 			if r := w.apply(AppendCustomer(w.header(KindCustomer, q.ID.Slot, ""), q)); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}

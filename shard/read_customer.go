@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // CustomerView is a copy of a customer, including the encrypted profile and its key.
 type CustomerView struct {
@@ -67,7 +70,7 @@ func (s *Shard) CustomerReceipt(slot uint16, kind Kind, key coupon.Hash, rec *Re
 	}
 	p := s.rlock(slot)
 	defer p.mu.RUnlock()
-	return s.receipt(s.time.Load(), kind, slot, 0, key).copyTo(rec)
+	return s.receipt(s.time.Load(), kind, slot, 0, key).CopyTo(rec)
 }
 
 // CustomerProject returns the project of a customer, unless they are erased.
@@ -103,7 +106,7 @@ func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (user
 			if row.code() != ordinal || row.count() == 0 {
 				continue
 			}
-			id := s.canonicalID(unpackID(row.customer()))
+			id := s.canonicalID(codec.UnpackID(row.customer()))
 			at, known := positions[id]
 			if !known {
 				at = len(users)

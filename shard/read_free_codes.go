@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // FreeCodes is a cursor over a campaign's unassigned codes in creation order. Codes behind it may
@@ -93,8 +94,8 @@ func (f *FreeCodes) look(s *Shard, order *rows) (CodePlace, uint32) {
 }
 
 func (s *Shard) placeAt(order *rows, i uint32) CodePlace {
-	slot, ordinal := unpackPlace(binary.LittleEndian.Uint32(order.at(s.common, i, orderRowBytes)))
-	return CodePlace{slot, ordinal}
+	slot, ordinal := record.UnpackPlace(binary.LittleEndian.Uint32(order.at(s.common, i, orderRowBytes)))
+	return CodePlace{Slot: slot, Ordinal: ordinal}
 }
 
 func (s *Shard) issueOf(p CodePlace) uint32 {
@@ -127,7 +128,7 @@ func (s *Shard) IsFree(p CodePlace, shared bool) bool {
 		return false
 	}
 	s.meta.RLock()
-	reserved := s.reservations.units != 0 && s.reservations.uses[p.pack()] > 0
+	reserved := s.reservations.units != 0 && s.reservations.uses[record.Pack(p)] > 0
 	s.meta.RUnlock()
 	if reserved && !shared {
 		return false

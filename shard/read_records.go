@@ -1,9 +1,10 @@
 package shard
 
 import (
-	"bytes"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // These methods return copies of in-memory records. Archived records are in the history.
@@ -15,7 +16,7 @@ func (s *Shard) ReversalReceipt(kind Kind, of coupon.ID, key coupon.Hash, rec *R
 	}
 	p := s.rlock(of.Slot)
 	defer p.mu.RUnlock()
-	return s.receipt(s.time.Load(), kind, of.Slot, packID(of), key).copyTo(rec)
+	return s.receipt(s.time.Load(), kind, of.Slot, codec.PackID(of), key).CopyTo(rec)
 }
 
 // Event reads a record by ID. It returns false if it is missing or archived.
@@ -25,7 +26,7 @@ func (s *Shard) Event(id coupon.ID, rec *Record) bool {
 	}
 	p := s.rlock(id.Slot)
 	defer p.mu.RUnlock()
-	return s.event(id).copyTo(rec)
+	return s.event(id).CopyTo(rec)
 }
 
 // NewestReversal reads the newest rollback or return of a redemption or order. It returns false if
@@ -36,7 +37,7 @@ func (s *Shard) NewestReversal(kind Kind, of coupon.ID, rec *Record) bool {
 	}
 	p := s.rlock(of.Slot)
 	defer p.mu.RUnlock()
-	return s.newestReversal(kind, of).copyTo(rec)
+	return s.newestReversal(kind, of).CopyTo(rec)
 }
 
 // LastSeq returns the sequence of the newest record.
@@ -50,14 +51,24 @@ func (s *Shard) Record(seq uint64, rec *Record) bool {
 	if seq <= j.archived || seq > j.rows.len() {
 		return false
 	}
-	return j.at(seq).copyTo(rec)
+	return j.at(seq).CopyTo(rec)
 }
 
-// copyTo decodes f into rec without aliasing the journal. It returns false if f is nil.
-func (f encodedRecord) copyTo(rec *Record) bool {
-	if f == nil || DecodeRecord(f, rec) != nil {
-		return false
+// recordsOfStep bounds the records that RecordsOf looks at.
+const recordsOfStep = 4096
+
+// RecordsOf appends the sequences of in-memory records of the given kinds following after. The scan
+// is bounded and ends at upTo.
+func (s *Shard) RecordsOf(dst []uint64, after uint64, kinds ...Kind) (found []uint64, upTo uint64) {
+	j := &s.journal
+	j.mu.RLock()
+	defer j.mu.RUnlock()
+	after = max(after, j.archived)
+	upTo = max(after, min(j.rows.len(), after+recordsOfStep))
+	for seq := after + 1; seq <= upTo; seq++ {
+		if slices.Contains(kinds, j.at(seq).Kind()) {
+			dst = append(dst, seq)
+		}
 	}
-	rec.Details = bytes.Clone(rec.Details)
-	return true
+	return dst, upTo
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // guardedHeader returns the header of a command whose proposer has read the journal up to seen.
@@ -72,19 +73,19 @@ func TestArchivedReturnConflictsWithNewRedemption(t *testing.T) {
 	}
 }
 
-// Older nodes stop at a command that exceeds archivedBytesMax.
+// Older nodes stop at a command that exceeds ArchivedBytesMax.
 func TestLargestArchivedRedemptionFitsInCommand(t *testing.T) {
 	t.Parallel()
 
-	var spent lots
+	var spent record.Lots
 	for day := range int64(LotsMax) {
-		spent = spent.with(1<<45+day, coupon.AmountMax/LotsMax)
+		spent = spent.With(1<<45+day, coupon.AmountMax/LotsMax)
 	}
 
-	details := appendLots(nil, spent)
+	details := record.AppendLots(nil, spent)
 	for tag, size := range map[Tag]int{
 		TagOrderSource: coupon.SourceIDBytesMax,
-		TagTakes:       TakesMax * (usageBytes + usageCustomerBytes),
+		TagTakes:       TakesMax * (record.UsageBytes + record.UsageCustomerBytes),
 		TagPast:        binary.MaxVarintLen64,
 		TagAdded:       binary.MaxVarintLen64,
 		TagUnits:       binary.MaxVarintLen64,
@@ -93,7 +94,7 @@ func TestLargestArchivedRedemptionFitsInCommand(t *testing.T) {
 	}
 
 	const numbers = 14 * binary.MaxVarintLen64
-	if size := len(AppendArchived(nil, &Record{Details: details})) + numbers; size > archivedBytesMax {
-		t.Errorf("size = %d, want at most %d", size, archivedBytesMax)
+	if size := len(AppendArchived(nil, &Record{Details: details})) + numbers; size > record.ArchivedBytesMax {
+		t.Errorf("size = %d, want at most %d", size, record.ArchivedBytesMax)
 	}
 }

@@ -110,16 +110,16 @@ func TestChunkRecordsIssuedTotals(t *testing.T) {
 			t.Errorf("job %d: %v, %v; want %v", job, got, err, want)
 		}
 	}
-	f(1, FlagIssued, 1, []Issued{{392, 0, 9}, {840, 0, 1070}, {978, 0, 40}},
+	f(1, FlagIssued, 1, []Issued{{Currency: 392, Origin: 0, Amount: 9}, {Currency: 840, Origin: 0, Amount: 1070}, {Currency: 978, Origin: 0, Amount: 40}},
 		code("A", Spec{}), code("B", own(40, 978)), code("C", own(70, 840)), code("D", own(9, 392)), code("E", Spec{}),
 		code("A", own(1000, 840))) // is taken, and counts for nothing
 	f(2, FlagIssued, 0, nil, code("F", Spec{Mask: SpecLimit, Limit: 1}))
-	f(3, FlagIssued, 1, []Issued{{840, 0, coupon.AmountMax}}, code("G", own(coupon.AmountMax, 840)))
+	f(3, FlagIssued, 1, []Issued{{Currency: 840, Origin: 0, Amount: coupon.AmountMax}}, code("G", own(coupon.AmountMax, 840)))
 	f(4, 0, 1, nil, code("H", Spec{}))
 	given, brought := own(30, 978), own(50, 978)
 	given.Mask |= SpecGiven
 	brought.Mask |= SpecOpening
 	brought.Opening = &Opening{Uses: 1, Balance: 20}
-	f(5, FlagIssued, 0, []Issued{{978, OriginSold, 1}, {978, OriginGiven, 30}, {978, OriginBrought, 40}},
+	f(5, FlagIssued, 0, []Issued{{Currency: 978, Origin: OriginSold, Amount: 1}, {Currency: 978, Origin: OriginGiven, Amount: 30}, {Currency: 978, Origin: OriginBrought, Amount: 40}},
 		code("I", brought), code("J", own(1, 978)), code("K", given), code("L", brought))
 }

@@ -7,12 +7,13 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // orderDigest identifies the order of a multi-capture reservation.
 func orderDigest(project uint32, name []byte) coupon.Hash {
 	sum := sha256.Sum256(append(binary.LittleEndian.AppendUint32(nil, project), name...))
-	return hashAt(sum[:16])
+	return codec.HashAt(sum[:16])
 }
 
 // credits returns the reserved gift card amount. The receiver may be nil.

@@ -4,6 +4,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // quoteBytesMax bounds Order.Quote. The engine's limit on a whole command is no larger.
@@ -49,8 +50,8 @@ func (o *redemption) missedQuote() bool {
 	return o.QuoteSeen != QuoteDigest(o.own.quote)
 }
 
-// quote reads the quote fields of an order whose other flags are decoded.
-func (c *cursor) quote(r *Order) {
+// readQuote reads the quote fields of an order whose other flags are decoded.
+func readQuote(c *codec.Cursor, r *Order) {
 	r.Quote, r.QuoteSeen = c.Bytes(quoteBytesMax), c.U64()
 
 	mayStore := r.ReserveUntil != 0 && r.Paying && !r.MultiCapture

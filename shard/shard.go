@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Config configures a Shard.
@@ -256,10 +257,10 @@ func (s *Shard) publishSizes() {
 func (s *Shard) grow(n int) { s.logical += int64(n) }
 
 // accountRecord accounts for a record entering (1) or leaving (-1) memory.
-func (s *Shard) accountRecord(f encodedRecord, times int) {
+func (s *Shard) accountRecord(f record.Encoded, times int) {
 	n := times * (len(f) + eventBytes)
 	s.recordBytes += int64(n)
-	if s.grow(n); f.kind() == KindDelete {
+	if s.grow(n); f.Kind() == KindDelete {
 		s.deletions += int64(n)
 	}
 }

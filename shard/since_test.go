@@ -22,7 +22,11 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, file := range files {
+	internal, err := filepath.Glob("internal/*/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range append(files, internal...) {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -38,7 +42,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 	}
 	fieldsOf(names, reflect.TypeFor[Header]())
 	fieldsOf(names, reflect.TypeFor[Record]())
-	for _, known := range []string{"KindPending", "TagCard", "FlagForeign", "RecordTakes", "Spec.Gift", "Order.Parts", "Part.Takes", "Header.Seen"} {
+	for _, known := range []string{"KindPending", "TagCard", "FlagPast", "RecordTakes", "Spec.Gift", "Order.Parts", "Part.Takes", "Header.Seen"} {
 		if !names[known] {
 			t.Errorf("%s was not found in the source", known)
 		}
@@ -58,7 +62,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 	}
 }
 
-// fieldsOf notes the fields of a type, and of the types of this package in it.
+// fieldsOf notes the fields of a type, and of the types of this package and its internal ones in it.
 func fieldsOf(names map[string]bool, t reflect.Type) {
 	switch t.Kind() {
 	case reflect.Pointer, reflect.Slice, reflect.Array:
@@ -66,7 +70,7 @@ func fieldsOf(names map[string]bool, t reflect.Type) {
 	case reflect.Struct:
 		for i := range t.NumField() {
 			f := t.Field(i)
-			if name := t.Name() + "." + f.Name; !names[name] && t.PkgPath() == reflect.TypeFor[Header]().PkgPath() {
+			if name := t.Name() + "." + f.Name; !names[name] && strings.HasPrefix(t.PkgPath(), reflect.TypeFor[Header]().PkgPath()) {
 				names[name] = true
 				fieldsOf(names, f.Type)
 			}

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Snapshots are copy-on-write. A snapshot captures the length of every table. A row within that
@@ -167,7 +168,7 @@ func (s *Shard) saveExtraUndo(slot uint16, ref arena.Ref, b extraBlock) {
 
 func (s *Shard) saveHashUndo(slot uint16, ordinal uint32, h coupon.Hash) {
 	if s.snapshot != nil {
-		s.saveUndo(slot, tableHashes, ordinal, appendHash(nil, h))
+		s.saveUndo(slot, tableHashes, ordinal, codec.AppendHash(nil, h))
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Part flags. The reservation's own flags are repeated in each part, and are 0 in older snapshots.
@@ -20,7 +22,7 @@ const reservedQuote = 255
 // reservedManyParts precedes a number of parts that takes four bytes. It needs format 7.
 const reservedManyParts = 254
 
-// reservedUsagesMax has room for a part's takes and a sharedUseMark.
+// reservedUsagesMax has room for a part's takes and a SharedUseMark.
 const reservedUsagesMax = TakesMax + 1
 
 func (w *snapshotWriter) partCount(n int) {
@@ -48,23 +50,23 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 	slices.SortFunc(snap.reservations, compareReservations)
 	w.u32(uint32(len(snap.reservations)))
 	for _, h := range snap.reservations {
-		w.b = appendHash(w.b, h.name)
+		w.b = codec.AppendHash(w.b, h.name)
 		w.i64(h.until)
-		w.u64(packID(h.customer))
+		w.u64(codec.PackID(h.customer))
 		if len(h.quote) > 0 {
-			w.b = appendBytes(append(w.b, reservedQuote), h.quote)
+			w.b = codec.AppendBytes(append(w.b, reservedQuote), h.quote)
 		}
 		w.partCount(len(h.parts))
 		for i := range h.parts {
 			p := &h.parts[i]
 			w.u32(p.place())
 			w.u32(p.campaign)
-			w.u8(boolByte(p.byCustomer)*reservedByCustomer | boolByte(h.paying)*reservedPaying | boolByte(h.multiCapture)*reservedMultiCapture)
+			w.u8(codec.BoolByte(p.byCustomer)*reservedByCustomer | codec.BoolByte(h.paying)*reservedPaying | codec.BoolByte(h.multiCapture)*reservedMultiCapture)
 			w.i64(p.applied)
 			w.i64(p.gift)
 			w.u8(byte(len(p.takes)))
 			for _, t := range p.takes {
-				w.b = append(appendHash(w.b, t.meter), byte(t.measure))
+				w.b = append(codec.AppendHash(w.b, t.Meter), byte(t.Measure))
 			}
 			if p.countsOrder() {
 				w.i64(p.order)
@@ -74,7 +76,7 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 			}
 		}
 		if h.multiCapture {
-			w.b = appendHash(w.b, h.order)
+			w.b = codec.AppendHash(w.b, h.order)
 		}
 		w.flush(false)
 	}
@@ -83,7 +85,7 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 func (s *Shard) readReservations(r *snapshotReader) {
 	var last *reservation
 	for n := r.u32(); n > 0 && r.err == nil; n-- {
-		h := &reservation{name: hashAt(r.raw(16)), until: r.i64(), customer: unpackID(r.u64())}
+		h := &reservation{name: codec.HashAt(r.raw(16)), until: r.i64(), customer: codec.UnpackID(r.u64())}
 		parts := r.u8()
 		if parts == reservedQuote {
 			h.quote, h.paying = slices.Clone(r.bytes(quoteBytesMax)), true
@@ -93,7 +95,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 			h.parts = append(h.parts, s.readReservedPart(r, h))
 		}
 		if h.multiCapture {
-			h.order = hashAt(r.raw(16))
+			h.order = codec.HashAt(r.raw(16))
 		}
 		if r.err != nil {
 			return
@@ -113,7 +115,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 
 func (s *Shard) readReservedPart(r *snapshotReader, parent *reservation) reservedPart {
 	var p reservedPart
-	p.slot, p.ordinal = unpackPlace(r.u32())
+	p.slot, p.ordinal = record.UnpackPlace(r.u32())
 	p.campaign = r.u32()
 	switches := r.u8()
 	p.byCustomer, parent.paying = switches&reservedByCustomer != 0, switches&reservedPaying != 0
@@ -126,8 +128,8 @@ func (s *Shard) readReservedPart(r *snapshotReader, parent *reservation) reserve
 		return p
 	}
 	for range n {
-		b := r.raw(usageBytes)
-		p.takes = append(p.takes, meterUsage{meter: hashAt(b), measure: Measure(b[16])})
+		b := r.raw(record.UsageBytes)
+		p.takes = append(p.takes, record.Usage{Meter: codec.HashAt(b), Measure: Measure(b[16])})
 	}
 	if p.countsOrder() {
 		if p.order = r.i64(); coupon.CheckAmount(p.order) != nil {
@@ -145,18 +147,18 @@ func (s *Shard) readReservedPart(r *snapshotReader, parent *reservation) reserve
 
 // countsUnits reports whether the part's units are in a snapshot.
 func (p *reservedPart) countsUnits() bool {
-	return slices.ContainsFunc(p.takes, func(t meterUsage) bool { return t.measure == MeasureUnits })
+	return slices.ContainsFunc(p.takes, func(t record.Usage) bool { return t.Measure == MeasureUnits })
 }
 
 // countsOrder reports whether the amount of the order is in a snapshot.
 func (p *reservedPart) countsOrder() bool {
-	return slices.ContainsFunc(p.takes, func(t meterUsage) bool { return t.measure == MeasureOrder || t.measure == measureShared })
+	return slices.ContainsFunc(p.takes, func(t record.Usage) bool { return t.Measure == MeasureOrder || t.Measure == record.MeasureShared })
 }
 
 // reservationsCovered reports whether every card's balance covers its reservations.
 func (s *Shard) reservationsCovered() bool {
 	for place, reserved := range s.reservations.credits { // order: all must pass
-		slot, ordinal := unpackPlace(place)
+		slot, ordinal := record.UnpackPlace(place)
 		extra := s.extraOf(slot, s.codeRow(slot, ordinal))
 		// reserved points can expire
 		if extra == nil || extra.i64(extraBalance) < reserved && extra.currency() != coupon.Points.Numeric() {

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 func (s *Shard) readSlot(r *snapshotReader, slot uint16) {
@@ -100,7 +102,7 @@ func (s *Shard) readCode(r *snapshotReader, slot uint16) {
 func (s *Shard) readExtra(r *snapshotReader, slot uint16) uint32 {
 	marked := r.u32()
 	size := marked &^ extraMarks
-	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+historyBytesMax+debtBytes+pinRowBytes+pendingsBytesMax+lotsBytesMax {
+	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+historyBytesMax+debtBytes+pinRowBytes+pendingsBytesMax+record.LotsBytesMax {
 		r.fail("extra")
 		return 0
 	}
@@ -123,12 +125,12 @@ const balanceMax = 1 << 62
 // was later debited.
 func (b extraBlock) valid() bool {
 	past, lots, pending := b.history(), b.lots(), b.pendings()
-	size := extraFixedBytes + len(past) + len(b.debtField()) + len(b.pin()) + pending.size() + lots.size()
+	size := extraFixedBytes + len(past) + len(b.debtField()) + len(b.pin()) + pending.size() + lots.Size()
 	for i := range 4 {
 		size += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
 	balance, issued := b.i64(extraBalance), b.i64(extraIssued)
-	if binary.LittleEndian.Uint32(b)&hasLots != 0 && !lots.valid(balance) || binary.LittleEndian.Uint32(b)&hasPending != 0 && !pending.valid() {
+	if binary.LittleEndian.Uint32(b)&hasLots != 0 && !lots.Valid(balance) || binary.LittleEndian.Uint32(b)&hasPending != 0 && !pending.valid() {
 		return false
 	}
 	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().valid() || !b.validDebt() {
@@ -136,7 +138,7 @@ func (b extraBlock) valid() bool {
 	}
 	return size == b.size() && b.mask()&^(specMaskAll|specHistory) == 0 && (b.mask()&specHistory == 0 || past.valid()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(max(issued, 0), coupon.AmountMax)) &&
 		b.i64(extraUsed) >= 0 && balance >= 0 && max(balance, issued) <= balanceMax && issued >= -balanceMax &&
-		unpackID(uint64(b.i64(extraHolder))).Slot < coupon.Slots
+		codec.UnpackID(uint64(b.i64(extraHolder))).Slot < coupon.Slots
 }
 
 func (s *Shard) readCustomer(r *snapshotReader, slot uint16) {
@@ -171,7 +173,7 @@ func (s *Shard) readJournal(r *snapshotReader) {
 	n := r.u64()
 	for seq := s.journal.archived + 1; seq <= n && r.err == nil; seq++ {
 		size := r.u32()
-		if size < recordHeaderBytes || size > recordBytesMax {
+		if size < record.HeaderBytes || size > record.BytesMax {
 			r.fail("record")
 			return
 		}

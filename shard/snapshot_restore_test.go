@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // The checksums of a snapshot say that it is what was written, not that what was
@@ -80,7 +82,7 @@ func TestRestoreRejects(t *testing.T) {
 	f("slot of a record", func(s *Shard, _ *CodeView) { s.journal.at(1)[23] = 0xff })
 	f("record offset", func(s *Shard, _ *CodeView) {
 		for seq := uint64(1); ; seq++ {
-			if rec := s.journal.at(seq); rec.kind() == KindOrder {
+			if rec := s.journal.at(seq); rec.Kind() == KindOrder {
 				rec[len(rec)-1] = 0xff // the slot of its last redemption
 				return
 			}
@@ -143,7 +145,7 @@ func TestRestoreRejectsMetersAndReservations(t *testing.T) {
 	})
 	// Whoever forgets a customer ends every id: one that is not there would be a panic.
 	merged := func(s *Shard, off int) coupon.ID {
-		return unpackID(binary.LittleEndian.Uint64(s.merges.at(s.common, 0, mergeRowBytes)[off:]))
+		return codec.UnpackID(binary.LittleEndian.Uint64(s.merges.at(s.common, 0, mergeRowBytes)[off:]))
 	}
 	for off := range 2 {
 		f("merge of customers", func(s *Shard, _, _ *slot, _ *reservation) { s.merges.at(s.common, 0, mergeRowBytes)[8*off+2] ^= 1 })
@@ -211,7 +213,7 @@ func findWithoutExtra(s *Shard) codeRow {
 func rechain(s *Shard) {
 	s.journal.chain = 0
 	for seq := uint64(1); seq <= s.journal.last(); seq++ {
-		s.journal.chain = chainDigest(s.journal.chain, s.journal.at(seq))
+		s.journal.chain = record.ChainDigest(s.journal.chain, s.journal.at(seq))
 	}
 }
 

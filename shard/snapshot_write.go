@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Snapshots are canonical: replicas at the same index write the same bytes. The format is
@@ -49,7 +50,7 @@ func (w *snapshotWriter) u32(v uint32)   { w.b = binary.LittleEndian.AppendUint3
 func (w *snapshotWriter) u64(v uint64)   { w.b = binary.LittleEndian.AppendUint64(w.b, v) }
 func (w *snapshotWriter) i64(v int64)    { w.u64(uint64(v)) }
 func (w *snapshotWriter) raw(b []byte)   { w.b = append(w.b, b...) }
-func (w *snapshotWriter) bytes(b []byte) { w.b = appendBytes(w.b, b) }
+func (w *snapshotWriter) bytes(b []byte) { w.b = codec.AppendBytes(w.b, b) }
 
 // flush writes the buffer if it is full or all is set. No lock may be held.
 func (w *snapshotWriter) flush(all bool) {
@@ -152,7 +153,7 @@ func (snap *Snapshot) writeMeta(w *snapshotWriter) {
 }
 
 func (snap *Snapshot) writeCampaign(w *snapshotWriter, c *campaignState) {
-	w.u8(boolByte(c != nil))
+	w.u8(codec.BoolByte(c != nil))
 	if c == nil {
 		return
 	}
@@ -168,7 +169,7 @@ func (snap *Snapshot) writeCampaign(w *snapshotWriter, c *campaignState) {
 	for _, v := range at.Counters.list() {
 		w.i64(*v)
 	}
-	w.i64(int64(boolByte(referral)) | int64(at.countedFrom)<<1)
+	w.i64(int64(codec.BoolByte(referral)) | int64(at.countedFrom)<<1)
 }
 
 // list names the counters in the order of the snapshot.
@@ -275,7 +276,7 @@ func (snap *Snapshot) codeHashes(slot uint16, hashes []uint32) []uint32 {
 	}
 	for k, b := range p.undo { // order: each entry has its own place
 		if k.slot == slot && k.table == tableHashes {
-			put(uint64(k.row), uint32(short(hashAt(b).Lo)))
+			put(uint64(k.row), uint32(short(codec.HashAt(b).Lo)))
 		}
 	}
 	return hashes

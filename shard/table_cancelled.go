@@ -77,6 +77,3 @@ func (s *Shard) MaybeCancelled(project uint32, name []byte) (seq uint64, maybe b
 	place := orderBucket(project, name)
 	return s.newest[place].Load(), s.cancelled.bits[place/32].Load()&(1<<(place%32)) != 0
 }
-
-// IsCancelled reports whether r is a cancelled order.
-func (r *Record) IsCancelled() bool { return r.Kind == KindSale && r.Balance&1 != 0 }

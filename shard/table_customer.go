@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // customerRow is a customer, 92 bytes, little-endian:
@@ -31,7 +32,7 @@ const (
 	customerNames   = 8      // shift of the count of additional identifiers
 )
 
-func (c customerRow) source() coupon.Hash    { return hashAt(c) }
+func (c customerRow) source() coupon.Hash    { return codec.HashAt(c) }
 func (c customerRow) seq() uint64            { return binary.LittleEndian.Uint64(c[16:]) }
 func (c customerRow) created() int64         { return int64(binary.LittleEndian.Uint64(c[24:])) }
 func (c customerRow) updated() int64         { return int64(binary.LittleEndian.Uint64(c[32:])) }
@@ -121,11 +122,11 @@ func (s *Shard) setCustomerData(slot uint16, row customerRow, q *Customer) {
 	copy(row.key(), q.DataKey[:])
 }
 
-func useHash(code uint32, customer uint64) uint64 { return seqHash(customer ^ uint64(code)<<20) }
+func useHash(code uint32, customer uint64) uint64 { return codec.SeqHash(customer ^ uint64(code)<<20) }
 
 func (s *Shard) findUse(slot uint16, code uint32, customer coupon.ID) (useRow, uint32) {
 	t := &s.slots[slot]
-	want := packID(customer)
+	want := codec.PackID(customer)
 	v, ok := t.useIndex.find(t.a, useHash(code, want), func(v uint64) bool {
 		row := useRow(t.uses.at(t.a, uint32(v), useRowBytes))
 		return row.code() == code && row.customer() == want
@@ -181,8 +182,8 @@ func (s *Shard) addUse(slot uint16, code uint32, customer coupon.ID, by int) {
 		i, b := t.uses.add(t.a, useRowBytes)
 		s.grow(useBytes)
 		row, ordinal = useRow(b), i
-		row.set(code, packID(customer))
-		t.useIndex.add(t.a, useHash(code, packID(customer)), uint64(i))
+		row.set(code, codec.PackID(customer))
+		t.useIndex.add(t.a, useHash(code, codec.PackID(customer)), uint64(i))
 	} else {
 		s.saveUndo(slot, tableUses, ordinal, row)
 	}

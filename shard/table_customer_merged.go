@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // mergedIDs groups the IDs of merged customers. A merge moves no counters: they stay where
@@ -44,7 +45,7 @@ func (k *mergedIDs) at(a *arena.Arena, i uint32) mergedIDRow {
 }
 
 func (k *mergedIDs) find(a *arena.Arena, id uint64) (uint32, bool) {
-	v, ok := k.index.find(a, seqHash(id), func(v uint64) bool { return k.at(a, uint32(v)).id() == id })
+	v, ok := k.index.find(a, codec.SeqHash(id), func(v uint64) bool { return k.at(a, uint32(v)).id() == id })
 	return uint32(v), ok
 }
 
@@ -52,10 +53,10 @@ func (k *mergedIDs) find(a *arena.Arena, id uint64) (uint32, bool) {
 func (k *mergedIDs) join(a *arena.Arena, from, into coupon.ID) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	f, i := k.row(a, packID(from)), k.row(a, packID(into))
+	f, i := k.row(a, codec.PackID(from)), k.row(a, codec.PackID(into))
 	for at := f; ; {
 		row := k.at(a, at)
-		row.setCanonical(packID(into))
+		row.setCanonical(codec.PackID(into))
 		if at = row.next(); at == f {
 			break
 		}
@@ -77,7 +78,7 @@ func (k *mergedIDs) row(a *arena.Arena, id uint64) uint32 {
 	row.setID(id)
 	row.setCanonical(id)
 	row.setNext(i)
-	k.index.add(a, seqHash(id), uint64(i))
+	k.index.add(a, codec.SeqHash(id), uint64(i))
 	return i
 }
 
@@ -97,8 +98,8 @@ func (k *mergedIDs) canonical(a *arena.Arena, id coupon.ID) coupon.ID {
 
 // canonicalLocked is mergedIDs.canonical with mu held.
 func (k *mergedIDs) canonicalLocked(a *arena.Arena, id coupon.ID) coupon.ID {
-	if i, ok := k.find(a, packID(id)); ok {
-		return unpackID(k.at(a, i).canonical())
+	if i, ok := k.find(a, codec.PackID(id)); ok {
+		return codec.UnpackID(k.at(a, i).canonical())
 	}
 	return id
 }
@@ -134,13 +135,13 @@ func (k *mergedIDs) all(a *arena.Arena, id coupon.ID) (ids []coupon.ID) {
 	}
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	first, ok := k.find(a, packID(id))
+	first, ok := k.find(a, codec.PackID(id))
 	if !ok {
 		return nil
 	}
 	for at := first; ; {
 		row := k.at(a, at)
-		ids = append(ids, unpackID(row.id()))
+		ids = append(ids, codec.UnpackID(row.id()))
 		if at = row.next(); at == first {
 			return ids
 		}
@@ -154,15 +155,15 @@ const mergeRowBytes = 16
 func (s *Shard) recordMerge(from, into coupon.ID) {
 	s.meta.Lock()
 	_, row := s.merges.add(s.common, mergeRowBytes)
-	binary.LittleEndian.PutUint64(row, packID(from))
-	binary.LittleEndian.PutUint64(row[8:], packID(into))
+	binary.LittleEndian.PutUint64(row, codec.PackID(from))
+	binary.LittleEndian.PutUint64(row[8:], codec.PackID(into))
 	s.meta.Unlock()
 	s.grow(mergeBytes)
 	s.mergedIDs.join(s.common, from, into)
 }
 
 func (s *Shard) readMerge(r *snapshotReader, row []byte) {
-	from, into := unpackID(binary.LittleEndian.Uint64(row)), unpackID(binary.LittleEndian.Uint64(row[8:]))
+	from, into := codec.UnpackID(binary.LittleEndian.Uint64(row)), codec.UnpackID(binary.LittleEndian.Uint64(row[8:]))
 	if from.Slot >= coupon.Slots || into.Slot >= coupon.Slots || from == into || s.canonicalID(from) != from || s.canonicalID(into) != into ||
 		len(s.customerIDs(from))+len(s.customerIDs(into)) > PersonsMax {
 		r.fail("merge of customers")
@@ -176,8 +177,8 @@ func (s *Shard) readMerge(r *snapshotReader, row []byte) {
 func (s *Shard) validMerges() bool {
 	for i := range s.merges.n {
 		row := s.merges.at(s.common, i, mergeRowBytes)
-		from, _ := s.customerOf(unpackID(binary.LittleEndian.Uint64(row)))
-		into, _ := s.customerOf(unpackID(binary.LittleEndian.Uint64(row[8:])))
+		from, _ := s.customerOf(codec.UnpackID(binary.LittleEndian.Uint64(row)))
+		into, _ := s.customerOf(codec.UnpackID(binary.LittleEndian.Uint64(row[8:])))
 		if (from == nil) != (into == nil) || from != nil && !from.merged() {
 			return false
 		}

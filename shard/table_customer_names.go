@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Customers are found by keyed hashes of their identifiers (names): source ID, email or phone. The
@@ -35,12 +37,12 @@ type nameRow []byte
 
 const nameRowBytes = 24
 
-func (n nameRow) hash() coupon.Hash { return hashAt(n) }
-func (n nameRow) owner() coupon.ID  { return unpackID(binary.LittleEndian.Uint64(n[16:])) }
+func (n nameRow) hash() coupon.Hash { return codec.HashAt(n) }
+func (n nameRow) owner() coupon.ID  { return codec.UnpackID(binary.LittleEndian.Uint64(n[16:])) }
 
 func (n nameRow) set(hash coupon.Hash, owner coupon.ID) {
-	appendHash(n[:0], hash)
-	binary.LittleEndian.PutUint64(n[16:], packID(owner))
+	codec.AppendHash(n[:0], hash)
+	binary.LittleEndian.PutUint64(n[16:], codec.PackID(owner))
 }
 
 // ownerOfName returns the owner of an additional identifier, or zero. It requires the Apply goroutine or
@@ -66,15 +68,15 @@ func (s *Shard) addName(name coupon.Hash, owner coupon.ID) {
 
 func (s *Shard) indexName(slot uint16, ordinal uint32, row nameRow) {
 	s.slots[slot].nameIndex.add(s.arenaOf(slot), row.hash().Lo, uint64(ordinal))
-	s.namesOf.add(s.common, seqHash(packID(row.owner())), uint64(packPlace(slot, ordinal)))
+	s.namesOf.add(s.common, codec.SeqHash(codec.PackID(row.owner())), uint64(record.PackPlace(slot, ordinal)))
 	s.grow(nameBytes)
 }
 
 // identifierLocations appends the locations of a customer's additional identifiers. It requires the Apply
 // goroutine.
 func (s *Shard) identifierLocations(locations []uint32, owner coupon.ID) []uint32 {
-	s.namesOf.find(s.common, seqHash(packID(owner)), func(v uint64) bool {
-		slot, ordinal := unpackPlace(uint32(v))
+	s.namesOf.find(s.common, codec.SeqHash(codec.PackID(owner)), func(v uint64) bool {
+		slot, ordinal := record.UnpackPlace(uint32(v))
 		if nameRow(s.slots[slot].names.at(s.arenaOf(slot), ordinal, nameRowBytes)).owner() == owner {
 			locations = append(locations, uint32(v))
 		}
@@ -85,12 +87,12 @@ func (s *Shard) identifierLocations(locations []uint32, owner coupon.ID) []uint3
 
 // eraseName releases an identifier. The stripe must be held.
 func (s *Shard) eraseName(place uint32) {
-	slot, ordinal := unpackPlace(place)
+	slot, ordinal := record.UnpackPlace(place)
 	t := &s.slots[slot]
 	row := nameRow(t.names.at(t.a, ordinal, nameRowBytes))
 	s.saveUndo(slot, tableNames, ordinal, row)
 	t.nameIndex.remove(t.a, row.hash().Lo, uint64(ordinal))
-	s.namesOf.remove(s.common, seqHash(packID(row.owner())), uint64(place))
+	s.namesOf.remove(s.common, codec.SeqHash(codec.PackID(row.owner())), uint64(place))
 	clear(row)
 }
 

@@ -5,6 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // extraBlock holds the fields that do not fit in a code's row. Most single-use codes have none. It
@@ -64,7 +66,7 @@ func (b extraBlock) history() termsHistory {
 	for i := range 4 {
 		off += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
-	end := len(b) - b.lots().size() - b.pendings().size() - len(b.pin()) - len(b.debtField())
+	end := len(b) - b.lots().Size() - b.pendings().size() - len(b.pin()) - len(b.debtField())
 	return termsHistory(b[min(off, end):end:end])
 }
 
@@ -73,7 +75,7 @@ func (b extraBlock) spec(sp *Spec) {
 	*sp = Spec{
 		Mask: b.mask(), Limit: b.i64(extraLimit), PerCustomer: b.i64(extraPerCustomer),
 		Gift: b.i64(extraIssued), Currency: b.currency(), From: b.i64(extraFrom), Until: b.i64(extraUntil),
-		Holder: unpackID(uint64(b.i64(extraHolder))), history: b.history(), lots: b.lots(), pending: b.pendings(),
+		Holder: codec.UnpackID(uint64(b.i64(extraHolder))), history: b.history(), lots: b.lots(), pending: b.pendings(),
 	}
 	if pin := b.pin(); pin != nil {
 		sp.PIN, sp.tries = pin.read()
@@ -97,7 +99,7 @@ func (sp *Spec) needsExtra(used int64) bool {
 }
 
 func (sp *Spec) extraBytes() int {
-	size := extraFixedBytes + len(sp.history) + sp.pinBytes() + sp.pending.size() + sp.lots.size()
+	size := extraFixedBytes + len(sp.history) + sp.pinBytes() + sp.pending.size() + sp.lots.Size()
 	if sp.debt > 0 {
 		size += debtBytes
 	}
@@ -138,7 +140,7 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 	b.put(extraIssued, sp.Gift)
 	b.put(extraFrom, sp.From)
 	b.put(extraUntil, sp.Until)
-	b.put(extraHolder, int64(packID(sp.Holder)))
+	b.put(extraHolder, int64(codec.PackID(sp.Holder)))
 	b.put(extraUpdated, updated)
 	off := extraFixedBytes
 	for i, f := range sp.blobs() {
@@ -163,7 +165,7 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 	}
 	if len(sp.lots) > 0 {
 		off += copy(b[off:], sp.lots)
-		binary.LittleEndian.PutUint16(b[off:], uint16(sp.lots.len()))
+		binary.LittleEndian.PutUint16(b[off:], uint16(sp.lots.Len()))
 	}
 	return ref
 }
@@ -287,7 +289,7 @@ type CodeView struct {
 	Debt int64
 
 	history termsHistory // for readers: see At
-	lots    lots
+	lots    record.Lots
 	pending pendings
 	counted uint64 // first record counted per customer; see CodeView.countsPerCustomer
 }
@@ -350,7 +352,7 @@ func (v *CodeView) applyExtra(b extraBlock) {
 		hash, tries := pin.read()
 		v.PIN, v.PINWait = hash, tries.until
 	}
-	v.lots, v.pending, v.Holder = b.lots(), b.pendings(), unpackID(uint64(b.i64(extraHolder)))
+	v.lots, v.pending, v.Holder = b.lots(), b.pendings(), codec.UnpackID(uint64(b.i64(extraHolder)))
 	if mask&SpecDiscount != 0 {
 		v.Discount = b.blob(0)
 	}

@@ -2,12 +2,11 @@ package shard
 
 import (
 	"encoding/binary"
-	"math/bits"
 	"sync"
 
-	"github.com/cespare/xxhash/v2"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // journal is the append-only sequence of unarchived records. Row seq-1 holds the Ref of record seq.
@@ -45,11 +44,6 @@ func (j *journal) begin(archived, chain uint64) {
 	j.archived, j.freed, j.chain, j.archivedChain = archived, archived, chain, chain
 }
 
-// chainDigest extends the running digest by one record.
-func chainDigest(chain uint64, rec []byte) uint64 {
-	return bits.RotateLeft64(chain, 29)*0x9e3779b97f4a7c15 ^ xxhash.Sum64(rec)
-}
-
 // last returns the sequence of the newest record, 0 when there is none.
 func (j *journal) last() uint64 {
 	j.mu.RLock()
@@ -60,7 +54,7 @@ func (j *journal) last() uint64 {
 // append encodes r, which gets the next sequence.
 func (j *journal) append(r *Record) {
 	r.Seq = j.rows.len() + 1
-	j.scratch = appendRecord(j.scratch[:0], r)
+	j.scratch = record.Append(j.scratch[:0], r)
 	j.appendEncoded(j.scratch)
 }
 
@@ -68,7 +62,7 @@ func (j *journal) appendEncoded(b []byte) {
 	a := j.arenaOf(j.rows.len() + 1)
 	ref := a.Alloc(recordBlock(len(b)))
 	copy(a.At(ref, len(b)), b)
-	j.chain = chainDigest(j.chain, b)
+	j.chain = record.ChainDigest(j.chain, b)
 	j.mu.Lock()
 	j.bytes += int64(len(b))
 	binary.LittleEndian.PutUint32(j.rows.add(j.a, journalRowBytes), uint32(ref))
@@ -89,11 +83,11 @@ func recordBlock(n int) int {
 
 // at returns record seq, in (freed, last], without locking. It is for Apply and for snapshots,
 // which prevent freeing.
-func (j *journal) at(seq uint64) encodedRecord {
+func (j *journal) at(seq uint64) record.Encoded {
 	ref := refAt(j.rows.at(j.a, seq-1, journalRowBytes))
 	a := j.arenaOf(seq)
 	n := binary.LittleEndian.Uint32(a.At(ref, 4))
-	return encodedRecord(a.At(ref, int(n)))
+	return record.Encoded(a.At(ref, int(n)))
 }
 
 func (j *journal) arenaOf(seq uint64) *arena.Arena { return j.blocks[seq&uint64(len(j.blocks)-1)] }
@@ -102,7 +96,7 @@ func refAt(row []byte) arena.Ref { return arena.Ref(binary.LittleEndian.Uint32(r
 
 // read returns record seq, or nil if it is missing or archived. Readers must hold a stripe while
 // using the bytes.
-func (j *journal) read(seq uint64) encodedRecord {
+func (j *journal) read(seq uint64) record.Encoded {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
 	if seq <= j.archived || seq > j.rows.len() {
@@ -112,7 +106,7 @@ func (j *journal) read(seq uint64) encodedRecord {
 }
 
 // readForSnapshot also returns records archived since the snapshot was taken.
-func (j *journal) readForSnapshot(seq uint64) encodedRecord {
+func (j *journal) readForSnapshot(seq uint64) record.Encoded {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
 	return j.at(seq)
@@ -133,7 +127,7 @@ func (s *Shard) commit(slot uint16, r *Record) coupon.ID {
 	r.ID = s.nextID(slot, uint32(t.events.len())+1)
 	r.Seq = s.journal.rows.len() + 1
 	if s.location.Branch != 0 {
-		r.setLocation(s.location)
+		record.SetLocation(r, s.location)
 	}
 	s.trackConflicts(r) // before the append: readers assume these tables cover the whole journal
 	s.journal.append(r)

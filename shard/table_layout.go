@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // stripesCount is the number of locks over the slots. A command holds one for under a microsecond,
@@ -141,13 +142,9 @@ func (b issueRow) set(campaign, project uint32, stamp int64, seq uint64, rules c
 	binary.LittleEndian.PutUint32(b[4:], project)
 	binary.LittleEndian.PutUint64(b[8:], uint64(stamp))
 	binary.LittleEndian.PutUint64(b[16:], seq)
-	b[24] = rules.Version<<1 | boolByte(rules.Fold)
+	b[24] = rules.Version<<1 | codec.BoolByte(rules.Fold)
 	binary.LittleEndian.PutUint16(b[25:], generation)
 }
 
 // orderRowBytes holds an entry of the creation order: a 12-bit slot above a 20-bit ordinal.
 const orderRowBytes = 4
-
-func packPlace(slot uint16, ordinal uint32) uint32 { return uint32(slot)<<20 | ordinal }
-
-func unpackPlace(v uint32) (slot uint16, ordinal uint32) { return uint16(v >> 20), v & (1<<20 - 1) }

@@ -3,161 +3,17 @@ package shard
 import (
 	"encoding/binary"
 	"slices"
+
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
-// lots lists a card's expiring points; the rest of its balance never expires. Lots end the extra
-// block and are flagged by hasLots:
-//
-//	{until i64, amount i64} in order of expiration | count u16
-//
-// Views exclude expired points immediately. The block retains them until their KindExpire record is
-// written, before the next balance change or on the engine's request.
-type lots []byte
-
-const (
-	lotBytes = 16
-	// LotsMax bounds a card's distinct expiration times: one per day of a year.
-	LotsMax      = 366
-	lotsBytesMax = LotsMax*lotBytes + 2
-	hasLots      = uint32(1) << 31
-	// expiryEntryBytes is the budget cost of a card's entry in the expiry schedule.
-	expiryEntryBytes = 32
-)
-
-func (l lots) until(i int) int64  { return int64(binary.LittleEndian.Uint64(l[i*lotBytes:])) }
-func (l lots) amount(i int) int64 { return int64(binary.LittleEndian.Uint64(l[i*lotBytes+8:])) }
-func (l lots) len() int           { return len(l) / lotBytes }
-
-func (l lots) add(until, amount int64) lots {
-	return binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(l, uint64(until)), uint64(amount))
-}
-
-func (l lots) setAmount(i int, v int64) {
-	binary.LittleEndian.PutUint64(l[i*lotBytes+8:], uint64(v))
-}
-
-func (l lots) sum() (n int64) {
-	for i := range l.len() {
-		n += l.amount(i)
-	}
-	return n
-}
-
-// expired returns the number and total of the lots expired at now.
-func (l lots) expired(now int64) (n int, sum int64) {
-	for ; n < l.len() && l.until(n) <= now; n++ {
-		sum += l.amount(n)
-	}
-	return n, sum
-}
-
-// with returns a copy of l with the points added.
-func (l lots) with(until, amount int64) lots {
-	at := 0
-	for at < l.len() && l.until(at) < until {
-		at++
-	}
-	out := slices.Clone(l)
-	if at < l.len() && l.until(at) == until {
-		out.setAmount(at, l.amount(at)+amount)
-		return out
-	}
-	out = slices.Insert(out, at*lotBytes, lots(nil).add(until, amount)...)
-	if out.len() > LotsMax {
-		out = out.mergeClosest()
-	}
-	return out
-}
-
-// mergeClosest merges the two closest lots into the later one, so that no point expires early.
-func (l lots) mergeClosest() lots {
-	at := 0
-	for i := 1; i < l.len()-1; i++ {
-		if l.until(i+1)-l.until(i) < l.until(at+1)-l.until(at) {
-			at = i
-		}
-	}
-	l.setAmount(at+1, l.amount(at)+l.amount(at+1))
-	return slices.Delete(l, at*lotBytes, (at+1)*lotBytes)
-}
-
-// take removes up to n points: those expiring at first, then the earliest. Any shortfall comes from
-// non-expiring points.
-func (l lots) take(n, first int64) (rest, taken lots) {
-	rest = slices.Clone(l)
-	of := func(i int) {
-		if some := min(n, rest.amount(i)); some > 0 {
-			taken = taken.with(rest.until(i), some)
-			rest.setAmount(i, rest.amount(i)-some)
-			n -= some
-		}
-	}
-	for i := range rest.len() {
-		if first != 0 && rest.until(i) == first {
-			of(i)
-		}
-	}
-	for i := range rest.len() {
-		of(i)
-	}
-	return rest.dropEmpty(), taken
-}
-
-// dropEmpty drops lots that are empty.
-func (l lots) dropEmpty() lots {
-	out := l[:0]
-	for i := range l.len() {
-		if l.amount(i) > 0 {
-			out = out.add(l.until(i), l.amount(i))
-		}
-	}
-	return out
-}
-
-// refunded returns the lots restored by refunding n more of total points, after done. The
-// latest-expiring points return first, as if the redemption had been smaller.
-func (l lots) refunded(total, done, n int64) (out lots) {
-	skip := func(amount int64) int64 {
-		some := min(done, amount)
-		done -= some
-		back := min(n, amount-some)
-		n -= back
-		return back
-	}
-	skip(max(total-l.sum(), 0))
-	for i := l.len() - 1; i >= 0; i-- {
-		if some := skip(l.amount(i)); some > 0 {
-			out = out.with(l.until(i), some)
-		}
-	}
-	return out
-}
-
-// valid validates lots from a snapshot against the card's balance.
-func (l lots) valid(balance int64) bool {
-	for i := range l.len() {
-		if l.amount(i) <= 0 || l.amount(i) > balance || l.until(i) <= 0 || i > 0 && l.until(i-1) >= l.until(i) {
-			return false
-		}
-		balance -= l.amount(i)
-	}
-	return l.len() > 0 && l.len() <= LotsMax
-}
-
-func (b extraBlock) lots() lots {
+func (b extraBlock) lots() record.Lots {
 	if binary.LittleEndian.Uint32(b)&hasLots == 0 || len(b) < extraFixedBytes+2 {
 		return nil
 	}
 	end := len(b) - 2
-	begin := max(end-int(binary.LittleEndian.Uint16(b[end:]))*lotBytes, extraFixedBytes)
-	return lots(b[begin:end:end])
-}
-
-func (l lots) size() int {
-	if len(l) == 0 {
-		return 0
-	}
-	return len(l) + 2
+	begin := max(end-int(binary.LittleEndian.Uint16(b[end:]))*record.LotBytes, extraFixedBytes)
+	return record.Lots(b[begin:end:end])
 }
 
 // advanceTo activates pending points and expires lots in v as of now.
@@ -170,23 +26,23 @@ func (v *CodeView) advanceTo(now int64) {
 		v.Balance, v.Issued, v.Come = v.Balance+remaining, v.Issued+remaining, v.Come+e.Amount
 		v.Updated = max(v.Updated, e.From)
 		if e.Until != 0 && remaining > 0 {
-			v.lots = v.lots.with(e.Until, remaining)
+			v.lots = v.lots.With(e.Until, remaining)
 		}
 	}
-	n, ended := v.lots.expired(now)
+	n, ended := v.lots.Expired(now)
 	v.Balance += v.Ended - ended
 	v.Issued += v.Ended - ended
 	if v.Ended = ended; n > 0 {
-		v.Updated = max(v.Updated, v.lots.until(n-1)) // expiration counts as an update
+		v.Updated = max(v.Updated, v.lots.Until(n-1)) // expiration counts as an update
 	}
 }
 
 // PointsUntil returns the points that expire at the given time. They remain after that time until a
 // record of the expiration is written.
 func (v *CodeView) PointsUntil(until int64) (points int64) {
-	for i := range v.lots.len() {
-		if v.lots.until(i) == until {
-			points += v.lots.amount(i)
+	for i := range v.lots.Len() {
+		if v.lots.Until(i) == until {
+			points += v.lots.Amount(i)
 		}
 	}
 
@@ -196,21 +52,21 @@ func (v *CodeView) PointsUntil(until int64) (points int64) {
 // EachEnd calls f for each unexpired lot, in order of expiration.
 func (v *CodeView) EachEnd(f func(until, points int64)) {
 	left := v.Ended
-	for i := range v.lots.len() {
+	for i := range v.lots.Len() {
 		if left > 0 { // skip expired lots
-			left -= v.lots.amount(i)
+			left -= v.lots.Amount(i)
 			continue
 		}
-		f(v.lots.until(i), v.lots.amount(i))
+		f(v.lots.Until(i), v.lots.Amount(i))
 	}
 }
 
 // setLots replaces a card's lots. The stripe must be held.
-func (s *Shard) setLots(slot uint16, ordinal uint32, row codeRow, all lots) {
+func (s *Shard) setLots(slot uint16, ordinal uint32, row codeRow, all record.Lots) {
 	s.setLotsAndPending(slot, ordinal, row, all, s.extraOf(slot, row).pendings())
 }
 
-func (s *Shard) setLotsAndPending(slot uint16, ordinal uint32, row codeRow, all lots, waiting pendings) {
+func (s *Shard) setLotsAndPending(slot uint16, ordinal uint32, row codeRow, all record.Lots, waiting pendings) {
 	extra := s.mutableExtra(slot, ordinal, row)
 	previous, waited := extra.lots(), extra.pendings()
 	s.scheduleExpiry(slot, ordinal, nextDueTime(previous, waited), nextDueTime(all, waiting))
@@ -228,9 +84,9 @@ func (s *Shard) setLotsAndPending(slot uint16, ordinal uint32, row codeRow, all 
 }
 
 // nextDueTime returns the next expiration or activation time, or 0.
-func nextDueTime(l lots, waiting pendings) (next int64) {
-	if l.len() > 0 {
-		next = l.until(0)
+func nextDueTime(l record.Lots, waiting pendings) (next int64) {
+	if l.Len() > 0 {
+		next = l.Until(0)
 	}
 	if e, _, ok := waiting.first(); ok && (next == 0 || e.From < next) {
 		next = e.From
@@ -287,7 +143,7 @@ func (s *Shard) EndedCards(dst []CodePlace, now int64, limit int) []CodePlace {
 			for ordinal, until := range e.first { // order: each gets a command of its own
 				e.next = min(e.next, until)
 				if until <= now && len(dst) < limit {
-					dst = append(dst, CodePlace{uint16(slot), ordinal})
+					dst = append(dst, CodePlace{Slot: uint16(slot), Ordinal: ordinal})
 				}
 			}
 		}
@@ -299,13 +155,6 @@ func (s *Shard) EndedCards(dst []CodePlace, now int64, limit int) []CodePlace {
 	return dst
 }
 
-func (l lots) merge(more lots) lots {
-	for i := range more.len() {
-		l = l.with(more.until(i), more.amount(i))
-	}
-	return l
-}
-
 // PendingCards lists the cards of a campaign that have pending points, in the order of their slots.
 func (s *Shard) PendingCards(campaign uint32) (all []CodePlace) {
 	for slot := range s.slots {
@@ -314,12 +163,18 @@ func (s *Shard) PendingCards(campaign uint32) (all []CodePlace) {
 		for ordinal := range s.slots[slot].expiries.first { // order: sorted below
 			row := s.codeRow(uint16(slot), ordinal)
 			if s.issueAt(row.issue()).campaign() == campaign && s.extraOf(uint16(slot), row).pendings() != nil {
-				all = append(all, CodePlace{uint16(slot), ordinal})
+				all = append(all, CodePlace{Slot: uint16(slot), Ordinal: ordinal})
 			}
 		}
 		s.meta.RUnlock()
 		p.mu.RUnlock()
 	}
-	slices.SortFunc(all, func(a, b CodePlace) int { return int(a.pack()) - int(b.pack()) })
+	slices.SortFunc(all, func(a, b CodePlace) int { return int(record.Pack(a)) - int(record.Pack(b)) })
 	return all
 }
+
+const (
+	hasLots = uint32(1) << 31
+	// expiryEntryBytes is the budget cost of a card's entry in the expiry schedule.
+	expiryEntryBytes = 32
+)

@@ -5,6 +5,8 @@ import (
 	"math"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // meterRow is a limit counter, 32 bytes, little-endian:
@@ -18,13 +20,13 @@ type meterRow []byte
 
 const meterRowBytes = 32
 
-func (m meterRow) name() coupon.Hash { return hashAt(m) }
+func (m meterRow) name() coupon.Hash { return codec.HashAt(m) }
 func (m meterRow) used() int64       { return int64(binary.LittleEndian.Uint64(m[16:])) }
 func (m meterRow) until() int64      { return int64(binary.LittleEndian.Uint64(m[24:])) }
 func (m meterRow) setUsed(v int64)   { binary.LittleEndian.PutUint64(m[16:], uint64(v)) }
 
 func (m meterRow) set(name coupon.Hash, used, until int64) {
-	appendHash(m[:0], name)
+	codec.AppendHash(m[:0], name)
 	m.setUsed(used)
 	binary.LittleEndian.PutUint64(m[24:], uint64(until))
 }
@@ -165,24 +167,18 @@ func (s *Shard) sweepMeters() {
 // meterOf resolves the take's meter for a customer.
 func (t *Take) meterOf(campaign uint32, customer coupon.ID) coupon.Hash {
 	if t.Meter.IsZero() {
-		return campaignMeter(campaign, t.Measure)
+		return record.CampaignMeter(campaign, t.Measure)
 	}
 	if !t.ByCustomer {
 		return t.Meter
 	}
 	// Customers cannot collide: each half is a permutation of the IDs.
-	id := packID(customer)
-	name := coupon.Hash{Hi: seqHash(t.Meter.Hi ^ seqHash(id)), Lo: seqHash(t.Meter.Lo ^ id)}
+	id := codec.PackID(customer)
+	name := coupon.Hash{Hi: codec.SeqHash(t.Meter.Hi ^ codec.SeqHash(id)), Lo: codec.SeqHash(t.Meter.Lo ^ id)}
 	if t.Scope == ScopeCustomer {
 		return name.In(t.Meter.Slot()) // in the code's slot
 	}
 	return name
-}
-
-// campaignMeter returns a meter name for a campaign counter, for use in reservations and within a
-// command. Keyed hashes do not collide with it in practice.
-func campaignMeter(campaign uint32, m Measure) coupon.Hash {
-	return coupon.Hash{Hi: uint64(campaign), Lo: uint64(m)}
 }
 
 // counted returns the campaign's net usage of m.

@@ -1,15 +1,10 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
-
-// A customer's first redemption enrolls them in a limit: it takes one place of a MeasureCustomers
-// meter, or starts a MeasureDuration meter. A reference count in the same slot tracks their
-// redemptions, and rolling back the last one ends the enrollment.
-
-func (m Measure) enrolls() bool { return m == MeasureCustomers || m == MeasureDuration }
-
-// ignoresAmounts reports whether a redemption's usage of m is independent of its order.
-func (m Measure) ignoresAmounts() bool { return m == MeasureUses || m.enrolls() }
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // enrolledID returns the ID under which a customer has a place in a MeasureCustomers meter, or else
 // customer and false. It requires the Apply goroutine or the meter's stripe.
@@ -31,34 +26,34 @@ func (s *Shard) hasPlace(t *Take, customer coupon.ID) (found bool) {
 }
 
 // enrollment resolves a take whose measure enrolls.
-func (s *Shard) enrollment(t *Take, campaign uint32, customer coupon.ID) meterUsage {
-	u := meterUsage{meter: t.meterOf(campaign, customer), measure: t.Measure}
+func (s *Shard) enrollment(t *Take, campaign uint32, customer coupon.ID) record.Usage {
+	u := record.Usage{Meter: t.meterOf(campaign, customer), Measure: t.Measure}
 	if t.Measure == MeasureCustomers {
-		id, _ := s.enrolledID(u.meter, customer)
-		u.customer = packID(id)
+		id, _ := s.enrolledID(u.Meter, customer)
+		u.Customer = codec.PackID(id)
 	}
 	return u
 }
 
 // enroll counts a redemption that was made at the given time. The stripe must be held.
-func (s *Shard) enroll(u meterUsage, at, until int64) {
-	refs, used := refCountMeter(u.meter, unpackID(u.customer)), s.metered(u.meter)
+func (s *Shard) enroll(u record.Usage, at, until int64) {
+	refs, used := refCountMeter(u.Meter, codec.UnpackID(u.Customer)), s.metered(u.Meter)
 	switch {
-	case u.measure == MeasureCustomers && s.metered(refs) == 0:
-		s.charge(u.meter, 1, until)
-	case u.measure == MeasureDuration && (used == 0 || at < used):
-		s.charge(u.meter, at-used, until)
+	case u.Measure == MeasureCustomers && s.metered(refs) == 0:
+		s.charge(u.Meter, 1, until)
+	case u.Measure == MeasureDuration && (used == 0 || at < used):
+		s.charge(u.Meter, at-used, until)
 	}
 	s.charge(refs, 1, until)
 }
 
 // unenroll reverses enroll. The stripe must be held.
-func (s *Shard) unenroll(u meterUsage) {
-	switch last := s.releaseShare(u.meter, unpackID(u.customer)); {
-	case last && u.measure == MeasureCustomers:
-		s.charge(u.meter, -1, 0)
+func (s *Shard) unenroll(u record.Usage) {
+	switch last := s.releaseShare(u.Meter, codec.UnpackID(u.Customer)); {
+	case last && u.Measure == MeasureCustomers:
+		s.charge(u.Meter, -1, 0)
 	case last:
-		s.charge(u.meter, -s.metered(u.meter), 0)
+		s.charge(u.Meter, -s.metered(u.Meter), 0)
 	}
 }
 

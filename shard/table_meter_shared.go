@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // An order-amount budget counts an order once, for as long as any code that charged it is not
@@ -31,8 +33,8 @@ func (o *redemption) isShared(part, take int) bool {
 // refCountMeter returns the name of an order's reference count, in the meter's slot. It cannot collide
 // with meterOf, since order and customer IDs differ.
 func refCountMeter(meter coupon.Hash, order coupon.ID) coupon.Hash {
-	id := packID(order)
-	return coupon.Hash{Hi: seqHash(meter.Hi ^ seqHash(id)), Lo: seqHash(meter.Lo ^ id)}.In(meter.Slot())
+	id := codec.PackID(order)
+	return coupon.Hash{Hi: codec.SeqHash(meter.Hi ^ codec.SeqHash(id)), Lo: codec.SeqHash(meter.Lo ^ id)}.In(meter.Slot())
 }
 
 // releaseShare decrements the reference count and reports whether it reached zero. The stripe must be
@@ -44,7 +46,7 @@ func (s *Shard) releaseShare(meter coupon.Hash, order coupon.ID) bool {
 }
 
 // isFirstOf reports whether no code before this one in the reservation counts the order on the same meter.
-func (res *reservation) isFirstOf(p *reservedPart, t meterUsage) bool {
+func (res *reservation) isFirstOf(p *reservedPart, t record.Usage) bool {
 	for i := range res.parts {
 		if before := &res.parts[i]; before == p || slices.Contains(before.takes, t) {
 			return before == p

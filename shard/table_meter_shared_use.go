@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // The parts of a campaign with a PerOrder take share one use of it. Each of their records lists all
-// meters of that use as measureSharedUse, so that whichever is rolled back last can refund them. A
+// meters of that use as MeasureSharedUse, so that whichever is rolled back last can refund them. A
 // reference count holds the number of parts beyond the first; a single part needs none.
 
 // sharedUse is the use of a campaign by the order being decided.
@@ -25,21 +26,9 @@ type sharedMeter struct {
 	until int64
 }
 
-// sharedUseMark marks a record or reserved part that shares a use. It names the campaign's own counter.
-func sharedUseMark(campaign uint32) meterUsage {
-	return meterUsage{meter: campaignMeter(campaign, MeasureUses), measure: measureSharedUse}
-}
-
 // sharedUseRefs names the reference count, which is in the slot of the parent record.
 func sharedUseRefs(campaign uint32, parent coupon.ID) coupon.Hash {
-	return refCountMeter(campaignMeter(campaign, MeasureUses), parent).In(parent.Slot)
-}
-
-// SharesUse reports whether r and the other redemptions of its campaign and parent count as one use.
-func (r *Record) SharesUse() (shares bool) {
-	eachUsage(r, func(t meterUsage) { shares = shares || t.measure == measureSharedUse })
-
-	return shares
+	return refCountMeter(record.CampaignMeter(campaign, MeasureUses), parent).In(parent.Slot)
 }
 
 // sharedUseOf returns nil if a part has a use of its own.
@@ -114,9 +103,9 @@ func (s *Shard) continueSharedUse(o *redemption, p *Part) {
 		use := o.addSharedUse(p.Campaign)
 		use.isHeld = true
 
-		eachUsage(red, func(t meterUsage) {
-			if row, _ := s.meter(t.meter); row != nil && t.measure == measureSharedUse {
-				use.meters = append(use.meters, sharedMeter{t.meter, row.until()})
+		record.EachUsage(red, func(t record.Usage) {
+			if row, _ := s.meter(t.Meter); row != nil && t.Measure == record.MeasureSharedUse {
+				use.meters = append(use.meters, sharedMeter{t.Meter, row.until()})
 			}
 		})
 
@@ -142,7 +131,7 @@ func (o *redemption) shareTake(p *Part, t *Take) {
 
 // appendSharedUse appends a part's shared use to its usage. A reserved part lists only the meters of
 // its own takes, which appendUsage adds.
-func (o *redemption) appendSharedUse(all []meterUsage, p *Part) []meterUsage {
+func (o *redemption) appendSharedUse(all []record.Usage, p *Part) []record.Usage {
 	use := o.sharedUseOf(p)
 	if use == nil {
 		return all
@@ -150,11 +139,11 @@ func (o *redemption) appendSharedUse(all []meterUsage, p *Part) []meterUsage {
 
 	if o.ReserveUntil == 0 {
 		for _, meter := range use.meters {
-			all = append(all, meterUsage{meter: meter.name, measure: measureSharedUse})
+			all = append(all, record.Usage{Meter: meter.name, Measure: record.MeasureSharedUse})
 		}
 	}
 
-	return append(all, sharedUseMark(p.Campaign))
+	return append(all, record.SharedUseMark(p.Campaign))
 }
 
 // addsSharedUseRefs reports whether a new use needs a reference count.

@@ -4,6 +4,8 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Optimistic concurrency control for state that the engine derives from the journal: a customer's
@@ -19,7 +21,7 @@ import (
 // conflict.
 const conflictBuckets = 1 << 16
 
-func customerBucket(id coupon.ID) uint64 { return seqHash(packID(id)) % conflictBuckets }
+func customerBucket(id coupon.ID) uint64 { return codec.SeqHash(codec.PackID(id)) % conflictBuckets }
 
 // trackConflicts updates the conflict tables for rec.
 func (s *Shard) trackConflicts(rec *Record) {
@@ -44,7 +46,7 @@ func (s *Shard) indexRecent(rec *Record) {
 			s.raiseNewest(customerBucket(before), rec.Seq)
 		}
 	}
-	if rec.Customer != (coupon.ID{}) && rec.changesOrderHistory() {
+	if rec.Customer != (coupon.ID{}) && changesOrderHistory(rec) {
 		s.raiseNewest(customerBucket(rec.Customer), rec.Seq)
 	}
 	if rec.Kind == KindRollback || rec.Kind == KindOrderRollback || rec.Kind == KindReturn {
@@ -58,7 +60,7 @@ func (s *Shard) indexRecent(rec *Record) {
 }
 
 func earningsBucket(slot uint16, ordinal uint32) uint64 {
-	return seqHash(1<<63|uint64(packPlace(slot, ordinal))) % conflictBuckets
+	return codec.SeqHash(1<<63|uint64(record.PackPlace(slot, ordinal))) % conflictBuckets
 }
 
 // earningsUnchanged reports whether the card's earnings are unchanged since h.Seen, or the command does
@@ -68,7 +70,7 @@ func (s *Shard) earningsUnchanged(h *Header, ordinal uint32, details []byte) boo
 		h.Seen >= s.journal.archived && s.newest[earningsBucket(h.Slot, ordinal)].Load() <= h.Seen
 }
 
-func (r *Record) changesOrderHistory() bool {
+func changesOrderHistory(r *Record) bool {
 	switch r.Kind {
 	case KindRedeem, KindRollback, KindSale:
 		return true
@@ -110,7 +112,7 @@ func orderBucket(project uint32, name []byte) uint64 {
 }
 
 func orderBucketOfHash(project uint32, name uint64) uint64 {
-	return (name ^ seqHash(uint64(project))) % conflictBuckets
+	return (name ^ codec.SeqHash(uint64(project))) % conflictBuckets
 }
 
 // Written returns an upper bound on the sequence of an order's last update, or 0 if none is in
@@ -137,4 +139,30 @@ func (s *Shard) redeemedOrderUnchanged(seen uint64, project uint32, details []by
 // orderUnchanged reports whether the order has not been updated since seen.
 func (s *Shard) orderUnchanged(seen uint64, project uint32, name []byte) bool {
 	return seen >= s.journal.archived && s.newest[orderBucket(project, name)].Load() <= seen
+}
+
+// refundBucket returns the conflict bucket of the order for which details state a refund.
+func refundBucket(project uint32, details []byte) (bucket uint64, isStated bool) {
+	name, isStated := record.RefundedOrder(details)
+	return orderBucketOfHash(project, name), isStated
+}
+
+// noteRefund records a stated refund as an update of its order.
+func (s *Shard) noteRefund(rec *Record) {
+	if bucket, isStated := refundBucket(rec.Project, rec.Details); isStated {
+		s.raiseNewest(bucket, rec.Seq)
+	}
+}
+
+// isRefundOutdated reports whether a command's refund may miss a record that followed seen. The rollback of a
+// code refunds no cash, whatever has happened to the order.
+func (s *Shard) isRefundOutdated(seen uint64, redemption *Record, details []byte) bool {
+	bucket, isStated := refundBucket(redemption.Project, details)
+	if !isStated || HasField(details, TagKeepsSale) {
+		return false
+	}
+
+	isUpdated := seen < s.journal.archived || s.newest[bucket].Load() > seen
+
+	return isUpdated || !s.paymentsUnchanged(seen, redemption.Project, redemption.Details)
 }

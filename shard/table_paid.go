@@ -4,6 +4,8 @@ import (
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
+
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // A gift card must pay an order's remaining amount only once. The engine sums the order's earlier
@@ -30,7 +32,7 @@ type paidTable [paidBuckets]paidBucket
 
 // paidPlace is the bucket and the mark of an order.
 func paidPlace(project uint32, number []byte) (bucket, mark uint64) {
-	h := xxhash.Sum64(number) ^ seqHash(uint64(project))
+	h := xxhash.Sum64(number) ^ codec.SeqHash(uint64(project))
 	return h % paidBuckets, h >> 48
 }
 

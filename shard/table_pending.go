@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // pendings lists earned points that activate later. They enter the balance at their activation
@@ -42,13 +43,13 @@ func (p pendings) first() (e Pending, rest pendings, ok bool) {
 	if end > len(p) {
 		return e, nil, false
 	}
-	e = Pending{unpackID(le.Uint64(p)), int64(le.Uint64(p[8:])), int64(le.Uint64(p[16:])), int64(le.Uint64(p[24:])), p[pendingFixedBytes:end:end]}
+	e = Pending{codec.UnpackID(le.Uint64(p)), int64(le.Uint64(p[8:])), int64(le.Uint64(p[16:])), int64(le.Uint64(p[24:])), p[pendingFixedBytes:end:end]}
 	return e, p[end:], true
 }
 
 func (p pendings) add(e *Pending) pendings {
 	le := binary.LittleEndian
-	p = le.AppendUint64(p, packID(e.ID))
+	p = le.AppendUint64(p, codec.PackID(e.ID))
 	for _, v := range [...]int64{e.From, e.Until, e.Amount} {
 		p = le.AppendUint64(p, uint64(v))
 	}
@@ -67,7 +68,7 @@ func pendingsOf(all []Pending) (p pendings) {
 		if a.From != b.From {
 			return order(a.From < b.From)
 		}
-		return order(packID(a.ID) < packID(b.ID))
+		return order(codec.PackID(a.ID) < codec.PackID(b.ID))
 	})
 	for i := range all {
 		p = p.add(&all[i])
@@ -102,7 +103,7 @@ func (p pendings) size() int {
 }
 
 func (b extraBlock) pendings() pendings {
-	end := len(b) - b.lots().size() - 2
+	end := len(b) - b.lots().Size() - 2
 	if binary.LittleEndian.Uint32(b)&hasPending == 0 || end < extraFixedBytes {
 		return nil
 	}

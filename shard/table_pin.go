@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // pinRow is the PIN section of an extra block, flagged by hasPIN. It is little-endian:
@@ -29,7 +30,7 @@ func (b extraBlock) pin() pinRow {
 	if binary.LittleEndian.Uint32(b)&hasPIN == 0 {
 		return nil
 	}
-	end := len(b) - b.lots().size() - b.pendings().size()
+	end := len(b) - b.lots().Size() - b.pendings().size()
 	if end-pinRowBytes < extraFixedBytes {
 		return nil
 	}
@@ -65,8 +66,8 @@ func (sp *Spec) pinBytes() int {
 	return pinRowBytes
 }
 
-func (c *coder) pin(v *coupon.PIN) {
-	c.u64(&v.Hash)
-	c.u32(&v.Salt)
-	c.check(!v.IsZero(), "PIN")
+func pinFields(c *codec.Coder, v *coupon.PIN) {
+	c.U64(&v.Hash)
+	c.U32(&v.Salt)
+	c.Check(!v.IsZero(), "PIN")
 }

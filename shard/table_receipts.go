@@ -1,6 +1,10 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // The journal record of a change is its idempotency receipt (P3). A single-use code without an
 // extra block points to it from its row; all others use the slot's receipt index. Receipts expire
@@ -11,38 +15,29 @@ import "github.com/scrip-engine/scrip/coupon"
 // redeem it alone.
 
 // receiptLive reports whether the record's key is unexpired at now.
-func receiptLive(now int64, f encodedRecord) bool {
+func receiptLive(now int64, f record.Encoded) bool {
 	memory := int64(coupon.KeyMemoryMillis)
-	if f.flags()&RecordMinted != 0 {
+	if f.Flags()&RecordMinted != 0 {
 		memory = coupon.MintedKeyMillis
 	}
-	return now < f.stamp()+memory
-}
-
-// keyKind returns the key namespace of a kind. Orders and single redemptions share one, so reusing
-// a key conflicts.
-func keyKind(kind Kind) Kind {
-	if kind == KindOrder {
-		return KindRedeem
-	}
-	return kind
+	return now < f.Stamp()+memory
 }
 
 // isReceiptFor reports whether f is the live receipt for (kind, key). A full rollback releases a derived
 // key.
-func (s *Shard) isReceiptFor(now int64, f encodedRecord, kind Kind, key coupon.Hash) bool {
-	if keyKind(f.kind()) != keyKind(kind) || f.key() != key || !receiptLive(now, f) {
+func (s *Shard) isReceiptFor(now int64, f record.Encoded, kind Kind, key coupon.Hash) bool {
+	if record.KeyKind(f.Kind()) != record.KeyKind(kind) || f.Key() != key || !receiptLive(now, f) {
 		return false
 	}
-	if f.flags()&RecordDerived == 0 {
+	if f.Flags()&RecordDerived == 0 {
 		return true
 	}
-	rollback := s.newestReversal(KindRollback, f.id())
-	return rollback == nil || rollback.flags()&RecordEnd == 0
+	rollback := s.newestReversal(KindRollback, f.ID())
+	return rollback == nil || rollback.Flags()&RecordEnd == 0
 }
 
 // receiptOfCode finds the receipt for (kind, code, key), or nil.
-func (s *Shard) receiptOfCode(now int64, kind Kind, slot uint16, ordinal uint32, row codeRow, key coupon.Hash) encodedRecord {
+func (s *Shard) receiptOfCode(now int64, kind Kind, slot uint16, ordinal uint32, row codeRow, key coupon.Hash) record.Encoded {
 	if key.IsZero() {
 		return nil
 	}
@@ -57,14 +52,14 @@ func (s *Shard) receiptOfCode(now int64, kind Kind, slot uint16, ordinal uint32,
 }
 
 // receipt finds the receipt for (kind, anchor, key) in a slot, or nil.
-func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key coupon.Hash) encodedRecord {
+func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key coupon.Hash) record.Encoded {
 	if key.IsZero() {
 		return nil
 	}
-	var found encodedRecord
-	s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(key, anchor), func(seq uint64) bool {
+	var found record.Encoded
+	s.slots[slot].receipts.find(s.arenaOf(slot), record.ReceiptHash(key, anchor), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if !s.isReceiptFor(now, f, kind, key) || !f.anchoredAt(anchor) {
+		if !s.isReceiptFor(now, f, kind, key) || !f.AnchoredAt(anchor) {
 			return false
 		}
 		found = f
@@ -74,7 +69,7 @@ func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key co
 }
 
 // receiptOfOrder returns the receipt for the key under the order's name or first code, or nil.
-func (s *Shard) receiptOfOrder(h *Header, o *Order) encodedRecord {
+func (s *Shard) receiptOfOrder(h *Header, o *Order) record.Encoded {
 	if o.Name != 0 {
 		if f := s.receipt(s.now, KindOrder, h.Slot, o.Name, h.Key); f != nil {
 			return f
@@ -90,24 +85,13 @@ func (s *Shard) receiptOfOrder(h *Header, o *Order) encodedRecord {
 func (s *Shard) OrderReceipt(slot uint16, name uint64, key coupon.Hash, rec *Record) bool {
 	p := s.rlock(slot)
 	defer p.mu.RUnlock()
-	return s.receipt(s.time.Load(), KindOrder, slot, name, key).copyTo(rec)
+	return s.receipt(s.time.Load(), KindOrder, slot, name, key).CopyTo(rec)
 }
-
-// anchoredAt reports whether the record's key belongs to an anchor.
-func (f encodedRecord) anchoredAt(anchor uint64) bool {
-	if anchor&nameBit != 0 {
-		return f.named() == anchor
-	}
-	return f.anchor() == anchor
-}
-
-// receiptHash includes the anchor, so that one key reused for many codes does not cause collisions.
-func receiptHash(key coupon.Hash, anchor uint64) uint64 { return key.Hi ^ seqHash(anchor) }
 
 // replayReceipt makes a retry idempotent: it replies with the stored receipt, or with KeyConflict if
 // the request differs.
-func (s *Shard) replayReceipt(f encodedRecord, h *Header, r *Reply) error {
-	v, fp := f.fingerprint()
+func (s *Shard) replayReceipt(f record.Encoded, h *Header, r *Reply) error {
+	v, fp := f.Fingerprint()
 	if v == h.FingerprintVersion && fp != h.Fingerprint {
 		r.Outcome = coupon.KeyConflict
 		return nil
@@ -121,31 +105,31 @@ func (s *Shard) replayReceipt(f encodedRecord, h *Header, r *Reply) error {
 }
 
 // indexReceipt indexes f if it is a live receipt, so a key has at most one. The stripe must be held.
-func (s *Shard) indexReceipt(slot uint16, f encodedRecord) {
-	key := f.key()
-	if key.IsZero() || !s.isReceiptFor(s.now, f, f.kind(), key) {
+func (s *Shard) indexReceipt(slot uint16, f record.Encoded) {
+	key := f.Key()
+	if key.IsZero() || !s.isReceiptFor(s.now, f, f.Kind(), key) {
 		return
 	}
-	t, anchor := &s.slots[slot], f.anchor()
-	if name := f.named(); name != 0 {
-		t.receipts.add(t.a, receiptHash(key, name), f.seq())
+	t, anchor := &s.slots[slot], f.Anchor()
+	if name := f.Named(); name != 0 {
+		t.receipts.add(t.a, record.ReceiptHash(key, name), f.Seq())
 		if anchor == uint64(NoCode) {
 			return
 		}
 	}
-	t.receipts.add(t.a, receiptHash(key, anchor), f.seq())
+	t.receipts.add(t.a, record.ReceiptHash(key, anchor), f.Seq())
 }
 
 // unindexReceipt undoes Shard.indexReceipt. The stripe must be held.
-func (s *Shard) unindexReceipt(f encodedRecord) {
-	key := f.key()
+func (s *Shard) unindexReceipt(f record.Encoded) {
+	key := f.Key()
 	if key.IsZero() {
 		return
 	}
-	t := &s.slots[f.id().Slot]
-	t.receipts.remove(t.a, receiptHash(key, f.anchor()), f.seq())
-	if name := f.named(); name != 0 {
-		t.receipts.remove(t.a, receiptHash(key, name), f.seq())
+	t := &s.slots[f.ID().Slot]
+	t.receipts.remove(t.a, record.ReceiptHash(key, f.Anchor()), f.Seq())
+	if name := f.Named(); name != 0 {
+		t.receipts.remove(t.a, record.ReceiptHash(key, name), f.Seq())
 	}
 }
 
@@ -159,10 +143,10 @@ func (s *Shard) sweep(written int) {
 				break
 			}
 			f := s.journal.at(s.sweepAt[i])
-			if s.now < f.stamp()+memory {
+			if s.now < f.Stamp()+memory {
 				break
 			}
-			if i == 0 || f.flags()&RecordMinted != 0 {
+			if i == 0 || f.Flags()&RecordMinted != 0 {
 				s.expireReceipt(f)
 			}
 			s.sweepAt[i]++
@@ -170,21 +154,21 @@ func (s *Shard) sweep(written int) {
 	}
 }
 
-func (s *Shard) expireReceipt(f encodedRecord) {
-	if f.key().IsZero() || f.kind() == KindMessage { // messages stay indexed until archived
+func (s *Shard) expireReceipt(f record.Encoded) {
+	if f.Key().IsZero() || f.Kind() == KindMessage { // messages stay indexed until archived
 		return
 	}
-	p := s.lock(f.id().Slot)
+	p := s.lock(f.ID().Slot)
 	defer p.mu.Unlock()
 	s.unindexReceipt(f)
 }
 
 // newestReversal returns the newest rollback or return of a record, or nil.
-func (s *Shard) newestReversal(kind Kind, redemptionID coupon.ID) encodedRecord {
-	var found encodedRecord
-	s.slots[redemptionID.Slot].rollbacks.find(s.arenaOf(redemptionID.Slot), seqHash(redemptionID.Seq), func(seq uint64) bool {
+func (s *Shard) newestReversal(kind Kind, redemptionID coupon.ID) record.Encoded {
+	var found record.Encoded
+	s.slots[redemptionID.Slot].rollbacks.find(s.arenaOf(redemptionID.Slot), codec.SeqHash(redemptionID.Seq), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if f.reversalKind() != kind || f.anchor() != packID(redemptionID) {
+		if f.ReversalKind() != kind || f.Anchor() != codec.PackID(redemptionID) {
 			return false
 		}
 		found = f
@@ -209,43 +193,34 @@ func (s *Shard) indexRollback(rec *Record) {
 func (s *Shard) indexReversal(rec *Record) {
 	t := &s.slots[rec.Ref.Slot]
 	if old := s.newestReversal(rec.Kind, rec.Ref); old != nil {
-		t.rollbacks.remove(t.a, seqHash(rec.Ref.Seq), old.seq())
+		t.rollbacks.remove(t.a, codec.SeqHash(rec.Ref.Seq), old.Seq())
 	}
-	t.rollbacks.add(t.a, seqHash(rec.Ref.Seq), rec.Seq)
+	t.rollbacks.add(t.a, codec.SeqHash(rec.Ref.Seq), rec.Seq)
 }
 
 // freeKey releases the derived key of a fully rolled-back redemption. An order's key is released
 // with its last child. Both stripes must be held.
-func (s *Shard) freeKey(f encodedRecord) {
-	if f.flags()&RecordChild != 0 {
+func (s *Shard) freeKey(f record.Encoded) {
+	if f.Flags()&RecordChild != 0 {
 		var red, order Record
 		if DecodeRecord(f, &red) != nil {
 			return
 		}
 		f = s.event(red.Ref)
-		if f == nil || f.flags()&RecordDerived == 0 || DecodeRecord(f, &order) != nil || !s.allRolledBack(Children(nil, &order)) {
+		if f == nil || f.Flags()&RecordDerived == 0 || DecodeRecord(f, &order) != nil || !s.allRolledBack(Children(nil, &order)) {
 			return
 		}
 	}
-	if f.flags()&RecordDerived != 0 {
+	if f.Flags()&RecordDerived != 0 {
 		s.unindexReceipt(f)
 	}
 }
 
 func (s *Shard) allRolledBack(redemptions []coupon.ID) bool {
 	for _, id := range redemptions {
-		if rollback := s.newestReversal(KindRollback, id); rollback == nil || rollback.flags()&RecordEnd == 0 {
+		if rollback := s.newestReversal(KindRollback, id); rollback == nil || rollback.Flags()&RecordEnd == 0 {
 			return false
 		}
 	}
 	return true
-}
-
-// seqHash spreads small numbers over the bits that an index uses: the finaliser
-// of SplitMix64 (Steele, Lea, Flood, OOPSLA 2014).
-func seqHash(v uint64) uint64 {
-	v += 0x9e3779b97f4a7c15
-	v = (v ^ v>>30) * 0xbf58476d1ce4e5b9
-	v = (v ^ v>>27) * 0x94d049bb133111eb
-	return v ^ v>>31
 }

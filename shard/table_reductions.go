@@ -18,7 +18,7 @@ func (t *reductionTable) bucket(customer coupon.ID) *atomic.Uint64 {
 }
 
 func (t *reductionTable) note(rec *Record) {
-	if rec.reducesOrderHistory() {
+	if reducesOrderHistory(rec) {
 		t.raise(rec.Customer, rec.Seq)
 		t.raise(rec.Before().Customer, rec.Seq)
 	}
@@ -30,20 +30,20 @@ func (t *reductionTable) raise(customer coupon.ID, seq uint64) {
 	}
 }
 
-func (r *Record) reducesOrderHistory() bool {
+func reducesOrderHistory(r *Record) bool {
 	switch r.Kind {
 	case KindRedeem, KindOrder:
 		return false // an unpaid order counts with its largest request
 	case KindSale:
-		return r.reducesOrder()
+		return reducesOrder(r)
 	}
 
 	// Rollbacks, and merges, which can reveal that two orders are the same.
-	return r.changesOrderHistory()
+	return changesOrderHistory(r)
 }
 
 // reducesOrder reports whether a sale may count for less than its order did before.
-func (r *Record) reducesOrder() bool {
+func reducesOrder(r *Record) bool {
 	before, after := r.Before(), r.Counted()
 
 	changesCustomer := before.Customer != (coupon.ID{}) && before.Customer != after.Customer

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // reservation holds a session's reserved codes. It is replaced rather than modified, so snapshots
@@ -31,14 +32,14 @@ type reservedPart struct {
 	applied, gift     int64
 	order             int64 // order amount
 	units             int64 // discounted units
-	takes             []meterUsage
+	takes             []record.Usage
 }
 
-func (p *reservedPart) place() uint32 { return packPlace(p.slot, p.ordinal) }
+func (p *reservedPart) place() uint32 { return record.PackPlace(p.slot, p.ordinal) }
 
-// sharesUse reports whether the part has a sharedUseMark, which is its last usage.
+// sharesUse reports whether the part has a SharedUseMark, which is its last usage.
 func (p *reservedPart) sharesUse() bool {
-	return len(p.takes) > 0 && p.takes[len(p.takes)-1].measure == measureSharedUse
+	return len(p.takes) > 0 && p.takes[len(p.takes)-1].Measure == record.MeasureSharedUse
 }
 
 func (p *reservedPart) cost(m Measure) int64 {
@@ -47,7 +48,7 @@ func (p *reservedPart) cost(m Measure) int64 {
 		return p.applied
 	case MeasureCredits:
 		return p.gift
-	case MeasureOrder, measureShared:
+	case MeasureOrder, record.MeasureShared:
 		return p.order
 	case MeasureUnits:
 		return p.units
@@ -79,7 +80,7 @@ type reservations struct {
 	uses     map[uint32]int64 // by code location
 	credits  map[uint32]int64 // by code location
 	byPerson map[personUse]int64
-	meters   map[coupon.Hash]int64          // and campaigns' own counters, see campaignMeter and addMeter
+	meters   map[coupon.Hash]int64          // and campaigns' own counters, see CampaignMeter and addMeter
 	carried  map[coupon.Hash]int64          // overflow of meters beyond 63 bits
 	sessions map[coupon.ID][]*reservation   // by customer, unordered
 	byOrder  map[coupon.Hash][]*reservation // multi-capture only, unordered
@@ -183,9 +184,9 @@ func (res *reservation) amountOn(name coupon.Hash) (sum int64) {
 	for i := 0; res != nil && i < len(res.parts); i++ {
 		p := &res.parts[i]
 
-		mayCount := name.Hi == campaignMeter(p.campaign, MeasureUses).Hi
+		mayCount := name.Hi == record.CampaignMeter(p.campaign, MeasureUses).Hi
 		for k := range p.takes {
-			mayCount = mayCount || p.takes[k].meter == name
+			mayCount = mayCount || p.takes[k].Meter == name
 		}
 
 		if !mayCount {
@@ -211,13 +212,13 @@ func (res *reservation) eachMeter(p *reservedPart, f func(name coupon.Hash, amou
 			first = MeasureDiscount // its mark counts the use
 		}
 		for m := first; m <= MeasureCredits; m++ {
-			f(campaignMeter(p.campaign, m), p.cost(m))
+			f(record.CampaignMeter(p.campaign, m), p.cost(m))
 		}
 	}
 	for _, t := range p.takes {
-		countsOnce := t.measure == measureShared || t.measure == MeasureCustomers || t.measure == measureSharedUse
+		countsOnce := t.Measure == record.MeasureShared || t.Measure == MeasureCustomers || t.Measure == record.MeasureSharedUse
 		if !countsOnce || res.isFirstOf(p, t) {
-			f(t.meter, p.cost(t.measure))
+			f(t.Meter, p.cost(t.Measure))
 		}
 	}
 }
@@ -229,9 +230,9 @@ func (res *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
 	}
 	for i := range res.parts {
 		own, name := &res.parts[i], t.meterOf(p.Campaign, customer)
-		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, meterUsage{meter: name, measure: t.Measure}) ||
-			t.Measure == MeasureUses && slices.Contains(own.takes, meterUsage{meter: name, measure: measureSharedUse}) ||
-			t.Measure == MeasureOrder && slices.Contains(own.takes, meterUsage{meter: name, measure: measureShared})) {
+		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, record.Usage{Meter: name, Measure: t.Measure}) ||
+			t.Measure == MeasureUses && slices.Contains(own.takes, record.Usage{Meter: name, Measure: record.MeasureSharedUse}) ||
+			t.Measure == MeasureOrder && slices.Contains(own.takes, record.Usage{Meter: name, Measure: record.MeasureShared})) {
 			return own.cost(t.Measure)
 		}
 	}

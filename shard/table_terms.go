@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // termsHistory holds a code's earlier discounts and limits, which still apply to its earlier redemptions.
@@ -52,7 +53,7 @@ func (p termsHistory) with(previous *Spec, seq, counted uint64) termsHistory {
 	out = le.AppendUint16(out, uint16(previous.Mask&Terms))
 	out = binary.AppendVarint(out, previous.Limit)
 	out = binary.AppendVarint(out, previous.PerCustomer)
-	out = appendBytes(out, previous.Discount)
+	out = codec.AppendBytes(out, previous.Discount)
 	if len(p) > 0 {
 		for rest := p[historyFixedBytes:]; len(rest) > 0; {
 			_, next, ok := rest.entry()
@@ -73,8 +74,8 @@ type termsEntry struct {
 }
 
 func (p termsHistory) entry() (e termsEntry, rest termsHistory, ok bool) {
-	c := newCursor(p)
-	e.until = uint64(c.i64())
+	c := codec.NewCursor(p)
+	e.until = uint64(c.I64())
 	e.terms.Mask = SpecMask(c.U16())
 	e.terms.Limit, e.terms.PerCustomer = c.Varint(), c.Varint()
 	e.terms.Discount = c.Bytes(discountBytesMax)

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+)
 
 // The text of an unused code can be reused as soon as it is deleted, which makes imports
 // reversible. A retry of its creation must still not recreate it (P3), so that receipt is indexed
@@ -17,7 +20,7 @@ func (s *Shard) checkUnused(slot uint16, ordinal uint32, row codeRow, v *CodeVie
 	switch {
 	case v.Holder != (coupon.ID{}) && changes > 0: // a holder set at creation does not count
 		return coupon.NotTheHolder
-	case s.reservations.uses[packPlace(slot, ordinal)] > 0:
+	case s.reservations.uses[record.PackPlace(slot, ordinal)] > 0:
 		return coupon.LockedBySession
 	case changes == 0:
 		return coupon.OK
@@ -33,10 +36,10 @@ func (s *Shard) checkUnused(slot uint16, ordinal uint32, row codeRow, v *CodeVie
 			break
 		}
 		switch f := s.journal.read(seq); {
-		case f != nil && (f.kind() == KindEnable || f.kind() == KindUpdate) && f.anchor() == uint64(ordinal):
+		case f != nil && (f.Kind() == KindEnable || f.Kind() == KindUpdate) && f.Anchor() == uint64(ordinal):
 			changes--
-		case f == nil || f.kind() != KindRedeem && f.kind() != KindBalance || f.anchor() != uint64(ordinal):
-		case f.kind() == KindRedeem:
+		case f == nil || f.Kind() != KindRedeem && f.Kind() != KindBalance || f.Anchor() != uint64(ordinal):
+		case f.Kind() == KindRedeem:
 			return coupon.QuantityExceeded
 		default:
 			return coupon.InvalidAmount
@@ -67,24 +70,24 @@ func (s *Shard) IsTextFree(q *Query, l *Look) bool {
 // stripe must be held.
 func (s *Shard) indexCreation(slot uint16, row codeRow) {
 	f := s.journal.read(s.issueAt(row.issue()).seq())
-	if f == nil || f.kind() != KindCreate || f.key().IsZero() {
+	if f == nil || f.Kind() != KindCreate || f.Key().IsZero() {
 		return
 	}
-	_, exists := s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(f.key(), f.anchor()), func(seq uint64) bool { return seq == f.seq() })
+	_, exists := s.slots[slot].receipts.find(s.arenaOf(slot), record.ReceiptHash(f.Key(), f.Anchor()), func(seq uint64) bool { return seq == f.Seq() })
 	if !exists {
 		s.indexReceipt(slot, f)
 	}
 }
 
 // receiptOfText returns the creation receipt of a deleted code whose text was reused.
-func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coupon.CodeRules, folded []byte, key coupon.Hash, scratch *[]byte) encodedRecord {
+func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coupon.CodeRules, folded []byte, key coupon.Hash, scratch *[]byte) record.Encoded {
 	if key.IsZero() {
 		return nil
 	}
-	var found encodedRecord
-	s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(key, creationAnchor), func(seq uint64) bool {
+	var found record.Encoded
+	s.slots[slot].receipts.find(s.arenaOf(slot), record.ReceiptHash(key, record.CreationAnchor), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if f == nil || !s.isReceiptFor(now, f, KindCreate, key) || !s.sameText(slot, f.ordinal(), project, rules, folded, scratch) {
+		if f == nil || !s.isReceiptFor(now, f, KindCreate, key) || !s.sameText(slot, f.Ordinal(), project, rules, folded, scratch) {
 			return false
 		}
 		found = f
@@ -92,9 +95,6 @@ func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coup
 	})
 	return found
 }
-
-// creationAnchor is constant because a retry has only the text.
-const creationAnchor = 0
 
 func (s *Shard) campaignEnded(campaign uint32) bool {
 	c := s.campaignOf(campaign)

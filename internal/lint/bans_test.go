@@ -10,12 +10,12 @@ import (
 
 // deterministic are the packages whose every replica must come to the same result
 // from the same commands.
-var deterministic = []string{"shard", "catalog", "promo", "internal/timespan", "internal/units"}
+var deterministic = slices.Concat(integersOnly, []string{"promo", "internal/timespan", "internal/units"})
 
 // integersOnly are the packages whose results are compared bit by bit between
 // processors; promo meets decimals at its edge (JSON, CEL) and turns them into
 // integers there.
-var integersOnly = []string{"shard", "catalog"}
+var integersOnly = []string{"shard", "shard/internal/codec", "shard/internal/record", "catalog"}
 
 // bannedImports of the deterministic packages, each with its remedy.
 var bannedImports = map[string]string{

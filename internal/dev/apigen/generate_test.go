@@ -51,7 +51,7 @@ func (e *Engine) Count() int {
 	return e.shop.Count()
 }
 `
-	got, err := generate(shop("# comment\nshop Query\ne.shop Find\nlocal e.shop Count\n"))
+	got, err := generate("engine", shop("# comment\nshop Query\ne.shop Find\nlocal e.shop Count\n"))
 	if err != nil || !strings.HasSuffix(string(got), want) {
 		t.Fatalf("got %v:\n%s", err, got)
 	}
@@ -65,7 +65,7 @@ func TestGenerateRejectsInvalidList(t *testing.T) {
 		"e.shop Count":   "barrier",
 		"e.absent Find":  "absent",
 	} {
-		if _, err := generate(shop(list)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := generate("engine", shop(list)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want an error naming %s", list, err, want)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// decl is a declaration in a package of engine/internal.
+// decl is a declaration in an internal package.
 type decl struct {
 	name, pkg string
 	target    string // the package, or the Engine field that has the method

@@ -8,9 +8,9 @@ import (
 )
 
 func main() {
-	dir := flag.String("dir", "engine", "directory of package engine")
+	dir := flag.String("dir", "engine", "directory of the public package")
 	flag.Parse()
-	source, err := generate(os.DirFS(*dir))
+	source, err := generate(filepath.Base(*dir), os.DirFS(*dir))
 	if err == nil {
 		err = os.WriteFile(filepath.Join(*dir, "api_gen.go"), source, 0o644)
 	}

@@ -1,6 +1,9 @@
-package shard
+package record
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // SoldCard is a gift card sold by an order (TagCards). Each record lists all cards the order ever
 // sold, so indexes are stable. The recipient is stored encrypted in the order line.
@@ -26,22 +29,16 @@ const NoLine = -1
 // wordBytesMax bounds API enum strings in a record.
 const wordBytesMax = 64
 
-func (s *SoldCard) fields(c *coder) {
-	c.u32(&s.Product, &s.Campaign)
-	c.varint(&s.Line, &s.Amount, &s.At, &s.Until)
-	c.text(&s.Channel, wordBytesMax)
-	c.locations(&s.Blank, 1)
-	c.bool(&s.Ended)
+func (s *SoldCard) fields(c *codec.Coder) {
+	c.U32(&s.Product, &s.Campaign)
+	c.Varint(&s.Line, &s.Amount, &s.At, &s.Until)
+	c.Text(&s.Channel, wordBytesMax)
+	PlaceFields(c, &s.Blank, 1)
+	c.Bool(&s.Ended)
 }
 
-func (c *coder) text(v *string, limit int) {
-	b := []byte(*v)
-	c.bytes(&b, limit)
-	*v = string(b)
-}
-
-func cardFields(c *coder, cards *[]SoldCard) *coder {
-	length(c, cards, coupon.SoldCardsMax)
+func cardFields(c *codec.Coder, cards *[]SoldCard) *codec.Coder {
+	codec.Length(c, cards, coupon.SoldCardsMax)
 	for i := range *cards {
 		(*cards)[i].fields(c)
 	}
@@ -53,7 +50,7 @@ func AppendCards(details []byte, cards []SoldCard) []byte {
 	if len(cards) == 0 {
 		return details
 	}
-	return AppendDetail(details, TagCards, cardFields(newEncoder(nil), &cards).out)
+	return AppendDetail(details, TagCards, cardFields(codec.NewEncoder(nil), &cards).Out)
 }
 
 // Cards returns the cards of a sale. r may be nil.
@@ -61,7 +58,7 @@ func (r *Record) Cards() (cards []SoldCard, err error) {
 	if r == nil || r.Kind != KindSale || !HasField(r.Details, TagCards) {
 		return nil, nil
 	}
-	err = cardFields(newDecoder(DetailOf(r.Details, TagCards)), &cards).end()
+	err = cardFields(codec.NewDecoder(DetailOf(r.Details, TagCards)), &cards).End()
 	return cards, err
 }
 
@@ -71,9 +68,9 @@ type CardsBack struct {
 	Currency      uint32
 }
 
-func (b *CardsBack) fields(c *coder) *coder {
-	c.varint(&b.Count, &b.Amount)
-	c.u32(&b.Currency)
+func (b *CardsBack) fields(c *codec.Coder) *codec.Coder {
+	c.Varint(&b.Count, &b.Amount)
+	c.U32(&b.Currency)
 	return c
 }
 
@@ -82,13 +79,13 @@ func AppendCardsBack(details []byte, back CardsBack) []byte {
 	if back.Count == 0 {
 		return details
 	}
-	return AppendDetail(details, TagCardsBack, back.fields(newEncoder(nil)).out)
+	return AppendDetail(details, TagCardsBack, back.fields(codec.NewEncoder(nil)).Out)
 }
 
 // CardsBack returns the TagCardsBack field of a return.
 func (r *Record) CardsBack() (back CardsBack, err error) {
 	if r.Kind == KindReturn && HasField(r.Details, TagCardsBack) {
-		err = back.fields(newDecoder(DetailOf(r.Details, TagCardsBack))).end()
+		err = back.fields(codec.NewDecoder(DetailOf(r.Details, TagCardsBack))).End()
 	}
 	return back, err
 }

@@ -1,9 +1,10 @@
-package shard
+package record
 
 import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Reconciliation recreates records lost in a restore. The new records store the old IDs, which
@@ -15,7 +16,7 @@ func AppendFormer(details []byte, ids ...coupon.ID) []byte {
 	var b []byte
 	for _, id := range ids {
 		if id != (coupon.ID{}) {
-			b = binary.LittleEndian.AppendUint64(b, packID(id))
+			b = binary.LittleEndian.AppendUint64(b, codec.PackID(id))
 		}
 	}
 	return AppendDetail(details, TagFormer, b)
@@ -24,7 +25,7 @@ func AppendFormer(details []byte, ids ...coupon.ID) []byte {
 // Former returns the n IDs stored by AppendFormer.
 func (r *Record) Former() (ids [2]coupon.ID, n int) {
 	for b := DetailOf(r.Details, TagFormer); len(b) >= 8 && n < len(ids); b = b[8:] {
-		ids[n] = unpackID(binary.LittleEndian.Uint64(b))
+		ids[n] = codec.UnpackID(binary.LittleEndian.Uint64(b))
 		n++
 	}
 	return ids, n

@@ -1,4 +1,4 @@
-package shard
+package record
 
 import (
 	"encoding/binary"
@@ -9,13 +9,10 @@ import (
 // value is no location. Till is 0 if the caller specified only a store.
 type Spot struct{ Branch, Till uint32 }
 
-const locationBytes = 8
+const LocationBytes = 8
 
-func (p Spot) appendTo(dst []byte) []byte {
-	return binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(dst, p.Branch), p.Till)
-}
-
-func decodeLocation(b []byte) Spot {
+// DecodeLocation reads the first LocationBytes of b.
+func DecodeLocation(b []byte) Spot {
 	return Spot{binary.LittleEndian.Uint32(b), binary.LittleEndian.Uint32(b[4:])}
 }
 
@@ -26,14 +23,20 @@ func (k Kind) KeepsSpot() bool {
 
 // Spot returns the location where r originated.
 func (r *Record) Spot() Spot {
-	if b := DetailOf(r.Details, TagSpot); len(b) == locationBytes {
-		return decodeLocation(b)
+	if b := DetailOf(r.Details, TagSpot); len(b) == LocationBytes {
+		return DecodeLocation(b)
 	}
 	return Spot{}
 }
 
-func (r *Record) setLocation(at Spot) {
+// SetLocation adds TagSpot to a copy of r's details, if its kind stores a location.
+func SetLocation(r *Record, at Spot) {
 	if r.Kind.KeepsSpot() {
-		r.Details = at.appendTo(append(slices.Clip(r.Details), byte(TagSpot), locationBytes))
+		r.Details = AppendLocation(append(slices.Clip(r.Details), byte(TagSpot), LocationBytes), at)
 	}
+}
+
+// AppendLocation appends the encoding of p.
+func AppendLocation(dst []byte, p Spot) []byte {
+	return binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(dst, p.Branch), p.Till)
 }

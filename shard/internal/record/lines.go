@@ -1,9 +1,10 @@
-package shard
+package record
 
 import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // An order write that keeps the order's lines refers to the earlier record that stores them. That record
@@ -14,7 +15,7 @@ const packedIDBytes = 8
 // AppendLinesOf appends TagLinesOf, which requires format 7. In Order.Paid, holder may be an ID from
 // Order.Preview.
 func AppendLinesOf(details []byte, holder coupon.ID) []byte {
-	return binary.LittleEndian.AppendUint64(append(details, byte(TagLinesOf), packedIDBytes), packID(holder))
+	return binary.LittleEndian.AppendUint64(append(details, byte(TagLinesOf), packedIDBytes), codec.PackID(holder))
 }
 
 // LinesOf returns the record that stores the lines of an order write, if that is another one.
@@ -28,7 +29,7 @@ func (r *Record) LinesOf() (holder coupon.ID, ok bool) {
 		return coupon.ID{}, false
 	}
 
-	return unpackID(binary.LittleEndian.Uint64(packed)), true
+	return codec.UnpackID(binary.LittleEndian.Uint64(packed)), true
 }
 
 // AdoptLines adds the stored and decrypted lines of holder to r. It does not modify r's former buffers.
@@ -45,7 +46,7 @@ func withLinesOf(details, holder []byte) []byte {
 
 	tag := TagItems
 	if isPacked {
-		tag |= tagCompressed
+		tag |= CompressedBit
 	}
 
 	joined := make([]byte, 0, len(details)+1+binary.MaxVarintLen32+len(lines))
@@ -53,11 +54,14 @@ func withLinesOf(details, holder []byte) []byte {
 	return AppendDetail(append(joined, details...), tag, lines)
 }
 
-// resolvePendingLines overwrites a provisional ID in TagLinesOf.
-func resolvePendingLines(details []byte, request coupon.ID) {
+// ResolvePendingLines overwrites a provisional ID in TagLinesOf.
+func ResolvePendingLines(details []byte, request coupon.ID) {
 	packed := DetailOf(details, TagLinesOf)
 
-	if len(packed) == packedIDBytes && unpackID(binary.LittleEndian.Uint64(packed)).Seq >= pendingParentSeq {
-		binary.LittleEndian.PutUint64(packed, packID(request))
+	if len(packed) == packedIDBytes && codec.UnpackID(binary.LittleEndian.Uint64(packed)).Seq >= PendingParentSeq {
+		binary.LittleEndian.PutUint64(packed, codec.PackID(request))
 	}
 }
+
+// PendingParentSeq starts the provisional IDs. No slot has that many records in one generation.
+const PendingParentSeq = coupon.SeqMax - 1<<16

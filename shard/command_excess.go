@@ -5,6 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // Excess is a discount that a shop has granted on an order, and that could not be redeemed. It is a cost of
@@ -78,8 +80,8 @@ func AppendExcess(details []byte, all []Excess) []byte {
 func (e *Excess) append(dst []byte) []byte {
 	le := binary.LittleEndian
 
-	dst = le.AppendUint32(le.AppendUint64(appendHash(dst, e.Account), e.Code), e.Campaign)
-	dst = append(dst, boolByte(e.IsForeign), boolByte(e.IsOnlyLimit))
+	dst = le.AppendUint32(le.AppendUint64(codec.AppendHash(dst, e.Account), e.Code), e.Campaign)
+	dst = append(dst, codec.BoolByte(e.IsForeign), codec.BoolByte(e.IsOnlyLimit))
 	dst = binary.AppendVarint(binary.AppendVarint(dst, e.Amount), e.CostChange)
 	dst = binary.AppendUvarint(dst, uint64(len(e.Usages)))
 
@@ -106,23 +108,23 @@ func decodeExcess(details []byte) (all []Excess, isValid bool) {
 		return nil, false
 	}
 
-	c := newCursor(field)
+	c := codec.NewCursor(field)
 
 	all = make([]Excess, c.Count(excessMax))
 	for i := range all {
-		all[i] = c.excess()
+		all[i] = readExcess(&c)
 	}
 
-	if c.end() != nil {
+	if c.End() != nil {
 		return nil, false
 	}
 
 	return all, true
 }
 
-func (c *cursor) excess() Excess {
+func readExcess(c *codec.Cursor) Excess {
 	e := Excess{
-		Account: c.hash(), Code: c.U64(), Campaign: c.U32(), IsForeign: c.U8() != 0, IsOnlyLimit: c.U8() != 0,
+		Account: c.Hash(), Code: c.U64(), Campaign: c.U32(), IsForeign: c.U8() != 0, IsOnlyLimit: c.U8() != 0,
 		Amount: c.Varint(), CostChange: c.Varint(),
 	}
 	if e.Account.IsZero() || coupon.CheckAmount(e.Amount) != nil {
@@ -130,7 +132,7 @@ func (c *cursor) excess() Excess {
 	}
 
 	for range c.Count(TakesMax) {
-		usage := ExcessUsage{Take: c.takeOf(), Wanted: c.Varint(), Counted: c.i64()}
+		usage := ExcessUsage{Take: readTake(c), Wanted: c.Varint(), Counted: c.I64()}
 		if coupon.CheckAmount(usage.Wanted) != nil || !usage.Measure.CountsExcess() {
 			c.Fail("usage of an excess")
 		}
@@ -141,17 +143,12 @@ func (c *cursor) excess() Excess {
 	return e
 }
 
-// CountsExcess reports whether an Excess can use a limit of m. It has no card payment, and enrolls no customer.
-func (m Measure) CountsExcess() bool {
-	return m == MeasureUses || m == MeasureDiscount || m == MeasureOrder || m == MeasureUnits
-}
-
 // withExcess returns a copy of a command's details in which TagExcess has the completed statements.
 func withExcess(details []byte, all []Excess) (out []byte) {
-	for c := newCursor(details); c.Len() > 0; {
+	for c := codec.NewCursor(details); c.Len() > 0; {
 		tag, value := Tag(c.U8()), c.Bytes(longDetailsMax)
-		if tag&^tagCompressed != TagExcess {
-			out = appendBytes(append(out, byte(tag)), value)
+		if tag&^record.CompressedBit != TagExcess {
+			out = codec.AppendBytes(append(out, byte(tag)), value)
 		}
 	}
 

@@ -1,6 +1,9 @@
-package shard
+package record
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // Deed is a completed scheduled action (TagDeed). It is stored in an internal message, so it is
 // permanent and atomic with its change (S15).
@@ -27,21 +30,21 @@ const DeedCardSold = "gift_card.sold"
 // DeedTextBytesMax bounds Deed.Text.
 const DeedTextBytesMax = 500
 
-func (d *Deed) fields(c *coder) *coder {
-	c.text(&d.Event, wordBytesMax)
-	c.text(&d.Channel, wordBytesMax)
-	c.id(&d.Customer)
-	c.u32(&d.Campaign)
-	c.locations(&d.Code, 1)
-	c.id(&d.Sale)
-	c.varint(&d.Card, &d.Amount, &d.Most, &d.At)
-	c.text(&d.Text, DeedTextBytesMax)
+func (d *Deed) fields(c *codec.Coder) *codec.Coder {
+	c.Text(&d.Event, wordBytesMax)
+	c.Text(&d.Channel, wordBytesMax)
+	c.ID(&d.Customer)
+	c.U32(&d.Campaign)
+	PlaceFields(c, &d.Code, 1)
+	c.ID(&d.Sale)
+	c.Varint(&d.Card, &d.Amount, &d.Most, &d.At)
+	c.Text(&d.Text, DeedTextBytesMax)
 	return c
 }
 
 // AppendDeed appends TagDeed, for use in Message.Answer.
 func AppendDeed(details []byte, d *Deed) []byte {
-	return AppendDetail(details, TagDeed, d.fields(newEncoder(nil)).out)
+	return AppendDetail(details, TagDeed, d.fields(codec.NewEncoder(nil)).Out)
 }
 
 // Deed returns the TagDeed field, if present.
@@ -50,6 +53,6 @@ func (r *Record) Deed() (d Deed, ok bool) {
 	if r.Kind != KindMessage || b == nil {
 		return d, false
 	}
-	ok = d.fields(newDecoder(b)).in.Ok()
+	ok = d.fields(codec.NewDecoder(b)).In.Ok()
 	return d, ok
 }

@@ -1,9 +1,10 @@
-package shard
+package record
 
 import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Cause is the accounting reason for a gift card balance change (TagCause).
@@ -26,7 +27,7 @@ func AppendCause(details []byte, cause Cause, order coupon.ID) []byte {
 	if cause == CauseUnsaid {
 		return details
 	}
-	return AppendDetail(details, TagCause, binary.AppendUvarint([]byte{byte(cause)}, packID(order)))
+	return AppendDetail(details, TagCause, binary.AppendUvarint([]byte{byte(cause)}, codec.PackID(order)))
 }
 
 // Cause returns the reason for a monetary balance change.
@@ -42,5 +43,5 @@ func (r *Record) Cause() (cause Cause, order coupon.ID) {
 		return CauseUnsaid, order
 	}
 	packed, _ := binary.Uvarint(b[1:])
-	return Cause(b[0]), unpackID(packed)
+	return Cause(b[0]), codec.UnpackID(packed)
 }

@@ -1,10 +1,10 @@
-package shard
+package record
 
 import (
 	"encoding/binary"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // An order's name, usually its source ID, links its sale and redemption records.
@@ -38,7 +38,7 @@ const (
 )
 
 func nameAfter(kind byte, id coupon.ID) []byte {
-	return binary.BigEndian.AppendUint64([]byte{kind}, packID(id))
+	return binary.BigEndian.AppendUint64([]byte{kind}, codec.PackID(id))
 }
 
 // NameOfEarlierOrders returns the TagOrderName of a customer's imported order totals.
@@ -93,10 +93,10 @@ func (r *Record) Counted() Counted {
 	return c
 }
 
-func (n *Counted) fields(c *coder) *coder {
-	c.id(&n.Customer)
-	c.bool(&n.Settled)
-	c.varint(&n.Orders, &n.Amount)
+func (n *Counted) fields(c *codec.Coder) *codec.Coder {
+	c.ID(&n.Customer)
+	c.Bool(&n.Settled)
+	c.Varint(&n.Orders, &n.Amount)
 	return c
 }
 
@@ -105,13 +105,13 @@ func AppendBefore(details []byte, n Counted) []byte {
 	if n == (Counted{}) {
 		return details
 	}
-	return AppendDetail(details, TagBefore, n.fields(newEncoder(nil)).out)
+	return AppendDetail(details, TagBefore, n.fields(codec.NewEncoder(nil)).Out)
 }
 
 // Before returns a sale's contribution before r.
 func (r *Record) Before() (before Counted) {
 	if b := DetailOf(r.Details, TagBefore); r.Kind == KindSale && len(b) > 0 {
-		before.fields(newDecoder(b))
+		before.fields(codec.NewDecoder(b))
 	}
 	return before
 }
@@ -119,21 +119,5 @@ func (r *Record) Before() (before Counted) {
 // GivesBack reports whether r cancels an order and requests a rollback of its redemptions.
 func (r *Record) GivesBack() bool { return r.Kind == KindSale && r.Balance&2 != 0 }
 
-// recordsOfStep bounds the records that RecordsOf looks at.
-const recordsOfStep = 4096
-
-// RecordsOf appends the sequences of in-memory records of the given kinds following after. The scan
-// is bounded and ends at upTo.
-func (s *Shard) RecordsOf(dst []uint64, after uint64, kinds ...Kind) (found []uint64, upTo uint64) {
-	j := &s.journal
-	j.mu.RLock()
-	defer j.mu.RUnlock()
-	after = max(after, j.archived)
-	upTo = max(after, min(j.rows.len(), after+recordsOfStep))
-	for seq := after + 1; seq <= upTo; seq++ {
-		if slices.Contains(kinds, j.at(seq).kind()) {
-			dst = append(dst, seq)
-		}
-	}
-	return dst, upTo
-}
+// IsCancelled reports whether r is a cancelled order.
+func (r *Record) IsCancelled() bool { return r.Kind == KindSale && r.Balance&1 != 0 }

@@ -1,6 +1,9 @@
-package shard
+package record
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
 
 // Earned attributes a balance change to an order (TagEarned). The entries for one rule and order
 // sum to between 0 and First.
@@ -19,19 +22,19 @@ type Earned struct {
 	Expired, ExpiredAt int64
 }
 
-func (e *Earned) fields(c *coder) *coder {
-	c.u32(&e.Rule)
-	c.id(&e.Cause)
-	c.varint(&e.First, &e.Of, &e.Stands, &e.ByHand)
-	if c.more(e.Expired != 0) {
-		c.varint(&e.Expired, &e.ExpiredAt)
+func (e *Earned) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&e.Rule)
+	c.ID(&e.Cause)
+	c.Varint(&e.First, &e.Of, &e.Stands, &e.ByHand)
+	if c.More(e.Expired != 0) {
+		c.Varint(&e.Expired, &e.ExpiredAt)
 	}
 	return c
 }
 
 // AppendEarned appends the field to the details of a balance change.
 func AppendEarned(details []byte, e *Earned) []byte {
-	return AppendDetail(details, TagEarned, e.fields(newEncoder(nil)).out)
+	return AppendDetail(details, TagEarned, e.fields(codec.NewEncoder(nil)).Out)
 }
 
 // Earned returns the TagEarned field, if present.
@@ -40,6 +43,6 @@ func (r *Record) Earned() (e Earned, ok bool) {
 	if r.Kind != KindBalance && r.Kind != KindPending || b == nil {
 		return e, false
 	}
-	c := newDecoder(b)
-	return e, e.fields(c).in.Ok()
+	c := codec.NewDecoder(b)
+	return e, e.fields(c).In.Ok()
 }

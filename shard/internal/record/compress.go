@@ -1,4 +1,4 @@
-package shard
+package record
 
 import (
 	"bytes"
@@ -6,13 +6,15 @@ import (
 	"slices"
 
 	"github.com/klauspost/compress/s2"
+
+	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
 // Order lines compress well: 500 typical lines are 190 KB of JSON and a fifth of that with Snappy.
 // Proposers compress long fields and readers decompress them; Apply does neither.
 
-// tagCompressed marks the tag of a field whose value is a Snappy block.
-const tagCompressed Tag = 1 << 7
+// CompressedBit marks the tag of a field whose value is a Snappy block.
+const CompressedBit Tag = 1 << 7
 
 // compressMinBytes is the shortest field worth compressing.
 const compressMinBytes = 1 << 10
@@ -42,7 +44,7 @@ func AppendLong(dst []byte, tag Tag, v []byte) []byte {
 	if len(block) >= len(v) {
 		return AppendDetail(dst, tag, v)
 	}
-	return appendBytes(append(dst, byte(tag|tagCompressed)), block)
+	return codec.AppendBytes(append(dst, byte(tag|CompressedBit)), block)
 }
 
 // typicalGrowth is the spare capacity of copied details, such as for decrypted strings or a further field.
@@ -51,10 +53,10 @@ const typicalGrowth = 256
 // WithField returns a copy of details in which the encoded field replaces the one with its tag.
 func WithField(details, field []byte) (out []byte) {
 	out = slices.Grow(out, len(details)+typicalGrowth)
-	for c := newCursor(details); c.Len() > 0 && c.err() == nil; {
+	for c := codec.NewCursor(details); c.Len() > 0 && c.Err() == nil; {
 		from := len(details) - c.Len()
 		tag := Tag(c.U8())
-		if c.Bytes(recordBytesMax); tag&^tagCompressed == Tag(field[0])&^tagCompressed {
+		if c.Bytes(BytesMax); tag&^CompressedBit == Tag(field[0])&^CompressedBit {
 			out = append(out, field...)
 		} else {
 			out = append(out, details[from:len(details)-c.Len()]...)
@@ -80,13 +82,13 @@ func decompressInto(buffer, block []byte) []byte {
 
 // AnyField reports whether any field satisfies is. Compressed values are passed as stored.
 func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bool {
-	for c := newCursor(details); c.Len() > 0; {
+	for c := codec.NewCursor(details); c.Len() > 0; {
 		t := Tag(c.U8())
-		v := c.Bytes(recordBytesMax)
-		if c.err() != nil {
+		v := c.Bytes(BytesMax)
+		if c.Err() != nil {
 			return false
 		}
-		if tag := t &^ tagCompressed; is(tag, v, t != tag) {
+		if tag := t &^ CompressedBit; is(tag, v, t != tag) {
 			return true
 		}
 	}
@@ -97,15 +99,15 @@ func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bo
 // field. Copying stops at malformed data.
 func ChangeDetails(details []byte, selects func(Tag) bool, change func(Tag, []byte) []byte) []byte {
 	out := make([]byte, 0, len(details)+typicalGrowth)
-	for c := newCursor(details); c.Len() > 0; {
+	for c := codec.NewCursor(details); c.Len() > 0; {
 		t := Tag(c.U8())
-		v := c.Bytes(recordBytesMax)
-		if c.err() != nil {
+		v := c.Bytes(BytesMax)
+		if c.Err() != nil {
 			break
 		}
-		tag := t &^ tagCompressed
+		tag := t &^ CompressedBit
 		if !selects(tag) {
-			out = appendBytes(append(out, byte(t)), v)
+			out = codec.AppendBytes(append(out, byte(t)), v)
 			continue
 		}
 		if t != tag {

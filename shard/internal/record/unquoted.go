@@ -1,4 +1,4 @@
-package shard
+package record
 
 import (
 	"encoding/binary"
@@ -27,10 +27,11 @@ func unquotedOf(details []byte) int64 {
 	return int64(min(amount, coupon.AmountMax))
 }
 
-// limitedOrder returns the order amount that limits count.
-func (r *Record) limitedOrder() int64 { return lessUnquoted(r.SummedOrder(), r.Details) }
+// LimitedOrder returns the order amount that limits count.
+func LimitedOrder(r *Record) int64 { return LessUnquoted(r.SummedOrder(), r.Details) }
 
-func lessUnquoted(order int64, details []byte) int64 {
+// LessUnquoted subtracts TagUnquoted from an order amount.
+func LessUnquoted(order int64, details []byte) int64 {
 	if unquoted := unquotedOf(details); unquoted > 0 {
 		return max(order-unquoted, 0)
 	}

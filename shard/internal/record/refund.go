@@ -1,0 +1,47 @@
+package record
+
+import (
+	"encoding/binary"
+
+	"github.com/cespare/xxhash/v2"
+)
+
+// TagRefund holds a hash of the order's name, followed by the cash to refund as a uvarint. The engine
+// derives that amount from the order's records, so such a record counts as an update of the order. Of two
+// concurrent requests that would refund the same cash, the second is evaluated again.
+
+const (
+	orderHashBytes = 8
+
+	// RefundFieldsBytesMax bounds TagRefund and TagKeepsSale, which a rollback has besides its request's fields.
+	RefundFieldsBytesMax = 2 + orderHashBytes + binary.MaxVarintLen64 + 3
+)
+
+// AppendRefund states the cash that the shop refunds for a record of the named order. It needs format 8.
+func AppendRefund(details, order []byte, amount int64) []byte {
+	field := binary.LittleEndian.AppendUint64(nil, xxhash.Sum64(order))
+
+	return AppendDetail(details, TagRefund, binary.AppendUvarint(field, uint64(amount)))
+}
+
+// Refund returns the cash that the shop refunds for r, and whether r states it.
+func (r *Record) Refund() (amount int64, isStated bool) {
+	field := DetailOf(r.Details, TagRefund)
+	if len(field) <= orderHashBytes {
+		return 0, false
+	}
+
+	value, n := binary.Uvarint(field[orderHashBytes:])
+
+	return int64(value), n > 0
+}
+
+// RefundedOrder returns the hash of the name of the order for which details state a refund.
+func RefundedOrder(details []byte) (name uint64, isStated bool) {
+	field := DetailOf(details, TagRefund)
+	if len(field) <= orderHashBytes {
+		return 0, false
+	}
+
+	return binary.LittleEndian.Uint64(field), true
+}
