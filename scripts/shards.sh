@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 [[ ${1:-} =~ ^(1|2|4|8|16|32|64)$ ]] || { echo "shards: give a power of two from 1 to 64" >&2; exit 2; }
-source=shard/table_arenas.go line='	n := s.cfg.Shards' dir=$PWD/tmp/shards-$1
+source=shard/internal/tables/arenas.go line='	n := arenas' dir=$PWD/tmp/shards-$1
 grep -qFx "$line" "$source" || { echo "shards: $source has no line '$line' any more" >&2; exit 1; }
 mkdir -p "$dir"
 awk -v line="$line" -v n="$1" '{print $0 == line ? "\tn := " n : $0}' "$source" >"$dir/source"

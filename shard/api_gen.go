@@ -6,6 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"io"
 )
 
 // ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
@@ -735,3 +737,199 @@ func TracesOf(encoded []byte) Traces {
 func WithField(details, field []byte) (out []byte) {
 	return record.WithField(details, field)
 }
+
+const AlwaysFrom = tables.AlwaysFrom
+
+const AlwaysUntil = tables.AlwaysUntil
+
+// ArchiveRecordsMax limits one Archive to about a millisecond of Apply.
+const ArchiveRecordsMax = tables.ArchiveRecordsMax
+
+const AverageCodeBytes = tables.AverageCodeBytes
+
+const AverageProfileBytes = tables.AverageProfileBytes
+
+const AverageRecordBytes = tables.AverageRecordBytes
+
+// BloomFilter receives the keys of new codes. Add runs on the goroutine of Apply or Restore before
+// readers can find the codes (S7). It must not retain keys.
+type BloomFilter = tables.BloomFilter
+
+// BloomKey returns the part of a code's hash that the shard stores and a filter may use: 12 slot
+// bits and 28 index bits.
+func BloomKey(h coupon.Hash) uint64 {
+	return tables.BloomKey(h)
+}
+
+// BudgetBytesMax is the largest budget. It leaves a third of each 64 GiB arena for
+// fragmentation and shared tables.
+const BudgetBytesMax = tables.BudgetBytesMax
+
+// Campaign registers a campaign before its first code, or ends it, which deletes its codes.
+type Campaign = tables.Campaign
+
+// CampaignInfo is a campaign with its fence and counters.
+type CampaignInfo = tables.CampaignInfo
+
+// ChangeBytes is the minimum budget cost of an update or deletion record.
+const ChangeBytes = tables.ChangeBytes
+
+// ChunkNeed is the overhead of a chunk, and RefusedNeed the cost of a duplicate code in it.
+const ChunkNeed = tables.ChunkNeed
+
+// ChunksNeed returns the free space required to admit chunks whose commands total the given bytes.
+// It overestimates, since admission precedes inspecting the codes.
+func ChunksNeed(codes, commands, users int64) int64 {
+	return tables.ChunksNeed(codes, commands, users)
+}
+
+// CodeNeed returns the cost of a new code and its entry in the chunk record, excluding new
+// customers. inCards means that the campaign gives it a balance.
+func CodeNeed(n *NewCode, inCards bool) int64 {
+	return tables.CodeNeed(n, inCards)
+}
+
+// CodeView is a consistent view of a code and its counters, with campaign defaults applied.
+type CodeView = tables.CodeView
+
+// Counters holds a campaign's totals, in uses and minor units.
+type Counters = tables.Counters
+
+// CustomerUses is how often one customer has used a code.
+type CustomerUses = tables.CustomerUses
+
+// CustomerView is a copy of a customer, including the encrypted profile and its key.
+type CustomerView = tables.CustomerView
+
+// DataKeyBytes is the length of a customer's data key: AES-256.
+const DataKeyBytes = tables.DataKeyBytes
+
+// Estimate returns the memory needed for l.
+func Estimate(l *Load) (n Need) {
+	return tables.Estimate(l)
+}
+
+// Forgotten is an erased customer and the replicated time of the erasure.
+type Forgotten = tables.Forgotten
+
+// History is the node-local store of archived records.
+type History = tables.History
+
+// Joining is a join in progress. Read the records with Next, then the state with Snapshot.
+type Joining = tables.Joining
+
+// Load describes the data that a shard must hold.
+type Load = tables.Load
+
+// Memory describes a shard's memory usage. Sizes are in bytes.
+type Memory = tables.Memory
+
+// Name is an additional customer identifier.
+type Name = tables.Name
+
+const NameEmail = tables.NameEmail
+
+// NameKind is the type of an identifier. The values are persisted and must not change.
+type NameKind = tables.NameKind
+
+// NamePhone is a phone number, or an email address in data that predates NameEmail.
+const NamePhone = tables.NamePhone
+
+// NameSource is a source ID. A customer with one is not a guest.
+const NameSource = tables.NameSource
+
+// NamesMax bounds the additional identifiers of one ID, all of which an erasure visits.
+const NamesMax = tables.NamesMax
+
+// Need is a memory estimate in bytes.
+type Need = tables.Need
+
+// NewCode is a code to be issued.
+type NewCode = tables.NewCode
+
+// Opening is the prior usage of an imported code. It appears only in commands, at the end of a Spec
+// with SpecOpening.
+type Opening = tables.Opening
+
+// Pending is an entry of pending points, usually earned by an order.
+type Pending = tables.Pending
+
+// PendingMax bounds a card's pending entries. With PendingDetailsMax, their size fits 16 bits.
+const PendingMax = tables.PendingMax
+
+// PersonsMax bounds the merged IDs of one customer, over which counts are summed.
+const PersonsMax = tables.PersonsMax
+
+// Pressure is the use of the memory budget after the last entry, in bytes.
+type Pressure = tables.Pressure
+
+// ChunkNeed is the overhead of a chunk, and RefusedNeed the cost of a duplicate code in it.
+const RefusedNeed = tables.RefusedNeed
+
+// Revise rewrites the sequences in a record's details. seqOf maps old sequences of its log to new
+// ones.
+type Revise = tables.Revise
+
+// RoomVersion is the first log version that limits bulk creation and puts the reserve above the
+// budget.
+const RoomVersion = tables.RoomVersion
+
+// Snapshot is a point-in-time view of a shard. WriteTo may run concurrently with Apply.
+type Snapshot = tables.Snapshot
+
+// SnapshotArchived returns what Archived would after restoring a snapshot. It reads only the start.
+func SnapshotArchived(in io.Reader) (seq, chain uint64, err error) {
+	return tables.SnapshotArchived(in)
+}
+
+// Spec holds a code's overrides of its campaign's values. Fields absent from Mask are zero and not
+// stored.
+type Spec = tables.Spec
+
+const SpecCategory = tables.SpecCategory
+
+const SpecDisabled = tables.SpecDisabled
+
+const SpecDiscount = tables.SpecDiscount
+
+const SpecFrom = tables.SpecFrom
+
+// amount and currency
+const SpecGift = tables.SpecGift
+
+// SpecGiven and SpecGoodwill mark a card's funds as a giveaway or as compensation. Both
+// together mean sold, which is also the default.
+const SpecGiven = tables.SpecGiven
+
+const SpecGoodwill = tables.SpecGoodwill
+
+const SpecHolder = tables.SpecHolder
+
+// flag: not redeemable without a holder
+const SpecHolderOnly = tables.SpecHolderOnly
+
+const SpecInfo = tables.SpecInfo
+
+const SpecLimit = tables.SpecLimit
+
+// SpecMask is the set of fields present in a Spec. The bits are persisted and must not change.
+type SpecMask = tables.SpecMask
+
+const SpecMetadata = tables.SpecMetadata
+
+// SpecOpening marks a code with an Opening. On a stored card it marks an imported balance.
+const SpecOpening = tables.SpecOpening
+
+const SpecPerCustomer = tables.SpecPerCustomer
+
+const SpecUntil = tables.SpecUntil
+
+// Tables holds table sizes, including unused chunk space. Extra blocks and profiles count their
+// requested size.
+type Tables = tables.Tables
+
+// Terms is the mask of a code's discount and limits. Changing them requires Update.Terms.
+const Terms = tables.Terms
+
+// Unlimited disables a limit.
+const Unlimited = tables.Unlimited

@@ -16,8 +16,8 @@ func (w *written) Durable() uint64 { return w.seq }
 // Without it a node that was away while the others wrote their histories would lose the records
 // that they archived: it has them nowhere but in memory.
 func TestArchivedRecordsStayUntilTheHistoryHasThem(t *testing.T) {
-	w, on := newWorld(t), &written{}
-	w.s.cfg.History = on
+	on := &written{}
+	w := newWorldWith(t, Config{History: on})
 	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 1})
 	const codes = 100
 	for i := range codes {

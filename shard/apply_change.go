@@ -3,265 +3,261 @@ package shard
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
-// Enable, Update, Delete and Balance share their initial checks and each end in one record.
+// codeEditor enables, updates, deletes and withdraws codes.
+type codeEditor struct {
+	gate     *gate
+	recorder *recorder
+	reuse    *reuseRules
 
-// beginChange looks up the code and its receipt and runs the common checks. If done is set, r is final.
-// The stripe must be held.
-func (s *Shard) beginChange(h *Header, project, ordinal uint32, r *Reply) (row codeRow, done bool, err error) {
+	tx        *tables.Tx
+	clock     *tables.Clock
+	budget    *tables.Budget
+	campaigns *tables.Campaigns
+	codes     *tables.Codes
+	receipts  *tables.Receipts
+
+	view         CodeView
+	withdrawBody Withdraw
+}
+
+// beginChange runs the checks that all changes to one code share, and reads it into v. If the
+// resulting code does not exist, r is final.
+func (e *codeEditor) beginChange(h *Header, project, ordinal uint32, v *CodeView, r *Reply) (tables.Code, error) {
 	r.Slot, r.Ordinal = h.Slot, ordinal
-	row = s.codeRow(h.Slot, ordinal)
-	if row == nil {
-		if s.admit(h, s.projectFence(project), r) {
+
+	code := e.codes.At(h.Slot, ordinal)
+	if !code.Exists() {
+		if e.gate.admit(h, e.campaigns.ProjectFence(project), r) {
 			r.Outcome = coupon.NotFound
 		}
-		return nil, true, nil
+
+		return tables.Code{}, nil
 	}
-	if f := s.receiptOfCode(s.now, h.Kind, h.Slot, ordinal, row, h.Key); f != nil {
-		return nil, true, s.replayReceipt(f, h, r)
+
+	if f := e.receipts.OfCode(e.clock.Now(), code, h.Kind, h.Key); f != nil {
+		return tables.Code{}, replayReceipt(f, h, r)
 	}
-	v := &s.codeView
-	s.view(h.Slot, ordinal, row, v)
+
+	code.Read(v)
+
 	switch {
-	case !s.admit(h, v.Fence, r):
+	case !e.gate.admit(h, v.Fence, r):
 	case h.BasisMask != 0 && h.BasisVersion != v.Version:
 		r.Outcome = coupon.Reevaluate
 	case v.Deleted || v.Project != project:
 		r.Outcome = coupon.NotFound
-	case s.reserveExhausted(recordOverheadMax):
+	case e.budget.ReserveExhausted(tables.OverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 	default:
-		return row, false, nil
+		return code, nil
 	}
-	return nil, true, nil
+
+	return tables.Code{}, nil
 }
 
-// finishChange commits the record of a change and fills r. The stripe must be held.
-func (s *Shard) finishChange(h *Header, ordinal uint32, row codeRow, rec *Record, r *Reply) {
-	v := &s.codeView
-	s.view(h.Slot, ordinal, row, v)
-	rec.Project, rec.Campaign, rec.Ordinal = v.Project, v.Campaign, ordinal
-	if rec.Uses, rec.Balance = v.Used, v.Balance; rec.Kind == KindBalance {
+// finishChange reads the changed code into v, appends the record of the change and fills r.
+func (e *codeEditor) finishChange(code tables.Code, v *CodeView, rec *Record, r *Reply) {
+	code.Read(v)
+	rec.Project, rec.Campaign, rec.Ordinal = v.Project, v.Campaign, v.Ordinal
+	rec.Uses, rec.Balance = v.Used, v.Balance
+
+	if rec.Kind == KindBalance {
 		rec.Balance += v.Ended // the added points may already have expired; that record follows
 	}
+
 	if v.IsGift {
 		rec.Flags |= RecordIsGift
 		rec.Currency = v.Currency
 	}
-	s.commit(h.Slot, rec)
-	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
-	s.saveUndo(h.Slot, tableCodes, ordinal, row)
-	row.bump()
+
+	e.recorder.appendReceipt(v.Slot, rec)
+	code.IncrementVersion()
+
 	r.fill(rec)
-	r.Version = row.version()
+	r.Version = code.Version()
 }
 
-func (s *Shard) applyEnable(h *Header, body []byte, r *Reply) error {
+func (e *codeEditor) applyEnable(h *Header, body []byte, r *Reply) error {
 	var q Enable
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
-	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
-	if done || err != nil {
+
+	code, err := e.beginChange(h, q.Project, q.Ordinal, &e.view, r)
+	if !code.Exists() {
 		return err
 	}
+
 	// ---- no declines below this line ----
-	s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
-	s.saveUndo(h.Slot, tableCodes, q.Ordinal, row)
-	row.setEnabled(q.On)
-	rec := s.newRecord(h)
+	code.SetUpdated(e.clock.Now())
+	code.SetEnabled(q.On)
+
+	rec := e.recorder.begin(h)
 	if !q.On {
 		rec.Flags |= RecordOff
 	}
-	s.finishChange(h, q.Ordinal, row, rec, r)
+
+	e.finishChange(code, &e.view, rec, r)
+
 	if q.On {
-		s.reopen(rec.Campaign, rec)
+		e.campaigns.Reopen(rec.Campaign, rec.Seq)
 	}
+
 	return nil
 }
 
-func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
+func (e *codeEditor) applyUpdate(h *Header, body []byte, r *Reply) error {
 	var q Update
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
-	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
-	if done || err != nil {
+
+	v := &e.view
+
+	code, err := e.beginChange(h, q.Project, q.Ordinal, v, r)
+	if !code.Exists() {
 		return err
 	}
-	if q.Merged && !bytes.Equal(q.Was, s.codeView.Metadata) {
+
+	missedMetadata := q.Merged && !bytes.Equal(q.Was, v.Metadata)
+	missedUpdate := q.Terms && q.Seen != v.Updated
+
+	if missedMetadata || missedUpdate {
 		r.Outcome = coupon.LookAgain
 		return nil
 	}
-	updated := s.codeView.Updated
-	if q.Terms && q.Seen != updated {
-		r.Outcome = coupon.LookAgain
-		return nil
-	}
+
 	// ---- no declines below this line ----
-	var sp Spec
-	s.mutableExtra(h.Slot, q.Ordinal, row).spec(&sp)
-	if (q.Set.Mask|q.Clear)&Terms != 0 || !q.Set.PIN.IsZero() { // a new PIN invalidates earlier evaluations
-		s.changeTerms(&s.codeView, &sp, &q)
-	}
-	sp.patch(&q.Set, q.Clear)
-	sp.patchPIN(&q)
-	s.replaceExtra(h.Slot, q.Ordinal, row, &sp)
-	if q.Terms {
-		s.extraOf(h.Slot, row).put(extraUpdated, nextUpdateTime(s.now, updated))
-	}
-	if q.Set.has(SpecDisabled) || q.Clear&SpecDisabled != 0 {
-		row.setEnabled(!q.Set.has(SpecDisabled))
-	}
-	rec := s.newRecord(h)
-	rec.Customer = q.Set.Holder
+	e.update(code, v, &q)
+
 	masks := binary.LittleEndian.AppendUint16(nil, uint16(q.Set.Mask))
-	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagChanged, binary.LittleEndian.AppendUint16(masks, uint16(q.Clear)))
-	s.finishChange(h, q.Ordinal, row, rec, r)
-	if q.Clear&(SpecHolder|SpecDisabled|SpecUntil) != 0 || q.Set.has(SpecUntil) {
-		s.reopen(rec.Campaign, rec)
+	masks = binary.LittleEndian.AppendUint16(masks, uint16(q.Clear))
+
+	rec := e.recorder.begin(h)
+	rec.Customer, rec.Details = q.Set.Holder, AppendDetail(slices.Clip(q.Details), TagChanged, masks)
+	e.finishChange(code, v, rec, r)
+
+	mayBeFree := q.Clear&(SpecHolder|SpecDisabled|SpecUntil) != 0 || q.Set.Mask&SpecUntil != 0
+	if mayBeFree {
+		e.campaigns.Reopen(rec.Campaign, rec.Seq)
 	}
+
 	return nil
 }
 
-// patch applies set and clear. Byte fields of sp alias the old block, which is freed only after the
-// new one is filled.
-func (sp *Spec) patch(set *Spec, clear SpecMask) {
-	sp.Mask = sp.Mask&^clear | set.Mask&^SpecDisabled
-	if clear&SpecFrom != 0 {
-		sp.From = 0
+// update writes the fields of an update, which must be the next record. v is the code before it.
+func (e *codeEditor) update(code tables.Code, v *CodeView, q *Update) {
+	changed, setsPIN := q.Set.Mask|q.Clear, !q.Set.PIN.IsZero()
+
+	sp := code.Spec()
+	if changed&Terms != 0 || setsPIN { // a new PIN invalidates earlier evaluations
+		tables.KeepTerms(&sp, v, e.perCustomerAfter(v, q), e.recorder.nextSeq())
 	}
-	if clear&SpecUntil != 0 {
-		sp.Until = 0
+
+	q.patch(&sp)
+	code.SetSpec(&sp)
+
+	if (setsPIN || q.EndsPINWait) && !sp.PIN.IsZero() {
+		code.SetPINTries(tables.PINTries{})
 	}
-	if clear&SpecHolder != 0 {
-		sp.Holder = coupon.ID{}
+
+	if changed&SpecDisabled != 0 {
+		code.SetEnabled(q.Clear&SpecDisabled != 0)
 	}
-	if set.has(SpecLimit) {
+
+	if q.Terms {
+		code.SetUpdated(nextUpdateTime(e.clock.Now(), v.Updated))
+	} else {
+		code.SetUpdated(e.clock.Now())
+	}
+}
+
+// perCustomerAfter returns a code's limit per customer after an update.
+func (e *codeEditor) perCustomerAfter(v *CodeView, q *Update) int64 {
+	switch {
+	case q.Clear&SpecPerCustomer != 0:
+		campaign, _ := e.campaigns.Get(v.Campaign)
+		return campaign.PerCustomer
+	case q.Set.Mask&SpecPerCustomer != 0:
+		return q.Set.PerCustomer
+	}
+
+	return v.PerCustomer
+}
+
+// nextUpdateTime returns a strictly increasing update time, so that it can serve as a version.
+func nextUpdateTime(now, updated int64) int64 { return max(now, min(updated+1, coupon.IntMax)) }
+
+// patch applies the update to a code's own fields. A cleared date or holder becomes zero, as it is in
+// Set, while a cleared limit only leaves the mask.
+func (r *Update) patch(sp *Spec) {
+	set, changed := &r.Set, r.Set.Mask|r.Clear
+	sp.Mask = sp.Mask&^r.Clear | set.Mask&^SpecDisabled
+
+	if set.Mask&SpecLimit != 0 {
 		sp.Limit = set.Limit
 	}
-	if set.has(SpecPerCustomer) {
+
+	if set.Mask&SpecPerCustomer != 0 {
 		sp.PerCustomer = set.PerCustomer
 	}
-	if set.has(SpecFrom) {
+
+	if changed&SpecFrom != 0 {
 		sp.From = set.From
 	}
-	if set.has(SpecUntil) {
+
+	if changed&SpecUntil != 0 {
 		sp.Until = set.Until
 	}
-	if set.has(SpecHolder) {
+
+	if changed&SpecHolder != 0 {
 		sp.Holder = set.Holder
 	}
-	from := set.blobs()
-	for i, f := range sp.blobs() {
-		if set.has(f.bit) {
-			*f.b = *from[i].b
+
+	if !set.PIN.IsZero() || r.DropsPIN {
+		sp.PIN = set.PIN
+	}
+
+	values := tables.Blobs(set)
+	for i, blob := range tables.Blobs(sp) {
+		if set.Mask&blob.Bit != 0 {
+			*blob.Value = *values[i].Value
 		}
 	}
 }
 
-func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
+func (e *codeEditor) applyDelete(h *Header, body []byte, r *Reply) error {
 	var q Delete
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
-	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
-	if done || err != nil {
+
+	code, err := e.beginChange(h, q.Project, q.Ordinal, &e.view, r)
+	if !code.Exists() {
 		return err
 	}
+
 	if q.Untouched {
-		if r.Outcome = s.checkUnused(h.Slot, q.Ordinal, row, &s.codeView); r.Outcome != coupon.OK {
+		r.Outcome = e.reuse.checkUnused(code, &e.view)
+		if r.Outcome != coupon.OK {
 			return nil
 		}
 	}
+
 	// ---- no declines below this line ----
 	if !q.Untouched { // an unused code needs no deletion time, and so no extra block
-		s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
+		code.SetUpdated(e.clock.Now())
 	}
-	s.saveUndo(h.Slot, tableCodes, q.Ordinal, row)
-	row.setFlag(flagDeleted, true)
-	s.finishChange(h, q.Ordinal, row, s.newRecord(h), r)
-	s.countCampaign(s.codeView.Campaign, func(c *campaignState) { c.codes-- })
-	return nil
-}
 
-// applyBalance adjusts a card's balance within [0, coupon.AmountMax].
-func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
-	var q Balance
-	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
-		return err
-	}
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
-	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
-	if done || err != nil {
-		return err
-	}
-	if !s.earningsUnchanged(h, q.Ordinal, q.Details) {
-		r.Outcome = coupon.LookAgain
-		return nil
-	}
-	v := &s.codeView
-	// All operands are within AmountMax, so the sums cannot overflow.
-	sum, issued := v.Balance+q.Amount, v.Issued+q.Amount
-	if !v.IsGift || sum < 0 || issued > coupon.AmountMax || q.Until != 0 && !v.InPoints() || q.Debt > 0 && sum > 0 {
-		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
-		return nil
-	}
-	if q.Amount < 0 && sum < s.reservations.credits[record.PackPlace(h.Slot, q.Ordinal)] {
-		r.Outcome, r.Balance = coupon.LockedBySession, v.Balance
-		return nil
-	}
-	// ---- no declines below this line ----
-	s.recordDuePoints(h, row, v)
-	extra := s.mutableExtra(h.Slot, q.Ordinal, row)
-	extra.put(extraBalance, sum)
-	extra.put(extraUpdated, s.now)
-	extra.put(extraIssued, issued)
-	moved := s.moveLots(row, v, &q)
-	rec := s.newRecord(h)
-	rec.Gift, rec.Details = q.Amount, record.AppendLots(q.Details[:len(q.Details):len(q.Details)], moved)
-	debt := min(v.Debt+q.Debt, coupon.AmountMax)
-	rec.Details = record.AppendDebt(rec.Details, debt-v.Debt, debt)
-	if debt != v.Debt {
-		s.setDebt(h.Slot, q.Ordinal, row, debt)
-	}
-	s.finishChange(h, q.Ordinal, row, rec, r)
-	s.repay(h, h.Slot, q.Ordinal)
-	s.countCampaign(v.Campaign, func(c *campaignState) {
-		if q.Amount > 0 {
-			addSaturating(&c.creditsIn, q.Amount)
-		} else {
-			addSaturating(&c.creditsOut, -q.Amount)
-		}
-	})
-	return nil
-}
+	code.Delete()
+	e.finishChange(code, &e.view, e.recorder.begin(h), r)
 
-// moveLots applies a balance change to the card's lots and returns the lots moved. v is the card
-// before the change. The stripe must be held.
-func (s *Shard) moveLots(row codeRow, v *CodeView, q *Balance) (moved record.Lots) {
-	all := v.lots
-	switch {
-	case q.Amount < 0 && all != nil:
-		all, moved = all.Take(-q.Amount, q.Until)
-	case q.Amount > 0 && q.Until != 0:
-		moved = record.Lots(nil).With(q.Until, q.Amount)
-		all = all.With(q.Until, q.Amount)
-	default:
-		return nil
-	}
-	s.setLots(v.Slot, v.Ordinal, row, all)
-	return moved
+	return nil
 }

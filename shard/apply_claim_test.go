@@ -18,10 +18,10 @@ func (w *world) claim(key string, fingerprint uint64) Reply {
 }
 
 // restored is the world over a shard that was restored from this one's snapshot.
-func (w *world) restored() *world { return w.restoredBefore(func(*Shard) {}) }
+func (w *world) restored() *world { return w.restoredWith(Config{}) }
 
-// restoredBefore is restored, after a change of the shard that is still empty.
-func (w *world) restoredBefore(change func(*Shard)) *world {
+// restoredWith is restored for a shard with other settings.
+func (w *world) restoredWith(cfg Config) *world {
 	w.t.Helper()
 	var img bytes.Buffer
 	fz, err := w.s.Snapshot()
@@ -32,9 +32,8 @@ func (w *world) restoredBefore(change func(*Shard)) *world {
 	if _, err := fz.WriteTo(&img); err != nil {
 		w.t.Fatal(err)
 	}
-	next := newWorld(w.t)
+	next := newWorldWith(w.t, cfg)
 	next.now = w.now
-	change(next.s)
 	if err := next.s.Restore(&img); err != nil {
 		w.t.Fatal(err)
 	}

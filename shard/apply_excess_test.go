@@ -26,7 +26,7 @@ func (w *world) wantExcess(rec *Record, costChange, counted, used int64) {
 		w.t.Errorf("cost change = %d and counted = %d, want %d and %d", excess.CostChange, excess.Usages[0].Counted, costChange, counted)
 	}
 
-	if got := w.s.metered(fiveUnits.Meter); got != used {
+	if got := w.s.tables.Meters.Used(fiveUnits.Meter); got != used {
 		w.t.Errorf("used = %d, want %d", got, used)
 	}
 }

@@ -14,14 +14,16 @@ import (
 // They follow the normal redemption path, including deduplication by key and order, and write a
 // KindRedeem record with TagPast. A rollback refunds the customer's use and the card payment.
 
-func (s *Shard) applyPast(h *Header, body []byte, r *Reply) error {
-	o := &s.deciding
-	if err := decodePast(body, &o.Order, &s.customerBody); err != nil {
+func (rd *redeemer) applyPast(h *Header, body []byte, r *Reply) error {
+	o := &rd.deciding
+	if err := decodePast(body, &o.Order, &rd.customerBody); err != nil {
 		return err
 	}
+
 	o.usesLiveBalance, o.historical = false, true
 	defer func() { o.historical = false }()
-	return s.redeem(h, o, len(body), r)
+
+	return rd.redeem(h, o, len(body), r)
 }
 
 // decodePast decodes an Order that has one code, no session and only use counters.
@@ -29,14 +31,18 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	if err := decodeOrder(b, r, customer); err != nil {
 		return err
 	}
+
 	ok := len(r.Parts) == 1 && r.Name == 0 && r.Session.IsZero() && r.Parts[0].isHistorical()
+
 	for i := range r.Parts[0].Takes {
 		t := &r.Parts[0].Takes[i]
 		ok = ok && record.IgnoresAmounts(t.Measure) && !t.Meter.IsZero()
 	}
+
 	if !ok {
 		return fmt.Errorf("historical redemption: %w", ErrFormat)
 	}
+
 	return nil
 }
 
@@ -49,24 +55,15 @@ func (o *redemption) isHistorical(p *Part) bool {
 }
 
 // examineHistorical declines codes outside the project and payments by codes that are not cards.
-func (s *Shard) examineHistorical(o *redemption) coupon.Outcome {
-	s.loadOwnReservation(o)
+func (o *redemption) examineHistorical() coupon.Outcome {
 	p, v := &o.Parts[0], &o.codes[0].view
+
 	switch {
 	case !v.Found || v.Project != o.Project:
 		return coupon.NotFound
 	case p.Gift != 0 && !v.IsGift:
 		return coupon.InvalidAmount
 	}
-	return coupon.OK
-}
 
-// refundOverflows reports whether refunding a historical redemption, which never debited the card here,
-// would exceed the maximum balance.
-func (s *Shard) refundOverflows(b *refund) bool {
-	if !b.isGift() || !b.red.IsPast() {
-		return false
-	}
-	s.view(b.red.ID.Slot, b.red.Ordinal, s.codeRow(b.red.ID.Slot, b.red.Ordinal), &s.codeView)
-	return s.codeView.Balance > coupon.AmountMax-b.amount
+	return coupon.OK
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // ChangePending adds pending points to the card at (Header.Slot, Ordinal), or adjusts or activates
@@ -26,14 +27,27 @@ func (r *ChangePending) fields(c *codec.Coder) *codec.Coder {
 	c.ID(&r.ID)
 	c.Varint(&r.Amount, &r.From, &r.Until)
 	c.Bool(&r.Now)
-	c.Bytes(&r.Details, pendingDetailsMax)
-	isNew := r.ID == coupon.ID{}
-	hasStrayDates := r.From != 0 || r.Until != 0 && !HasField(r.Details, TagShared)
-	if r.Amount < -coupon.AmountMax || r.Amount > coupon.AmountMax || r.Until < 0 || r.Until > stampMax || r.From < 0 || r.From > stampMax ||
-		isNew && (r.Amount <= 0 || r.From == 0 || r.Now) || !isNew && hasStrayDates || r.Now == (r.Amount != 0) {
-		c.In.Fail("pending points")
-	}
+	c.Bytes(&r.Details, tables.PendingDetailsMax)
+	c.Check(r.isValid(), "pending points")
+
 	return c
+}
+
+func (r *ChangePending) isNew() bool { return r.ID == coupon.ID{} }
+
+func (r *ChangePending) isValid() bool {
+	hasValidAmount := r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax
+	hasValidDates := min(r.From, r.Until) >= 0 && max(r.From, r.Until) <= tables.StampMax
+	hasOneEffect := r.Now != (r.Amount != 0)
+
+	switch {
+	case !hasValidAmount, !hasValidDates, !hasOneEffect:
+		return false
+	case r.isNew():
+		return r.Amount > 0 && r.From != 0
+	}
+
+	return r.From == 0 && (r.Until == 0 || HasField(r.Details, TagShared))
 }
 
 // AppendChangePending appends the body to dst.
@@ -41,86 +55,109 @@ func AppendChangePending(dst []byte, r *ChangePending) []byte {
 	return r.fields(codec.NewEncoder(dst)).Out
 }
 
-func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
+func (c *cardRules) applyPending(h *Header, body []byte, r *Reply) error {
 	var q ChangePending
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
-	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
-	if done || err != nil {
+
+	v := &c.view
+
+	card, err := c.editor.beginChange(h, q.Project, q.Ordinal, v, r)
+	if !card.Exists() {
 		return err
 	}
-	if !s.earningsUnchanged(h, q.Ordinal, q.Details) {
-		r.Outcome = coupon.LookAgain
-		return nil
-	}
-	v := &s.codeView
-	all := v.pending.list()
-	at := slices.IndexFunc(all, func(e Pending) bool { return e.ID == q.ID })
+
+	// The entries are copied, because the card's block may be reallocated.
+	pending := slices.Clone(tables.CardPendings(v))
+	entries := pending.List()
+	at := slices.IndexFunc(entries, func(e Pending) bool { return e.ID == q.ID })
+
 	switch {
-	case !v.InPoints(), q.ID == (coupon.ID{}) && len(all) == PendingMax, at >= 0 && all[at].Amount+q.Amount < 0:
-		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
-		return nil
-	case q.ID != (coupon.ID{}) && at < 0: // already activated or removed
+	case !c.guards.earningsUnchanged(h, card.Place(), q.Details):
 		r.Outcome = coupon.LookAgain
-		return nil
-	case s.full(len(body) + len(v.pending) + recordOverheadMax):
+	case !v.InPoints(), q.isNew() && len(entries) == PendingMax, at >= 0 && entries[at].Amount+q.Amount < 0:
+		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
+	case !q.isNew() && at < 0: // already activated or removed
+		r.Outcome = coupon.LookAgain
+	case c.budget.Full(len(body) + len(pending) + tables.OverheadMax):
 		r.Outcome = coupon.CapacityExceeded
-		return nil
+	default:
+		c.changePending(h, &q, card, entries, at, r)
 	}
-	// ---- no declines below this line ----
-	for i := range all { // the block may be reallocated
-		all[i].Details = slices.Clone(all[i].Details)
-	}
-	if at >= 0 && HasField(all[at].Details, TagShared) && !HasField(q.Details, TagShared) {
-		q.Details, q.Until = all[at].Details, all[at].Until // a manual change that read the entry before it was shared
-	}
-	s.recordDuePoints(h, row, v)
-	s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
-	rec := s.newRecord(h)
-	rec.Ref, rec.Applied, rec.Order, rec.Details = q.ID, q.Amount, q.Amount, q.Details
-	if at >= 0 {
-		rec.Order += all[at].Amount
-	}
-	if q.Now {
-		rec.Flags |= RecordEnd
-		rec.Applied = -all[at].Amount
-	}
-	s.finishChange(h, q.Ordinal, row, rec, r)
-	if at < 0 {
-		all = append(all, Pending{ID: rec.ID, From: q.From, Until: q.Until, Amount: q.Amount, Details: q.Details})
-	} else {
-		e := &all[at]
-		if e.Amount += q.Amount; len(q.Details) > 0 {
-			e.Details = q.Details
-		}
-		if HasField(q.Details, TagShared) {
-			e.share(&q)
-		}
-		if q.Now {
-			e.From = s.now
-		}
-		if e.Amount == 0 {
-			all = slices.Delete(all, at, at+1)
-		}
-	}
-	s.setLotsAndPending(h.Slot, q.Ordinal, row, s.codeView.lots, pendingsOf(all))
-	if q.Now {
-		s.view(h.Slot, q.Ordinal, row, v)
-		s.recordDuePoints(h, row, v)
-	}
+
 	return nil
 }
 
-// share removes the reference to an order from an entry that q has changed.
-func (e *Pending) share(q *ChangePending) {
-	e.Details = AppendDetail(nil, TagEarned, DetailOf(q.Details, TagEarned))
-	e.Details = AppendDetail(e.Details, TagShared, DetailOf(q.Details, TagShared))
+// changePending changes entries[at], or adds an entry if at is negative.
+func (c *cardRules) changePending(h *Header, q *ChangePending, card tables.Code, entries []Pending, at int, r *Reply) {
+	v, now := &c.view, c.clock.Now()
 
-	expiresLater := e.Until != 0 && (q.Until == 0 || q.Until > e.Until)
-	if q.Amount > 0 && expiresLater {
-		e.Until = q.Until
+	var previous Pending
+	if at >= 0 {
+		previous = entries[at]
+		entries = slices.Delete(entries, at, at+1)
 	}
+
+	// A manual change may have read the entry before it was shared.
+	if HasField(previous.Details, TagShared) && !HasField(q.Details, TagShared) {
+		q.Details, q.Until = previous.Details, previous.Until
+	}
+
+	c.ledger.recordDuePoints(h, card, v)
+	card.SetUpdated(now)
+
+	rec := c.recorder.begin(h)
+	rec.Ref, rec.Applied, rec.Order, rec.Details = q.ID, q.Amount, previous.Amount+q.Amount, q.Details
+
+	if q.Now {
+		rec.Flags |= RecordEnd
+		rec.Applied = -previous.Amount
+	}
+
+	c.editor.finishChange(card, v, rec, r)
+
+	entry := Pending{ID: rec.ID, From: q.From, Until: q.Until, Amount: q.Amount, Details: q.Details}
+	if at >= 0 {
+		entry = q.appliedTo(previous, now)
+	}
+
+	if entry.Amount != 0 {
+		entries = append(entries, entry)
+	}
+
+	card.SetPoints(tables.CardLots(v), tables.PendingsOf(entries))
+
+	if q.Now {
+		card.Read(v)
+		c.ledger.recordDuePoints(h, card, v)
+	}
+}
+
+// appliedTo returns an existing entry after the change.
+func (r *ChangePending) appliedTo(e Pending, now int64) Pending {
+	e.Amount += r.Amount
+
+	if r.Now {
+		e.From = now
+	}
+
+	if len(r.Details) > 0 {
+		e.Details = r.Details
+	}
+
+	if !HasField(r.Details, TagShared) {
+		return e
+	}
+
+	// A shared entry loses its reference to an order.
+	e.Details = AppendDetail(nil, TagEarned, DetailOf(r.Details, TagEarned))
+	e.Details = AppendDetail(e.Details, TagShared, DetailOf(r.Details, TagShared))
+
+	expiresLater := e.Until != 0 && (r.Until == 0 || r.Until > e.Until)
+	if r.Amount > 0 && expiresLater {
+		e.Until = r.Until
+	}
+
+	return e
 }

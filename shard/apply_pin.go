@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Every PIN attempt is a command, even a correct one (S16). Otherwise many concurrent guesses could
@@ -16,9 +17,9 @@ const (
 	// Every pinTriesMax consecutive failures lock the card, for pinWaitMillis at first and doubling
 	// each time. The lockout is never permanent, or anyone could disable a card. At the maximum,
 	// guessing four digits takes years.
-	pinTriesMax      = 3
-	pinWaitMillis    = 10 * 60_000
-	pinWaitMaxMillis = 24 * 3_600_000
+	pinTriesMax   = 3
+	pinWaitMillis = 10 * 60_000
+
 	// pinDoublingsMax is enough to reach the longest lockout.
 	pinDoublingsMax = 8
 )
@@ -41,66 +42,55 @@ func AppendTryPIN(dst []byte, r *TryPIN) []byte { return r.fields(codec.NewEncod
 
 // applyTryPIN replies OK, WrongPIN, PINWait, or LookAgain if the card has changed. It writes no
 // record and uses no memory. Repeating a wrong PIN counts once, so retries are safe.
-func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
+func (c *cardRules) applyTryPIN(h *Header, body []byte, r *Reply) error {
 	var q TryPIN
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	p := s.lock(h.Slot)
-	defer p.mu.Unlock()
-	if !s.admit(h, s.projectFence(q.Project), r) {
+
+	if !c.gate.admit(h, c.campaigns.ProjectFence(q.Project), r) {
 		return nil
 	}
-	row, v := s.codeRow(h.Slot, q.Ordinal), &s.codeView
-	if row == nil {
+
+	card := c.codes.At(h.Slot, q.Ordinal)
+	if !card.Exists() {
 		r.Outcome = coupon.LookAgain
 		return nil
 	}
-	s.view(h.Slot, q.Ordinal, row, v)
+
+	v := &c.view
+	card.Read(v)
+
 	switch {
 	case v.Deleted || v.Project != q.Project || v.PIN.IsZero() || v.PIN.Salt != q.Typed.Salt:
 		r.Outcome = coupon.LookAgain
-		return nil
-	case s.now < v.PINWait:
+	case c.clock.Now() < v.PINWait:
 		r.Outcome = coupon.PINWait
-		return nil
+	case v.PIN == q.Typed:
+		card.SetPINTries(tables.PINTries{})
+	default:
+		card.SetPINTries(countFailure(card.PINTries(), q.Typed, c.clock.Now()))
+		r.Outcome = coupon.WrongPIN
 	}
-	// ---- no declines below this line, but the PIN may be wrong ----
-	stored := s.mutableExtra(h.Slot, q.Ordinal, row).pin()
-	pin, tries := stored.read()
-	if pin == q.Typed {
-		stored.write(pin, pinTries{})
-		return nil
-	}
-	stored.write(pin, tries.after(q.Typed, s.now))
-	r.Outcome = coupon.WrongPIN
+
 	return nil
 }
 
-// after counts a failure unless it repeats the last one: checkouts resend the PIN on every cart
+// countFailure counts a failure unless it repeats the last one: checkouts resend the PIN on every cart
 // change.
-func (t pinTries) after(wrong coupon.PIN, now int64) pinTries {
-	if t.newest == uint32(wrong.Hash) {
+func countFailure(t tables.PINTries, wrong coupon.PIN, now int64) tables.PINTries {
+	if t.Newest == uint32(wrong.Hash) {
 		return t
 	}
-	if t.failures == math.MaxUint32 { // a multiple of pinTriesMax
-		t.failures -= pinTriesMax
-	}
-	t.failures, t.newest = t.failures+1, uint32(wrong.Hash)
-	if t.failures%pinTriesMax == 0 {
-		t.until = now + min(int64(pinWaitMillis)<<min(t.failures/pinTriesMax-1, pinDoublingsMax), pinWaitMaxMillis)
-	}
-	return t
-}
 
-// patchPIN applies an update to the PIN. Any such change resets the failure count.
-func (sp *Spec) patchPIN(q *Update) {
-	switch {
-	case !q.Set.PIN.IsZero():
-		sp.PIN, sp.tries = q.Set.PIN, pinTries{}
-	case q.DropsPIN:
-		sp.PIN, sp.tries = coupon.PIN{}, pinTries{}
-	case q.EndsPINWait:
-		sp.tries = pinTries{}
+	if t.Failures == math.MaxUint32 { // a multiple of pinTriesMax
+		t.Failures -= pinTriesMax
 	}
+
+	t.Failures, t.Newest = t.Failures+1, uint32(wrong.Hash)
+	if t.Failures%pinTriesMax == 0 {
+		t.Until = now + min(int64(pinWaitMillis)<<min(t.Failures/pinTriesMax-1, pinDoublingsMax), tables.PINWaitMaxMillis)
+	}
+
+	return t
 }

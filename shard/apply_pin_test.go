@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 var rightPIN = coupon.PIN{Hash: 4711, Salt: 9}
@@ -79,7 +80,7 @@ func TestAPINStaysWhileItsCardChanges(t *testing.T) {
 	w.tryPIN("CARD", rightPIN.Hash, coupon.PINWait)
 	whole := func(pin coupon.PIN) {
 		t.Helper()
-		if v := w.look("CARD").View; v.PIN != pin || v.Balance != 105 || v.lots.Len() != 1 || len(v.pending.list()) != 1 || string(v.Metadata) != `{"a":1}` || !v.history.valid() {
+		if v := w.look("CARD").View; v.PIN != pin || v.Balance != 105 || tables.CardLots(&v).Len() != 1 || len(tables.CardPendings(&v).List()) != 1 || string(v.Metadata) != `{"a":1}` || !v.At(1) {
 			t.Errorf("%+v", v)
 		}
 	}

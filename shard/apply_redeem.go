@@ -5,14 +5,45 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
-// A redemption or reservation is decided in a fixed order on every replica: slot ownership,
-// receipt, deadline, fence, validity interval and basis, each code's checks and limits (including
-// the usage of earlier codes in the order), and capacity. Nothing is written until all have passed.
+// redeemer redeems and reserves codes, and replaces the redemptions of an order.
+//
+// A command is decided in a fixed order on every replica: slot ownership, receipt, deadline, fence,
+// validity interval and basis, each code's checks and limits (including the usage of earlier codes
+// in the order), and capacity. Nothing is written until all have passed.
 //
 // LockedBySession is reported only if no code is declined for another reason. Otherwise the caller
 // would wait for a retry that cannot succeed (P6).
+type redeemer struct {
+	gate     *gate
+	recorder *recorder
+	guards   *conflictGuards
+	ledger   *cardLedger
+	usage    *usageRules
+	excess   *excessRules
+	profiles *customerRules
+	refunder *refunder
+
+	clock        *tables.Clock
+	budget       *tables.Budget
+	campaigns    *tables.Campaigns
+	codes        *tables.Codes
+	customers    *tables.Customers
+	journal      *tables.Journal
+	meters       *tables.Meters
+	receipts     *tables.Receipts
+	reservations *tables.Reservations
+	uses         *tables.Uses
+
+	deciding     redemption
+	redeemBody   Redeem
+	customerBody Customer
+	replacement  replacement
+	view         CodeView
+	facts        Facts // of the current part
+}
 
 // redemption holds the order being decided. It is reused between commands.
 type redemption struct {
@@ -21,12 +52,11 @@ type redemption struct {
 	codes           []foundCode
 	customer        coupon.ID // may be created by this command
 	createsCustomer bool
-	reconciled      bool         // reconciled after a restore, so expiration is ignored
-	needs           bool         // FlagNeeds
-	own             *reservation // the session's reservation, or nil
+	reconciled      bool                // reconciled after a restore, so expiration is ignored
+	needs           bool                // FlagNeeds
+	own             *tables.Reservation // the session's reservation, or nil
 	meters          map[coupon.Hash]limitUse
 	views           []MeterView
-	stripes         stripeSet
 	children        []coupon.ID
 	takes           []record.Usage
 	sharedUses      []sharedUse
@@ -37,199 +67,171 @@ type redemption struct {
 }
 
 type foundCode struct {
-	row  codeRow
-	view CodeView
+	code tables.Code
+	view CodeView // zero if the code does not exist
 }
 
+func (p *Part) place() CodePlace { return CodePlace{Slot: p.Slot, Ordinal: p.Ordinal} }
+
 // applyRedeem applies the compact form of an order: one code, using only its own counters.
-func (s *Shard) applyRedeem(h *Header, body []byte, r *Reply) error {
-	o, q := &s.deciding, &s.redeemBody
-	if err := decodeRedeem(body, q, &s.customerBody); err != nil {
+func (rd *redeemer) applyRedeem(h *Header, body []byte, r *Reply) error {
+	o, q := &rd.deciding, &rd.redeemBody
+	if err := decodeRedeem(body, q, &rd.customerBody); err != nil {
 		return err
 	}
+
 	o.Order = Order{Project: q.Project, Currency: q.Currency, Anchor: q.Ordinal, Amount: q.Order, Customer: q.Customer,
 		NewCustomer: q.NewCustomer, Parts: append(o.Parts[:0], Part{Slot: h.Slot, Ordinal: q.Ordinal, Campaign: q.Campaign,
 			BasisVersion: h.BasisVersion, BasisMask: h.BasisMask, Discount: q.Discount, Applied: q.Applied,
 			GiftMax: q.GiftMax, GiftAsked: q.GiftAsked, Lines: q.Lines, Details: q.Details})}
 	o.usesLiveBalance = true
-	return s.redeem(h, o, len(body), r)
+
+	return rd.redeem(h, o, len(body), r)
 }
 
-func (s *Shard) applyOrder(h *Header, body []byte, r *Reply) error {
-	o := &s.deciding
-	if err := decodeOrder(body, &o.Order, &s.customerBody); err != nil {
+func (rd *redeemer) applyOrder(h *Header, body []byte, r *Reply) error {
+	o := &rd.deciding
+	if err := decodeOrder(body, &o.Order, &rd.customerBody); err != nil {
 		return err
 	}
+
 	o.usesLiveBalance = false
 	countOrders(o.Parts)
-	return s.redeem(h, o, len(body), r)
+
+	return rd.redeem(h, o, len(body), r)
 }
 
 // redeem redeems or reserves all codes or none. size is the length of the command body.
-func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
+func (rd *redeemer) redeem(h *Header, o *redemption, size int, r *Reply) error {
+	o.prepare(h)
+
+	if !rd.ownsOrder(o) {
+		r.Outcome = coupon.Moved
+		return nil
+	}
+
+	anchor := rd.codes.At(h.Slot, o.Anchor)
+	if o.Name != 0 && !anchor.Exists() {
+		o.Anchor = NoCode
+	}
+
+	r.Slot, r.Ordinal = h.Slot, o.Anchor
+
+	if o.ReserveUntil == 0 {
+		if f := rd.receiptOf(h, o, anchor); f != nil {
+			return replayReceipt(f, h, r)
+		}
+
+		if h.once() && rd.replayByOrder(h, o, r) {
+			return nil
+		}
+	}
+
+	rd.readCodes(o)
+
+	if !rd.gate.admit(h, rd.fenceOf(h, o), r) {
+		return nil
+	}
+
+	r.Outcome = rd.checkBasis(h, o, anchor)
+	if r.Outcome == coupon.OK {
+		rd.usage.planSharedUses(o)
+		rd.examineAll(o, r)
+	}
+
+	switch {
+	case r.Outcome != coupon.OK:
+	case !rd.hasCapacity(o, size+o.extraOverhead()):
+		r.Outcome = coupon.CapacityExceeded
+	case o.ReserveUntil != 0:
+		rd.reserve(h, o, r)
+	default:
+		rd.redeemAll(h, o, r)
+	}
+
+	return nil
+}
+
+// prepare derives the fields that a command carries in its header and details.
+func (o *redemption) prepare(h *Header) {
+	o.needs = h.Flags&FlagNeeds != 0
+	o.reconciled = h.FingerprintVersion == coupon.ListedFingerprintVersion
+
 	for i := range o.Parts {
 		p := &o.Parts[i]
-		p.Foreign, p.Order = h.Flags&FlagForeign != 0, o.Amount-record.Added(p.Applied-p.Discount, p.Details)
+		p.Foreign = h.Flags&FlagForeign != 0
+		p.Order = o.Amount - record.Added(p.Applied-p.Discount, p.Details)
+
 		if len(p.Takes) > 0 || p.Keeps {
 			p.Units, _ = record.UnitsOf(p.Details)
 			p.Order = record.LessUnquoted(p.Order, p.Details)
 		}
 	}
+
 	o.excess = nil
 	if len(o.Details) > 0 {
 		o.excess = ExcessOf(o.Details)
 	}
-	if !s.ownsOrder(o) {
-		r.Outcome = coupon.Moved
-		return nil
-	}
-	if o.Name != 0 && s.codeRow(h.Slot, o.Anchor) == nil {
-		o.Anchor = NoCode
-	}
-	r.Slot, r.Ordinal = h.Slot, o.Anchor
-	if o.ReserveUntil == 0 {
-		if f := s.receiptOfOrder(h, &o.Order); f != nil {
-			return s.replayReceipt(f, h, r)
-		}
-		for i := range o.Parts {
-			if p := &o.Parts[i]; s.dedupeByOrder(h, p.Slot, p.Ordinal, p.Details, o.Amount, r) {
-				return nil
-			}
-		}
-	}
-	if !s.admit(h, max(s.readCodes(o), s.softFenceFor(h, o.Project), s.excessFence(o.excess)), r) {
-		return nil
-	}
-	if o.usesLiveBalance && o.codes[0].row == nil {
-		r.Outcome = coupon.NotFound // regardless of the customer
-		return nil
-	}
-	if !s.evaluationCurrent(h, o) || s.missedErasure(h, o.customer) || s.opensOutdatedSale(h, o) {
-		r.Outcome = coupon.Reevaluate
-		return nil
-	}
-	if o.replaces != nil {
-		if r.Outcome = s.findReplaced(h, o); r.Outcome != coupon.OK {
-			return nil
-		}
-	}
-	if o.ReserveUntil == 0 && o.Name == 0 && s.codeRow(h.Slot, o.Anchor) == nil {
-		r.Outcome = coupon.NotFound
-		return nil
-	}
-	o.needs, o.reconciled = h.Flags&FlagNeeds != 0, h.FingerprintVersion == coupon.ListedFingerprintVersion
-	s.planSharedUses(o)
-	if s.examineAll(o, r); r.Outcome != coupon.OK {
-		return nil
-	}
-	if !s.hasCapacity(o, size+o.extraOverhead()) {
-		r.Outcome = coupon.CapacityExceeded
-		return nil
-	}
-	// ---- no declines below this line ----
-	if o.ReserveUntil != 0 {
-		s.reserve(h, o, r)
-	} else {
-		s.redeemAll(h, o, r)
-	}
-	return nil
 }
 
-func (s *Shard) ownsOrder(o *redemption) bool {
-	owned := (o.NewCustomer == nil || s.ownsNames(o.NewCustomer)) && (o.replaces == nil || o.replaces.owned(s))
-	owned = owned && (o.Paid == nil || s.owns(o.Paid.Slot))
+func (rd *redeemer) ownsOrder(o *redemption) bool {
+	owned := (o.NewCustomer == nil || rd.gate.ownsNames(o.NewCustomer)) && (o.replaces == nil || o.replaces.isOwned(rd.gate))
+	owned = owned && (o.Paid == nil || rd.gate.owns(o.Paid.Slot))
+
 	for i := range o.Parts {
 		p := &o.Parts[i]
-		owned = owned && s.owns(p.Slot)
+		owned = owned && rd.gate.owns(p.Slot)
+
 		for k := range p.Takes {
-			owned = owned && (p.Takes[k].Meter.IsZero() || s.owns(p.Takes[k].Meter.Slot()))
+			owned = owned && (p.Takes[k].Meter.IsZero() || rd.gate.owns(p.Takes[k].Meter.Slot()))
 		}
 	}
+
 	return owned
 }
 
-// readCodes loads the order's codes and returns their highest fence.
-func (s *Shard) readCodes(o *redemption) (fence uint64) {
-	fence = s.projectFence(o.Project)
+// receiptOf returns the receipt for the key under the order's name or first code, or nil.
+func (rd *redeemer) receiptOf(h *Header, o *redemption, anchor tables.Code) record.Encoded {
+	if o.Name != 0 {
+		if f := rd.receipts.Find(KindOrder, h.Slot, o.Name, h.Key); f != nil {
+			return f
+		}
+	}
+
+	if !anchor.Exists() {
+		return nil
+	}
+
+	return rd.receipts.OfCode(rd.clock.Now(), anchor, KindRedeem, h.Key)
+}
+
+// readCodes loads the order's codes.
+func (rd *redeemer) readCodes(o *redemption) {
 	o.codes = slices.Grow(o.codes[:0], len(o.Parts))[:len(o.Parts)]
+
 	for i := range o.Parts {
-		p, c := &o.Parts[i], &o.codes[i]
-		if c.row = s.codeRow(p.Slot, p.Ordinal); c.row == nil {
+		c := &o.codes[i]
+		c.code = rd.codes.At(o.Parts[i].Slot, o.Parts[i].Ordinal)
+
+		if c.code.Exists() {
+			c.code.Read(&c.view)
+		} else {
 			c.view = CodeView{}
-			continue
 		}
-		s.view(p.Slot, p.Ordinal, c.row, &c.view)
-		fence = max(fence, c.view.Fence)
 	}
+}
+
+// fenceOf returns the highest fence that applies to the order.
+func (rd *redeemer) fenceOf(h *Header, o *redemption) uint64 {
+	fence := max(rd.campaigns.ProjectFence(o.Project), rd.excess.fence(o.excess))
+
+	if !h.AfterBarrier {
+		fence = max(fence, rd.campaigns.SoftFence(o.Project))
+	}
+
+	for i := range o.codes {
+		fence = max(fence, o.codes[i].view.Fence)
+	}
+
 	return fence
-}
-
-// evaluationCurrent resolves the customer and reports whether the codes, customer, order history and limit
-// periods still match the evaluation.
-func (s *Shard) evaluationCurrent(h *Header, o *redemption) bool {
-	for i := range o.Parts {
-		p, c := &o.Parts[i], &o.codes[i]
-		if c.row != nil && (!p.Keeps && p.outdated(&c.view) || p.Campaign != c.view.Campaign && !c.view.Deleted) {
-			return false
-		}
-	}
-	o.customer, o.createsCustomer = s.canonicalID(o.Customer), false
-	if o.NewCustomer != nil {
-		o.customer = s.customerBySource(o.NewCustomer.Source)
-		if o.createsCustomer = o.customer == (coupon.ID{}); o.createsCustomer {
-			slot := o.NewCustomer.Source.Slot()
-			o.customer = s.nextID(slot, uint32(s.slots[slot].events.len())+1)
-		}
-		if o.NewCustomer.Fresh && (!o.createsCustomer || s.anyTaken(o.NewCustomer.Names)) {
-			return false // created concurrently
-		}
-	}
-	if h.Flags&FlagPast != 0 && !o.createsCustomer && !s.orderHistoryHolds(h, o.customer) {
-		return false
-	}
-	if h.Flags&FlagPaid != 0 && !s.paymentsUnchanged(h.Seen, o.Project, o.orderDetails()) {
-		return false
-	}
-	if h.Flags&FlagPaid != 0 && !s.redeemedOrderUnchanged(h.Seen, o.Project, o.orderDetails()) {
-		return false
-	}
-	return s.periodsCurrent(o) && (o.ReserveUntil == 0 || o.ReserveUntil > s.now)
-}
-
-// missedErasure reports whether a command was evaluated for a customer who no longer exists.
-func (s *Shard) missedErasure(h *Header, customer coupon.ID) bool {
-	if h.Flags&FlagCustomerGuard == 0 || !s.owns(customer.Slot) {
-		return false
-	}
-
-	row, _ := s.customerOf(customer)
-
-	return row == nil
-}
-
-// periodsCurrent reports whether every limit's period is still current. An elapsed period is accepted
-// for usage that the order's session reserved in it.
-func (s *Shard) periodsCurrent(o *redemption) bool {
-	for i := range o.Parts {
-		p := &o.Parts[i]
-		for k := range p.Takes {
-			t := &p.Takes[k]
-			if t.Until <= s.now && !t.Again && (!o.Kept || o.ReserveUntil != 0 ||
-				t.cost(p) > s.reservations.byName[o.Session].reserved(p, t, o.customer)) {
-				return false
-			}
-		}
-	}
-	return true
-}
-
-// extraOverhead extends recordOverheadMax in proportion to the records beyond those that commands
-// before format 5 could write.
-func (o *redemption) extraOverhead() int {
-	bytes := max(len(o.Parts)-coupon.RedeemablesMax, 0) * recordOverheadMax / coupon.RedeemablesMax
-	if o.replaces != nil {
-		bytes += max(len(o.replaces.Was)-ReplacedMaxOfFormat4, 0) * recordOverheadMax / ReplacedMaxOfFormat4
-	}
-
-	return bytes
 }

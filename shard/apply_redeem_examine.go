@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
 
 // limitUsesReuseMax is the largest meter map worth reusing; clearing a larger one costs more than
 // allocating.
@@ -14,150 +17,205 @@ type limitUse struct {
 }
 
 // examineAll checks every code and stores any decline in r.
-func (s *Shard) examineAll(o *redemption, r *Reply) {
+func (rd *redeemer) examineAll(o *redemption, r *Reply) {
+	rd.loadOwnReservation(o)
+
 	if o.historical {
-		r.Outcome = s.examineHistorical(o)
+		r.Outcome = o.examineHistorical()
 		return
 	}
-	s.loadOwnReservation(o)
-	if o.own != nil && o.own.multiCapture && !o.MultiCapture { // reserved after the evaluation
+
+	missedMultiCapture := o.own.IsMultiCapture() && !o.MultiCapture // reserved after the evaluation
+	if missedMultiCapture || o.missedQuote() {
 		r.Outcome = coupon.Reevaluate
 		return
 	}
-	if o.missedQuote() {
-		r.Outcome = coupon.Reevaluate
-		return
-	}
+
 	if o.replaces != nil {
-		s.addRefundedUsage(o)
+		o.addRefundedUsage()
 	}
+
+	rd.examineParts(o, r)
+
+	limitsSessions := o.ReserveUntil != 0 && o.SessionsMax != 0 && o.customer != coupon.ID{}
+	if r.Outcome == coupon.OK && limitsSessions && rd.usage.otherSessions(o.customer, o.own) >= int64(o.SessionsMax) {
+		*r = Reply{Outcome: coupon.LockedBySession, Scope: ScopeSessions}
+	}
+}
+
+func (rd *redeemer) examineParts(o *redemption, r *Reply) {
 	var locked Reply // first decline caused only by other sessions
+
 	for i := range o.Parts {
-		keeps := o.Parts[i].Keeps
-		if keeps && !s.mayKeep(&o.Parts[i], &o.codes[i].view) {
+		p, v := &o.Parts[i], &o.codes[i].view
+
+		if p.Keeps && !o.replaces.mayKeep(p, v) {
 			r.Outcome = coupon.Reevaluate
 			return
 		}
-		if keeps && len(o.Parts[i].Takes) == 0 {
+
+		if p.Keeps && len(p.Takes) == 0 {
 			continue
 		}
-		check, take := s.examinePart(o, i)
-		if !check.Refuses {
-			if !keeps && !o.Parts[i].giftUnchanged(&o.codes[i].view) {
-				r.Outcome = coupon.Reevaluate
-				return
-			}
-			continue
-		}
-		v := &o.codes[i].view
-		decline := Reply{Outcome: check.Outcome, Scope: check.Scope, Part: uint8(i), Take: take, Slot: o.Parts[i].Slot,
-			Ordinal: o.Parts[i].Ordinal, Uses: v.Used, Balance: v.Balance}
-		if check.Outcome != coupon.LockedBySession {
-			*r = decline
+
+		check, take := rd.examinePart(o, i)
+
+		switch {
+		case !check.Refuses && (p.Keeps || p.giftUnchanged(v)):
+		case !check.Refuses:
+			r.Outcome = coupon.Reevaluate
 			return
-		}
-		if locked.Outcome == coupon.OK {
-			locked = decline
+		case check.Outcome != coupon.LockedBySession:
+			*r = o.decline(i, check, take)
+			return
+		case locked.Outcome == coupon.OK:
+			locked = o.decline(i, check, take)
 		}
 	}
-	if locked.Outcome == coupon.OK && o.ReserveUntil != 0 && o.SessionsMax != 0 && o.customer != (coupon.ID{}) &&
-		s.reservationsOf(o.customer, o.own) >= int64(o.SessionsMax) {
-		locked = Reply{Outcome: coupon.LockedBySession, Scope: ScopeSessions}
-	}
+
 	if locked.Outcome != coupon.OK {
 		*r = locked
 	}
 }
 
+func (o *redemption) decline(part int, check Check, take uint8) Reply {
+	p, v := &o.Parts[part], &o.codes[part].view
+
+	return Reply{
+		Outcome: check.Outcome, Scope: check.Scope, Part: uint8(part), Take: take,
+		Slot: p.Slot, Ordinal: p.Ordinal, Uses: v.Used, Balance: v.Balance,
+	}
+}
+
 // examinePart runs ExaminePart and accumulates the part's usage for later parts.
-func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
+func (rd *redeemer) examinePart(o *redemption, i int) (Check, uint8) {
 	p, v := &o.Parts[i], &o.codes[i].view
 	if v.Found {
-		s.countFor(v, o.customer)
-		if s.reservations.units != 0 {
-			s.fillReserved(v, o.customer, o.own)
-		}
+		rd.usage.addCustomerUses(v, o.customer)
+		rd.usage.addReserved(v, o.customer, o.own)
+
 		if o.replaces != nil {
-			s.excludeRefunded(v, o.customer)
+			rd.excludeRefunded(o, v)
 		}
 	}
+
 	if o.reconciled {
 		v.Until = AlwaysUntil
 	}
+
 	if o.usesLiveBalance && v.IsGift {
-		p.Gift = min(p.GiftMax, v.free())
+		p.Gift = min(p.GiftMax, tables.Unreserved(v))
 	}
-	s.facts = AllowAll()
-	f := &s.facts
-	f.Now, f.Project, f.Customer, f.Currency, f.Needs = s.now, o.Project, o.customer, o.Currency, o.needs
+
+	rd.facts = AllowAll()
+	f := &rd.facts
+	f.Now, f.Project, f.Customer, f.Currency, f.Needs = rd.clock.Now(), o.Project, o.customer, o.Currency, o.needs
+
 	if o.createsCustomer {
 		f.Customer = o.NewCustomer.provisionalID()
 	}
+
 	o.views = o.views[:0]
+
 	for k := range p.Takes {
 		t := &p.Takes[k]
-		o.views = append(o.views, s.meterView(o, p, t))
+		o.views = append(o.views, rd.meterView(o, p, t))
+
 		if t.PerOrder {
 			continue
 		}
+
 		name := t.meterOf(p.Campaign, o.customer)
 		m := o.meters[name]
 		m.requested += t.cost(p)
 		o.meters[name] = m
 	}
+
 	if p.Keeps {
 		return ExamineTakes(f, p, o.views)
 	}
+
 	return ExaminePart(v, f, p, o.views, nil)
 }
 
 // loadOwnReservation resets o.meters and loads the session's own reservation.
-func (s *Shard) loadOwnReservation(o *redemption) {
+func (rd *redeemer) loadOwnReservation(o *redemption) {
 	if o.meters == nil || len(o.meters) > limitUsesReuseMax {
 		o.meters = map[coupon.Hash]limitUse{}
 	}
+
 	clear(o.meters)
-	if o.own = nil; !o.Session.IsZero() {
-		o.own = s.reservations.byName[o.Session]
+
+	o.own = nil
+	if !o.Session.IsZero() {
+		o.own = rd.reservations.Get(o.Session)
 	}
+
 	if o.own == nil {
 		return
 	}
-	for i := range o.own.parts {
-		o.own.eachMeter(&o.own.parts[i], func(name coupon.Hash, amount int64) {
-			m := o.meters[name]
-			m.own += amount
-			o.meters[name] = m
-		})
+
+	o.own.EachMeter(func(name coupon.Hash, amount int64) {
+		m := o.meters[name]
+		m.own += amount
+		o.meters[name] = m
+	})
+}
+
+// missedQuote reports whether a redemption was evaluated without its session's current quote, as
+// happens on a follower that has not applied the reservation yet.
+func (o *redemption) missedQuote() bool {
+	if o.ReserveUntil != 0 || o.replaces != nil {
+		return false
 	}
+
+	if o.own == nil {
+		return o.QuoteSeen != 0
+	}
+
+	return o.QuoteSeen != QuoteDigest(o.own.Session().Quote)
 }
 
 // meterView returns a meter's state, including the usage of earlier parts.
-func (s *Shard) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
-	if s.hasPlace(t, o.customer) || o.holdsUse(p, t) {
+func (rd *redeemer) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
+	if rd.usage.hasPlace(t, o.customer) || o.holdsUse(p, t) {
 		return v
 	}
-	for _, person := range s.customerIDs(o.customer) {
+
+	for _, person := range rd.customers.IDs(o.customer) {
 		name := t.meterOf(p.Campaign, person)
 		m := o.meters[name]
-		one := MeterView{s.usedOf(p.Campaign, t, name) + m.requested - m.freed, s.reservations.meter(name) - m.own}
+		one := MeterView{rd.usage.usedOf(p.Campaign, t, name) + m.requested - m.freed, rd.reservations.Meter(name) - m.own}
+
 		if !t.ByCustomer {
 			return one
 		}
+
 		v = t.Combine(v, one)
 	}
+
 	return v
 }
 
-// usedOf reads one meter, or one of the campaign's own counters.
-func (s *Shard) usedOf(campaign uint32, t *Take, name coupon.Hash) int64 {
-	if !t.Meter.IsZero() {
-		return s.metered(name)
+// roomOf returns what a limit has left after the order's redemptions and other sessions' reservations. It
+// omits what an order change frees, because its retained codes may take that again unchecked.
+func (rd *redeemer) roomOf(o *redemption, campaign uint32, t *Take) int64 {
+	customers := []coupon.ID{o.customer}
+	if t.ByCustomer {
+		customers = rd.customers.IDs(o.customer)
 	}
-	if c := s.campaignOf(campaign); c != nil {
-		return c.counted(t.Measure)
+
+	room := t.Limit
+
+	for _, customer := range customers {
+		name := t.meterOf(campaign, customer)
+		own := o.meters[name]
+
+		room = max(room-rd.usage.usedOf(campaign, t, name), 0)
+		room = max(room-own.requested-(rd.reservations.Meter(name)-own.own), 0)
 	}
-	return 0
+
+	return room
 }
 
 // giftUnchanged reports whether the card still pays the evaluated amount, on which later parts depend.
@@ -165,61 +223,8 @@ func (p *Part) giftUnchanged(v *CodeView) bool {
 	if !v.IsGift {
 		return p.Gift == 0
 	}
-	return p.GiftAsked != 0 || min(p.GiftMax, v.free()) == p.Gift
-}
 
-// hasCapacity reports whether the order fits in memory. Its records, rows and reservations need less
-// than the body plus recordOverheadMax.
-func (s *Shard) hasCapacity(o *redemption, body int) bool {
-	for i := range o.codes {
-		if v := &o.codes[i].view; v.lots != nil || v.pending != nil || v.Come != 0 { // the records may list every lot
-			extra := s.extraOf(o.Parts[i].Slot, o.codes[i].row)
-			body += 2 * (extra.lots().Size() + extra.pendings().size())
-		}
-	}
-	if s.fullForPermanent(body+recordOverheadMax) && s.addsPermanentState(o) {
-		return false
-	}
-	if s.fullForRecords(body+recordOverheadMax) || o.createsCustomer && s.customerSlotsFull(o.NewCustomer) {
-		return false
-	}
-	if o.ReserveUntil == 0 {
-		return true
-	}
-	units := s.reservations.units + quoteUnits(o.Quote)
-	for i := range o.Parts {
-		units += 1 + len(o.Parts[i].Takes)
-	}
-	for _, use := range o.sharedUses {
-		units += int(use.parts) // see SharedUseMark
-	}
-	if o.own != nil {
-		units -= o.own.units()
-	}
-	return units <= reservedUnitsMax
-}
-
-// addsPermanentState reports whether a redemption needs a new customer, counter or extra block.
-func (s *Shard) addsPermanentState(o *redemption) bool {
-	for i := range o.Parts {
-		p, c := &o.Parts[i], &o.codes[i]
-		if c.view.Limit != 1 && !c.row.has(flagExtra) {
-			return true
-		}
-		if o.customer != (coupon.ID{}) && c.view.countsPerCustomer() {
-			if row, _ := s.findUse(p.Slot, p.Ordinal, o.customer); row == nil {
-				return true
-			}
-		}
-		for k := range p.Takes {
-			if t := &p.Takes[k]; !t.Meter.IsZero() {
-				if row, _ := s.meter(t.meterOf(p.Campaign, o.customer)); row == nil || t.Measure == MeasureCustomers && !s.hasPlace(t, o.customer) {
-					return true
-				}
-			}
-		}
-	}
-	return o.createsCustomer || o.addsSharedUseRefs()
+	return p.GiftAsked != 0 || min(p.GiftMax, tables.Unreserved(v)) == p.Gift
 }
 
 // provisionalID returns a nonzero placeholder that matches no existing customer, or zero for an
@@ -228,5 +233,6 @@ func (q *Customer) provisionalID() coupon.ID {
 	if q.Nameless {
 		return coupon.ID{}
 	}
+
 	return coupon.ID{Slot: coupon.Slots}
 }

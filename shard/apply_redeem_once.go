@@ -1,143 +1,67 @@
 package shard
 
 import (
-	"bytes"
-
-	"github.com/cespare/xxhash/v2"
-
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/internal/invariant"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Deduplication by order (P3). Shops without idempotency keys resend a paid order whenever it
 // changes, for weeks. A FlagOrder redemption is therefore indexed by code and order source ID until
 // it is rolled back. The shard checks records in memory; the proposer checks the history as of
-// Header.Seen. The index is derived from the records.
-//
-// A single-use code without an extra block points to its last redemption. Other codes have an entry
-// in the slot's receipt index.
-
-// orderIndexBytes is the budget cost of one index entry.
-const orderIndexBytes = 11
+// Header.Seen.
 
 // once reports whether the command is deduplicated by order.
 func (h *Header) once() bool { return h.Flags&FlagOrder != 0 && h.Flags&(FlagDerived|FlagOnce) != 0 }
 
-// onceFor is Header.once for one code. A card may pay for an order repeatedly under distinct keys.
-func (s *Shard) onceFor(h *Header, slot uint16, ordinal uint32, row codeRow) bool {
-	if !h.once() || row == nil {
-		return false
-	}
-	if h.Flags&FlagDerived != 0 || h.Kind == KindPast {
-		return true
-	}
-	s.view(slot, ordinal, row, &s.codeView)
-	return !s.codeView.IsGift
-}
+// replayByOrder deduplicates a command by order and reports whether r is final: a replay, KeyConflict
+// for a different request, or LookAgain if the proposer may have missed archived records.
+func (rd *redeemer) replayByOrder(h *Header, o *redemption, r *Reply) bool {
+	for i := range o.Parts {
+		p := &o.Parts[i]
 
-func orderHash(ordinal uint32, source []byte) uint64 {
-	return xxhash.Sum64(source) ^ codec.SeqHash(uint64(ordinal)|1<<40)
-}
+		code := rd.codes.At(p.Slot, p.Ordinal)
+		if !code.Exists() || rd.mayPayAgain(h, code) {
+			continue
+		}
 
-// redeemedFor returns the code's active redemption for an order, or nil, and decodes it into rec.
-// If past is set, rolled-back historical redemptions also match, so that they are not imported
-// twice.
-func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []byte, past bool, rec *Record) record.Encoded {
-	isActive := func(f record.Encoded) bool {
-		if f == nil || f.Kind() != KindRedeem || DecodeRecord(f, rec) != nil || rec.Ordinal != ordinal || !bytes.Equal(rec.OrderNumber(), source) {
-			return false
+		if f := rd.receipts.OfOrder(code, DetailOf(p.Details, TagOrderSource), h.Kind == KindPast); f != nil {
+			rd.replayRedemption(h, f, o.Amount, r)
+			return true
 		}
-		rollback := s.newestReversal(KindRollback, rec.ID)
-		return rollback == nil || rollback.Flags()&RecordEnd == 0 || past && rec.IsPast()
-	}
-	if len(source) == 0 {
-		return nil
-	}
-	if !row.has(flagExtra) {
-		if f := s.journal.read(row.lastUse()); row.has(flagUsed) && isActive(f) {
-			return f
-		}
-		return nil
-	}
-	oldest := uint64(0) // keeps the result independent of index order
-	s.slots[slot].receipts.find(s.arenaOf(slot), orderHash(ordinal, source), func(seq uint64) bool {
-		if (oldest == 0 || seq < oldest) && isActive(s.journal.read(seq)) {
-			oldest = seq
-		}
-		return false
-	})
-	f := s.journal.read(oldest)
-	if f == nil || !isActive(f) {
-		return nil
-	}
-	return f
-}
 
-// dedupeByOrder deduplicates by order and reports whether r is final: a replay, KeyConflict for a
-// different request, or LookAgain if the proposer may have missed archived records.
-func (s *Shard) dedupeByOrder(h *Header, slot uint16, ordinal uint32, details []byte, amount int64, r *Reply) bool {
-	row := s.codeRow(slot, ordinal)
-	if !s.onceFor(h, slot, ordinal, row) {
-		return false
-	}
-	var rec Record
-	f := s.redeemedFor(slot, ordinal, row, DetailOf(details, TagOrderSource), h.Kind == KindPast, &rec)
-	switch {
-	case f == nil && h.Seen >= s.journal.archived:
-		return false
-	case f == nil:
-		r.Outcome = coupon.LookAgain
-		return true
-	case !rec.SameOrder(h.FingerprintVersion, h.Fingerprint, amount):
-		r.Outcome = coupon.KeyConflict
-		return true
-	case rec.Flags&RecordChild != 0: // reply with the parent
-		if f = s.event(rec.Ref); f == nil || DecodeRecord(f, &rec) != nil {
-			r.Outcome = coupon.LookAgain // archived; the proposer must read it
+		if h.Seen < rd.journal.Archived() {
+			r.Outcome = coupon.LookAgain
 			return true
 		}
 	}
-	r.replay(&rec)
-	return true
+
+	return false
 }
 
-// indexOrder indexes a redemption by its order. The stripe must be held.
-func (s *Shard) indexOrder(slot uint16, rec *Record) {
-	if source := rec.OrderNumber(); len(source) > 0 && s.codeRow(slot, rec.Ordinal).has(flagExtra) {
-		s.slots[slot].receipts.add(s.arenaOf(slot), orderHash(rec.Ordinal, source), rec.Seq)
-		s.grow(orderIndexCost(rec))
+// mayPayAgain reports whether a code is a card that may pay for an order repeatedly, under distinct keys.
+func (rd *redeemer) mayPayAgain(h *Header, code tables.Code) bool {
+	if h.Flags&FlagDerived != 0 || h.Kind == KindPast {
+		return false
 	}
+
+	code.Read(&rd.view)
+
+	return rd.view.IsGift
 }
 
-// indexEncodedOrder is indexOrder for an encoded record.
-func (s *Shard) indexEncodedOrder(slot uint16, f record.Encoded) {
+// replayRedemption replies with an order's earlier redemption, or with its parent if it has one.
+func (rd *redeemer) replayRedemption(h *Header, f record.Encoded, amount int64, r *Reply) {
 	var rec Record
-	if DecodeRecord(f, &rec) == nil {
-		s.indexOrder(slot, &rec)
-	}
-}
+	invariant.Check(DecodeRecord(f, &rec) == nil, "S8: a receipt cannot be decoded")
 
-// unindexOrder undoes indexOrder. The stripe must be held.
-func (s *Shard) unindexOrder(f record.Encoded) {
-	if f.Kind() != KindRedeem || f.Flags()&(RecordOrder|RecordDerived) == 0 {
-		return
+	switch {
+	case !rec.SameOrder(h.FingerprintVersion, h.Fingerprint, amount):
+		r.Outcome = coupon.KeyConflict
+	case rec.Flags&RecordChild != 0 && !rd.journal.ByID(rec.Ref).CopyTo(&rec):
+		r.Outcome = coupon.LookAgain // the parent is archived; the proposer must read it
+	default:
+		r.replay(&rec)
 	}
-	var rec Record
-	if DecodeRecord(f, &rec) != nil {
-		return
-	}
-	source := rec.OrderNumber()
-	if len(source) > 0 && s.codeRow(rec.ID.Slot, rec.Ordinal).has(flagExtra) && s.slots[rec.ID.Slot].receipts.remove(s.arenaOf(rec.ID.Slot), orderHash(rec.Ordinal, source), rec.Seq) {
-		s.grow(-orderIndexCost(&rec))
-	}
-}
-
-// orderIndexCost returns the budget cost of r's order index entry. It is 0 for commands that predate
-// FlagOrder, which must replay unchanged (S1).
-func orderIndexCost(r *Record) int {
-	if r.Flags&RecordOrder == 0 {
-		return 0
-	}
-	return orderIndexBytes
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // A redemption can carry the write that marks its order as paid (Order.Paid). The proposer cannot know
@@ -24,7 +25,7 @@ func (w *OrderWrite) append(dst []byte) []byte {
 
 func readOrderWrite(c *codec.Cursor, of *Order) *OrderWrite {
 	w := &OrderWrite{Slot: c.U16()}
-	err := w.Sale.fields(codec.NewDecoder(c.Bytes(longDetailsMax + recordOverheadMax))).End()
+	err := w.Sale.fields(codec.NewDecoder(c.Bytes(longDetailsMax + tables.OverheadMax))).End()
 
 	isOfRedemption := of.ReserveUntil == 0 && w.Sale.Project == of.Project
 	if err != nil || w.Slot >= coupon.Slots || !isOfRedemption || !HasField(w.Sale.Details, TagOrderSource) {
@@ -35,8 +36,8 @@ func readOrderWrite(c *codec.Cursor, of *Order) *OrderWrite {
 }
 
 // writePaidOrder follows the records of a redemption, the first of which is request. It lists the
-// redemptions of the codes in TagChildren. The stripes must be held.
-func (s *Shard) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasParent bool) {
+// redemptions of the codes in TagChildren.
+func (rd *redeemer) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasParent bool) {
 	codes := o.children
 	if !hasParent {
 		codes = []coupon.ID{request}
@@ -48,7 +49,19 @@ func (s *Shard) writePaidOrder(h *Header, o *redemption, request coupon.ID, hasP
 	sale := o.Paid.Sale
 	sale.Order, sale.Details = cmp.Or(sale.Order, request), o.details
 
-	s.writeSale(h, o.Paid.Slot, &sale)
+	rd.writeSale(h, o.Paid.Slot, &sale)
+}
+
+// writeSale writes an order as part of a redemption or a change.
+func (rd *redeemer) writeSale(h *Header, slot uint16, sale *Sale) {
+	if sale == nil {
+		return
+	}
+
+	rec := rd.recorder.begin(h)
+	setSale(rec, sale)
+	rec.Key, rec.Flags = coupon.Hash{}, rec.Flags&RecordForeign
+	rd.recorder.append(slot, rec)
 }
 
 // Preview returns the records that q would write after the record last, given the codes of its parts. Their

@@ -2,162 +2,92 @@ package shard
 
 import (
 	"encoding/binary"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // A request for one code writes one redemption record. A request for several writes a parent
 // record, which is the receipt, followed by a redemption per applied code, even if only one
 // applies. Ledgers, lists and single rollbacks can therefore ignore orders.
 
-// reserve replaces the session's reservation with the order.
-func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
-	created := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
-	created.quote, created.parts = slices.Clone(o.Quote), slices.Grow(created.parts, len(o.Parts))
-	if o.MultiCapture {
-		created.until, created.paying, created.multiCapture = o.ReserveUntil, true, true
-		created.order = orderDigest(o.Project, DetailOf(o.orderDetails(), TagOrderSource))
-	}
-	for i := range o.Parts {
-		p, v := &o.Parts[i], &o.codes[i].view
-		part := reservedPart{slot: p.Slot, ordinal: p.Ordinal, campaign: v.Campaign, applied: p.counted(), gift: p.Gift, order: p.countedOrder(),
-			units: p.Units, byCustomer: v.PerCustomer > 0 && o.customer != (coupon.ID{})}
-		part.takes = s.appendUsage(part.takes, o, i)
-		created.parts = append(created.parts, part)
-	}
+func (rd *redeemer) redeemAll(h *Header, o *redemption, r *Reply) {
 	if o.createsCustomer {
-		o.stripes = stripeSet{}
-		o.NewCustomer.stripesOf(&o.stripes)
-		s.lockAll(&o.stripes)
-		defer s.unlockAll(&o.stripes)
-		s.createCustomerOf(h, o)
+		rd.createCustomer(h, o)
 	}
-	*r = Reply{ReservedUntil: created.until, Customer: o.customer}
-	if created.units() == 0 {
-		created = nil // an order without codes or a quote only ends the previous reservation
-	}
-	s.swapReservation(o.own, created)
-}
 
-// appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a
-// rollback always refunds them.
-func (s *Shard) appendUsage(all []record.Usage, o *redemption, part int) []record.Usage {
-	p := &o.Parts[part]
-	for i := range p.Takes {
-		t := &p.Takes[i]
-		switch name := t.meterOf(p.Campaign, o.customer); {
-		case t.Meter.IsZero(), t.PerOrder && o.ReserveUntil == 0:
-		case t.PerOrder:
-			all = append(all, record.Usage{Meter: name, Measure: record.MeasureSharedUse})
-		case record.Enrolls(t.Measure) && o.ReserveUntil == 0:
-			all = append(all, s.enrollment(t, p.Campaign, o.customer))
-		case t.Measure == MeasureDuration, s.hasPlace(t, o.customer): // nothing to reserve
-		case o.isShared(part, i):
-			all = append(all, record.Usage{Meter: name, Measure: record.MeasureShared})
-		case !t.Again, t.Measure == MeasureCustomers:
-			all = append(all, record.Usage{Meter: name, Measure: t.Measure})
-		}
-	}
-	return o.appendSharedUse(all, p)
-}
-
-// createCustomerOf creates the order's customer. The stripe must be held.
-func (s *Shard) createCustomerOf(h *Header, o *redemption) {
-	o.NewCustomer.Project = o.Project
-	id := s.createCustomer(h, o.NewCustomer)
-	invariant.Check(id == o.customer, "S1: a customer was created under another id than the order counted with")
-}
-
-func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
-	s.stripesOf(h, o)
-	s.lockAll(&o.stripes)
-	defer s.unlockAll(&o.stripes)
-	if o.createsCustomer {
-		s.createCustomerOf(h, o)
-	}
 	for i := range o.codes {
-		s.recordDuePoints(h, o.codes[i].row, &o.codes[i].view)
+		rd.ledger.recordDuePoints(h, o.codes[i].code, &o.codes[i].view)
 	}
+
 	if o.excess != nil {
-		s.countExcess(o)
+		rd.excess.count(o.excess, o.customer, func(campaign uint32, t *Take) int64 { return rd.roomOf(o, campaign, t) })
+		o.Details = withExcess(o.Details, o.excess)
 	}
+
 	if o.replaces != nil {
-		s.rollBackReplaced(h, o)
+		rd.rollBackReplaced(h, o)
 	}
-	if o.Name != 0 || len(o.Parts) > 1 || o.Parts[0].Slot != h.Slot || o.Parts[0].Ordinal != o.Anchor {
-		s.recordOrder(h, o, r)
+
+	hasParent := o.Name != 0 || len(o.Parts) > 1 || o.Parts[0].place() != CodePlace{Slot: h.Slot, Ordinal: o.Anchor}
+	if hasParent {
+		rd.recordOrder(h, o, r)
 	}
+
 	parent := r.ID
 	for i := range o.Parts {
-		s.redeemPart(h, o, i, parent, r)
+		rd.redeemPart(h, o, i, parent, r)
 	}
-	s.chargeSharedUses(o, parent)
+
+	rd.usage.chargeSharedUses(o, parent)
+
 	if o.Paid != nil {
-		s.writePaidOrder(h, o, r.ID, parent != coupon.ID{})
+		rd.writePaidOrder(h, o, r.ID, hasParent)
 	}
+
 	if o.replaces != nil {
-		s.writeSale(h, o.replaces.SaleSlot, o.replaces.Sale)
-		s.countReversals()
-		s.repayFromRefunds(h)
+		rd.writeSale(h, o.replaces.SaleSlot, o.replaces.Sale)
+		rd.refunder.finishRefunds(h, o.replaces.refunds)
 	}
-	s.meta.Lock()
-	defer s.meta.Unlock()
+
+	rd.consumeReservation(o)
+}
+
+// consumeReservation moves the order's usage from its session to the campaigns' counters. It writes
+// only shared state, so readers see both changes at once.
+func (rd *redeemer) consumeReservation(o *redemption) {
 	for i := range o.Parts {
-		if c := s.campaignOf(o.codes[i].view.Campaign); c != nil && !o.isHistorical(&o.Parts[i]) {
-			s.saveCampaignUndo(c)
-			c.addRedemption(o.Parts[i].counted(), o.Parts[i].Gift)
+		if p := &o.Parts[i]; !o.isHistorical(p) {
+			rd.campaigns.CountRedeemed(o.codes[i].view.Campaign, 1, p.counted(), p.Gift)
 		}
 	}
-	s.countSharedUsesOnce(o)
-	s.swapReservationLocked(o.own, s.uncaptured(o))
+
+	rd.usage.countSharedUsesOnce(o)
+	rd.reservations.Replace(o.own, o.uncaptured())
+
 	if o.replaces != nil {
-		s.trimMultiCaptures(o)
+		rd.trimMultiCaptures(o)
 	}
 }
 
-func (s *Shard) stripesOf(h *Header, o *redemption) {
-	o.stripes = stripeSet{}
-	o.stripes.add(h.Slot)
-	if o.createsCustomer {
-		o.NewCustomer.stripesOf(&o.stripes)
-	}
-	if o.Paid != nil {
-		o.stripes.add(o.Paid.Slot)
-	}
-	if o.excess != nil {
-		o.stripes.addExcess(o.excess, o.customer)
-	}
-	if o.replaces != nil {
-		o.stripes.add(o.replaces.SaleSlot)
-		for i := range o.replaces.Empty {
-			o.stripes.add(o.replaces.Empty[i].Redemption.Slot)
-		}
-		for i := range s.refunds {
-			s.refunds[i].stripesOf(&o.stripes)
-		}
-	}
-	for i := range o.Parts {
-		p := &o.Parts[i]
-		o.stripes.add(p.Slot)
-		for k := range p.Takes {
-			if t := &p.Takes[k]; !t.Meter.IsZero() {
-				o.stripes.add(t.meterOf(p.Campaign, o.customer).Slot())
-			}
-		}
-	}
+func (rd *redeemer) createCustomer(h *Header, o *redemption) {
+	o.NewCustomer.Project = o.Project
+	rec := rd.profiles.create(h, o.NewCustomer)
+
+	invariant.Check(rec.ID == o.customer, "S1: a customer was created under another id than the order counted with")
 }
 
 // recordOrder writes the parent record, which precedes its redemptions.
-func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
-	rec := s.newRecord(h)
+func (rd *redeemer) recordOrder(h *Header, o *redemption, r *Reply) {
+	rec := rd.recorder.begin(h)
 	rec.Kind = KindOrder
 	rec.Project, rec.Ordinal, rec.Customer = o.Project, o.Anchor, o.customer
 	rec.Currency, rec.Order = o.Currency, o.Amount
 	o.children = o.children[:0]
+
 	for i := range o.Parts {
 		p := &o.Parts[i]
 		rec.Discount += p.Discount
@@ -165,162 +95,166 @@ func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
 		rec.Gift += record.Money(o.codes[i].view.Currency, p.Gift)
 		o.children = append(o.children, coupon.ID{Slot: p.Slot})
 	}
-	s.planIDs(h.Slot, o.children)
-	s.startDetails(o, o.Details, o.own != nil)
+
+	rd.recorder.planIDs(h.Slot, o.children)
+	o.startDetails(o.Details, o.own != nil)
 	o.details = record.AppendNamed(record.AppendChildren(o.details, o.children), o.Name)
 	rec.Details = o.details
-	s.commit(h.Slot, rec)
-	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
+	rd.recorder.appendReceipt(h.Slot, rec)
 	r.fill(rec)
-}
-
-// planIDs predicts the IDs of the next records in the given slots, assuming that one record in slot
-// first precedes them.
-func (s *Shard) planIDs(first uint16, ids []coupon.ID) {
-	for i := range ids {
-		n := s.slots[ids[i].Slot].events.len() + 1
-		if ids[i].Slot == first {
-			n++
-		}
-		for k := range i {
-			if ids[k].Slot == ids[i].Slot {
-				n++
-			}
-		}
-		ids[i] = s.nextID(ids[i].Slot, uint32(n))
-	}
 }
 
 // startDetails resets o.details to the request's details and, optionally, the consumed session.
 // A capture also records what it leaves reserved.
-func (s *Shard) startDetails(o *redemption, request []byte, session bool) {
+func (o *redemption) startDetails(request []byte, session bool) {
 	o.details = append(o.details[:0], request...)
 	if session {
 		o.details = codec.AppendHash(append(o.details, byte(TagSession), record.SessionBytes), o.Session)
-		if o.own.multiCapture && o.replaces == nil {
-			o.details = AppendDetail(o.details, TagUncaptured, binary.AppendUvarint(nil, uint64(s.uncaptured(o).credits())))
+		if o.own.IsMultiCapture() && o.replaces == nil {
+			o.details = AppendDetail(o.details, TagUncaptured, binary.AppendUvarint(nil, uint64(o.uncaptured().Credits())))
 		}
 	}
 }
 
 // redeemPart redeems one code. parent is zero if there is no parent record.
-func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r *Reply) {
-	p, c := &o.Parts[i], &o.codes[i]
-	rec := s.newRecord(h)
-	rec.Kind, rec.Ref = KindRedeem, parent
-	setRedemption(rec, o, p, &c.view)
+func (rd *redeemer) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r *Reply) {
+	p, code, v := &o.Parts[i], o.codes[i].code, &o.codes[i].view
 	standalone := parent == coupon.ID{}
+
+	rec := rd.recorder.begin(h)
+	rec.Kind, rec.Ref = KindRedeem, parent
+	setRedemption(rec, o, p, v)
+
 	if !standalone {
 		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived) | RecordChild
 		rec.Key = coupon.Hash{}
 	}
-	s.startDetails(o, p.Details, standalone && o.own != nil)
-	o.takes = s.appendUsage(o.takes[:0], o, i)
-	if o.replaces != nil {
-		o.takes = o.replaces.appendCarried(o.takes, i)
-	}
-	if len(o.takes) > 0 {
-		rec.Flags |= RecordTakes
-		o.details = record.AppendUsageDetail(o.details, o.takes)
-	}
-	if o.replaces != nil {
-		o.details = record.AppendDebt(s.appendPredecessor(o.details, p), 0, c.view.Debt)
-	}
-	var left record.Lots
-	past := o.isHistorical(p)
-	if past {
-		s.mutableExtra(p.Slot, p.Ordinal, c.row) // needed to index a redemption that consumes no use
-	} else if c.view.lots != nil {
-		var spent record.Lots
-		left, spent = s.spendLots(p, c.view.lots, rec.Gift)
+
+	o.startDetails(p.Details, standalone && o.own != nil)
+	rd.addUsageDetails(o, i, rec)
+
+	if o.isHistorical(p) {
+		code.AllocateExtra() // needed to index a redemption that consumes no use
+	} else if lots := tables.CardLots(v); lots != nil {
+		left, spent := o.spendLots(p, lots, rec.Gift)
 		o.details = record.AppendLots(o.details, spent)
+		code.SetLots(left)
 	}
+
 	rec.Details = o.details
-	s.countUse(p.Slot, c.row, &c.view, rec)
-	if c.view.lots != nil && !past {
-		s.setLots(p.Slot, p.Ordinal, c.row, left)
+	rd.recorder.append(p.Slot, rec)
+	code.StoreRedemption(rec, v.Limit)
+
+	if o.customer != (coupon.ID{}) && tables.CountsPerCustomer(v) {
+		rd.uses.Add(code.Place(), o.customer, 1)
 	}
-	s.chargeAll(o, i, parent)
+
+	rd.chargeAll(o, i, parent)
+
 	if o.replaces != nil {
-		s.chargeCarried(o, i)
+		rd.chargeCarried(o, i)
 	}
+
 	if standalone {
 		r.fill(rec)
-		r.Version = c.row.version()
+		r.Version = code.Version()
+
 		return
 	}
-	invariant.Check(rec.ID == o.children[i], "S6: a redemption got another id than its order names")
-}
 
-func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
-	p := &o.Parts[part]
-	for k := range p.Takes {
-		t := &p.Takes[k]
-		until := t.Until
-		if until == AlwaysUntil {
-			until = campaignLifetime(p.Campaign)
-		}
-		if t.Meter.IsZero() || t.PerOrder {
-			continue
-		}
-		if record.Enrolls(t.Measure) {
-			s.enroll(s.enrollment(t, p.Campaign, o.customer), s.usedAt(p), until)
-			continue
-		}
-		name := t.meterOf(p.Campaign, o.customer)
-		s.charge(name, t.cost(p), until)
-		if o.isShared(part, k) {
-			s.charge(refCountMeter(name, parent), 1, until)
-		}
-	}
+	invariant.Check(rec.ID == o.children[i], "S6: a redemption got another id than its order names")
 }
 
 func setRedemption(rec *Record, o *redemption, p *Part, v *CodeView) {
 	gift := int64(0)
 	if v.IsGift {
-		gift = min(p.Gift, v.free())
+		gift = min(p.Gift, tables.Unreserved(v))
 	}
+
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Customer = v.Project, v.Campaign, p.Ordinal, o.customer
 	rec.Currency, rec.Order, rec.Discount, rec.Applied, rec.Gift = o.Currency, o.Amount, p.Discount, p.Applied, gift
 	rec.Lines = p.Lines
 	rec.Uses, rec.Balance = v.Used+1, v.Balance-gift
+
 	if v.IsGift {
 		rec.Flags |= RecordIsGift
 		rec.Currency = v.Currency
 	}
+
 	if o.isHistorical(p) {
 		rec.Gift, rec.Uses, rec.Balance = p.Gift, v.Used, v.Balance
 		return
 	}
+
 	invariant.Check(p.Keeps || rec.Balance >= min(v.ReservedBalance, v.Balance) && (v.Limit == Unlimited || rec.Uses+v.Reserved <= v.Limit),
 		"S5: a use above the limit or the balance")
 }
 
-// countUse commits rec and updates the code and per-customer counts.
-func (s *Shard) countUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
-	s.commit(slot, rec)
-	s.countCode(slot, row, v, rec)
-	if rec.Customer != (coupon.ID{}) && v.countsPerCustomer() {
-		s.addUse(slot, v.Ordinal, rec.Customer, 1)
+// addUsageDetails adds the meters that a part charges to o.details and, in an order change, the
+// redemption that it replaces.
+func (rd *redeemer) addUsageDetails(o *redemption, part int, rec *Record) {
+	o.takes = rd.appendUsage(o.takes[:0], o, part)
+	if o.replaces != nil {
+		o.takes = o.replaces.appendCarried(o.takes, part)
+	}
+
+	if len(o.takes) > 0 {
+		rec.Flags |= RecordTakes
+		o.details = record.AppendUsageDetail(o.details, o.takes)
+	}
+
+	if o.replaces != nil {
+		o.details = o.replaces.appendPredecessor(o.details, &o.Parts[part])
+		o.details = record.AppendDebt(o.details, 0, o.codes[part].view.Debt)
 	}
 }
 
-// countCode updates the code's counts, debits a gift card's balance and indexes the receipt.
-func (s *Shard) countCode(slot uint16, row codeRow, v *CodeView, rec *Record) {
-	if v.Limit == 1 && !row.has(flagExtra) {
-		s.saveUndo(slot, tableCodes, v.Ordinal, row)
-		if old := s.journal.read(row.lastUse()); old != nil {
-			s.indexReceipt(slot, old) // reused after a rollback: preserve the earlier receipt
+// appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a
+// rollback always refunds them.
+func (rd *redeemer) appendUsage(all []record.Usage, o *redemption, part int) []record.Usage {
+	p := &o.Parts[part]
+
+	for i := range p.Takes {
+		t := &p.Takes[i]
+
+		switch name := t.meterOf(p.Campaign, o.customer); {
+		case t.Meter.IsZero(), t.PerOrder && o.ReserveUntil == 0:
+		case t.PerOrder:
+			all = append(all, record.Usage{Meter: name, Measure: record.MeasureSharedUse})
+		case record.Enrolls(t.Measure) && o.ReserveUntil == 0:
+			all = append(all, rd.usage.enrollment(t, p.Campaign, o.customer))
+		case t.Measure == MeasureDuration, rd.usage.hasPlace(t, o.customer): // nothing to reserve
+		case o.isShared(part, i):
+			all = append(all, record.Usage{Meter: name, Measure: record.MeasureShared})
+		case !t.Again, t.Measure == MeasureCustomers:
+			all = append(all, record.Usage{Meter: name, Measure: t.Measure})
 		}
-		row.setUse(row.use()&^useMask | flagUsed | rec.Seq)
-		row.bump()
-		return
 	}
-	extra := s.mutableExtra(slot, v.Ordinal, row)
-	extra.put(extraUsed, rec.Uses)
-	extra.put(extraBalance, rec.Balance)
-	s.saveUndo(slot, tableCodes, v.Ordinal, row)
-	row.bump()
-	s.indexReceipt(slot, s.journal.at(rec.Seq))
-	s.indexOrder(slot, rec)
+
+	return o.appendSharedUse(all, p)
+}
+
+func (rd *redeemer) chargeAll(o *redemption, part int, parent coupon.ID) {
+	p := &o.Parts[part]
+
+	for k := range p.Takes {
+		t := &p.Takes[k]
+		until := t.lifetime(p.Campaign)
+
+		if t.Meter.IsZero() || t.PerOrder {
+			continue
+		}
+
+		if record.Enrolls(t.Measure) {
+			rd.usage.enroll(rd.usage.enrollment(t, p.Campaign, o.customer), p.usedAt(rd.clock.Now()), until)
+			continue
+		}
+
+		name := t.meterOf(p.Campaign, o.customer)
+		rd.meters.Charge(name, t.cost(p), until)
+
+		if o.isShared(part, k) {
+			rd.meters.Charge(refCountMeter(name, parent), 1, until)
+		}
+	}
 }

@@ -6,204 +6,217 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // applyReversal applies a KindOrderRollback or KindReturn, ignoring fences. It writes a parent
 // record, which is the receipt, and a rollback for each redemption with value left. A return's
 // rollbacks are partial: the codes remain used.
-func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
-	q := &s.reversalBody
+func (rf *refunder) applyReversal(h *Header, body []byte, r *Reply) error {
+	q := &rf.reversalBody
 	if err := decodeReversal(h.Kind, body, q); err != nil {
 		return err
 	}
-	if q.Parent.Slot != h.Slot || !s.ownsAll(q.Children) || !s.ownsAll(q.Empty) {
+
+	if q.Parent.Slot != h.Slot || !rf.gate.ownsAll(q.Children) || !rf.gate.ownsAll(q.Empty) {
 		r.Outcome = coupon.Moved
 		return nil
 	}
+
 	var order Record
-	known, missed := s.loadOrder(h, q, &order)
-	if known {
-		if f := s.receipt(s.now, h.Kind, h.Slot, codec.PackID(q.Parent), h.Key); f != nil {
-			return s.replayReceipt(f, h, r)
-		}
+
+	known, missed := rf.loadOrder(h, q, &order)
+	if f := rf.receipts.Find(h.Kind, h.Slot, codec.PackID(q.Parent), h.Key); known && f != nil {
+		return replayReceipt(f, h, r)
 	}
-	if r.Outcome = s.lookupOutcome(h, known, missed); r.Outcome != coupon.OK {
-		return nil
+
+	r.Outcome = rf.lookupOutcome(h, known, missed)
+	if r.Outcome == coupon.OK {
+		r.Outcome, r.Part = rf.planRefunds(h, q, &order)
 	}
-	if q.Goods && s.hasNewerReturn(q) || spansRequests(h) && !s.paymentsUnchanged(h.Seen, order.Project, order.Details) {
+
+	switch {
+	case r.Outcome != coupon.OK:
+	case rf.guards.isRefundOutdated(h.Seen, &order, q.Details):
 		r.Outcome = coupon.LookAgain
-		return nil
-	}
-	if s.planRefunds(h, q, &order, r); r.Outcome != coupon.OK {
-		return nil
-	}
-	if s.isRefundOutdated(h.Seen, &order, q.Details) {
-		r.Outcome = coupon.LookAgain
-		return nil
-	}
-	if s.reserveExhausted(len(body) + q.overhead()) {
+	case rf.budget.ReserveExhausted(len(body) + q.overhead()):
 		r.Outcome = coupon.CapacityExceeded
-		return nil
+	case !q.Goods && order.IsEmptySelection():
+		rec := rf.recorder.begin(h)
+		rf.endEmptySelection(&order, rec, rf.excess.lower(q.Details))
+		r.fill(rec)
+	default:
+		rf.reverseAll(h, q, &order, r)
 	}
-	// ---- no declines below this line ----
-	if !q.Goods && order.IsEmptySelection() {
-		s.rollBackEmptySelection(h, q, &order, r)
-	} else {
-		s.reverseAll(h, q, &order, r)
-	}
+
 	return nil
 }
 
-// overhead extends recordOverheadMax in proportion to the children that only format 7 allows.
+// overhead extends OverheadMax in proportion to the children that only format 7 allows.
 func (r *Reversal) overhead() int {
-	return recordOverheadMax * max(len(r.Children), coupon.OrderRedemptionsMax) / coupon.OrderRedemptionsMax
+	return tables.OverheadMax * max(len(r.Children), coupon.OrderRedemptionsMax) / coupon.OrderRedemptionsMax
 }
 
-func (s *Shard) ownsAll(rollbacks []Rollback) bool {
-	return !slices.ContainsFunc(rollbacks, func(q Rollback) bool { return !s.owns(q.Redemption.Slot) })
-}
-
-// loadOrder is Shard.loadRedemption for a parent record.
-func (s *Shard) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bool) {
+// loadOrder is loadRedemption for a parent record.
+func (rf *refunder) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bool) {
 	if child := q.parentAsChild(h); child != nil {
-		known, missed = s.loadRedemption(child, h.Seen, rec)
+		known, missed = rf.loadRedemption(child, h.Seen, rec)
 		return known && rec.Flags&RecordChild == 0 && rec.Project == q.Project, missed
 	}
-	f, missed := s.recordOrAttached(q.Parent, q.Archived, h.Seen)
+
+	f, missed := rf.recordOrAttached(q.Parent, q.Archived, h.Seen)
 	if missed {
 		return false, true
 	}
+
 	return f != nil && f.Kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
+}
+
+// missedChange reports whether a return or payment followed the computation of the amounts.
+func (rf *refunder) missedChange(h *Header, q *Reversal, order *Record) bool {
+	if q.Goods && rf.hasNewerReturn(q) {
+		return true
+	}
+
+	return spansRequests(h) && !rf.guards.paymentsUnchanged(h.Seen, order.Project, order.Details)
 }
 
 // hasNewerReturn reports whether another return followed the computation of the amounts. The proposer has
 // seen any archived return, or the order lookup would have missed.
-func (s *Shard) hasNewerReturn(q *Reversal) bool {
-	if f := s.newestReversal(KindReturn, q.Parent); f != nil {
+func (rf *refunder) hasNewerReturn(q *Reversal) bool {
+	if f := rf.receipts.NewestReversal(KindReturn, q.Parent); f != nil {
 		return f.Seq() != q.Before
 	}
-	return q.Before > s.journal.archived
+
+	return q.Before > rf.journal.Archived()
 }
 
 // reversedSince reports whether red was rolled back after the record seen. The proposer has seen
 // any archived rollback, or the redemption lookup would have missed.
-func (s *Shard) reversedSince(red coupon.ID, seen uint64) bool {
-	f := s.newestReversal(KindRollback, red)
-	return f != nil && f.Seq() > seen
+func (rf *refunder) reversedSince(red coupon.ID, seen uint64) bool {
+	return rf.receipts.ReversedSince(KindRollback, red, seen)
 }
 
-// planRefunds computes s.refunds for the order's redemptions.
-func (s *Shard) planRefunds(h *Header, q *Reversal, order *Record, r *Reply) {
+// planRefunds computes rf.refunds for the order's redemptions. part is the child that was declined.
+func (rf *refunder) planRefunds(h *Header, q *Reversal, order *Record) (outcome coupon.Outcome, part uint8) {
+	if rf.missedChange(h, q, order) {
+		return coupon.LookAgain, 0
+	}
+
 	children := Children(nil, order)
 	if q.parentAsChild(h) != nil {
 		children = append(children, q.Parent)
 	}
-	if !spansRequests(h) && len(children) != len(q.Children) {
-		r.Outcome = coupon.NotFound
-		return
-	}
-	s.refunds = slices.Grow(s.refunds[:0], len(q.Children))[:len(q.Children)]
 
-	selections, outcome := s.loadEmptySelections(q.Empty, h.Seen)
-	if len(selections) > 0 && s.now >= h.ValidUntil {
-		outcome = coupon.InvalidRollback
+	if !spansRequests(h) && len(children) != len(q.Children) {
+		return coupon.NotFound, 0
 	}
+
+	selections, outcome := rf.loadEmptySelections(q.Empty, h.Seen)
 	if outcome != coupon.OK {
-		r.Outcome = outcome
-		return
+		return outcome, 0
+	}
+
+	if len(selections) > 0 && rf.clock.Now() >= h.ValidUntil {
+		return coupon.InvalidRollback, 0
 	}
 
 	codesRemoved := len(children)+len(q.Children)+len(q.Empty) == 0
-	left := codesRemoved || len(selections) > 0
+	hasValue := codesRemoved || len(selections) > 0
+
+	rf.refunds = slices.Grow(rf.refunds[:0], len(q.Children))[:len(q.Children)]
+
 	for i := range q.Children {
-		c, b := &q.Children[i], &s.refunds[i]
-		b.isReturn = q.Goods
-		known, missed := s.loadRedemption(c, h.Seen, &b.red)
-		r.Part = uint8(i)
-		switch {
-		case missed || known && (spansRequests(h) || h.Flags&FlagOrderGuard != 0) && s.reversedSince(c.Redemption, h.Seen):
-			r.Outcome = coupon.LookAgain
-			return
-		case !known || !spansRequests(h) && !slices.Contains(children, c.Redemption):
-			r.Outcome = coupon.NotFound
-			return
+		rf.refunds[i].isReturn = q.Goods
+
+		switch outcome := rf.planRefund(h, &q.Children[i], children, &rf.refunds[i]); outcome {
+		case coupon.OK:
+			hasValue = true
+		case coupon.AlreadyRolledBack:
+		default:
+			return outcome, uint8(i)
 		}
-		if r.Outcome = s.refundable(h, c, b); r.Outcome != coupon.OK && !b.exhausted {
-			return
-		}
-		left = left || !b.exhausted
 	}
-	r.Outcome, r.Part = coupon.OK, 0
-	if !left {
-		r.Outcome = coupon.AlreadyRolledBack
+
+	if !hasValue {
+		return coupon.AlreadyRolledBack, 0
 	}
+
+	return coupon.OK, 0
 }
 
-func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
-	var stripes stripeSet
-	stripes.add(h.Slot)
-	stripes.addExcess(ExcessOf(q.Details), coupon.ID{})
-	for i := range s.refunds {
-		if !s.refunds[i].isNoop() {
-			s.refunds[i].stripesOf(&stripes)
+// planRefund computes the refund of one of an order's children.
+func (rf *refunder) planRefund(h *Header, q *Rollback, children []coupon.ID, b *refund) coupon.Outcome {
+	known, missed := rf.loadRedemption(q, h.Seen, &b.red)
+	isGuarded := spansRequests(h) || h.Flags&FlagOrderGuard != 0
+
+	switch {
+	case missed, known && isGuarded && rf.reversedSince(q.Redemption, h.Seen):
+		return coupon.LookAgain
+	case !known, !spansRequests(h) && !slices.Contains(children, q.Redemption):
+		return coupon.NotFound
+	}
+
+	return rf.refundable(h, q, b)
+}
+
+func (rf *refunder) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
+	for i := range rf.refunds {
+		if b := &rf.refunds[i]; !b.isNoop() {
+			rf.recordDuePoints(h, b)
 		}
 	}
-	s.lockAll(&stripes)
-	defer s.unlockAll(&stripes)
-	for i := range s.refunds {
-		if !s.refunds[i].isNoop() {
-			s.recordDuePointsFor(h, &s.refunds[i])
-		}
-	}
-	var ids []coupon.ID
-	rec := s.newRecord(h)
-	if !q.Goods {
-		rec.Flags |= RecordEnd
-	}
-	for i := range s.refunds {
-		if b := &s.refunds[i]; !b.isNoop() {
-			if !b.isFinal() {
-				rec.Flags &^= RecordEnd
-			}
-			ids = append(ids, coupon.ID{Slot: b.red.ID.Slot})
-			rec.Gift += record.Money(b.red.Currency, b.credits())
-			if b.red.IsDiscount() {
-				rec.Discount += b.discount()
-			}
-		}
-	}
-	s.planIDs(h.Slot, ids)
-	rec.Project, rec.Ordinal, rec.Customer, rec.Ref = order.Project, order.Ordinal, order.Customer, q.Parent
-	rec.Currency, rec.Order = order.Currency, order.Order
-	rec.Details = record.AppendChildren(slices.Clip(s.lowerExcess(q.Details)), ids)
-	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
-	s.commit(h.Slot, rec)
-	if q.Goods {
-		s.indexReversal(rec)
-	}
-	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
-	r.fill(rec)
-	for i := range s.refunds {
-		if b := &s.refunds[i]; !b.isNoop() {
-			child := s.newRecord(h)
+
+	r.fill(rf.recordReversal(h, q, order))
+
+	for i := range rf.refunds {
+		if b := &rf.refunds[i]; !b.isNoop() {
+			child := rf.recorder.begin(h)
 			child.Kind, child.Key = KindRollback, coupon.Hash{}
 			child.Flags = child.Flags&^(RecordMinted|RecordDerived) | RecordChild
-			s.writeRollback(b, &q.Children[i], child)
+			rf.writeRollback(b, &q.Children[i], child)
 		}
 	}
-	s.countReversals()
-	s.repayFromRefunds(h)
+
+	rf.finishRefunds(h, rf.refunds)
 }
 
-// countReversals atomically applies all refunds to the campaign counters.
-func (s *Shard) countReversals() {
-	s.meta.Lock()
-	defer s.meta.Unlock()
-	for i := range s.refunds {
-		b := &s.refunds[i]
-		if c := s.campaignOf(b.red.Campaign); c != nil && !b.isNoop() {
-			s.saveCampaignUndo(c)
-			c.addRefund(b)
+// recordReversal writes the parent record, which precedes its rollbacks.
+func (rf *refunder) recordReversal(h *Header, q *Reversal, order *Record) *Record {
+	rec := rf.recorder.begin(h)
+	rec.Project, rec.Ordinal, rec.Customer, rec.Ref = order.Project, order.Ordinal, order.Customer, q.Parent
+	rec.Currency, rec.Order = order.Currency, order.Order
+
+	var ids []coupon.ID
+	isFinal := !q.Goods
+
+	for i := range rf.refunds {
+		b := &rf.refunds[i]
+		if b.isNoop() {
+			continue
+		}
+
+		ids = append(ids, coupon.ID{Slot: b.red.ID.Slot})
+		isFinal = isFinal && b.isFinal()
+
+		rec.Gift += record.Money(b.red.Currency, b.credits())
+		if b.red.IsDiscount() {
+			rec.Discount += b.discount()
 		}
 	}
+
+	if isFinal {
+		rec.Flags |= RecordEnd
+	}
+
+	rf.recorder.planIDs(h.Slot, ids)
+	rec.Details = record.AppendChildren(slices.Clip(rf.excess.lower(q.Details)), ids)
+	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
+	rf.recorder.appendReceipt(h.Slot, rec)
+
+	if q.Goods {
+		rf.receipts.AddReversal(rec)
+	}
+
+	return rec
 }

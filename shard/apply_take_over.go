@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // A takeover lets a customer continue on another device without being blocked by their own cart.
@@ -34,95 +35,97 @@ func (r *TakeOver) fields(c *codec.Coder) *codec.Coder {
 // AppendTakeOver appends the body to dst.
 func AppendTakeOver(dst []byte, r *TakeOver) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-func (r *TakeOver) matcher(slot uint16) func(reservedPart) bool {
-	return func(p reservedPart) bool {
-		return p.slot == slot && p.ordinal == r.Ordinal || r.Campaign != 0 && p.campaign == r.Campaign
+func (r *TakeOver) matcher(slot uint16) func(tables.ReservedPart) bool {
+	return func(p tables.ReservedPart) bool {
+		return p.Code.Slot == slot && p.Code.Ordinal == r.Ordinal || r.Campaign != 0 && p.Campaign == r.Campaign
 	}
 }
 
-// CanTakeOver reports whether q would move any reservation.
-func (s *Shard) CanTakeOver(slot uint16, q *TakeOver) bool {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	created, _ := s.planTakeOver(slot, q)
-	return created != nil
-}
-
-func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
+func (sr *sessionRules) applyTakeOver(h *Header, body []byte, r *Reply) error {
 	var q TakeOver
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	if !s.admit(h, s.projectFence(q.Project), r) {
+
+	if !sr.gate.admit(h, sr.campaigns.ProjectFence(q.Project), r) {
 		return nil
 	}
-	created, from := s.planTakeOver(h.Slot, &q)
+
+	created, sources := planTakeOver(sr.reservations, sr.customers, h.Slot, &q)
+
 	switch {
 	case created == nil:
 		r.Outcome = coupon.NotFound
-		return nil
-	case s.fullForRecords(reservationBytes):
+	case sr.budget.FullForRecords(tables.ReservationBytes):
 		r.Outcome = coupon.CapacityExceeded
-		return nil
+	default:
+		for _, old := range sources {
+			sr.reservations.Replace(old, withoutParts(old, q.matcher(h.Slot)))
+		}
+
+		sr.reservations.Replace(sr.reservations.Get(q.Session), created)
 	}
-	// ---- no declines below this line ----
-	s.meta.Lock()
-	defer s.meta.Unlock()
-	for _, old := range from {
-		rest, _ := old.without(q.matcher(h.Slot))
-		s.swapReservationLocked(old, rest)
-	}
-	s.swapReservationLocked(s.reservations.byName[q.Session], created)
+
 	return nil
 }
 
 // planTakeOver returns the resulting reservation and its sources, or nil if nothing moves or the
-// result is too large. It requires the Apply goroutine or meta.
-func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, from []*reservation) {
+// result is too large.
+func planTakeOver(reservations *tables.Reservations, customers *tables.Customers, slot uint16, q *TakeOver) (created *tables.Reservation, sources []*tables.Reservation) {
 	moves := q.matcher(slot)
-	for _, person := range s.customerIDs(q.Customer) {
-		for _, old := range s.reservations.sessions[person] {
-			if !old.paying && old.name != q.Session && slices.ContainsFunc(old.parts, moves) {
-				from = append(from, old)
+
+	for _, id := range customers.IDs(q.Customer) {
+		for old := range reservations.OfCustomer(id) {
+			if session := old.Session(); !session.Paying && session.Name != q.Session && hasPart(old, moves) {
+				sources = append(sources, old)
 			}
 		}
 	}
-	if from == nil {
+
+	if sources == nil {
 		return nil, nil
 	}
-	slices.SortFunc(from, compareReservations)
-	created = &reservation{name: q.Session, customer: from[0].customer}
-	partsMax := coupon.RedeemablesMax
-	if own := s.reservations.byName[q.Session]; own != nil {
-		partsMax = own.partsMax()
-		created.until, created.paying, created.multiCapture, created.order = own.until, own.paying, own.multiCapture, own.order
-		for _, p := range own.parts {
-			// the cart may have had another customer
-			p.byCustomer = p.byCustomer && s.sameCustomer(q.Customer, own.customer)
-			created.parts = append(created.parts, p)
+
+	slices.SortFunc(sources, tables.CompareReservations)
+
+	var parts []tables.ReservedPart
+	session, limit := tables.Session{Name: q.Session}, coupon.RedeemablesMax
+
+	if own := reservations.Get(q.Session); own != nil {
+		session, limit = own.Session(), partsMax(own)
+
+		for p := range own.Parts() {
+			p.ByCustomer = p.ByCustomer && customers.Same(q.Customer, session.Customer) // the cart may have had another
+			parts = append(parts, p)
 		}
 	}
-	for _, old := range from {
-		created.until = max(created.until, old.until)
-		for _, p := range old.parts {
+
+	session.Customer, session.Quote = sources[0].Session().Customer, nil
+
+	for _, old := range sources {
+		session.Until = max(session.Until, old.Session().Until)
+
+		for p := range old.Parts() {
 			if moves(p) {
-				created.parts = append(created.parts, p)
+				parts = append(parts, p)
 			}
 		}
 	}
-	if len(created.parts) > partsMax {
+
+	if len(parts) > limit {
 		return nil, nil
 	}
-	return created, from
+
+	return tables.NewReservation(session, parts), sources
 }
 
 // partsMax returns the bound of the oldest format that can hold the reservation, which all nodes
 // therefore read.
-func (res *reservation) partsMax() int {
+func partsMax(res *tables.Reservation) int {
 	switch {
-	case len(res.parts) > coupon.OrderRedemptionsMax:
+	case res.Len() > coupon.OrderRedemptionsMax:
 		return ordersize.RedemptionsMax
-	case len(res.parts) > coupon.RedeemablesMax || len(res.quote) > 0:
+	case res.Len() > coupon.RedeemablesMax || len(res.Session().Quote) > 0:
 		return coupon.OrderRedemptionsMax
 	}
 

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // TransferVersion is the first log version that supports Transfer.
@@ -44,116 +45,128 @@ func (r *Transfer) fields(c *codec.Coder) *codec.Coder {
 // AppendTransfer appends the body to dst.
 func AppendTransfer(dst []byte, r *Transfer) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-// Spare returns the points that can be spent or transferred at time now.
-func (v *CodeView) Spare(now int64) int64 {
-	if !v.Found || v.Deleted || v.Disabled || !v.InPoints() || now < v.From || now >= v.Until {
-		return 0
-	}
-	return v.free()
-}
-
 // applyTransfer writes a ledger entry for each card. The earliest-expiring points move first and
 // keep their expiration.
-func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
+func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 	var q Transfer
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
-	if !s.owns(q.FromSlot) {
+
+	if !c.gate.owns(q.FromSlot) {
 		r.Outcome = coupon.Moved
 		return nil
 	}
-	var both stripeSet
-	both.add(h.Slot)
-	both.add(q.FromSlot)
-	s.lockAll(&both)
-	defer s.unlockAll(&both)
-	toRow, fromRow := s.codeRow(h.Slot, q.Ordinal), s.codeRow(q.FromSlot, q.FromOrdinal)
-	if toRow == nil || fromRow == nil {
+
+	target, source := c.codes.At(h.Slot, q.Ordinal), c.codes.At(q.FromSlot, q.FromOrdinal)
+	if !target.Exists() || !source.Exists() {
 		r.Outcome = coupon.NotFound
 		return nil
 	}
+
 	var to, from CodeView
-	s.view(h.Slot, q.Ordinal, toRow, &to)
-	s.view(q.FromSlot, q.FromOrdinal, fromRow, &from)
-	if !s.admit(h, to.Fence, r) {
+	target.Read(&to)
+	source.Read(&from)
+
+	if !c.gate.admit(h, to.Fence, r) {
 		return nil
 	}
-	to.ReservedBalance = s.reservations.credits[record.PackPlace(to.Slot, to.Ordinal)]
-	from.ReservedBalance = s.reservations.credits[record.PackPlace(from.Slot, from.Ordinal)]
-	amount, outcome := s.transferAmount(&q, &to, &from)
-	switch r.Outcome = outcome; {
+
+	to.ReservedBalance = c.reservations.Credits(target.Place())
+	from.ReservedBalance = c.reservations.Credits(source.Place())
+
+	amount, outcome := c.transferAmount(&q, &to, &from)
+	amount = min(amount, coupon.AmountMax-to.Issued)
+
+	switch {
 	case amount <= 0:
+		r.Outcome = outcome
 		return nil
-	case s.reserveExhausted(2 * recordOverheadMax):
+	case c.budget.ReserveExhausted(2 * tables.OverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
+
 	// ---- no declines below this line ----
 	if !q.Replaces && !to.InPoints() {
 		q.Details = AppendDetail(nil, TagRepays, []byte{1})
 	}
-	s.recordDuePoints(h, fromRow, &from)
-	left, moved := from.lots.Take(amount, 0)
-	s.writeTransfer(h, fromRow, &from, left, -amount, record.AppendLots(appendOtherCard(q.Details, &to), moved))
-	s.recordDuePoints(h, toRow, &to)
-	r.fill(s.writeTransfer(h, toRow, &to, to.lots.Merge(moved), amount, record.AppendLots(appendOtherCard(q.Details, &from), moved)))
-	s.repay(h, h.Slot, q.Ordinal)
+
+	c.ledger.recordDuePoints(h, source, &from)
+	left, moved := tables.CardLots(&from).Take(amount, 0)
+	c.writeTransfer(h, source, &from, left, -amount, record.AppendLots(appendOtherCard(q.Details, &to), moved))
+
+	c.ledger.recordDuePoints(h, target, &to)
+	merged := tables.CardLots(&to).Merge(moved)
+	r.fill(c.writeTransfer(h, target, &to, merged, amount, record.AppendLots(appendOtherCard(q.Details, &from), moved)))
+
+	c.ledger.repay(h, target)
+
 	return nil
 }
 
-func (s *Shard) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
-	headroom := coupon.AmountMax - to.Issued
-	repaysMoney := !q.Replaces && !to.InPoints() && to.Debt > 0
+// transferAmount returns what should move, or 0 with a decline.
+func (c *cardRules) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
 	switch {
-	case to.Deleted || to.Project != q.Project || !to.IsGift || to.InPoints() == q.Replaces && !repaysMoney:
+	case to.Deleted || to.Project != q.Project || !to.IsGift:
 		return 0, coupon.NotFound
-	case !q.Replaces && !s.sameMember(to, from):
+	case q.Replaces:
+		return replacementAmount(to, from)
+	case !to.InPoints() && to.Debt == 0: // money moves only to repay a debt
+		return 0, coupon.NotFound
+	case !c.sameMember(to, from):
 		return 0, coupon.NotTheHolder
-	case repaysMoney && (from.Deleted || from.Disabled || from.Currency != to.Currency):
+	case to.InPoints():
+		missing := to.Debt + q.Free - (to.Balance - to.ReservedBalance)
+		return min(missing, from.Spare(c.clock.Now())), coupon.OK
+	case from.Deleted || from.Disabled || from.Currency != to.Currency:
 		return 0, coupon.OK
-	case repaysMoney:
-		return min(to.Debt, from.free(), headroom), coupon.OK
-	case !q.Replaces:
-		return min(to.Debt+q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), headroom), coupon.OK
-	case from.Deleted || from.Project != q.Project || !from.IsGift || from.ID == to.ID:
+	}
+
+	return min(to.Debt, tables.Unreserved(from)), coupon.OK
+}
+
+// replacementAmount is transferAmount for a gift card that replaces another.
+func replacementAmount(to, from *CodeView) (int64, coupon.Outcome) {
+	switch {
+	case to.InPoints(), from.Deleted, from.Project != to.Project, !from.IsGift, from.ID == to.ID:
 		return 0, coupon.NotFound
 	case from.Currency != to.Currency:
 		return 0, coupon.CurrencyMismatch
 	case !from.Disabled:
 		return 0, coupon.LookAgain
 	}
-	return min(from.Balance-from.ReservedBalance, headroom), coupon.OK
+
+	return tables.Unreserved(from), coupon.OK
 }
 
 // sameMember reports whether two distinct cards share a program and holder.
-func (s *Shard) sameMember(a, b *CodeView) bool {
-	return a.ID != b.ID && a.Campaign != 0 && a.Campaign == b.Campaign && a.Holder != (coupon.ID{}) && b.Holder != (coupon.ID{}) &&
-		s.canonicalID(a.Holder) == s.canonicalID(b.Holder)
+func (c *cardRules) sameMember(a, b *CodeView) bool {
+	shareProgram := a.ID != b.ID && a.Campaign != 0 && a.Campaign == b.Campaign
+	haveHolders := a.Holder != (coupon.ID{}) && b.Holder != (coupon.ID{})
+
+	return shareProgram && haveHolders && c.customers.Same(a.Holder, b.Holder)
 }
 
 func appendOtherCard(details []byte, v *CodeView) []byte {
 	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, record.PackPlace(v.Slot, v.Ordinal)))
 }
 
-// writeTransfer applies and records one side of a transfer. v is the card before the change. The
-// stripe must be held.
-func (s *Shard) writeTransfer(h *Header, row codeRow, v *CodeView, all record.Lots, amount int64, details []byte) *Record {
-	extra := s.mutableExtra(v.Slot, v.Ordinal, row)
-	extra.put(extraBalance, v.Balance+amount)
-	extra.put(extraIssued, v.Issued+amount)
-	extra.put(extraUpdated, s.now)
-	if len(all) > 0 || len(v.lots) > 0 {
-		s.setLots(v.Slot, v.Ordinal, row, all)
+// writeTransfer applies and records one side of a transfer. v is the card before the change, and lots
+// are its lots afterward.
+func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *CodeView, lots record.Lots, amount int64, details []byte) *Record {
+	card.SetBalance(v.Balance+amount, v.Issued+amount, c.clock.Now())
+	card.IncrementVersion()
+
+	if len(lots) > 0 || len(tables.CardLots(v)) > 0 {
+		card.SetLots(lots)
 	}
-	s.saveUndo(v.Slot, tableCodes, v.Ordinal, row)
-	row.bump()
-	rec := s.newLedgerRecord(h, v, KindBalance)
+
+	rec := c.recorder.beginLedgerEntry(h, v, KindBalance)
 	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, record.AppendDebt(details, 0, v.Debt)
-	s.commit(v.Slot, rec)
-	s.countCampaign(v.Campaign, func(c *campaignState) {
-		addSaturating(&c.creditsIn, max(amount, 0))
-		addSaturating(&c.creditsOut, max(-amount, 0))
-	})
+
+	c.recorder.append(v.Slot, rec)
+	c.campaigns.CountAdjustment(v.Campaign, amount)
+
 	return rec
 }

@@ -31,15 +31,15 @@ func TestWithdrawnCodesAreDeclined(t *testing.T) {
 	used := false
 	f := func(project uint32, back bool, off ...string) {
 		t.Helper()
-		before, last := w.s.logical, w.s.LastSeq()
+		before, last := logicalOf(w.s), w.s.LastSeq()
 		q := &Withdraw{Project: project, Back: back, Used: used, Codes: places}
 		for range 2 { // it may come again
 			if r := w.apply(AppendWithdraw(w.header(KindWithdraw, 0, ""), q)); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}
 		}
-		if w.s.logical != before || w.s.LastSeq() != last {
-			t.Errorf("it took %d bytes and %d records", w.s.logical-before, w.s.LastSeq()-last)
+		if logicalOf(w.s) != before || w.s.LastSeq() != last {
+			t.Errorf("it took %d bytes and %d records", logicalOf(w.s)-before, w.s.LastSeq()-last)
 		}
 		for _, world := range []*world{w, w.restored()} {
 			for _, code := range codes {

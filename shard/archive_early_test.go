@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 func (w *world) archiveEarly() {
@@ -48,7 +49,7 @@ func TestEarlyArchiveOutdatesOrderGuards(t *testing.T) {
 	reindexed.s.Reindex(&Record{Kind: KindRedeem, Seq: last, Project: 1, Customer: customer, Details: details})
 	for i, s := range []*Shard{w.s, w.restored().s, reindexed.s} {
 		for seen, want := range map[uint64]bool{last - 1: false, last: true} {
-			got := [...]bool{s.paymentsUnchanged(seen, 1, details), s.orderHistoryHolds(&Header{Seen: seen}, customer), s.orderUnchanged(seen, 1, name), !s.changedSince(seen, 1, name)}
+			got := [...]bool{s.guards.paymentsUnchanged(seen, 1, details), s.guards.orderHistoryHolds(&Header{Seen: seen}, customer), s.guards.orderUnchanged(seen, 1, name), !s.guards.changedSince(seen, 1, name)}
 			if got != [...]bool{want, want, want, want} {
 				t.Errorf("replica %d, seen %d: %v", i, seen, got)
 			}
@@ -65,7 +66,7 @@ func TestEarlyArchiveCountsWhatASnapshotHolds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, unfreed := range []int64{before.Records - eventBytes, 0} {
+	for _, unfreed := range []int64{before.Records - (ChangeBytes - record.HeaderBytes), 0} {
 		w.archiveEarly()
 		w.archiveEarly() // memory is freed by the next entry
 		if p := w.s.Pressure(); p.Records != 0 || p.Unfreed != unfreed || p.Permanent != before.Permanent {

@@ -105,7 +105,7 @@ func BenchmarkApplyOrder(b *testing.B) {
 
 // BenchmarkSessionsEnd is one reservation of a code under two limits that ends, when
 // many do at one instant: what a night without a command leaves for the morning's
-// first. reservedUnitsMax bounds it.
+// first. ReservedUnitsMax bounds it.
 func BenchmarkSessionsEnd(b *testing.B) {
 	const size = 20_000
 	o := newOrderBench(b)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // rebuilt is a filter that is rebuilt as soon as it was told of codes for the first time,
@@ -41,10 +42,10 @@ func (f *rebuilt) Add(...uint64) {
 // that walks by in between leaves them out, and valid codes are denied in a flood of
 // guesses.
 func TestBloomRebuildFindsAddedCodes(t *testing.T) {
-	w := newWorld(t)
-	f := &rebuilt{s: w.s}
-	w.s.cfg.BloomFilter = f
-	codes := make([]string, prefetchMax)
+	f := &rebuilt{}
+	w := newWorldWith(t, Config{BloomFilter: f})
+	f.s = w.s
+	codes := make([]string, tables.PrefetchMax)
 	for i := range codes {
 		codes[i] = fmt.Sprintf("C-%d", i)
 	}
@@ -69,7 +70,7 @@ func (f *told) Add(keys ...uint64) { f.keys = append(f.keys, keys...) }
 func TestRestoreFillsBloomFilter(t *testing.T) {
 	w, f := newWorld(t), new(told)
 	w.chunk(1, 1, 1, "OLD-1", "OLD-2", "OLD-3")
-	w.restoredBefore(func(s *Shard) { s.cfg.BloomFilter = f })
+	w.restoredWith(Config{BloomFilter: f})
 	for _, code := range []string{"OLD-1", "OLD-2", "OLD-3"} {
 		if !slices.Contains(f.keys, BloomKey(w.hash(code))) {
 			t.Errorf("the filter was not told of %s", code)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Without it an import takes the room of all redemptions, or what fills the memory cannot be switched off any more. Until
@@ -18,7 +19,7 @@ func TestBudgetPriorities(t *testing.T) {
 	f := func(version uint32, part, of int64, many, one, off coupon.Outcome) {
 		t.Helper()
 		w.s.Follow(version)
-		w.s.logical = budget / of * part
+		w.fillTo(budget / of * part)
 		job++
 		if r := w.chunk(job, 1, job, "MANY"); r.Outcome != many {
 			t.Errorf("version %d at %d/%d, many codes: %v, want %v", version, part, of, r.Outcome, many)
@@ -59,7 +60,7 @@ func TestDeletionsPreserveRedemptionCapacity(t *testing.T) {
 			places = append(places, CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
 		}
 		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
-		w.s.logical = full
+		w.fillTo(full)
 		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
 		for ; deletes && !w.s.IsFullForDeletions(); deleted++ {
 			at := places[deleted]
@@ -73,16 +74,31 @@ func TestDeletionsPreserveRedemptionCapacity(t *testing.T) {
 		if !w.s.IsFull() {
 			t.Error("redemptions are refused, and the status says nothing of it")
 		}
-		if w.s.logical > budget+budget/operatorsShare/2 {
-			t.Errorf("%d bytes of %d are held: what is left is for people who switch something off", w.s.logical, budget)
+		if logicalOf(w.s) > budget+budget/tables.OperatorsShare/2 {
+			t.Errorf("%d bytes of %d are held: what is left is for people who switch something off", logicalOf(w.s), budget)
 		}
 		return uses, deleted
 	}
-	for _, full := range []int64{bulkBudget(budget), budget - budget/reserveShare - 2*recordOverheadMax} {
+	for _, full := range []int64{tables.BulkBudget(budget), budget - budget/tables.ReserveShare - 2*tables.OverheadMax} {
 		alone, _ := redeemed(false, full)
 		beside, deleted := redeemed(true, full)
 		if beside < alone || alone == 0 || deleted == 0 {
 			t.Errorf("at %d of %d bytes: %d redemptions beside %d deletions, %d without any", full, budget, beside, deleted, alone)
 		}
 	}
+}
+
+// fillTo brings the use of the budget to the given bytes, with the quote of one reservation.
+func (w *world) fillTo(bytes int64) {
+	setQuote := func(size int64) {
+		session := tables.Session{Name: coupon.Hash{Lo: 1}, Until: AlwaysUntil, Quote: make([]byte, size)}
+		reservations := &w.s.tables.Reservations
+
+		w.s.tables.BeginEntry()
+		reservations.Replace(reservations.Get(session.Name), tables.NewReservation(session, nil))
+		w.s.tables.EndEntry()
+	}
+
+	setQuote(1)
+	setQuote(1 + bytes - logicalOf(w.s))
 }

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
 
 // Facts holds the inputs to the checks that come from outside the shard. In Apply, the fence
 // guarantees that the campaign is active.
@@ -154,7 +157,7 @@ func checkNotExpired(v *CodeView, f *Facts) Check {
 
 func checkHasCustomer(v *CodeView, f *Facts) Check {
 	c := Check{Outcome: coupon.MissingCustomer, Scope: ScopeCode}
-	c.Refuses = f.Customer == (coupon.ID{}) && (v.forHolder(f) || v.Referral || v.PerCustomer > 0)
+	c.Refuses = f.Customer == (coupon.ID{}) && (forHolder(v, f) || v.Referral || v.PerCustomer > 0)
 	return c
 }
 
@@ -164,11 +167,11 @@ func checkHolder(v *CodeView, f *Facts) Check {
 			Refuses: v.Holder == f.Customer || f.Evaluated == coupon.ReferrerRedeems}
 	}
 	return Check{Outcome: coupon.NotTheHolder, Scope: ScopeCode,
-		Refuses: (v.forHolder(f) || v.Referral) && v.Holder != f.Customer}
+		Refuses: (forHolder(v, f) || v.Referral) && v.Holder != f.Customer}
 }
 
 // forHolder reports whether only the holder may redeem the code, which may have none yet.
-func (v *CodeView) forHolder(f *Facts) bool {
+func forHolder(v *CodeView, f *Facts) bool {
 	return !v.Referral && !f.Open && v.Holder != (coupon.ID{}) || v.Mask&SpecHolderOnly != 0
 }
 
@@ -217,14 +220,10 @@ func checkGift(v *CodeView, f *Facts) Check {
 	return c
 }
 
-// free returns the balance not reserved by other sessions. It is clamped because reserved points
-// can expire.
-func (v *CodeView) free() int64 { return max(v.Balance-v.ReservedBalance, 0) }
-
 // checkSessions runs last and declines a code that is blocked only by other sessions.
 func checkSessions(v *CodeView, f *Facts) Check {
 	c := evaluated(f, coupon.LockedBySession)
-	free := v.free()
+	free := tables.Unreserved(v)
 	switch {
 	case v.Reserved > 0 && v.Limit != Unlimited && v.Used+v.Reserved >= v.Limit:
 		c.Scope, c.Refuses, c.Actual, c.Wanted = ScopeCode, true, v.Used+v.Reserved, v.Limit

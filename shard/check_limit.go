@@ -5,6 +5,9 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Scope identifies the limit or setting that caused a decline. The values are sent between nodes;
@@ -168,4 +171,39 @@ func examineTake(t *Take, p *Part, f *Facts, m MeterView) Check {
 		c.Outcome, c.Refuses, c.Actual = coupon.LockedBySession, true, m.Used+m.Reserved
 	}
 	return c
+}
+
+// meterOf resolves the take's meter for a customer.
+func (t *Take) meterOf(campaign uint32, customer coupon.ID) coupon.Hash {
+	if t.Meter.IsZero() {
+		return record.CampaignMeter(campaign, t.Measure)
+	}
+
+	if !t.ByCustomer {
+		return t.Meter
+	}
+
+	// Customers cannot collide: each half is a permutation of the IDs.
+	id := codec.PackID(customer)
+	name := coupon.Hash{Hi: codec.SeqHash(t.Meter.Hi ^ codec.SeqHash(id)), Lo: codec.SeqHash(t.Meter.Lo ^ id)}
+
+	if t.Scope == ScopeCustomer {
+		return name.In(t.Meter.Slot()) // in the code's slot
+	}
+
+	return name
+}
+
+// MeterKey returns the resolved meter of t. Takes with equal keys share a counter.
+func (t *Take) MeterKey(campaign uint32, customer coupon.ID) coupon.Hash {
+	return t.meterOf(campaign, customer)
+}
+
+// lifetime returns the time until which the take's meter is kept.
+func (t *Take) lifetime(campaign uint32) int64 {
+	if t.Until == AlwaysUntil {
+		return tables.CampaignLifetime(campaign)
+	}
+
+	return t.Until
 }

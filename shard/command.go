@@ -3,7 +3,6 @@ package shard
 import (
 	"encoding/binary"
 	"fmt"
-	"math"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
@@ -71,12 +70,6 @@ const (
 	versionAfterBarrier = 1 << 7
 	// versionHistoryMayGrow is added likewise for Header.HistoryMayGrow.
 	versionHistoryMayGrow = 1 << 2
-)
-
-// AlwaysFrom and AlwaysUntil are the ends of an unbounded interval.
-const (
-	AlwaysFrom  = int64(math.MinInt64)
-	AlwaysUntil = int64(math.MaxInt64)
 )
 
 // Header opens every command. On the wire it is little-endian and fixed:

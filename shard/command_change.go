@@ -3,6 +3,7 @@ package shard
 import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Enable enables or disables the code at (Header.Slot, Ordinal).
@@ -58,7 +59,7 @@ func (r *Update) fields(c *codec.Coder) *codec.Coder {
 	if c.U16(&flags); !c.Writes {
 		r.Clear, r.Merged, r.Terms = SpecMask(flags&^(updateMerged|updateTerms)), flags&updateMerged != 0, flags&updateTerms != 0
 	}
-	r.Set.fields(c)
+	specFields(c, &r.Set)
 	c.Bytes(&r.Details, coupon.TailBytesMax)
 	if r.Merged {
 		c.Bytes(&r.Was, coupon.MetadataBytesMax)
@@ -123,7 +124,7 @@ func (r *Balance) fields(c *codec.Coder) *codec.Coder {
 			c.Varint(&r.Debt)
 			c.Check(r.Debt > 0 && r.Debt <= coupon.AmountMax, "debt")
 		}
-		c.Check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= stampMax, "points expiration")
+		c.Check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= tables.StampMax, "points expiration")
 	}
 	c.Check(r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax, "amount of a balance change")
 	return c
@@ -166,7 +167,7 @@ func (r *Fence) fields(c *codec.Coder) *codec.Coder {
 			r.Terms = true
 		}
 		c.Varint(&r.Limit, &r.PerCustomer, &r.Gift)
-		c.Check(r.Scope == FenceCampaign && boundedLimits(r.Limit, r.PerCustomer, r.Gift), "terms of a campaign")
+		c.Check(r.Scope == FenceCampaign && tables.BoundedLimits(r.Limit, r.PerCustomer, r.Gift), "terms of a campaign")
 	}
 	return c
 }
@@ -174,29 +175,14 @@ func (r *Fence) fields(c *codec.Coder) *codec.Coder {
 // AppendFence appends the body to dst.
 func AppendFence(dst []byte, r *Fence) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-// Campaign registers a campaign before its first code, or ends it, which deletes its codes.
-type Campaign struct {
-	Ordinal      uint32 // dense, from 1
-	Project      uint32
-	CreatedIndex uint64 // catalog index of its creation
-	Limit        int64  // uses of each code; Unlimited for no limit
-	PerCustomer  int64  // uses of each code per customer; 0 for no limit
-	Gift         int64  // balance of each code
-	IsGift       bool
-	Currency     uint16
-	Ended        bool
-	// Referral marks codes that anyone except their holder may redeem.
-	Referral bool
-}
-
-func (r *Campaign) fields(c *codec.Coder) *codec.Coder {
+func campaignFields(c *codec.Coder, r *Campaign) *codec.Coder {
 	c.U32(&r.Ordinal, &r.Project)
 	c.U64(&r.CreatedIndex)
 	c.Varint(&r.Limit, &r.PerCustomer, &r.Gift)
 	c.Bool(&r.IsGift)
 	c.U16(&r.Currency)
 	c.Bool(&r.Ended)
-	c.Check(r.Ordinal != 0 && boundedLimits(r.Limit, r.PerCustomer, r.Gift), "ordinal, limits or balance of a campaign")
+	c.Check(r.Ordinal != 0 && tables.BoundedLimits(r.Limit, r.PerCustomer, r.Gift), "ordinal, limits or balance of a campaign")
 	if c.More(r.Referral) {
 		c.Bits(&r.Referral)
 		c.Check(r.Referral, "kind of a campaign")
@@ -205,7 +191,9 @@ func (r *Campaign) fields(c *codec.Coder) *codec.Coder {
 }
 
 // AppendCampaign appends the body to dst.
-func AppendCampaign(dst []byte, r *Campaign) []byte { return r.fields(codec.NewEncoder(dst)).Out }
+func AppendCampaign(dst []byte, r *Campaign) []byte {
+	return campaignFields(codec.NewEncoder(dst), r).Out
+}
 
 // Forget erases a customer and destroys their data key.
 type Forget struct {

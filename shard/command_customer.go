@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Customer creates or updates the customer identified by Source, or by ID if Source is zero.
@@ -31,9 +32,6 @@ type Customer struct {
 	Merged   []Merged
 	Accounts bool
 }
-
-// DataKeyBytes is the length of a customer's data key: AES-256.
-const DataKeyBytes = 32
 
 const (
 	customerBodyMinted = 1 << 0
@@ -76,10 +74,10 @@ func readCustomer(c *codec.Cursor, r *Customer) {
 	r.Minted, r.Fresh = flags&customerBodyMinted != 0, flags&customerBodyFresh != 0
 	r.Nameless, r.Accounts, r.Email = flags&customerBodyNameless != 0, flags&customerBodyAccounts != 0, flags&customerBodyEmail != 0
 	copy(r.DataKey[:], c.Take(DataKeyBytes))
-	r.Profile = c.Bytes(customerBytesMax)
+	r.Profile = c.Bytes(tables.ProfileBytesMax)
 	if flags&customerBodyNames != 0 {
 		for range c.Count(namesPerCommandMax) {
-			names = append(names, Name{c.Hash(), NameKind(c.U8())})
+			names = append(names, Name{Hash: c.Hash(), Kind: NameKind(c.U8())})
 		}
 		for range c.Count(namesPerCommandMax) {
 			merged = append(merged, Merged{ID: c.ID(), Version: c.U32()})

@@ -36,7 +36,7 @@ func AppendImport(dst []byte, r *Import) []byte {
 	codec.Length(c, &r.Codes, 0)
 	for i := range r.Codes {
 		at := len(c.Out)
-		r.Codes[i].fields(c)
+		newCodeFields(c, &r.Codes[i])
 		if i == 0 { // the others are about as long
 			c.Out = slices.Grow(c.Out, (len(c.Out)-at)*len(r.Codes)*9/8)
 		}
@@ -49,7 +49,7 @@ func decodeImport(b []byte, r *Import) error {
 	r.head(c)
 	codec.Length(c, &r.Codes, coupon.ImportChunkCodesMax)
 	for i := range r.Codes {
-		r.Codes[i].fields(c)
+		newCodeFields(c, &r.Codes[i])
 	}
 	return c.End()
 }
@@ -62,7 +62,7 @@ func verifyImport(b []byte) error {
 	var folded []byte
 	for i := range c.In.Count(coupon.ImportChunkCodesMax) {
 		var code NewCode
-		if code.fields(c); !c.In.Ok() {
+		if newCodeFields(c, &code); !c.In.Ok() {
 			break
 		}
 		var err error

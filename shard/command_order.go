@@ -4,10 +4,13 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/cespare/xxhash/v2"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Order atomically redeems or reserves the codes of an order. A single code without a session or
@@ -224,7 +227,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 		c.Fail("codes of an order")
 	case coupon.CheckAmount(r.Amount) != nil:
 		c.Fail("amount of an order")
-	case r.ReserveUntil < 0 || r.ReserveUntil > stampMax || r.ReserveUntil != 0 && r.Session.IsZero():
+	case r.ReserveUntil < 0 || r.ReserveUntil > tables.StampMax || r.ReserveUntil != 0 && r.Session.IsZero():
 		c.Fail("reservation without a name or expiration")
 	}
 	return c.End()
@@ -313,4 +316,23 @@ func (q *Order) isRedeem(h *Header) bool {
 	p := &q.Parts[0]
 	return q.Name == 0 && len(q.Parts) == 1 && len(p.Takes) == 0 && q.Session.IsZero() && q.ReserveUntil == 0 &&
 		p.Slot == h.Slot && p.Ordinal == q.Anchor && q.Paid == nil
+}
+
+// QuoteDigest returns the value for Order.QuoteSeen, which is 0 only without a quote.
+func QuoteDigest(quote []byte) uint64 {
+	if len(quote) == 0 {
+		return 0
+	}
+
+	return xxhash.Sum64(quote) | 1
+}
+
+// readQuote reads the quote fields of an order whose other flags are decoded.
+func readQuote(c *codec.Cursor, r *Order) {
+	r.Quote, r.QuoteSeen = c.Bytes(tables.QuoteBytesMax), c.U64()
+
+	mayStore := r.ReserveUntil != 0 && r.Paying && !r.MultiCapture
+	if len(r.Quote) > 0 && !mayStore || len(r.Quote) == 0 && r.QuoteSeen == 0 {
+		c.Fail("quote of an order")
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Publish atomically assigns codes to a customer. The proposer picks candidates and the shard
@@ -52,7 +53,7 @@ func (r *Publish) fields(c *codec.Coder) *codec.Coder {
 		rulesFields(c, &r.Rules)
 		codec.Length(c, &r.New, coupon.PublishedCodesMax)
 		for i := range r.New {
-			r.New[i].fields(c)
+			newCodeFields(c, &r.New[i])
 		}
 	}
 	c.Bytes(&r.Details, coupon.TailBytesMax)
@@ -97,6 +98,6 @@ func (r *Publish) valid() bool {
 			return false
 		}
 	}
-	return n <= coupon.PublishedCodesMax && r.Customer.Seq != 0 && r.Lasts >= 0 && r.Lasts <= stampMax &&
+	return n <= coupon.PublishedCodesMax && r.Customer.Seq != 0 && r.Lasts >= 0 && r.Lasts <= tables.StampMax &&
 		(n <= 1 || !r.Once) && (!r.Named || n == 1) && (len(r.New) == 0 || !r.Named) && (r.Campaign != 0 || r.Named)
 }

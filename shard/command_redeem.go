@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Decoded bodies alias the command. Hand-written encoders and decoders must list the same fields.
@@ -146,13 +147,6 @@ func readRollback(c *codec.Cursor, r *Rollback, isReturn bool) {
 	}
 }
 
-// NewCode is a code to be issued.
-type NewCode struct {
-	Hash   coupon.Hash // keyed hash of the folded text; determines the slot
-	Issued []byte      // trimmed and in NFC
-	Spec   Spec        // overrides of the campaign's values
-}
-
 // Create issues one code.
 type Create struct {
 	Project  uint32
@@ -164,7 +158,7 @@ type Create struct {
 
 func (r *Create) fields(c *codec.Coder) *codec.Coder {
 	ownerFields(c, &r.Project, &r.Campaign, &r.Rules)
-	r.Code.fields(c)
+	newCodeFields(c, &r.Code)
 	c.Bytes(&r.Details, coupon.TailBytesMax)
 	return c
 }
@@ -172,18 +166,17 @@ func (r *Create) fields(c *codec.Coder) *codec.Coder {
 // AppendCreate appends the body to dst.
 func AppendCreate(dst []byte, r *Create) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-func (n *NewCode) fields(c *codec.Coder) *codec.Coder {
+func newCodeFields(c *codec.Coder, n *NewCode) {
 	c.Hash(&n.Hash)
 	c.Bytes(&n.Issued, coupon.CodeBytesMax)
-	n.Spec.fields(c)
+	specFields(c, &n.Spec)
 	c.Check(len(n.Issued) > 0, "empty code")
-	return c
 }
 
 func ownerFields(c *codec.Coder, project, campaign *uint32, rules *coupon.CodeRules) {
 	c.U32(project, campaign)
 	rulesFields(c, rules)
-	c.Check(*project < projectsMax, "project of codes")
+	c.Check(*project < tables.ProjectsMax, "project of codes")
 }
 
 func rulesFields(c *codec.Coder, rules *coupon.CodeRules) {

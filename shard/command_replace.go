@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Replace atomically rolls back Was and redeems Order, so other requests cannot take the order's
@@ -107,7 +108,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 		readRollback(&c, &previous[len(previous)-1], false)
 	}
 	r.Was, r.SaleSlot = previous, c.U16()
-	sale := c.Bytes(longDetailsMax + recordOverheadMax)
+	sale := c.Bytes(longDetailsMax + tables.OverheadMax)
 	r.Empty = readEmptySelections(&c)
 	switch {
 	case order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(previous)+len(r.Empty) == 0:

@@ -3,6 +3,7 @@ package shard
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
@@ -138,4 +139,41 @@ func (r *Reversal) verifyArchived() error {
 		return fmt.Errorf("archived record of an order: %w", ErrFormat)
 	}
 	return nil
+}
+
+// appendEmptySelections appends the optional last section of a Reversal or Replace.
+func appendEmptySelections(dst []byte, named []Rollback) []byte {
+	if len(named) == 0 {
+		return dst
+	}
+
+	dst = binary.AppendUvarint(dst, uint64(len(named)))
+	for i := range named {
+		dst = AppendRollback(dst, &named[i])
+	}
+
+	return dst
+}
+
+func readEmptySelections(c *codec.Cursor) []Rollback {
+	if c.Len() == 0 {
+		return nil
+	}
+
+	named := make([]Rollback, c.Count(coupon.OrderRedemptionsMax))
+	if len(named) == 0 {
+		c.Fail("number of empty selections")
+	}
+
+	for i := range named {
+		q := &named[i]
+		readRollback(c, q, false)
+
+		isRepeated := slices.ContainsFunc(named[:i], func(other Rollback) bool { return other.Redemption == q.Redemption })
+		if isRepeated || q.Amount != RollbackAll || q.verifyAttached(KindOrder, KindOrderRollback) != nil {
+			c.Fail("empty selection")
+		}
+	}
+
+	return named
 }

@@ -1,67 +1,17 @@
 package shard
 
 import (
+	"math"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
-// SpecMask is the set of fields present in a Spec. The bits are persisted and must not change.
-type SpecMask uint16
+// specPIN flags a PIN in the mask of a command's Spec.
+const specPIN SpecMask = 1 << 15
 
-const (
-	SpecLimit SpecMask = 1 << iota
-	SpecPerCustomer
-	SpecGift // amount and currency
-	SpecFrom
-	SpecUntil
-	SpecHolder
-	SpecDiscount
-	SpecMetadata
-	SpecInfo
-	SpecCategory
-	SpecDisabled
-	SpecHolderOnly // flag: not redeemable without a holder
-	// SpecGiven and SpecGoodwill mark a card's funds as a giveaway or as compensation. Both
-	// together mean sold, which is also the default.
-	SpecGiven
-	SpecGoodwill
-	// SpecOpening marks a code with an Opening. On a stored card it marks an imported balance.
-	SpecOpening
-
-	specMaskAll = 1<<iota - 1
-)
-
-// Unlimited disables a limit.
-const Unlimited = int64(-1)
-
-// Spec holds a code's overrides of its campaign's values. Fields absent from Mask are zero and not
-// stored.
-type Spec struct {
-	Mask        SpecMask
-	Limit       int64 // uses; Unlimited for no limit
-	PerCustomer int64 // uses per customer; 0 for no limit
-	Gift        int64 // issued balance in minor units
-	Currency    uint16
-	From, Until int64 // unix milliseconds, [From, Until)
-	Holder      coupon.ID
-	Discount    []byte // encoded by promo
-	Metadata    []byte // canonical JSON
-	Info        []byte
-	Category    []byte
-	PIN         coupon.PIN // it has no bit in Mask
-
-	history termsHistory // this and the next four are never in commands
-	lots    record.Lots
-	pending pendings
-	tries   pinTries
-	debt    int64
-	Opening *Opening // only in commands
-}
-
-func (s *Spec) has(m SpecMask) bool { return s.Mask&m != 0 }
-
-func (s *Spec) fields(c *codec.Coder) *codec.Coder {
+func specFields(c *codec.Coder, s *Spec) {
 	mask := s.Mask
 	if !s.PIN.IsZero() {
 		mask |= specPIN
@@ -72,60 +22,58 @@ func (s *Spec) fields(c *codec.Coder) *codec.Coder {
 	if mask&specPIN != 0 {
 		pinFields(c, &s.PIN)
 	}
-	if s.has(SpecLimit) {
+	if s.Mask&SpecLimit != 0 {
 		c.Varint(&s.Limit)
 	}
-	if s.has(SpecPerCustomer) {
+	if s.Mask&SpecPerCustomer != 0 {
 		c.Varint(&s.PerCustomer)
 	}
-	if s.has(SpecGift) {
+	if s.Mask&SpecGift != 0 {
 		c.Varint(&s.Gift)
 		c.U16(&s.Currency)
 	}
-	if s.has(SpecFrom) {
+	if s.Mask&SpecFrom != 0 {
 		c.I64(&s.From)
 	}
-	if s.has(SpecUntil) {
+	if s.Mask&SpecUntil != 0 {
 		c.I64(&s.Until)
 	}
-	if s.has(SpecHolder) {
+	if s.Mask&SpecHolder != 0 {
 		c.ID(&s.Holder)
 	}
-	for _, f := range s.blobs() {
-		if s.has(f.bit) {
-			c.Bytes(f.b, f.max)
+	for _, f := range tables.Blobs(s) {
+		if s.Mask&f.Bit != 0 {
+			c.Bytes(f.Value, f.Max)
 		}
 	}
-	if s.has(SpecOpening) {
+	if s.Mask&SpecOpening != 0 {
 		if !c.Writes {
 			s.Opening = new(Opening)
 		}
-		s.Opening.fields(c)
+		openingFields(c, s.Opening)
 		c.Check(s.Opening.Balance <= s.Gift, "imported usage of a code")
 	}
-	c.Check(boundedLimits(s.Limit, s.PerCustomer, s.Gift), "limits or balance of a code")
-	return c
+	c.Check(tables.BoundedLimits(s.Limit, s.PerCustomer, s.Gift), "limits or balance of a code")
 }
 
-type specBlob struct {
-	bit SpecMask
-	b   *[]byte
-	max int
+func pinFields(c *codec.Coder, v *coupon.PIN) {
+	c.U64(&v.Hash)
+	c.U32(&v.Salt)
+	c.Check(!v.IsZero(), "PIN")
 }
 
-// blobs lists the byte fields in the order in which they are encoded.
-func (s *Spec) blobs() [4]specBlob {
-	return [4]specBlob{
-		{SpecDiscount, &s.Discount, discountBytesMax},
-		{SpecMetadata, &s.Metadata, coupon.MetadataBytesMax},
-		{SpecInfo, &s.Info, coupon.MetadataBytesMax},
-		{SpecCategory, &s.Category, coupon.NameBytesMax},
+func openingFields(c *codec.Coder, o *Opening) {
+	c.Natural(&o.Uses)
+	c.Natural(&o.Balance)
+	codec.Length(c, &o.By, coupon.CarriedCustomersMax)
+	for i := range o.By {
+		u := &o.By[i]
+		customer := codec.PackID(u.Customer)
+		if c.Uvarint(&customer); !c.Writes {
+			u.Customer = codec.UnpackID(customer)
+		}
+		c.Natural(&u.Uses)
+		c.Check(u.Customer.Slot < coupon.Slots && u.Uses >= 1 && u.Uses <= math.MaxInt32, "uses of a customer")
 	}
-}
-
-// boundedLimits reports whether the values are in the API's range, where adding two cannot
-// overflow.
-func boundedLimits(limit, perCustomer, gift int64) bool {
-	return limit >= Unlimited && limit <= coupon.IntMax &&
-		perCustomer >= 0 && perCustomer <= coupon.IntMax && gift >= 0 && gift <= coupon.AmountMax
+	c.Check(o.Uses >= 0 && o.Uses <= coupon.IntMax && o.Balance >= 0, "imported usage of a code")
 }

@@ -97,7 +97,7 @@ func verifyBody(kind Kind, body []byte) error {
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:
-		return new(Campaign).fields(codec.NewDecoder(body)).End()
+		return campaignFields(codec.NewDecoder(body), new(Campaign)).End()
 	}
 	return fmt.Errorf("kind %d: %w", kind, ErrFormat)
 }

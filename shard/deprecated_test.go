@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -27,10 +28,10 @@ func TestDeprecatedEncodingsMatchTheFirstRelease(t *testing.T) {
 
 func TestDeprecatedFilterIsUsed(t *testing.T) {
 	t.Parallel()
-	filter := &struct{ Filter }{}
-	s := New(Config{Last: coupon.Slots - 1, Filter: filter})
-	defer s.Close()
-	if s.cfg.BloomFilter != filter {
-		t.Errorf("BloomFilter = %v", s.cfg.BloomFilter)
+	filter := new(told)
+	w := newWorldWith(t, Config{Filter: filter})
+	w.create("A", 0, Spec{})
+	if want := []uint64{BloomKey(w.hash("A"))}; !slices.Equal(filter.keys, want) {
+		t.Errorf("keys = %v, want %v", filter.keys, want)
 	}
 }

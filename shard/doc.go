@@ -5,8 +5,21 @@
 // disk, so replicas that apply the same entries have the same state and replies (P1). Rules and
 // discounts are evaluated by the proposer at a catalog index; fences reject stale evaluations (P7).
 //
-// Apply runs on one goroutine, concurrently with readers. One of 256 lock stripes guards a code
-// with its counters and receipts, so reads are consistent.
+// Apply runs on one goroutine, concurrently with readers, which never see a partial command.
+//
+// # Structure
+//
+// Package internal/record defines the journal's records, and internal/tables stores the state with
+// its locks and snapshots. api_gen.go exports their public names. This package has the rest:
+//
+//	command_….go  commands and their encoding
+//	apply_….go    one type per family of commands, such as redeemer, refunder and issuer
+//	rules_….go    rules that several families share
+//	check….go     the pure checks of a code, which proposers run too
+//	wiring.go     the tables of each family, and the family of each command
+//	read….go      the readers, which open views of the tables
+//
+// A rule validates first and then writes. It takes no locks and saves no undo: the tables do both.
 //
 // # Terms
 //
@@ -47,15 +60,4 @@
 //	    failures lock a card at any concurrency. Setting a PIN invalidates
 //	    earlier evaluations.
 //	S17 Records are referenced by ID. Join must renumber any stored sequence.
-//
-// # Memory
-//
-// Rows are grouped by slot in off-heap arenas and never move. A single-use campaign code takes a
-// 20-byte row, its text and a 6-byte index entry. A balance, limit, dates or holder add an extra
-// block. A meter takes 32 bytes. Journal records serve as receipts, redemptions and events, and are
-// append-only until archived. Reservations and the list of cards with expiring points are on the Go
-// heap.
-//
-// The budget counts logical sizes, not arena usage, so all replicas become full at the same
-// command. The last 1/64 is reserved for disabling, deleting and rolling back.
 package shard

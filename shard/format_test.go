@@ -2,6 +2,7 @@ package shard
 
 import (
 	"bytes"
+	"encoding/binary"
 	"encoding/hex"
 	"fmt"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 func formatHeader(kind Kind) Header {
@@ -40,7 +42,7 @@ func formatCommands() []*command {
 		&Import{2, 3, testRules, 77, 1, 70, []NewCode{code, {Hash: source, Issued: []byte("B")}}},
 		&Enable{1, 2, true}, &Update{Ordinal: 1, Project: 2, Clear: SpecFrom, Set: patch, Details: details}, &Delete{Ordinal: 1, Project: 2}, &Balance{1, 2, -5, details, 0, 0},
 		&Fence{Scope: FenceCampaign, Ordinal: 3, Index: 100}, &creation, &Forget{Project: 1, ID: coupon.ID{Slot: 0x123, Seq: 2}},
-		&Campaign{3, 2, 99, Unlimited, 1, 500, true, 978, true, false},
+		&Campaign{Ordinal: 3, Project: 2, CreatedIndex: 99, Limit: Unlimited, PerCustomer: 1, Gift: 500, IsGift: true, Currency: 978, Ended: true, Referral: false},
 	} {
 		all = append(all, &command{formatHeader(Kind(len(all) + 1)), body})
 	}
@@ -50,13 +52,13 @@ func formatCommands() []*command {
 		&command{formatHeader(KindArchive), &Archive{Seq: 7}}, formatOrder(full.Holder, &creation, details),
 		&command{formatHeader(KindRelease), &Release{coupon.Hash{Hi: 5, Lo: 6}, true, 1}}, formatReversal(KindOrderRollback, details),
 		&command{formatHeader(KindCustomer), &Customer{Project: 1, ID: creation.ID, Profile: []byte("s"), Accounts: true,
-			Names: []Name{{source, NameSource}, {coupon.Hash{Hi: 7, Lo: 8}, NamePhone}}, Merged: []Merged{{ID: full.Holder, Version: 5}}}},
+			Names: []Name{{Hash: source, Kind: NameSource}, {Hash: coupon.Hash{Hi: 7, Lo: 8}, Kind: NamePhone}}, Merged: []Merged{{ID: full.Holder, Version: 5}}}},
 		&command{formatHeader(KindCustomer), &Customer{Project: 1, Source: source, Minted: true, Fresh: true, Email: true, Profile: []byte("s"),
-			Names: []Name{{coupon.Hash{Hi: 7, Lo: 8}, NameEmail}}}}, several, formatReversal(KindReturn, details),
+			Names: []Name{{Hash: coupon.Hash{Hi: 7, Lo: 8}, Kind: NameEmail}}}}, several, formatReversal(KindReturn, details),
 		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: patch, Details: details, Merged: true, Was: []byte("{}")}},
 		&command{formatHeader(KindCreate), &Create{2, 3, testRules, NewCode{Hash: source, Issued: []byte("C"), Spec: Spec{Mask: SpecHolderOnly}}, []byte{}}},
 		&command{formatHeader(KindCreate), &Create{2, 3, testRules, NewCode{Hash: source, Issued: []byte("C"), Spec: Spec{Mask: SpecGift | SpecGiven | SpecOpening, Gift: 1000, Currency: 978,
-			Opening: &Opening{300, 70, []CustomerUses{{full.Holder, 2}}}}}, []byte{}}},
+			Opening: &Opening{Uses: 300, Balance: 70, By: []CustomerUses{{Customer: full.Holder, Uses: 2}}}}}, []byte{}}},
 		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Source: coupon.Hash{Hi: 7, Lo: 8}, Once: true,
 			Lasts: 86_400_000, Codes: []CodePlace{{Slot: 0x123, Ordinal: 4}}, Details: details}},
 		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Shared: true, Codes: []CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}},
@@ -209,25 +211,23 @@ func snapshotSections(t *testing.T, s *Shard) string {
 	}
 	defer f.Release()
 	var out strings.Builder
-	w := &snapshotWriter{w: &bytes.Buffer{}, slice: sliceRows}
-	section := func(name string, write func()) {
-		w.b = w.b[:0]
-		write()
-		fmt.Fprintf(&out, "snapshot %s %x\n", name, w.b)
+	var image bytes.Buffer
+	var names []string
+	var ends []int64
+	hooks := tables.WriteHooks{AfterSection: func(name string, end int64) { names, ends = append(names, name), append(ends, end) }}
+	if _, err := tables.WriteWithHooks(f, &image, hooks); err != nil {
+		t.Fatal(err)
 	}
-	section("meta", func() { f.writeMeta(w) })
-	section("issues", func() { f.writeShared(w, &f.issues, issueRowBytes) })
-	section("order", func() { f.writeShared(w, &f.order, orderRowBytes) })
-	section("forgotten", func() { f.writeShared(w, &f.forgotten, erasureRowBytes) })
-	section("merges", func() { f.writeShared(w, &f.merges, mergeRowBytes) })
-	for slot := range coupon.Slots {
-		if l := f.lens[slot]; l.codes|l.uses|l.customers|l.events|l.meters|l.names != 0 {
-			section(fmt.Sprintf("slot-%d", slot), func() { f.writeSlot(w, uint16(slot)) })
+	for i, name := range names[1:] { // after the version
+		section := image.Bytes()[ends[i]:ends[i+1]]
+		if name == "slot" {
+			if len(bytes.Trim(section[2:], "\x00")) == 0 {
+				continue
+			}
+			name = fmt.Sprint("slot-", binary.LittleEndian.Uint16(section))
 		}
+		fmt.Fprintf(&out, "snapshot %s %x\n", name, section)
 	}
-	section("reservations", func() { f.writeReservations(w) })
-	section("cancelled", func() { f.writeCancelled(w) })
-	section("journal", func() { f.writeJournal(w) })
 	return out.String()
 }
 
@@ -348,7 +348,7 @@ func decodeBody(kind Kind, b []byte, into any) error {
 	case *Forget:
 		return q.fields(codec.NewDecoder(b)).End()
 	case *Campaign:
-		return q.fields(codec.NewDecoder(b)).End()
+		return campaignFields(codec.NewDecoder(b), q).End()
 	case *Settings:
 		return q.fields(codec.NewDecoder(b)).End()
 	case *Claim:

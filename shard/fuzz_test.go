@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // fuzzShard is small and has something to meet in slot 0x123: a code, a gift card, a
@@ -97,7 +98,7 @@ func FuzzApply(f *testing.F) {
 			if !errors.Is(err, ErrFormat) {
 				t.Fatalf("an error of another family: %v", err)
 			}
-			if stamp <= stampMax && Verify(cmd) == nil {
+			if stamp <= tables.StampMax && Verify(cmd) == nil {
 				t.Fatalf("verified, but Apply stops: %v", err)
 			}
 			return
@@ -105,7 +106,7 @@ func FuzzApply(f *testing.F) {
 		if err := Verify(cmd); err != nil && replies[0].Outcome != coupon.Moved {
 			t.Fatalf("applied, but not verified: %v", err)
 		}
-		if replies[0].Outcome == coupon.OK && replies[0].Seq != 0 && replies[0].Stamp > stampMax {
+		if replies[0].Outcome == coupon.OK && replies[0].Seq != 0 && replies[0].Stamp > tables.StampMax {
 			t.Fatalf("stamped %d", replies[0].Stamp)
 		}
 		var img bytes.Buffer
@@ -117,7 +118,7 @@ func FuzzApply(f *testing.F) {
 			t.Fatal(err)
 		}
 		fz.Release()
-		back := New(s.cfg)
+		back := New(Config{Last: coupon.Slots - 1, Epoch: 1})
 		defer back.Close()
 		if err := back.Restore(&img); err != nil {
 			t.Fatalf("applied, but its snapshot is refused: %v", err)

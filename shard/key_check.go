@@ -58,21 +58,6 @@ func decodeCommand(cmd []byte, h *Header) (body []byte, check keyCheck, err erro
 	return body[:start], check, nil
 }
 
-// missesArchivedKeys reports whether the command's key may be in records that were not searched.
-func (s *Shard) missesArchivedKeys(h *Header) bool {
-	return s.HasArchivedKeys() && !h.Key.IsZero() && s.keyCheck.upTo < s.early.seq.Load()
-}
-
-// carriedReceipt returns the receipt that came with the command, unless it has expired or a
-// rollback has released its key since.
-func (s *Shard) carriedReceipt(h *Header) record.Encoded {
-	f := s.keyCheck.receipt
-	if len(f) == 0 || f.ID().Slot != h.Slot || !s.isReceiptFor(s.now, f, f.Kind(), h.Key) {
-		return nil
-	}
-	return f
-}
-
 // KeyRef identifies an idempotency key within its scope. The zero value refers to no key.
 type KeyRef struct {
 	Kind Kind
@@ -93,23 +78,6 @@ func (k *KeyRef) anchor() uint64 {
 
 // Trace returns the trace under which the history indexes the key's receipts.
 func (k *KeyRef) Trace() uint64 { return ReceiptTrace(k.Kind, k.Slot, k.anchor(), k.Key) }
-
-// IsReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
-// whether a rollback has released the key.
-func (s *Shard) IsReceipt(k *KeyRef, encoded []byte) bool {
-	f := record.Encoded(encoded)
-	if f.Key() != k.Key || record.KeyKind(f.Kind()) != record.KeyKind(k.Kind) || f.ID().Slot != k.Slot || !f.AnchoredAt(k.anchor()) || !receiptLive(s.Now(), f) {
-		return false
-	}
-	if k.Code == nil {
-		return true
-	}
-	p := s.rlock(k.Slot)
-	defer p.mu.RUnlock()
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	return s.sameText(k.Slot, f.Ordinal(), k.Code.Project, k.Code.Rules, k.Code.Folded, new([]byte))
-}
 
 // KeyRefsOf returns where Apply looks for the receipt of a command, in order of precedence.
 func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
@@ -151,7 +119,7 @@ func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
 	return [2]KeyRef{k}, err
 }
 
-// orderKeyRefs mirrors receiptOfOrder.
+// orderKeyRefs mirrors redeemer.receiptOf.
 func orderKeyRefs(h *Header, body []byte) (refs [2]KeyRef, err error) {
 	var o Order
 	if h.Kind == KindReplace {

@@ -192,18 +192,18 @@ func (m *model) issue(project, campaign uint32, n *NewCode) *modelCode {
 	}
 	c := &modelCode{text: string(folded), place: coupon.ID{Slot: n.Hash.Slot(), Seq: ordinal},
 		project: project, campaign: campaign, own: n.Spec, version: 1, created: m.now}
-	c.off = n.Spec.has(SpecDisabled)
+	c.off = n.Spec.Mask&SpecDisabled != 0
 	if ca := m.campaigns[campaign]; ca != nil {
 		ca.sums.codes++
 		c.balance = ca.Gift
 	}
-	if n.Spec.has(SpecGift) {
+	if n.Spec.Mask&SpecGift != 0 {
 		c.balance = n.Spec.Gift
 	}
 	c.added, c.ends = c.balance, modelEnds{}
 	if o := n.Spec.Opening; o != nil {
 		c.used, c.before = o.Uses, o.By
-		if n.Spec.has(SpecGift) {
+		if n.Spec.Mask&SpecGift != 0 {
 			c.balance = o.Balance
 		}
 	}
@@ -341,7 +341,7 @@ func (c *modelCode) update(q *Update) {
 		{SpecPerCustomer, func(s *Spec) { c.own.PerCustomer = s.PerCustomer }},
 		{SpecDiscount, func(s *Spec) { c.own.Discount = s.Discount }},
 	} {
-		if q.Set.has(f.bit) {
+		if q.Set.Mask&f.bit != 0 {
 			c.own.Mask |= f.bit
 			f.copy(&q.Set)
 		}
@@ -350,7 +350,7 @@ func (c *modelCode) update(q *Update) {
 			f.copy(&Spec{})
 		}
 	}
-	if q.Set.has(SpecDisabled) {
+	if q.Set.Mask&SpecDisabled != 0 {
 		c.off, c.withdrawn = true, false
 	}
 	if q.Clear&SpecDisabled != 0 {

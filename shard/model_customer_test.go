@@ -71,7 +71,7 @@ func (p *people) expect(r Reply, want coupon.Outcome, of any) {
 func (p *people) someNames(from int) (names []Name) {
 	pool := []string{"S1", "S2", "S3", "m1", "m2", "m3", "p1", "p2"}
 	for _, i := range rapid.SliceOfNDistinct(rapid.IntRange(0, len(pool)-1), from, 3, rapid.ID[int]).Draw(p.t, "names") {
-		names = append(names, Name{p.w.hash(pool[i]), map[byte]NameKind{'S': NameSource, 'm': NameEmail, 'p': NamePhone}[pool[i][0]]})
+		names = append(names, Name{Hash: p.w.hash(pool[i]), Kind: map[byte]NameKind{'S': NameSource, 'm': NameEmail, 'p': NamePhone}[pool[i][0]]})
 	}
 	return names
 }
@@ -232,7 +232,7 @@ func (p *people) snapshot() {
 	if err := p.moved.Restore(bytes.NewReader(now)); err != nil {
 		p.t.Fatal(err)
 	}
-	if !bytes.Equal(now, snapshotOf(p.t, p.moved)) || p.moved.logical != p.quiet.logical {
+	if !bytes.Equal(now, snapshotOf(p.t, p.moved)) || logicalOf(p.moved) != logicalOf(p.quiet) {
 		p.t.Fatal("S9: a restored machine is another one")
 	}
 }

@@ -275,7 +275,7 @@ func (g *generator) newCode() NewCode {
 		Spec{Mask: SpecFrom | SpecUntil, From: modelStart + 1000, Until: modelStart + coupon.KeyMemoryMillis},
 		Spec{Mask: SpecHolder, Holder: holder}, Spec{Mask: SpecDisabled},
 		Spec{Mask: SpecOpening, Opening: &Opening{Uses: 1}}, Spec{Mask: SpecOpening | SpecLimit, Limit: 3, Opening: &Opening{Uses: 2}},
-		Spec{Mask: SpecOpening | SpecPerCustomer | SpecLimit, PerCustomer: 2, Limit: Unlimited, Opening: &Opening{Uses: 2, By: []CustomerUses{{holder, 1}, {coupon.ID{Slot: 9, Seq: 9}, 1}}}},
+		Spec{Mask: SpecOpening | SpecPerCustomer | SpecLimit, PerCustomer: 2, Limit: Unlimited, Opening: &Opening{Uses: 2, By: []CustomerUses{{Customer: holder, Uses: 1}, {Customer: coupon.ID{Slot: 9, Seq: 9}, Uses: 1}}}},
 		Spec{Mask: SpecOpening | SpecGift | SpecLimit | SpecGiven, Gift: 60, Currency: 978, Limit: Unlimited, Opening: &Opening{Uses: 3, Balance: 25}},
 		Spec{Mask: SpecMetadata, Metadata: []byte(`{"a":1}`)})
 	return n

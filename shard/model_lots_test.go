@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Points that end once more, point by point.
@@ -168,10 +169,10 @@ func (g *generator) end(c *modelCode) int64 {
 
 // lots compares when the points of a card end, and what the engine is told to write down.
 func (p *pair) lots(c *modelCode, v *CodeView) {
-	n, ended := v.lots.Expired(p.m.now)
+	n, ended := tables.CardLots(v).Expired(p.m.now)
 	got := modelEnds{}
-	for i := n; i < v.lots.Len(); i++ {
-		got[v.lots.Until(i)] = v.lots.Amount(i)
+	for i := n; i < tables.CardLots(v).Len(); i++ {
+		got[tables.CardLots(v).Until(i)] = tables.CardLots(v).Amount(i)
 	}
 	var coming []Pending
 	v.EachPending(func(e Pending) { e.Details = nil; coming = append(coming, e) })

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Orders, reservations and limits once more, from the promises: what was taken under a
@@ -418,7 +419,7 @@ func (m *model) pastStands(h *Header, customer coupon.ID) bool {
 	if h.Flags&FlagPast == 0 {
 		return true
 	}
-	return h.Seen >= m.archived && !m.changedSince(h.Seen, customerBucket(customer))
+	return h.Seen >= m.archived && !m.changedSince(h.Seen, tables.CustomerBucket(customer))
 }
 
 // paidStands: nothing was redeemed on the order or said of it since the proposer looked, nor on one whose place is the same.
@@ -427,15 +428,15 @@ func (m *model) paidStands(h *Header, project uint32, details []byte) bool {
 	if h.Flags&FlagPaid == 0 || number == "" {
 		return true
 	}
-	return h.Seen >= m.archived && !m.changedSince(h.Seen, orderBucket(project, []byte(number))) && !slices.ContainsFunc(m.events, func(e *modelEvent) bool {
+	return h.Seen >= m.archived && !m.changedSince(h.Seen, tables.OrderBucket(project, []byte(number))) && !slices.ContainsFunc(m.events, func(e *modelEvent) bool {
 		return e.kind == KindRedeem && e.reply.Seq > h.Seen && e.number != "" &&
 			samePaid(e.code.project, e.number, project, number)
 	})
 }
 
 func samePaid(project uint32, number string, other uint32, another string) bool {
-	a, m := paidPlace(project, []byte(number))
-	b, n := paidPlace(other, []byte(another))
+	a, m := tables.PaidPlace(project, []byte(number))
+	b, n := tables.PaidPlace(other, []byte(another))
 	return a == b && m == n
 }
 
@@ -454,14 +455,14 @@ func (e *modelEvent) places() (places []uint64) {
 		by[0] = e.redemption.customer
 	case KindSale:
 		by = append(by, e.sale.before)
-		places = append(places, orderBucket(e.project, []byte(e.sale.name)))
+		places = append(places, tables.OrderBucket(e.project, []byte(e.sale.name)))
 	case KindRedeem:
 	default:
 		return nil
 	}
 	for _, id := range by {
 		if id != (coupon.ID{}) {
-			places = append(places, customerBucket(id))
+			places = append(places, tables.CustomerBucket(id))
 		}
 	}
 	return places

@@ -113,7 +113,7 @@ func (m *model) give(p *modelPublication) {
 		if p.q.Shared {
 			continue
 		}
-		if end := m.now + p.q.Lasts; p.q.Lasts != 0 && (!c.own.has(SpecUntil) || end < c.own.Until) {
+		if end := m.now + p.q.Lasts; p.q.Lasts != 0 && (c.own.Mask&SpecUntil == 0 || end < c.own.Until) {
 			c.own.Mask |= SpecUntil
 			c.own.Until = end
 		}
@@ -171,7 +171,7 @@ func (m *model) mayPublish(q *Publish, c *modelCode) coupon.Outcome {
 		return coupon.Reevaluate
 	case c.off || c.withdrawn:
 		return coupon.VoucherDisabled
-	case c.own.has(SpecUntil) && m.now >= c.own.Until:
+	case c.own.Mask&SpecUntil != 0 && m.now >= c.own.Until:
 		return coupon.VoucherExpired
 	case c.own.Holder != coupon.ID{} && (chosen || c.own.Holder != q.Customer):
 		return coupon.NotTheHolder

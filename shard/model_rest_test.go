@@ -102,7 +102,7 @@ func (m *model) forget(h *Header, q *Forget) Reply {
 		return Reply{Outcome: coupon.NotFound}
 	}
 	known.forgotten = true
-	m.forgettings = append(m.forgettings, Forgotten{known.id, m.now})
+	m.forgettings = append(m.forgettings, Forgotten{ID: known.id, Stamp: m.now})
 	e := m.event(h, h.Slot, KindForget)
 	e.reply.ID, e.reply.Customer = known.id, known.id
 	return e.reply

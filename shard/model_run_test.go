@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 const modelStart = int64(1_700_000_000_000)
@@ -63,11 +64,11 @@ func (p *pair) run(stamp int64, c *command) Reply {
 	want := p.m.apply(stamp, c)
 	for _, s := range []*Shard{p.quiet, p.moved} {
 		got := make([]Reply, 1)
-		before := s.logical
+		before := logicalOf(s)
 		if err := s.Apply(stamp, [][]byte{cmd}, got); err != nil {
 			p.t.Fatalf("%v %+v: %v", c.h.Kind, c.body, err)
 		}
-		if grown := s.logical - before; c.h.Kind != KindImport && grown > int64(len(cmd)+recordOverheadMax) {
+		if grown := logicalOf(s) - before; c.h.Kind != KindImport && grown > int64(len(cmd)+tables.OverheadMax) {
 			p.t.Fatalf("%v of %d bytes took %d: more than was asked for", c.h.Kind, len(cmd), grown)
 		}
 		if err := differs(got[0], want); err != nil {
@@ -80,8 +81,8 @@ func (p *pair) run(stamp int64, c *command) Reply {
 	for seq := uint64(len(p.history)) + 1; seq <= p.quiet.LastSeq(); seq++ {
 		p.history = append(p.history, string(p.quiet.AppendEncoded(nil, seq)))
 	}
-	if p.quiet.logical != p.moved.logical || p.quiet.deletions != p.moved.deletions {
-		p.t.Fatalf("counted bytes: %d and %d, %d and %d of deletions", p.quiet.logical, p.moved.logical, p.quiet.deletions, p.moved.deletions)
+	if logicalOf(p.quiet) != logicalOf(p.moved) || deletionsOf(p.quiet) != deletionsOf(p.moved) {
+		p.t.Fatalf("counted bytes: %d and %d, %d and %d of deletions", logicalOf(p.quiet), logicalOf(p.moved), deletionsOf(p.quiet), deletionsOf(p.moved))
 	}
 	return want
 }
@@ -115,8 +116,9 @@ func (p *pair) snapshot() {
 	p.fz, p.since = fz, nil
 	p.img.Reset()
 	p.step, _ = iter.Pull(func(yield func(struct{}) bool) {
-		w := &snapshotWriter{w: &p.img, slice: 1, between: func() { yield(struct{}{}) }}
-		p.fz.write(w)
+		if _, err := tables.WriteWithHooks(p.fz, &p.img, tables.WriteHooks{AfterRow: func() { yield(struct{}{}) }}); err != nil {
+			p.t.Fatal(err)
+		}
 	})
 }
 
@@ -178,8 +180,8 @@ func (p *pair) views() {
 		for ordinal, ca := range p.m.campaigns {
 			info, ok := s.Campaign(ordinal)
 			n := ca.sums
-			want := CampaignInfo{ca.Campaign, ca.fence, n.codes, n.redeemed, n.rolledBack, n.applied, n.appliedBack,
-				n.credits, n.creditsBack, n.creditsIn, n.creditsOut, 0, 0, 0, 0, 0, 0}
+			want := CampaignInfo{Campaign: ca.Campaign, Fence: ca.fence, Codes: n.codes, Redeemed: n.redeemed, RolledBack: n.rolledBack, Applied: n.applied, AppliedBack: n.appliedBack,
+				Credits: n.credits, CreditsBack: n.creditsBack, CreditsIn: n.creditsIn, CreditsOut: n.creditsOut, ReservedUses: 0, ReservedApplied: 0, ReservedCredits: 0, HeldUses: 0, HeldApplied: 0, HeldCredits: 0}
 			for m, reserved := range map[Measure]*int64{MeasureUses: &want.ReservedUses, MeasureDiscount: &want.ReservedApplied, MeasureCredits: &want.ReservedCredits} {
 				*reserved = p.m.reservedUnder(modelMeter{campaign: ordinal, measure: m}, coupon.Hash{})
 			}
@@ -239,13 +241,13 @@ func (p *pair) viewOf(s *Shard, c *modelCode) {
 	want.Reserved, want.CustomerReserved, want.ReservedBalance = p.m.reservedOf(c, customer, session)
 	uses, _, credits := p.m.reservedOf(c, customer, coupon.Hash{})
 	want.OwnReserved, want.OwnReservedBalance = uses-want.Reserved, credits-want.ReservedBalance
-	if c.own.has(SpecDiscount) {
+	if c.own.Mask&SpecDiscount != 0 {
 		want.Discount = c.own.Discount
 	}
-	if c.own.has(SpecFrom) {
+	if c.own.Mask&SpecFrom != 0 {
 		want.From = c.own.From
 	}
-	if c.own.has(SpecUntil) {
+	if c.own.Mask&SpecUntil != 0 {
 		want.Until = c.own.Until
 	}
 	if len(want.Metadata) == 0 {
@@ -256,13 +258,12 @@ func (p *pair) viewOf(s *Shard, c *modelCode) {
 			*b = nil
 		}
 	}
-	want.Terms, want.history, want.counted = uint32(c.terms), v.history, v.counted
-	want.Ended, want.lots, want.pending = c.ended, v.lots, v.pending
+	want.Terms, want.Ended = uint32(c.terms), c.ended
 	for _, e := range c.come {
 		want.Come += e.Amount
 	}
 	p.lots(c, v)
-	if !reflect.DeepEqual(*v, want) {
+	if !reflect.DeepEqual(exportedOf(v), want) {
 		p.t.Fatalf("code %s:\n %+v, want\n %+v", c.text, *v, want)
 	}
 	p.termsThen(c, v)
@@ -345,4 +346,16 @@ func (p *pair) journal() {
 			p.t.Fatalf("place %d: %d/%d, want %v", i, slot, ordinal, c.place)
 		}
 	}
+}
+
+// exportedOf returns v without its lots, pending points and terms history, which are compared separately.
+func exportedOf(v *CodeView) (exported CodeView) {
+	from, to := reflect.ValueOf(v).Elem(), reflect.ValueOf(&exported).Elem()
+	for i := range to.NumField() {
+		if to.Field(i).CanSet() {
+			to.Field(i).Set(from.Field(i))
+		}
+	}
+
+	return exported
 }

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
 
 // modelSale is what a version of an order is found by.
 type modelSale struct {
@@ -16,7 +19,7 @@ func (m *model) sale(h *Header, q *Sale) Reply {
 	if name == "" && q.Order != (coupon.ID{}) {
 		name = string(NameOfOrder(q.Order))
 	}
-	if name != "" && (h.Seen < m.archived || m.changedSince(h.Seen, orderBucket(q.Project, []byte(name)))) {
+	if name != "" && (h.Seen < m.archived || m.changedSince(h.Seen, tables.OrderBucket(q.Project, []byte(name)))) {
 		return Reply{Outcome: coupon.Reevaluate}
 	}
 	e := m.event(h, h.Slot, KindSale)

@@ -54,8 +54,8 @@ func (p *pair) termsThen(c *modelCode, v *CodeView) {
 		then := *v
 		changed := then.At(e.reply.Seq)
 		if changed != (c.terms > e.reply.Seq) || then.Mask&Terms != e.terms.Mask&Terms ||
-			e.terms.has(SpecLimit) && then.Limit != e.terms.Limit || e.terms.has(SpecPerCustomer) && then.PerCustomer != e.terms.PerCustomer ||
-			e.terms.has(SpecDiscount) && string(then.Discount) != string(e.terms.Discount) {
+			e.terms.Mask&SpecLimit != 0 && then.Limit != e.terms.Limit || e.terms.Mask&SpecPerCustomer != 0 && then.PerCustomer != e.terms.PerCustomer ||
+			e.terms.Mask&SpecDiscount != 0 && string(then.Discount) != string(e.terms.Discount) {
 			p.t.Fatalf("terms of %s at record %d: %+v, want %+v", c.text, e.reply.Seq, then, e.terms)
 		}
 	}

@@ -35,7 +35,7 @@ type modelCampaign struct {
 	Campaign
 	fence    uint64
 	endedAt  int64
-	sums     Counters
+	sums     modelCounters
 	counting bool
 }
 
@@ -226,13 +226,13 @@ func (m *model) limits(c *modelCode) (limit, perCustomer int64, gift bool, curre
 	if ca := m.campaigns[c.campaign]; ca != nil {
 		limit, perCustomer, gift, currency = ca.Limit, ca.PerCustomer, ca.IsGift, ca.Currency
 	}
-	if c.own.has(SpecLimit) {
+	if c.own.Mask&SpecLimit != 0 {
 		limit = c.own.Limit
 	}
-	if c.own.has(SpecPerCustomer) {
+	if c.own.Mask&SpecPerCustomer != 0 {
 		perCustomer = c.own.PerCustomer
 	}
-	if c.own.has(SpecGift) {
+	if c.own.Mask&SpecGift != 0 {
 		gift, currency = true, c.own.Currency
 	}
 	return limit, perCustomer, gift, currency
@@ -353,9 +353,9 @@ func (m *model) refuses(c *modelCode, q *Redeem, customer coupon.ID, creates boo
 		return coupon.NotFound, ScopeNone
 	case c.off || c.withdrawn:
 		return coupon.VoucherDisabled, ScopeCode
-	case c.own.has(SpecFrom) && m.now < c.own.From:
+	case c.own.Mask&SpecFrom != 0 && m.now < c.own.From:
 		return coupon.VoucherNotActive, ScopeCode
-	case c.own.has(SpecUntil) && m.now >= c.own.Until:
+	case c.own.Mask&SpecUntil != 0 && m.now >= c.own.Until:
 		return coupon.VoucherExpired, ScopeCode
 	case nobody && (holder != (coupon.ID{}) || refers || perCustomer > 0):
 		return coupon.MissingCustomer, ScopeCode
@@ -382,4 +382,9 @@ func (m *model) refuses(c *modelCode, q *Redeem, customer coupon.ID, creates boo
 		return coupon.LockedBySession, ScopeCode
 	}
 	return coupon.OK, ScopeNone
+}
+
+type modelCounters struct {
+	codes, redeemed, rolledBack, applied, appliedBack int64
+	credits, creditsBack, creditsIn, creditsOut       int64
 }

@@ -1,14 +1,12 @@
 package shard
 
 import (
-	"encoding/binary"
-	"slices"
-
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
-// Readers run concurrently with Apply and never see a partial command, since one stripe guards all
+// Readers run concurrently with Apply and never see a partial command, since one view covers all
 // state of a code. The engine ensures freshness with a read index (P1).
 
 // Query selects a code by text, or by slot and ordinal if ByPlace is set.
@@ -42,6 +40,10 @@ type Query struct {
 	Clock int64
 }
 
+func (q *Query) text() tables.Text {
+	return tables.Text{Project: q.Project, Rules: q.Rules, Hash: q.Hash, Folded: q.Folded}
+}
+
 // Look is a consistent view of a code and receipt. It owns its memory and can be reused without
 // allocating.
 type Look struct {
@@ -62,191 +64,90 @@ func (s *Shard) Look(q *Query, l *Look) {
 	if q.ByPlace {
 		slot = q.Slot
 	}
+
 	l.View, l.HasReceipt = CodeView{}, false
 	if slot >= coupon.Slots {
 		return
 	}
-	p := s.rlock(slot)
-	defer p.mu.RUnlock()
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	l.Now = s.time.Load()
-	l.View.Fence = s.projectFence(q.Project)
-	ordinal, ok := q.Ordinal, q.ByPlace
-	if !q.ByPlace {
-		ordinal, ok = s.find(slot, q, l)
-	}
-	row := s.codeRow(slot, ordinal)
-	if !ok || row == nil {
+
+	t := s.tables
+	defer t.View(slot).Close()
+
+	l.Now = t.Clock.Now()
+	l.View.Fence = t.Campaigns.ProjectFence(q.Project)
+
+	code := l.find(&t.Codes, q)
+	if !code.Exists() {
 		return
 	}
-	if t := &s.slots[slot]; !q.Key.IsZero() {
-		t.receipts.fetch(t.a, record.ReceiptHash(q.Key, uint64(ordinal)))
-		t.receipts.fetch(t.a, orderHash(ordinal, q.Order))
+
+	if !q.Key.IsZero() {
+		t.Receipts.PrefetchKey(code.Place(), q.Key)
+		t.Receipts.PrefetchOrder(code.Place(), q.Order)
 	}
-	s.view(slot, ordinal, row, &l.View)
-	if (l.View.lots != nil || l.View.pending != nil) && q.Clock > l.Now {
-		ended := l.View.Ended
-		l.View.advanceTo(q.Clock)
-		l.View.EndedByClock = l.View.Ended > ended
+
+	v := &l.View
+	code.Read(v)
+	v.Code = code.Text()
+
+	if tables.HasTimedPoints(v) && q.Clock > l.Now {
+		tables.AdvanceToClock(v, q.Clock)
 	}
-	l.View.Code = s.slots[slot].text.at(s.arenaOf(slot), row.text())
-	s.countFor(&l.View, q.Customer)
+
+	s.usage.addCustomerUses(v, q.Customer)
+
 	if len(q.Guests) > 0 {
-		s.countGuests(&l.View, q)
+		s.usage.addGuestUses(v, q.Customer, s.Apart(q.Customer, q.Guests))
 	}
-	if s.reservations.units != 0 {
-		s.fillReserved(&l.View, q.Customer, s.reservations.byName[q.Session])
+
+	if t.Reservations.Len() > 0 {
+		s.usage.addReserved(v, q.Customer, t.Reservations.Get(q.Session))
 	}
-	l.detach()
-	f := s.receiptAt(l.Now, q, slot, ordinal, row)
+
+	l.buf = tables.Detach(v, l.buf)
+	l.readReceipt(&t.Receipts, q, code)
+}
+
+func (l *Look) find(codes *tables.Codes, q *Query) tables.Code {
+	if q.ByPlace {
+		return codes.At(q.Slot, q.Ordinal)
+	}
+
+	text := q.text()
+
+	return codes.Find(&text, &l.scratch)
+}
+
+func (l *Look) readReceipt(receipts *tables.Receipts, q *Query, code tables.Code) {
+	var f record.Encoded
+	if q.Kind == KindCreate {
+		f = receipts.OfCreation(l.Now, code, q.Key)
+	} else {
+		f = receipts.OfCode(l.Now, code, q.Kind, q.Key)
+	}
+
 	if f == nil && q.Kind == KindCreate && !q.ByPlace {
-		f = s.receiptOfText(l.Now, slot, q.Project, q.Rules, q.Folded, q.Key, &l.scratch)
+		text := q.text()
+		f = receipts.OfText(l.Now, &text, q.Key, &l.scratch)
 	}
-	if f == nil && len(q.Order) > 0 && !(q.Codes && l.View.IsGift) {
-		f = s.redeemedFor(slot, ordinal, row, q.Order, q.Past, new(Record))
+
+	isSkippedCard := q.Codes && l.View.IsGift
+	if f == nil && !isSkippedCard {
+		f = receipts.OfOrder(code, q.Order, q.Past)
 	}
+
 	if f != nil {
 		l.record = append(l.record[:0], f...)
 		l.HasReceipt = DecodeRecord(l.record, &l.Receipt) == nil
 	}
 }
 
-func (s *Shard) find(slot uint16, q *Query, l *Look) (uint32, bool) {
-	v, ok := s.slots[slot].codeIndex.find(s.arenaOf(slot), q.Hash.Lo, func(v uint64) bool {
-		return s.sameText(slot, uint32(v), q.Project, q.Rules, q.Folded, &l.scratch)
-	})
-	return uint32(v), ok
-}
+// IsTextFree reports whether q's text is available for a new code. l is scratch space.
+func (s *Shard) IsTextFree(q *Query, l *Look) bool {
+	defer s.tables.View(q.Hash.Slot()).Close()
 
-// detach copies the fields that alias the arena.
-func (l *Look) detach() {
-	l.buf = l.buf[:0]
-	v := &l.View
-	for _, f := range &[...]*[]byte{&v.Code, &v.Discount, &v.Metadata, &v.Info, &v.Category, (*[]byte)(&v.history), (*[]byte)(&v.lots), (*[]byte)(&v.pending)} {
-		if n := len(*f); n > 0 {
-			l.buf = append(l.buf, *f...)
-			*f = slices.Clip(l.buf[len(l.buf)-n:])
-		}
-	}
-}
+	text := q.text()
+	old := s.tables.Codes.Find(&text, &l.scratch)
 
-func (s *Shard) receiptAt(now int64, q *Query, slot uint16, ordinal uint32, row codeRow) record.Encoded {
-	if q.Key.IsZero() {
-		return nil
-	}
-	if q.Kind == KindCreate {
-		return s.receiptOfCreate(now, row, q.Key)
-	}
-	return s.receiptOfCode(now, q.Kind, slot, ordinal, row, q.Key)
+	return newReuseRules(s.tables).checkText(old, true, &l.View) == coupon.OK
 }
-
-// Place returns the location of the code with a shard-wide ordinal, counted from 0 in creation
-// order.
-func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	if ordinal >= s.order.n {
-		return 0, 0, false
-	}
-	slot, inSlot = record.UnpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, ordinal, orderRowBytes)))
-	return slot, inSlot, true
-}
-
-// EachCode yields the texts of n codes in creation order from first, including deleted ones. It
-// returns false if there are fewer. yield must not retain the text or call the shard.
-func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool) {
-	var locations [prefetchMax]codePlace
-	for at := 0; at < n; at += prefetchMax {
-		some := locations[:min(prefetchMax, n-at)]
-		if !s.readLocations(first+uint32(at), some) {
-			return false
-		}
-		s.prefetchTexts(some)
-		for _, c := range some {
-			p := s.rlock(c.slot)
-			yield(s.slots[c.slot].text.at(s.arenaOf(c.slot), s.codeRow(c.slot, c.ordinal).text()))
-			p.mu.RUnlock()
-		}
-	}
-	return true
-}
-
-func (s *Shard) readLocations(first uint32, locations []codePlace) (ok bool) {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	if uint64(first)+uint64(len(locations)) > uint64(s.order.n) {
-		return false
-	}
-	for i := range locations {
-		p := &locations[i]
-		p.slot, p.ordinal = record.UnpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, first+uint32(i), orderRowBytes)))
-	}
-	return true
-}
-
-// Issued returns the number of codes ever created.
-func (s *Shard) Issued() uint32 {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	return s.order.n
-}
-
-// CampaignInfo is a campaign with its fence and counters.
-type CampaignInfo struct {
-	Campaign
-	Fence                 uint64
-	Codes                 int64 // issued, less deleted
-	Redeemed, RolledBack  int64
-	Applied, AppliedBack  int64 // minor units
-	Credits, CreditsBack  int64 // minor units
-	CreditsIn, CreditsOut int64
-	// Reserved by sessions: uses, discounts and credits.
-	ReservedUses, ReservedApplied, ReservedCredits int64
-	// Deprecated: Use ReservedUses, ReservedApplied and ReservedCredits.
-	HeldUses, HeldApplied, HeldCredits int64
-}
-
-// Campaign returns a campaign's state as applied on this replica.
-func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	c := s.campaignOf(ordinal)
-	if c == nil {
-		return CampaignInfo{}, false
-	}
-	n, reserved := &c.Counters, &s.reservations
-	uses := reserved.meter(record.CampaignMeter(ordinal, MeasureUses))
-	applied := reserved.meter(record.CampaignMeter(ordinal, MeasureDiscount))
-	credits := reserved.meter(record.CampaignMeter(ordinal, MeasureCredits))
-	return CampaignInfo{c.Campaign, c.fence, n.codes, n.redeemed, n.rolledBack, n.applied, n.appliedBack,
-		n.credits, n.creditsBack, n.creditsIn, n.creditsOut, uses, applied, credits, uses, applied, credits}, true
-}
-
-// Fence returns the catalog index below which evaluations for a project and campaign (0 for none)
-// are stale.
-func (s *Shard) Fence(project, campaign uint32) uint64 {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	return s.fenceOf(project, campaign)
-}
-
-// JobInfo is the progress of a job.
-type JobInfo struct {
-	Chunk           uint32 // highest applied
-	Created, Failed uint64
-}
-
-// Job reads a job's progress.
-func (s *Shard) Job(id uint64) (JobInfo, bool) {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	j := s.jobs[id]
-	if j == nil {
-		return JobInfo{}, false
-	}
-	return JobInfo{j.chunk, j.created, j.failed}, true
-}
-
-// Now returns replicated time in Unix milliseconds.
-func (s *Shard) Now() int64 { return s.time.Load() }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // besideMerges runs look on the newest customer again and again while merge does something
@@ -67,12 +68,16 @@ func TestCustomerReadsDuringMerges(t *testing.T) {
 // holder is refused the code that was always hers.
 func TestMergedIDsConsistentDuringMerges(t *testing.T) {
 	w := newWorld(t)
+	customers := &w.s.tables.Customers
 	other := func(id coupon.ID, slot uint16) coupon.ID { return coupon.ID{Slot: slot, Seq: id.Seq} }
+	add := func(id coupon.ID) tables.CustomerRef {
+		return customers.Add(1, id, Name{Hash: w.hash(fmt.Sprint(id)).In(id.Slot)})
+	}
 	besideMerges(t, func(i int) coupon.ID {
 		id := coupon.ID{Slot: 1, Seq: uint64(i + 1)}
-		w.s.recordMerge(id, other(id, 2))
+		customers.Merge(add(id), add(other(id, 2)))
 		return id
 	},
-		func(id coupon.ID) bool { return w.s.sameCustomer(id, other(id, 2)) },
-		func(_ int, id coupon.ID) { w.s.recordMerge(other(id, 2), other(id, 3)) })
+		func(id coupon.ID) bool { return customers.Same(id, other(id, 2)) },
+		func(_ int, id coupon.ID) { customers.Merge(customers.ByID(other(id, 2)), add(other(id, 3))) })
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // An order changes several codes, a campaign and a limit, all at one instant: who has
@@ -19,7 +20,7 @@ func TestReadsDuringOrders(t *testing.T) {
 	w.create("A", 1, Spec{})
 	w.create("B", 1, Spec{})
 	a, b := w.look("A").View, w.look("B").View
-	if a.Slot%stripesCount == b.Slot%stripesCount {
+	if a.Slot%tables.Stripes == b.Slot%tables.Stripes {
 		t.Fatal("the two codes share a lock")
 	}
 	take := Take{Meter: w.secret.KeyHash([]byte("m")), Measure: MeasureUses, Scope: ScopeCampaign, Limit: 1 << 40, Until: AlwaysUntil}
@@ -92,12 +93,13 @@ func TestBetweenEntriesBlocksApply(t *testing.T) {
 	a := w.look("A").View
 	var applied sync.WaitGroup
 	w.s.BetweenEntries(func() {
-		before := w.s.entries.Load()
-		applied.Go(func() { w.redeem("A", "key", Redeem{}) })
-		for range 10_000 {
-			runtime.Gosched()
-		}
-		if w.s.entries.Load() != before || w.look("A").View.Used != a.Used {
+		isOneState := w.s.OneState(func() {
+			applied.Go(func() { w.redeem("A", "key", Redeem{}) })
+			for range 10_000 {
+				runtime.Gosched()
+			}
+		})
+		if !isOneState || w.look("A").View.Used != a.Used {
 			t.Error("an entry was applied under a look")
 		}
 	})

@@ -10,7 +10,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -161,35 +160,6 @@ func TestFreedBlocksWaitForTheSnapshot(t *testing.T) {
 	update("d")
 	if got := usedBy(w.s); got >= before {
 		t.Fatalf("%d bytes live after the snapshot, %d during it", got, before)
-	}
-	if n := len(w.s.freed); n != 0 {
-		t.Fatalf("%d blocks still wait", n)
-	}
-}
-
-// Every redemption takes the lock of the shard-wide tables. A snapshot that took it too,
-// for rows that never change, would make each of them wait.
-func TestASnapshotTakesNoLockForWhatNeverChanges(t *testing.T) {
-	w := formatWorld(t, life1+life2)
-	fz, err := w.s.Snapshot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer fz.Release()
-	written := make(chan struct{})
-	w.s.meta.Lock()
-	defer func() {
-		w.s.meta.Unlock()
-		<-written
-	}()
-	go func() {
-		defer close(written)
-		fz.writeShared(&snapshotWriter{w: io.Discard, slice: sliceRows}, &fz.order, orderRowBytes)
-	}()
-	select {
-	case <-written:
-	case <-time.After(time.Minute):
-		t.Fatal("the snapshot waits for the lock of the shard-wide tables")
 	}
 }
 

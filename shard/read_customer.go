@@ -1,94 +1,93 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-)
+	"slices"
 
-// CustomerView is a copy of a customer, including the encrypted profile and its key.
-type CustomerView struct {
-	ID               coupon.ID
-	Created, Updated int64
-	Version          uint32
-	Source           coupon.Hash // zero unless the primary identifier is a source ID
-	Guest            bool        // has no source ID
-	Names            int         // number of additional identifiers
-	Profile          []byte
-	DataKey          [DataKeyBytes]byte
-}
+	"github.com/scrip-engine/scrip/coupon"
+)
 
 // CustomerBySource returns the customer with the given identifier hash.
 func (s *Shard) CustomerBySource(source coupon.Hash) (coupon.ID, bool) {
-	p := s.rlock(source.Slot())
-	defer p.mu.RUnlock()
-	id := s.customerBySource(source)
+	defer s.tables.ViewSlot(source.Slot()).Close()
+
+	id := s.tables.Customers.Owner(source)
+
 	return id, id != (coupon.ID{})
 }
 
 // Customer reads a customer into v, following merges. It returns false if they are erased or not in
 // the project.
 func (s *Shard) Customer(project uint32, id coupon.ID, v *CustomerView) bool {
-	if id.Slot >= coupon.Slots {
-		return false
-	}
-	id, p := s.rlockCanonical(id)
-	defer p.mu.RUnlock()
-	row, _ := s.customerByID(project, id)
-	if row == nil {
-		return false
-	}
-	*v = CustomerView{ID: id, Created: row.created(), Updated: row.updated(), Version: row.version(),
-		Guest: row.guest(), Names: row.names(), Profile: v.Profile[:0]}
-	if row.flags()&customerMinted == 0 {
-		v.Source = row.source()
-	}
-	if ref, n := row.data(); n > 0 {
-		v.Profile = append(v.Profile, s.arenaOf(id.Slot).At(ref, n)...)
-	}
-	copy(v.DataKey[:], row.key())
-	return true
-}
+	id, view := s.tables.ViewCustomer(id)
+	defer view.Close()
 
-// rlockCanonical read-locks the stripe of the canonical ID. Merges take the same lock, so the ID remains
-// canonical while it is held.
-func (s *Shard) rlockCanonical(id coupon.ID) (coupon.ID, *stripe) {
-	for {
-		id = s.canonicalID(id)
-		p := s.rlock(id.Slot)
-		if s.canonicalID(id) == id {
-			return id, p
-		}
-		p.mu.RUnlock()
+	customer := s.tables.Customers.InProject(project, id)
+	if customer.Exists() {
+		s.tables.Customers.Read(customer, v)
 	}
-}
 
-// CustomerReceipt reads the receipt of a KindCustomer or KindForget command. Receipts survive
-// erasure.
-func (s *Shard) CustomerReceipt(slot uint16, kind Kind, key coupon.Hash, rec *Record) bool {
-	if slot >= coupon.Slots {
-		return false
-	}
-	p := s.rlock(slot)
-	defer p.mu.RUnlock()
-	return s.receipt(s.time.Load(), kind, slot, 0, key).CopyTo(rec)
+	return customer.Exists()
 }
 
 // CustomerProject returns the project of a customer, unless they are erased.
 func (s *Shard) CustomerProject(id coupon.ID) (project uint32, ok bool) {
-	if id.Slot >= coupon.Slots {
-		return 0, false
+	id, view := s.tables.ViewCustomer(id)
+	defer view.Close()
+
+	if customer := s.tables.Customers.ByID(id); customer.Exists() {
+		return customer.Project(), true
 	}
-	id, p := s.rlockCanonical(id)
-	defer p.mu.RUnlock()
-	row, _ := s.customerOf(id)
-	if row == nil {
-		return 0, false
-	}
-	return row.project(), true
+
+	return 0, false
 }
 
+// Known is the result of a customer lookup. ID is zero if none was found.
+type Known struct {
+	ID    coupon.ID
+	Guest bool // without a source id
+	Email bool // has an email identifier
+}
+
+// Named looks up a customer by identifier.
+func (s *Shard) Named(name coupon.Hash) Known {
+	id, ok := s.CustomerBySource(name)
+	if !ok {
+		return Known{}
+	}
+
+	return s.Known(id)
+}
+
+// Known looks up a customer by ID. Erased customers are not found.
+func (s *Shard) Known(id coupon.ID) Known {
+	id, view := s.tables.ViewCustomer(id)
+	defer view.Close()
+
+	if customer := s.tables.Customers.ByID(id); customer.Exists() {
+		return Known{ID: id, Guest: customer.IsGuest(), Email: customer.HasEmail()}
+	}
+
+	return Known{}
+}
+
+// Lead returns the canonical ID of a customer, which is id itself unless it was merged.
+func (s *Shard) Lead(id coupon.ID) coupon.ID { return s.tables.Customers.Canonical(id) }
+
 // Persons returns all merged IDs of a customer, starting with id.
-func (s *Shard) Persons(id coupon.ID) []coupon.ID { return s.customerIDs(id) }
+func (s *Shard) Persons(id coupon.ID) []coupon.ID { return s.tables.Customers.IDs(id) }
+
+// Apart returns the distinct canonical IDs of the guests not yet merged into customer.
+func (s *Shard) Apart(customer coupon.ID, guests []coupon.ID) (apart []coupon.ID) {
+	lead := s.Lead(customer)
+
+	for _, guest := range guests {
+		if id := s.Lead(guest); id != lead && !slices.Contains(apart, id) {
+			apart = append(apart, id)
+		}
+	}
+
+	return apart
+}
 
 // useScanBatch is the number of rows scanned per lock acquisition.
 const useScanBatch = 4096
@@ -97,28 +96,44 @@ const useScanBatch = 4096
 // code's total use count. whole is false if the users exceed the given maximum.
 func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (users []CustomerUses, whole bool) {
 	positions := make(map[coupon.ID]int)
-	for from, n := uint32(0), uint32(1); from < n && used > 0; from += useScanBatch {
-		p := s.rlock(slot)
-		t := &s.slots[slot]
-		n = t.uses.n
-		for i := from; i < min(n, from+useScanBatch); i++ {
-			row := useRow(t.uses.at(t.a, i, useRowBytes))
-			if row.code() != ordinal || row.count() == 0 {
-				continue
-			}
-			id := s.canonicalID(codec.UnpackID(row.customer()))
-			at, known := positions[id]
-			if !known {
-				at = len(users)
-				positions[id], users = at, append(users, CustomerUses{Customer: id})
-			}
-			users[at].Uses += int64(row.count())
-			used -= int64(row.count())
+
+	add := func(row CustomerUses) {
+		id := s.Lead(row.Customer)
+		if _, isListed := positions[id]; !isListed {
+			positions[id] = len(users)
+			users = append(users, CustomerUses{Customer: id})
 		}
-		p.mu.RUnlock()
+
+		users[positions[id]].Uses += row.Uses
+		used -= row.Uses
+	}
+
+	for from, more := uint32(0), true; more && used > 0; from += useScanBatch {
+		view := s.tables.ViewSlot(slot)
+		more = s.tables.Uses.Scan(CodePlace{Slot: slot, Ordinal: ordinal}, from, useScanBatch, add)
+		view.Close()
+
 		if len(users) > limit {
 			return nil, false
 		}
 	}
+
 	return users, true
+}
+
+// ForgottenCount returns the number of erasures.
+func (s *Shard) ForgottenCount() uint32 {
+	defer s.tables.ViewShared().Close()
+	return s.tables.Customers.Erasures()
+}
+
+// Forgotten returns the i-th erasure, counting from 0 in time order.
+func (s *Shard) Forgotten(i uint32) (Forgotten, bool) {
+	defer s.tables.ViewShared().Close()
+
+	if i >= s.tables.Customers.Erasures() {
+		return Forgotten{}, false
+	}
+
+	return s.tables.Customers.Erasure(i), true
 }

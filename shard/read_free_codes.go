@@ -1,13 +1,12 @@
 package shard
 
 import (
-	"encoding/binary"
 	"slices"
 	"sort"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // FreeCodes is a cursor over a campaign's unassigned codes in creation order. Codes behind it may
@@ -45,6 +44,7 @@ func (s Spans) String() (text string) {
 	for _, span := range s {
 		text += strconv.FormatInt(span.After, 10) + "-" + strconv.FormatInt(span.Until, 10) + " "
 	}
+
 	return text
 }
 
@@ -54,146 +54,95 @@ const searchMax = 1 << 16
 // Find appends candidates to dst, up to the given length. done means that the search has reached
 // the newest code; it can resume later. Apply makes the final decision.
 func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlace, done bool) {
-	s.meta.RLock()
-	issues, order := s.issues, s.order // rows are immutable
-	s.meta.RUnlock()
-	for scanned := 0; f.issue < issues.n; scanned++ {
+	log := s.creationLog()
+
+	issueOf := func(i uint32) uint32 {
+		place := log.Place(i)
+		defer s.tables.ViewSlot(place.Slot).Close()
+
+		return s.tables.Codes.At(place.Slot, place.Ordinal).Issue()
+	}
+
+	for scanned := 0; f.issue < log.Issues(); scanned++ {
 		if scanned == searchMax {
 			return dst, false
 		}
-		if row := issueRow(issues.at(s.common, f.issue, issueRowBytes)); row.campaign() != f.Campaign || f.Among != nil && !f.Among(row.stamp()) {
+
+		if !f.includes(log.Issue(f.issue)) {
 			f.issue++
 			continue
 		}
-		if f.at == order.n {
+
+		if f.at == log.Codes() {
 			break
 		}
-		place, issue := f.look(s, &order)
-		switch {
-		case issue < f.issue:
-			f.at = s.firstOf(f.issue, &order, f.at)
+
+		switch issue := issueOf(f.at); {
+		case issue < f.issue: // codes are ordered by issue
+			f.at += uint32(sort.Search(int(log.Codes()-f.at), func(i int) bool { return issueOf(f.at+uint32(i)) >= f.issue }))
 		case issue > f.issue:
 			f.issue++
 		default:
-			f.at++
-			if f.Special && s.hasOverrides(place) || !f.Special && s.IsFree(place, f.Shared) {
+			if place := log.Place(f.at); f.selects(s, place) {
 				dst = append(dst, place)
 			}
+
+			f.at++
+
 			if len(dst) == limit {
 				return dst, false
 			}
 		}
 	}
+
 	return dst, true
 }
 
-// look returns the location and issue of the code at the cursor.
-func (f *FreeCodes) look(s *Shard, order *rows) (CodePlace, uint32) {
-	place := s.placeAt(order, f.at)
-	return place, s.issueOf(place)
+func (f *FreeCodes) includes(issue tables.Issue) bool {
+	return issue.Campaign == f.Campaign && (f.Among == nil || f.Among(issue.Stamp))
 }
 
-func (s *Shard) placeAt(order *rows, i uint32) CodePlace {
-	slot, ordinal := record.UnpackPlace(binary.LittleEndian.Uint32(order.at(s.common, i, orderRowBytes)))
-	return CodePlace{Slot: slot, Ordinal: ordinal}
-}
+func (f *FreeCodes) selects(s *Shard, place CodePlace) bool {
+	if !f.Special {
+		return s.IsFree(place, f.Shared)
+	}
 
-func (s *Shard) issueOf(p CodePlace) uint32 {
-	stripe := s.rlock(p.Slot)
-	defer stripe.mu.RUnlock()
-	return s.codeRow(p.Slot, p.Ordinal).issue()
-}
+	defer s.tables.ViewSlot(place.Slot).Close()
+	code := s.tables.Codes.At(place.Slot, place.Ordinal)
 
-// firstOf finds the first code of this or a later issue. Codes are ordered by issue.
-func (s *Shard) firstOf(issue uint32, order *rows, from uint32) uint32 {
-	return from + uint32(sort.Search(int(order.n-from), func(i int) bool {
-		return s.issueOf(s.placeAt(order, from+uint32(i))) >= issue
-	}))
-}
-
-func (s *Shard) hasOverrides(p CodePlace) bool {
-	stripe := s.rlock(p.Slot)
-	defer stripe.mu.RUnlock()
-	row := s.codeRow(p.Slot, p.Ordinal)
-	return !row.has(flagDeleted) && s.extraOf(p.Slot, row) != nil
+	return !code.IsDeleted() && code.HasExtra()
 }
 
 // IsFree reports whether a code can be published: active, without a holder and, unless shared,
 // unused and unreserved.
 func (s *Shard) IsFree(p CodePlace, shared bool) bool {
-	stripe := s.rlock(p.Slot)
-	defer stripe.mu.RUnlock()
-	row := s.codeRow(p.Slot, p.Ordinal)
-	if row.has(flagDisabled|flagDeleted|flagWithdrawn) || row.has(flagUsed) && !shared {
-		return false
-	}
-	s.meta.RLock()
-	reserved := s.reservations.units != 0 && s.reservations.uses[record.Pack(p)] > 0
-	s.meta.RUnlock()
-	if reserved && !shared {
-		return false
-	}
-	extra := s.extraOf(p.Slot, row)
-	return extra == nil || !extra.isHandedOut() && (shared || extra.i64(extraUsed) == 0) &&
-		(extra.mask()&SpecUntil == 0 || s.time.Load() < extra.i64(extraUntil))
-}
+	defer s.tables.View(p.Slot).Close()
 
-// isHandedOut reports whether a code has a holder, or is a card whose holder was erased. Such a card
-// keeps SpecHolder with a zero ID.
-func (b extraBlock) isHandedOut() bool {
-	const cardWithHolder = SpecGift | SpecHolder
+	code := s.tables.Codes.At(p.Slot, p.Ordinal)
+	isInUse := code.IsUsed() || s.tables.Reservations.Uses(p) > 0
 
-	return b.i64(extraHolder) != 0 || b.mask()&cardWithHolder == cardWithHolder
+	return code.IsUnassigned() && (shared || !isInUse)
 }
 
 // Reopened returns the sequence of the last change that may have freed a code of the campaign.
 // Older searches may have skipped that code.
 func (s *Shard) Reopened(campaign uint32) uint64 {
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	if c := s.campaignOf(campaign); c != nil {
-		return c.reopened
-	}
-	return 0
-}
-
-// reopen records that a code may be free again. The stripe must be held.
-func (s *Shard) reopen(campaign uint32, rec *Record) {
-	if c := s.campaignOf(campaign); c != nil {
-		s.meta.Lock()
-		c.reopened = rec.Seq
-		s.meta.Unlock()
-	}
+	defer s.tables.ViewShared().Close()
+	return s.tables.Campaigns.Reopened(campaign)
 }
 
 // PublicationNamed returns the publication with a source hash, if its code still exists.
 func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
-	stripe := s.rlock(name.Slot())
-	p, ok := s.publication(name)
-	stripe.mu.RUnlock()
+	view := s.tables.ViewSlot(name.Slot())
+	publication, ok := s.tables.Meters.Publication(name)
+	view.Close()
+
 	if !ok {
 		return coupon.ID{}, false
 	}
-	stripe = s.rlock(p.code.Slot)
-	defer stripe.mu.RUnlock()
-	s.meta.RLock()
-	defer s.meta.RUnlock()
-	_, exists := s.holderOf(p.code)
-	return p.id, exists
-}
 
-// IssuedWithin returns the sequences of the records that issued codes in [from, to] for the
-// selected campaigns. Campaign 0 means standalone.
-func (s *Shard) IssuedWithin(of func(campaign uint32) bool, from, to int64) (seqs []uint64) {
-	s.meta.RLock()
-	issues := s.issues // rows are immutable
-	s.meta.RUnlock()
-	at := func(i int) issueRow { return issueRow(issues.at(s.common, uint32(i), issueRowBytes)) }
-	n := int(issues.n)
-	for i := sort.Search(n, func(i int) bool { return at(i).stamp() >= from }); i < n && at(i).stamp() <= to; i++ {
-		if of(at(i).campaign()) {
-			seqs = append(seqs, at(i).seq())
-		}
-	}
-	return seqs
+	defer s.tables.View(publication.Code.Slot).Close()
+	_, exists := holderOf(&s.tables.Codes, publication.Code)
+
+	return publication.ID, exists
 }

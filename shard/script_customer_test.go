@@ -25,7 +25,7 @@ func (sc *script) names(a args) (names []Name) {
 		case strings.ToUpper(name) == name:
 			kind = NameSource
 		}
-		names = append(names, Name{sc.source(name), kind})
+		names = append(names, Name{Hash: sc.source(name), Kind: kind})
 	}
 	return names
 }
@@ -57,10 +57,10 @@ func (sc *script) customerLine(verb string, a args) string {
 		Names: sc.names(a), Accounts: a.has("accounts")}
 	for other := range strings.SplitSeq(a.opts["merge"], "+") {
 		if id, ok := sc.customers[other]; ok {
-			row, _ := sc.s.customerOf(id)
+			row := sc.s.tables.Customers.ByID(id)
 			m := Merged{ID: id, Version: 1}
-			if row != nil {
-				m.Version = row.version() - uint32(a.num("behind", 0))
+			if row.Exists() {
+				m.Version = row.Version() - uint32(a.num("behind", 0))
 			}
 			q.Merged = append(q.Merged, m)
 		}

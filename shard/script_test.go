@@ -115,7 +115,7 @@ func (sc *script) do(verb string, words []string) string {
 		sc.now += d
 		return ""
 	case "budget":
-		sc.s.budget.Store(sc.s.logical + a.num("left", 0))
+		sc.s.tables.Budget.SetLimit(logicalOf(sc.s) + a.num("left", 0))
 		return ""
 	case "snapshot":
 		f, err := sc.s.Snapshot()
@@ -148,7 +148,7 @@ func (sc *script) restore() string {
 	}
 	sc.snapshot.Release()
 	sc.snapshot = nil
-	other := New(sc.s.cfg)
+	other := New(Config{Last: coupon.Slots - 1, Epoch: 1})
 	sc.t.Cleanup(other.Close)
 	if err := other.Restore(&b); err != nil {
 		sc.t.Fatal(err)

@@ -180,7 +180,7 @@ func (sc *script) change(verb string, a args) string {
 				q.Clear |= bit
 			}
 		}
-		if q.Terms = q.Set.has(Terms); q.Terms { // made for the code as it is, or was when it was changed so many ms ago
+		if q.Terms = q.Set.Mask&Terms != 0; q.Terms { // made for the code as it is, or was when it was changed so many ms ago
 			q.Seen = sc.look(a.names[0]).View.Updated - a.num("older", 0)
 		}
 		return sc.send(AppendUpdate(sc.head(KindUpdate, slot, a), &q), "")
@@ -277,7 +277,7 @@ func (sc *script) spec(a args) Spec {
 		sp.Opening = &Opening{Uses: a.num("used", 0), Balance: a.num("left", 0)}
 		for name := range strings.SplitSeq(a.opts["by"], "+") {
 			if id := sc.customers[name]; id != (coupon.ID{}) {
-				sp.Opening.By = append(sp.Opening.By, CustomerUses{id, 1})
+				sp.Opening.By = append(sp.Opening.By, CustomerUses{Customer: id, Uses: 1})
 			}
 		}
 	}

@@ -16,9 +16,13 @@ type world struct {
 
 var testRules = coupon.CodeRules{Version: coupon.CodeRulesVersion, Fold: true}
 
-func newWorld(t *testing.T) *world {
+func newWorld(t *testing.T) *world { return newWorldWith(t, Config{}) }
+
+// newWorldWith returns a world whose shard has all slots, and the other settings of cfg.
+func newWorldWith(t *testing.T, cfg Config) *world {
 	t.Helper()
-	s := New(Config{Last: coupon.Slots - 1, Epoch: 1})
+	cfg.Last, cfg.Epoch = coupon.Slots-1, 1
+	s := New(cfg)
 	t.Cleanup(s.Close)
 	return &world{t: t, s: s, secret: coupon.NewSecret([32]byte{1, 2, 3}), now: 1_700_000_000_000}
 }
@@ -119,8 +123,17 @@ func TestOneUse(t *testing.T) {
 	}
 }
 
-// usedBy is what all shards of the memory hold at this moment.
-func usedBy(s *Shard) int64 {
-	used, _ := s.sizes()
-	return used
+// usedBy is what all shards of the memory hold after the last entry.
+func usedBy(s *Shard) int64 { return s.Memory().Live }
+
+// logicalOf returns the use of the budget after the last entry.
+func logicalOf(s *Shard) int64 {
+	all, _ := s.tables.Budget.Used()
+	return all
+}
+
+// deletionsOf returns the part of logicalOf that deletion records take.
+func deletionsOf(s *Shard) int64 {
+	_, deletions := s.tables.Budget.Used()
+	return deletions
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-// Reversing value that was already spent leaves a debt on the card (shard/debt.go). The shard repays
+// Reversing value that was already spent leaves a debt on the card (shard/internal/tables/code_debt.go). The shard repays
 // it from credits to that card; collectDebts repays it from the holder's other cards.
 
 // debit removes up to amount from a card through q, and returns the shortfall that can be recorded

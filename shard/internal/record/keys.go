@@ -11,9 +11,6 @@ const NameBit = 1 << 63
 // CreationAnchor is constant because a retry has only the text.
 const CreationAnchor = 0
 
-// ClaimAnchor is constant because slot and key identify a claim.
-const ClaimAnchor = 0
-
 // KeyKind returns the key namespace of a kind. Orders and single redemptions share one, so reusing
 // a key conflicts.
 func KeyKind(kind Kind) Kind {

@@ -17,6 +17,12 @@ const NoCode = ^uint32(0)
 // Pack is PackPlace for a CodePlace.
 func Pack(p CodePlace) uint32 { return PackPlace(p.Slot, p.Ordinal) }
 
+// Unpack reverses Pack.
+func Unpack(v uint32) CodePlace {
+	slot, ordinal := UnpackPlace(v)
+	return CodePlace{Slot: slot, Ordinal: ordinal}
+}
+
 // PackPlace puts a 12-bit slot above a 20-bit ordinal.
 func PackPlace(slot uint16, ordinal uint32) uint32 { return uint32(slot)<<20 | ordinal }
 

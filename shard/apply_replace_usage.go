@@ -1,0 +1,203 @@
+package shard
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
+
+// An order change is checked without the usage of the redemptions that it replaces, and a retained
+// code keeps its usage in the original periods.
+
+// addRefundedUsage adds the refunded usage to o.meters.
+func (o *redemption) addRefundedUsage() {
+	free := func(name coupon.Hash, n int64) {
+		m := o.meters[name]
+		m.freed += n
+		o.meters[name] = m
+	}
+
+	for i := range o.replaces.refunds {
+		b := &o.replaces.refunds[i]
+
+		for m := MeasureUses; m <= MeasureCredits && !b.red.IsPast(); m++ {
+			free(record.CampaignMeter(b.red.Campaign, m), b.amountIn(m))
+		}
+
+		record.EachUsage(&b.red, func(t record.Usage) {
+			if t.Measure != record.MeasureShared || o.replaces.isFirstFreed(i, t) {
+				free(t.Meter, b.amountIn(t.Measure))
+			}
+		})
+	}
+}
+
+// spendLots takes points from a card's lots. A retained payment takes those that it was just
+// refunded, so that an order change never extends an expiration.
+func (o *redemption) spendLots(p *Part, all record.Lots, points int64) (left, spent record.Lots) {
+	if !p.Keeps {
+		return all.Take(points, 0)
+	}
+
+	var refunded record.Lots
+	for i := range o.replaces.refunds {
+		if b := &o.replaces.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
+			refunded = refunded.Merge(b.lots())
+		}
+	}
+
+	_, spent = refunded.Take(points, 0)
+	left = slices.Clone(all)
+
+	for i := range spent.Len() {
+		left, _ = left.Take(spent.Amount(i), spent.Until(i))
+	}
+
+	return left, spent
+}
+
+// isFirstFreed reports whether no earlier refund counted the same order on the meter.
+func (x *replacement) isFirstFreed(at int, t record.Usage) bool {
+	first := true
+
+	for i := range at {
+		if x.refunds[i].red.Ref == x.refunds[at].red.Ref {
+			record.EachUsage(&x.refunds[i].red, func(other record.Usage) { first = first && other != t })
+		}
+	}
+
+	return first
+}
+
+// mayKeep reports whether a part with Keeps may skip the checks of its code.
+func (x *replacement) mayKeep(p *Part, v *CodeView) bool {
+	if HasField(p.Details, TagRestored) {
+		return v.Found && !v.IsGift && p.Gift == 0 && !p.isHistorical()
+	}
+
+	return x.takesNoMore(p)
+}
+
+// takesNoMore reports whether a retained code needs no more value or uses than before.
+func (x *replacement) takesNoMore(p *Part) bool {
+	var discount, credits, units int64
+	stays, used := false, false
+
+	for i := range x.refunds {
+		if b := &x.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
+			stays, used = true, used || !b.red.IsPast()
+			discount += b.discount()
+			credits += b.credits()
+			units += b.units
+		}
+	}
+
+	return stays && used != p.isHistorical() && p.Applied <= discount && p.Gift <= credits && p.Units <= units
+}
+
+// retainHistoricalPayments excludes retained historical card payments from the refunds, since they are not debited
+// again.
+func (x *replacement) retainHistoricalPayments(parts []Part) {
+	for i := range parts {
+		p := &parts[i]
+		paid := p.Gift
+
+		for k := range x.refunds {
+			if b := &x.refunds[k]; p.isHistorical() && b.continuesAs(p) {
+				b.retained = min(paid, b.credits())
+				paid -= b.retained
+			}
+		}
+	}
+}
+
+// addedPayment returns the amount by which a card pays more than before.
+func (x *replacement) addedPayment(p *Part) int64 {
+	paid := p.Gift
+
+	for i := range x.refunds {
+		if b := &x.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
+			paid -= min(paid, b.credits())
+		}
+	}
+
+	return paid
+}
+
+// excludeRefunded removes the order's existing usage from v.
+func (rd *redeemer) excludeRefunded(o *redemption, v *CodeView) {
+	for i := range o.replaces.refunds {
+		b := &o.replaces.refunds[i]
+		if !b.isOf(v.Slot, v.Ordinal) {
+			continue
+		}
+
+		if !b.red.IsPast() {
+			v.Used--
+		}
+
+		v.Balance += b.credits()
+		if b.red.Customer != (coupon.ID{}) && rd.customers.Canonical(b.red.Customer) == o.customer && tables.WasCounted(v, &b.red) {
+			v.CustomerUses--
+		}
+	}
+}
+
+// carry collects the usage of retained codes before it is refunded.
+func (rd *redeemer) carry(o *redemption) {
+	x := o.replaces
+
+	for i := range o.Parts {
+		p := &o.Parts[i]
+
+		for k := range x.refunds {
+			b := &x.refunds[k]
+			if !b.continuesAs(p) {
+				continue
+			}
+
+			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
+			record.EachUsage(&b.red, func(t record.Usage) {
+				if t.Measure == record.MeasureSharedUse {
+					return // see continueSharedUse
+				}
+
+				if !record.IgnoresAmounts(t.Measure) && !carries {
+					return
+				}
+
+				if meter, exists := rd.meters.Get(t.Meter); exists {
+					x.carried = append(x.carried, carriedTake{i, t, meter.Used, meter.Until})
+				}
+			})
+
+			break // only one use carries over
+		}
+	}
+}
+
+func (x *replacement) appendCarried(all []record.Usage, part int) []record.Usage {
+	for _, t := range x.carried {
+		if t.part == part {
+			all = append(all, t.Usage)
+		}
+	}
+
+	return all
+}
+
+// chargeCarried charges the carried meters at the part's new amounts.
+func (rd *redeemer) chargeCarried(o *redemption, part int) {
+	for _, t := range o.replaces.carried {
+		switch {
+		case t.part != part:
+		case record.Enrolls(t.Measure):
+			rd.usage.enroll(t.Usage, t.used, t.until)
+		default:
+			take := Take{Measure: t.Measure}
+			rd.meters.Charge(t.Meter, take.cost(&o.Parts[part]), t.until)
+		}
+	}
+}

@@ -1,0 +1,13 @@
+package tables
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+func TestMain(m *testing.M) {
+	suite.SeedProperties()
+	suite.Configure(m)
+	m.Run()
+}

@@ -1,0 +1,93 @@
+package shard
+
+import (
+	"sort"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
+
+// CodeID returns the public ID of a code, including its generation, or zero if there is no such
+// code.
+func (s *Shard) CodeID(slot uint16, ordinal uint32) coupon.ID {
+	if slot >= coupon.Slots {
+		return coupon.ID{}
+	}
+
+	defer s.tables.View(slot).Close()
+
+	if code := s.tables.Codes.At(slot, ordinal); code.Exists() {
+		return code.ID()
+	}
+
+	return coupon.ID{}
+}
+
+func (s *Shard) creationLog() tables.CreationLog {
+	defer s.tables.ViewShared().Close()
+	return s.tables.Codes.CreationLog()
+}
+
+// Issued returns the number of codes ever created.
+func (s *Shard) Issued() uint32 {
+	defer s.tables.ViewShared().Close()
+	return s.tables.Codes.Len()
+}
+
+// Place returns the location of the code with a shard-wide ordinal, counted from 0 in creation
+// order.
+func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
+	log := s.creationLog()
+	if ordinal >= log.Codes() {
+		return 0, 0, false
+	}
+
+	place := log.Place(ordinal)
+
+	return place.Slot, place.Ordinal, true
+}
+
+// EachCode yields the texts of n codes in creation order from first, including deleted ones. It
+// returns false if there are fewer. yield must not retain the text or call the shard.
+func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool) {
+	log := s.creationLog()
+	return log.EachText(first, n, yield)
+}
+
+// IssuedWithin returns the sequences of the records that issued codes in [from, to] for the
+// selected campaigns. Campaign 0 means standalone.
+func (s *Shard) IssuedWithin(of func(campaign uint32) bool, from, to int64) (seqs []uint64) {
+	log := s.creationLog()
+	first := sort.Search(int(log.Issues()), func(i int) bool { return log.Issue(uint32(i)).Stamp >= from })
+
+	for i := uint32(first); i < log.Issues(); i++ {
+		issue := log.Issue(i)
+		if issue.Stamp > to {
+			break
+		}
+
+		if of(issue.Campaign) {
+			seqs = append(seqs, issue.Seq)
+		}
+	}
+
+	return seqs
+}
+
+// BloomKeys calls yield with the key of every indexed code until it returns false, for rebuilding a
+// filter. Concurrently issued codes may be missed, but are passed to Add. Each slot is scanned
+// under its stripe, about 0.1 ms for 24,000 codes.
+func (s *Shard) BloomKeys(yield func(key uint64) bool) { s.tables.Codes.ScanBloomKeys(yield) }
+
+// NextEnd returns a lower bound on the replicated time of the next unrecorded points expiration.
+func (s *Shard) NextEnd() int64 { return s.tables.Codes.NextDue() }
+
+// EndedCards appends cards with unrecorded expirations as of now, up to the given length.
+func (s *Shard) EndedCards(dst []CodePlace, now int64, limit int) []CodePlace {
+	return s.tables.Codes.ScanDueCards(dst, now, limit)
+}
+
+// PendingCards lists the cards of a campaign that have pending points, in the order of their slots.
+func (s *Shard) PendingCards(campaign uint32) (all []CodePlace) {
+	return s.tables.Codes.ScanPendingCards(campaign)
+}
