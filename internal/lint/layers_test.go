@@ -22,7 +22,7 @@ var layers = [][]string{
 	{"internal/importer/mapping"},
 	{"raftstore", "history", "filter"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
-	{"languages"},
+	{"languages", "engine/internal/feature"},
 	{"engine/internal/core", "engine/internal/selection", "engine/internal/postings", "engine/internal/viewcache", "engine/internal/listindex", "engine/internal/offerterms", "web"},
 	{"engine/internal/node", "engine/internal/productindex", "engine/internal/codepool"},
 	{"engine/internal/orderlines"},
