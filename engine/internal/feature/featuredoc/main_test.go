@@ -1,0 +1,40 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/feature"
+)
+
+func TestReplaceLists(t *testing.T) {
+	t.Parallel()
+
+	const (
+		head = "Before.\n<!-- format 3: written by engine/internal/feature/featuredoc -->\n"
+		tail = "<!-- /format 3 -->\nAfter.\n"
+		want = head + `
+| Feature | Until the cluster is finalized |
+| --- | --- |
+| PINs | Rejected |
+
+It also adds stores, tiers.
+
+` + tail
+	)
+
+	rows := []feature.Row{
+		{Format: 3, Title: "stores"},
+		{Format: 3, Title: "PINs", Before: "Rejected"},
+		{Format: 3, Title: "tiers"},
+	}
+
+	if got, err := replaceLists(head+"Outdated.\n"+tail, rows); got != want || err != nil {
+		t.Errorf("page = %q, %v, want %q", got, err, want)
+	}
+
+	for _, page := range []string{head, tail, tail + head} {
+		if _, err := replaceLists(page, rows); err == nil {
+			t.Errorf("%q was accepted without a pair of markers", page)
+		}
+	}
+}
