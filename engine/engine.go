@@ -62,7 +62,7 @@ type Engine struct {
 	collect *collector
 }
 
-// supportedVersion is the highest log version this binary supports. See core.VersionFor.
+// supportedVersion is the highest log version this binary supports. See package feature.
 const supportedVersion = catalog.NewestVersion
 
 // Open opens or creates the data directory and returns once it can serve requests. It opens the

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -15,7 +16,7 @@ func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
 	f := func(i int, want error) {
 		t.Helper()
-		if err := c.nodes[i].core.VersionFor(c.ctx, 3); !errors.Is(err, want) {
+		if err := c.nodes[i].core.RequireFormat(c.ctx, 3); !errors.Is(err, want) {
 			t.Errorf("node %d: %v, want %v", i, err, want)
 		}
 		// A kind that nobody knows yet: whoever adds it finds it refused until the upgrade is over.
@@ -47,14 +48,60 @@ func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 func TestStandaloneServerUpgradesImmediately(t *testing.T) {
 	w := newWorld(t, 4, func(cfg *Config) { nodeConfig(cfg).Supports = 1 })
 	w.reopen()
-	w.ok(w.core.VersionFor(t.Context(), 1))
+	w.ok(w.core.RequireFormat(t.Context(), 1))
 	if got := w.core.CatLog.Status().ActiveVersion; got != 1 {
 		t.Errorf("version %d: there is no way back, and nothing needed it", got)
 	}
-	w.ok(w.core.VersionFor(t.Context(), 2))
+	w.ok(w.core.RequireFormat(t.Context(), 2))
 	for _, g := range w.core.Groups() {
 		if got := g.Status(); got.ActiveVersion != 2 {
 			t.Errorf("%s: version %d", got.Name, got.ActiveVersion)
 		}
+	}
+}
+
+func TestFeatureIsAvailableBeforeItIsActive(t *testing.T) {
+	w := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = feature.SaleTerms.Format() })
+	w.reopen()
+	w.wantFeature(feature.LargeSales, featureState{isAvailable: true})
+
+	w.ok(w.core.Require(t.Context(), feature.LargeSales))
+	w.wantFeature(feature.LargeSales, featureState{isAvailable: true, isActive: true})
+	w.wantFeature(feature.RefundAmounts, featureState{isAvailable: true})
+}
+
+func TestAvailableFeaturesFollowMembership(t *testing.T) {
+	const f = feature.RefundAmounts
+
+	supports := f.Format() - 1
+	c := newCluster(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+	c.nodes[0].wantFeature(f, featureState{})
+
+	c.stop(0)
+	supports = f.Format()
+	c.start(0).wantFeature(f, featureState{isAvailable: true})
+
+	c.add()
+	first := c.lead(0)
+	first.wantFeature(f, featureState{})
+
+	for _, g := range first.core.Groups() {
+		first.ok(g.RaiseVersion(c.ctx, f.Format()))
+	}
+
+	first.wantFeature(f, featureState{isAvailable: true, isActive: true})
+}
+
+type featureState struct{ isAvailable, isActive bool }
+
+func (w *world) wantFeature(f feature.Feature, want featureState) {
+	w.t.Helper()
+
+	if got := w.core.Features().Has(f); got != want.isAvailable {
+		w.t.Errorf("format %d: available = %t, want %t", f.Format(), got, want.isAvailable)
+	}
+
+	if got := w.core.ActiveFeatures().Has(f); got != want.isActive {
+		w.t.Errorf("format %d: active = %t, want %t", f.Format(), got, want.isActive)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/staff"
@@ -127,7 +128,7 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 	if body.Reason = strings.TrimSpace(body.Reason); !utf8.ValidString(body.Reason) || utf8.RuneCountInString(body.Reason) > reasonCharsMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "reason", fmt.Sprintf("must be a string of at most %d characters", reasonCharsMax))
 	}
-	if err := p.core.VersionFor(ctx, catalog.Since(&catalog.PutDocument{Kind: requestKind.Kind})); err != nil {
+	if err := p.core.Require(ctx, feature.Approvals); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	body.Status, body.Requester = wire.RequestWaiting, p.core.Actor(c)

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -57,11 +58,11 @@ func (p *Service) moveMembersToPages(ctx context.Context, c *core.Call, r *appro
 	}
 
 	// A node of v1.6.0 can apply only a call that has its body.
-	if !p.core.AllowsVersion(catalog.Format8) && len(domain.MustJSON(r)) <= waitingBytesMax {
+	if !p.core.Features().Has(feature.LargeCollectionApprovals) && len(domain.MustJSON(r)) <= waitingBytesMax {
 		return nil, nil
 	}
 
-	if err := p.core.VersionFor(ctx, catalog.Format8); err != nil {
+	if err := p.core.Require(ctx, feature.LargeCollectionApprovals); err != nil {
 		return nil, core.Replication(c, err)
 	}
 

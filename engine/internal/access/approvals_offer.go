@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,7 +32,7 @@ func (p *Service) dropUnstorableTerms(ctx context.Context, c *core.Call, r *appr
 
 	// A node of v1.5.0 computes no such terms, and would close the approved request as outdated.
 	if isStorable && offer.HasCampaignFields() {
-		isStorable, err = p.core.HasVersion(ctx, c, catalog.Format7)
+		isStorable, err = p.core.TryActivate(ctx, c, feature.ReopenedOfferTerms)
 	}
 
 	if !isStorable {

@@ -8,14 +8,12 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // A key can introspect and revoke its own bearer tokens. Revocations are stored with those of
 // portal tokens until the token expires.
-
-// revokeSince is the first log version whose nodes reject revoked tokens.
-const revokeSince = 3
 
 // IntrospectToken reports whether a bearer token is active. Tokens of other API keys are reported
 // as inactive.
@@ -41,7 +39,7 @@ func (p *Service) RevokeToken(ctx context.Context, c core.Call, token string) er
 		}
 		return nil
 	}
-	if err := p.core.VersionFor(ctx, revokeSince); err != nil { // older nodes would still accept it
+	if err := p.core.Require(ctx, feature.TokenRevocation); err != nil { // older nodes would still accept it
 		return core.Replication(&c, err)
 	}
 	mark := bearerFingerprint(b)

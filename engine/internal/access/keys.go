@@ -12,15 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// shopsSince is the first log version with the SHOP role. Older nodes would reject all its
-// requests.
-const shopsSince = 3
 
 // CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
 // the secret.
@@ -46,11 +43,11 @@ func (p *Service) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCr
 		class = catalog.ManagementKey
 	case core.RoleManagementRestricted:
 		class = catalog.ManagementKey
-		if err := p.core.VersionFor(ctx, catalog.Format5); err != nil { // older nodes would not restrict it
+		if err := p.core.Require(ctx, feature.RestrictedManagementKeys); err != nil { // older nodes would not restrict it
 			return nil, core.Replication(&c, err)
 		}
 	case core.RoleShop:
-		if err := p.core.VersionFor(ctx, shopsSince); err != nil {
+		if err := p.core.Require(ctx, feature.ShopRole); err != nil { // older nodes would reject its requests
 			return nil, core.Replication(&c, err)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +41,7 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 		return nil, err
 	}
 	if req.IdempotencySource == core.SourceOrder {
-		if err := p.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
+		if err := p.core.Require(ctx, feature.OncePerOrder); err != nil {
 			return nil, core.Replication(&c, err)
 		}
 	}

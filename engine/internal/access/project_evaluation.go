@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +20,7 @@ func (e *Service) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.
 	case n < wire.EvaluationOfAll || n > wire.Evaluation3:
 		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1, 2 or 3")
 	case n == wire.Evaluation3:
-		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+		if err := e.core.Require(ctx, feature.Evaluation3); err != nil {
 			return core.Replication(c, err)
 		}
 		fallthrough

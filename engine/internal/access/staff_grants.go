@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -61,7 +62,7 @@ func (p *Service) mailOwners(ctx context.Context, mail Mail) error {
 		return nil
 	}
 
-	if err := p.core.VersionFor(ctx, catalog.Format5); err != nil { // an older leader lacks the template
+	if err := p.core.Require(ctx, feature.RoleGrantEmails); err != nil { // an older leader lacks the template
 		return err
 	}
 

@@ -65,7 +65,7 @@ func TestProductCompatibilityOfOneServer(t *testing.T) {
 			wantCompatibility(w, 1, tc.want, tc.want)
 
 			later := w.Project("later", core.RoleAdmin).Caller.Project
-			w.OK(w.Core.VersionFor(t.Context(), catalog.NewestVersion))
+			w.OK(w.Core.RequireFormat(t.Context(), catalog.NewestVersion))
 
 			restart(w, true)
 			wantCompatibility(w, 1, tc.want, tc.want)

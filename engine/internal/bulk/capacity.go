@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -66,7 +67,7 @@ func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<2
 
 // enableReserve activates the redemption reserve once all nodes support it.
 func (b *Bulk) enableReserve(ctx context.Context) {
-	if err := b.core.VersionFor(ctx, shard.RoomVersion); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := b.core.Require(ctx, feature.RedemptionReserve); err != nil && !errors.Is(err, core.ErrOlderNodes) {
 		b.core.Log.Debug("failed to reserve memory for redemptions", "error", err)
 	}
 }

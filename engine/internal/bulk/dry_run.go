@@ -32,5 +32,5 @@ func (b *Bulk) checkImportFormat(ctx context.Context, c core.Call, i *fileImport
 	}
 	put := *i.put
 	put.Campaigns = i.plan.create
-	return b.core.CheckWrite(&c, catalog.Since(&put))
+	return b.core.CheckCommand(&c, catalog.Since(&put))
 }

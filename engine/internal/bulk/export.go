@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -71,7 +72,7 @@ func (b *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 	}
 	x.Status, x.AppID = wire.ExportScheduled, b.render.Channel(&c, v, c.Caller.Key).ID
 	if req.SingleUse {
-		if err := b.core.VersionFor(ctx, reservedCodesVersion); err != nil {
+		if err := b.core.Require(ctx, feature.ReservedExports); err != nil {
 			return nil, core.Replication(&c, err)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +24,7 @@ func (b *Bulk) selectUnassigned(ctx context.Context, c *core.Call, x *exportCont
 	case req.KeepCodes && (len(req.Parameters.Filters) > 0 || req.KeptID != ""):
 		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "reserves all unassigned codes of the campaign and cannot be combined with filters or kept_id")
 	}
-	if err := b.core.VersionFor(ctx, reservedCodesVersion); err != nil {
+	if err := b.core.Require(ctx, feature.ReservedExports); err != nil {
 		return core.Replication(c, err)
 	}
 	m, err := b.domain.FindCampaign(ctx, c, req.Parameters.CampaignID, core.RoleUser)
@@ -58,9 +59,6 @@ func (b *Bulk) describeExport(out *wire.Export, project uint32, x *exportContent
 		_, out.Kept = b.vouchers.ExportPurpose(v, m, x.Kept)
 	}
 }
-
-// reservedCodesVersion is the first log version in which all nodes can filter exports to unassigned codes.
-const reservedCodesVersion = 3
 
 func (b *Bulk) includesObject(x *exportContent, object []byte) (bool, error) {
 	if x.FreeOf == 0 && !x.Request.SingleUse {

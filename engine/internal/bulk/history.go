@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
@@ -30,7 +31,7 @@ func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportH
 	if err := b.authorizeHistoryImport(ctx, &c, opts.Map); err != nil {
 		return nil, err
 	}
-	if err := b.core.VersionFor(ctx, historyVersion(opts.Map)); err != nil {
+	if err := b.core.Require(ctx, historyFeature(opts.Map)); err != nil {
 		return nil, core.Replication(&c, err)
 	}
 	put, read, learned, err := b.spoolHistory(ctx, &c, opts, body)
@@ -78,17 +79,17 @@ func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call, entries
 	if !domain.CanGrantValue(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
-	return b.core.CheckWrite(c, historyVersion(entries))
+	return b.core.CheckWrite(c, historyFeature(entries))
 }
 
-// historyVersion returns the format that an import needs. Its mapping is saved, and an older node
+// historyFeature returns the feature that an import needs. Its mapping is saved, and an older node
 // would ignore the fields that it lacks.
-func historyVersion(entries []string) uint32 {
+func historyFeature(entries []string) feature.Feature {
 	if mapping.NeedsFormat6(entries) {
-		return catalog.Format6
+		return feature.TimeAndFeeMappings
 	}
 
-	return catalog.OrdersVersion
+	return feature.HistoryImports
 }
 
 // spoolHistory parses an upload and spools its orders. The report is valid even on error; learned

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
@@ -329,7 +330,7 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		target := b.campaignFor(p, campaign, row)
 		terms, err := b.checkRow(c, p, target, row)
 		if err == nil && row.PIN != "" {
-			err = b.core.CheckWrite(c, shard.PINVersion)
+			err = b.core.CheckWrite(c, feature.PINs)
 		}
 		r := b.domain.ResolveText(p, row.Code, nil)
 		var l shard.Look

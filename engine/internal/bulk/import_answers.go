@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/jobs"
@@ -24,8 +25,6 @@ var answerKind = core.DocumentKind{Kind: catalog.DocumentImportAnswer, Name: "im
 const (
 	// answersMax is a per-project limit, because every import loads all answers.
 	answersMax = 1000
-	// answersSince is the first log version that supports meanings and questions in jobs.
-	answersSince = 3
 )
 
 // ImportAnswers lists the project's saved answers to import questions.
@@ -107,7 +106,7 @@ func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 // that they do not support.
 func (b *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
 	if p.Reading != nil && len(p.Reading.Map) > 0 {
-		if err := b.core.RequireVersion(ctx, c, catalog.Format4); err != nil {
+		if err := b.core.RequireOrCheck(ctx, c, feature.RewritingMappings); err != nil {
 			return core.Replication(c, err)
 		}
 	}
@@ -115,7 +114,7 @@ func (b *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	if len(open)+len(p.There) == 0 && p.File == nil && !answered {
 		return nil
 	}
-	switch err := b.core.RequireVersion(ctx, c, answersSince); {
+	switch err := b.core.RequireOrCheck(ctx, c, feature.ImportAnswers); {
 	case err == nil:
 		file, corrected := p.File, p.Corrected
 		p.File, p.Corrected = nil, nil // questions have priority for the space

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,13 +17,13 @@ import (
 
 // checkKeepOptions checks keep_free_shipping and keep_sale_exclusion before the file is read.
 func (b *Bulk) checkKeepOptions(ctx context.Context, c core.Call, req *ImportRequest) error {
-	option, format := "keep_free_shipping", uint32(catalog.Format6)
+	option, need := "keep_free_shipping", feature.KeepFreeShipping
 
 	switch {
 	case req.KeepFreeShipping && (req.Campaign != "" || req.Create != nil):
 		return core.Field(&c, wire.KeyInvalidQueryParams, option, "cannot be combined with a campaign, because those codes need one of their own")
 	case req.KeepSaleExclusion:
-		option, format = "keep_sale_exclusion", catalog.Format7
+		option, need = "keep_sale_exclusion", feature.KeepSaleExclusion
 	case !req.KeepFreeShipping:
 		return nil
 	}
@@ -33,7 +34,7 @@ func (b *Bulk) checkKeepOptions(ctx context.Context, c core.Call, req *ImportReq
 
 	core.CallerState(&c.Caller).DryRun = req.DryRun
 
-	if err := b.core.RequireVersion(ctx, &c, format); err != nil {
+	if err := b.core.RequireOrCheck(ctx, &c, need); err != nil {
 		return core.Replication(&c, err)
 	}
 

@@ -18,6 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
@@ -124,7 +125,7 @@ func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: kind, Spool: name, Digest: digest, Total: total}}
 	opts := &jobs.ImportParams{Format: FormatCSV, Rows: total}
 	if kind == wire.AsyncVouchersMatchingDelete {
-		if err := b.core.VersionFor(ctx, shard.WithdrawVersion); err == nil {
+		if err := b.core.Require(ctx, feature.CodeWithdrawal); err == nil {
 			opts.Listed = true
 		} else if !errors.Is(err, core.ErrOlderNodes) {
 			// older nodes delete without withdrawing first

@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/messages"
@@ -167,7 +168,7 @@ func (b *Bulk) reconcileCall(ctx context.Context, project string, orderAmount in
 		listed.Former[i], _ = b.reports.ParseRedemptionID(id) // non-Scrip IDs are never looked up here
 	}
 	core.CallerState(&c.Caller).Reconciled = listed
-	return c, b.core.VersionFor(ctx, reports.FormerSince)
+	return c, b.core.Require(ctx, feature.Reconciliation)
 }
 
 // findKnown finds a redemption by ID or order, or returns nil.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,7 +37,7 @@ func (j *jobRunner) WriteProducts(ctx context.Context, job *catalog.Job, rows []
 		return done, nil
 	}
 
-	canItemize, err := j.e.core.HasVersion(ctx, &c, catalog.Format7)
+	canItemize, err := j.e.core.TryActivate(ctx, &c, feature.ItemizedProductAudit)
 	if err != nil {
 		return nil, err
 	}

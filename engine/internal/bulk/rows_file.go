@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -77,7 +78,7 @@ func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 		return err
 	}
 	if file.params.Variants {
-		if err := b.core.VersionFor(ctx, catalog.Format6); err != nil {
+		if err := b.core.Require(ctx, feature.InheritingVariants); err != nil {
 			return core.Replication(c, err)
 		}
 	}
@@ -119,7 +120,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: opts}).Meant(header))
 		list.BasicHeadersOnly = b.importsAsV150(c)
 	}
-	f.params.Variants = req.Kind == wire.AsyncProductsImport && b.core.AllowsVersion(catalog.Format6)
+	f.params.Variants = req.Kind == wire.AsyncProductsImport && b.core.Features().Has(feature.InheritingVariants)
 	file, err := b.Jobs.Runner.RowsWith(ctx, name, req.Kind, &f.params, func(row *jobs.Row) {
 		f.storedBytesMax += storedBytesMax(row)
 		if req.Format != FormatCSV {
@@ -156,7 +157,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	detection := mapping.Detection{Settings: map[string]string{}}
 	if req.Format == FormatCSV {
 		list.Ask(session, opts)
-		if b.core.CatLog.ActiveVersion() >= catalog.Format4 {
+		if b.core.ActiveFeatures().Has(feature.SkippedTotalRows) {
 			session.SkipTotal(last, opts)
 		}
 		if opts.Dates != "" || opts.Meanings != nil || opts.Map != nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,7 +38,7 @@ func (svc *Service) deleteCampaign(ctx context.Context, c core.Call, ref string,
 	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal,
 		Job: &catalog.NewJob{Kind: wire.AsyncCampaignDelete}}
 	if draftOnly {
-		if body.DraftOnly, err = svc.core.HasVersion(ctx, &c, catalog.Format4); err != nil {
+		if body.DraftOnly, err = svc.core.TryActivate(ctx, &c, feature.DraftOnlyDeletion); err != nil {
 			return nil, err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
@@ -45,7 +46,7 @@ func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *
 	}
 	card.Campaign = m.ID
 	// Older nodes would discount such lines and drop the field on the next update.
-	if err := svc.core.RequireVersion(ctx, c, catalog.OrdersVersion); err != nil {
+	if err := svc.core.RequireOrCheck(ctx, c, feature.CardSales); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	if core.CallerState(&c.Caller).DryRun {

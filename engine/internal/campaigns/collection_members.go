@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,7 +40,7 @@ func (svc *Service) tryReplaceProducts(ctx context.Context, c *core.Call, ref st
 	}
 
 	// Older nodes cache a list on the assumption that it never changes.
-	if err := svc.core.VersionFor(ctx, catalog.Format7); err != nil {
+	if err := svc.core.Require(ctx, feature.CollectionEdits); err != nil {
 		return nil, core.Replication(c, err)
 	}
 

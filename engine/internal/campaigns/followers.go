@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
@@ -164,7 +165,7 @@ func (svc *Service) checkCodeConditions(ctx context.Context, c *core.Call, store
 		return domain.ErrCannotFollowCodes(c, "rules")
 	}
 
-	if err := svc.core.RequireVersion(ctx, c, catalog.Format6); err != nil {
+	if err := svc.core.RequireOrCheck(ctx, c, feature.CodeConditions); err != nil {
 		return core.Replication(c, err)
 	}
 

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +38,7 @@ func (svc *Service) ApplyProjectDefaults(ctx context.Context, p *catalog.CreateP
 	if err != nil {
 		return err
 	}
-	active, err := svc.core.HasVersion(ctx, &core.Call{}, catalog.Format4)
+	active, err := svc.core.TryActivate(ctx, &core.Call{}, feature.Evaluation3)
 	if active {
 		p.Evaluation = wire.Evaluation3
 		p.QuestionsStop = true

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +20,7 @@ func (svc *Service) checkTierCapacity(ctx context.Context, c *core.Call, m *cata
 	// Before format 6, the limit counts every tier, and only the proposer checks it.
 	stored := svc.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentTier)
 	if stored+len(tiers) > catalog.LiveTiersMax {
-		switch countsLiveTiers, err := svc.core.HasVersion(ctx, c, catalog.Format6); {
+		switch countsLiveTiers, err := svc.core.TryActivate(ctx, c, feature.LiveQuotas); {
 		case err != nil:
 			return err
 		case !countsLiveTiers:

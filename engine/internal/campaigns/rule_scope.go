@@ -5,18 +5,15 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // A rule's applicable_to is stored among its conditions under promo.ScopeKey, but rendered
 // separately.
-
-// scopeSince is the first log version that supports scopes.
-const scopeSince = 3
 
 // splitRules separates stored rules from their scope, if any.
 func splitRules(stored wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
@@ -33,14 +30,14 @@ func splitRules(stored wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) 
 func (svc *Service) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
 	// EncodeRule reports malformed rules.
 	if compiled, err := promo.ReadRules(rules, promo.Message{}); err == nil && compiled.HasCurrencies() {
-		if err := svc.core.RequireVersion(ctx, c, catalog.Format4); err != nil {
+		if err := svc.core.RequireOrCheck(ctx, c, feature.RuleAmounts); err != nil {
 			return nil, core.Replication(c, err)
 		}
 	}
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
 	}
-	if err := svc.core.RequireVersion(ctx, c, scopeSince); err != nil {
+	if err := svc.core.RequireOrCheck(ctx, c, feature.RuleScopes); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	members := map[string]json.RawMessage{}

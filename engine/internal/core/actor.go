@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 )
 
 // A shard record's actor is an API key ordinal, a team member ordinal with catalog.ActorStaff, or
@@ -39,7 +40,7 @@ func SystemCall(project uint32) Call {
 // BeginAudit enables the audit log. A standalone node does so on its first change, a cluster once
 // its upgrade is finalized.
 func (co *Core) BeginAudit(ctx context.Context) {
-	if err := co.VersionFor(ctx, catalog.AuditVersion); err != nil && !errors.Is(err, ErrOlderNodes) {
+	if err := co.Require(ctx, feature.AuditLog); err != nil && !errors.Is(err, ErrOlderNodes) {
 		co.Log.Debug("failed to start the audit log", "error", err)
 	}
 }
@@ -50,7 +51,7 @@ func (co *Core) Actor(c *Call) uint32 {
 	if by := CallerState(&c.Caller).Actor; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) {
 		return by
 	}
-	if CallerState(&c.Caller).Session == 0 || co.CatLog.ActiveVersion() < catalog.AuditVersion {
+	if CallerState(&c.Caller).Session == 0 || !co.ActiveFeatures().Has(feature.AuditLog) {
 		return c.Caller.Key
 	}
 	if session := co.Catalog.View().Document(CallerState(&c.Caller).Session); session != nil {

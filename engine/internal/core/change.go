@@ -8,23 +8,24 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Change replicates a catalog command. An outcome other than OK is returned both in the reply and
-// as an error. A single server moves to format 6 if the command needs its room.
+// as an error. A single server activates feature.LiveQuotas if the command needs its room.
 func (co *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
 	format := catalog.Since(b)
-	if co.Catalog.View().ChangesProgram(b) && co.AllowsVersion(catalog.Format8) {
-		format = max(format, catalog.Format8) // earlier orders need the old version
+	if co.Catalog.View().ChangesProgram(b) && co.Features().Has(feature.LoyaltyVersions) {
+		format = max(format, feature.LoyaltyVersions.Format()) // earlier orders need the old version
 	}
 
 	reply, err := co.changeIn(ctx, format, h, b)
 
 	rejected, ok := errors.AsType[*OutcomeError](err)
-	if ok && rejected.quota != nil && rejected.quota.isRaisedByFormat6() && co.AllowsVersion(catalog.Format6) {
-		return co.changeIn(ctx, catalog.Format6, h, b)
+	if ok && rejected.quota != nil && rejected.quota.isRaisedByUpgrade() && co.Features().Has(feature.LiveQuotas) {
+		return co.changeIn(ctx, feature.LiveQuotas.Format(), h, b)
 	}
 
 	return reply, err
@@ -39,14 +40,14 @@ func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, 
 	if err := co.CheckLeaderTerm(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := co.VersionFor(ctx, version); err != nil {
+	if err := co.RequireFormat(ctx, version); err != nil {
 		return catalog.Reply{}, err
 	}
 	if err := co.Gate.Enter(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
 	defer co.Gate.Leave()
-	beforeFormat6 := co.CatLog.ActiveVersion() < catalog.Format6
+	beforeLiveQuotas := !co.ActiveFeatures().Has(feature.LiveQuotas)
 	ctx, span := tracing.Start(ctx, tracing.Commit)
 	r, _, err := co.CatLog.Propose(ctx, cmd)
 	tracing.End(span, err)
@@ -54,7 +55,7 @@ func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, 
 		return r, err
 	}
 	if r.Exceeded.Quota != "" {
-		return r, &OutcomeError{Outcome: r.Outcome, quota: &exceededQuota{r.Exceeded, beforeFormat6}}
+		return r, &OutcomeError{Outcome: r.Outcome, quota: &exceededQuota{r.Exceeded, beforeLiveQuotas}}
 	}
 	if r.Outcome != coupon.OK {
 		return r, &OutcomeError{Outcome: r.Outcome}

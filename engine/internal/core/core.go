@@ -33,6 +33,7 @@ type Core struct {
 	Shards    []*ShardGroup
 	upgrade   atomic.Pointer[UpgradeRecord] // nil while another node may still write it
 	products  atomic.Pointer[ProductRecord] // nil if the catalog had none at startup
+	members   atomic.Pointer[membership]    // see hasOtherNodesCached
 	Applied   Signal                        // notified after every shard entry
 	Freshness *CatalogFreshness             // nil on a standalone node
 	Gate      gate

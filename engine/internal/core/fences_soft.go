@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +17,7 @@ const unconfirmedChange = "A shard has not confirmed a pending change yet"
 
 // HasSoftFences reports whether this node is in a cluster that fences every change.
 func (co *Core) HasSoftFences() bool {
-	return !co.IsStandalone() && co.CatLog.ActiveVersion() >= catalog.Format6
+	return !co.IsStandalone() && co.ActiveFeatures().Has(feature.SoftFences)
 }
 
 // IsFenced reports whether a checkout can rely on fences instead of the barrier to read v.

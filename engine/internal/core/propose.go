@@ -56,7 +56,7 @@ func (co *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
 // verifyCommand returns an error if cmd is malformed or unreadable by older nodes.
 func (co *Core) verifyCommand(ctx context.Context, cmd []byte) error {
 	if need := shard.Since(cmd); need > 1 {
-		if err := co.VersionFor(ctx, need); err != nil {
+		if err := co.RequireFormat(ctx, need); err != nil {
 			return err
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,17 +31,17 @@ var quotaMessages = map[catalog.Quota]messages.Key{
 type exceededQuota struct {
 	catalog.QuotaUsage
 
-	// beforeFormat6 means that the quota counted products and the history too.
-	beforeFormat6 bool
+	// beforeLiveQuotas means that the quota counted products and the history too.
+	beforeLiveQuotas bool
 }
 
-// isRaisedByFormat6 reports whether the command may fit after an upgrade.
-func (q exceededQuota) isRaisedByFormat6() bool {
-	return q.beforeFormat6 && q.Quota != catalog.QuotaProjects && q.Quota != catalog.QuotaActiveJobs
+// isRaisedByUpgrade reports whether the command may fit after an upgrade.
+func (q exceededQuota) isRaisedByUpgrade() bool {
+	return q.beforeLiveQuotas && q.Quota != catalog.QuotaProjects && q.Quota != catalog.QuotaActiveJobs
 }
 
 func (q exceededQuota) wireError(c *Call) *wire.Error {
-	if q.isRaisedByFormat6() {
+	if q.isRaisedByUpgrade() {
 		return FailWith(c, wire.KeyCapacity, messages.LimitBeforeFinalize, string(q.Quota), strconv.FormatInt(q.Max, 10))
 	}
 
@@ -64,13 +65,14 @@ func (q exceededQuota) format(amount int64) string {
 }
 
 // Quotas returns the limits that a project's next command must meet. A single server has those of
-// format 6, because it moves to that format when it needs the room.
+// feature.LiveQuotas, because it activates them when it needs the room.
 func (co *Core) Quotas(v catalog.View, project uint32) []catalog.QuotaUsage {
-	if co.AllowsVersion(catalog.Format6) {
-		return v.Quotas(catalog.Format6, project)
+	format := feature.LiveQuotas.Format()
+	if co.Features().Has(feature.LiveQuotas) {
+		return v.Quotas(format, project)
 	}
 
-	return v.Quotas(catalog.Format5, project)
+	return v.Quotas(format-1, project)
 }
 
 // CheckRoom rejects work of several commands before the first, if it would exceed a quota. It reserves
@@ -80,7 +82,7 @@ func (co *Core) CheckRoom(c *Call, needed map[catalog.Quota]int64) error {
 		q.Used += needed[q.Quota]
 
 		if needed[q.Quota] > 0 && q.Used > q.Max {
-			return exceededQuota{q, !co.AllowsVersion(catalog.Format6)}.wireError(c)
+			return exceededQuota{q, !co.Features().Has(feature.LiveQuotas)}.wireError(c)
 		}
 	}
 
@@ -93,7 +95,7 @@ func (co *Core) CheckProductRoom(c *Call, count int, bytes int64) error {
 	const envelopeBytes = 200
 
 	countQuota, bytesQuota := catalog.QuotaProducts, catalog.QuotaProductBytes
-	if !co.AllowsVersion(catalog.Format6) {
+	if !co.Features().Has(feature.LiveQuotas) {
 		countQuota, bytesQuota = catalog.QuotaDocuments, catalog.QuotaBytes
 	}
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -12,13 +13,43 @@ import (
 // upgraded.
 var ErrOlderNodes = fmt.Errorf("%w: older nodes of the cluster could not read it. When all nodes are upgraded, run: scrip cluster finalize", raftstore.ErrNotProposed)
 
-// VersionFor ensures that the active log version is at least need. A single node raises it
-// automatically if it supports it. In a cluster an operator must, since it prevents downgrading.
-func (co *Core) VersionFor(ctx context.Context, need uint32) error {
+// Features returns the available features: those for which Require would succeed. It activates none.
+func (co *Core) Features() feature.Set {
+	if co.Standalone { // its log would not have opened in a newer format
+		return feature.UpTo(co.MaxLogVersion)
+	}
+
+	return co.clusterFeatures()
+}
+
+func (co *Core) clusterFeatures() feature.Set {
+	active := co.CatLog.ActiveVersion()
+	if active >= co.MaxLogVersion || co.hasOtherNodesCached() {
+		return feature.UpTo(active)
+	}
+
+	return feature.UpTo(co.MaxLogVersion)
+}
+
+// ActiveFeatures returns the features of the catalog's current format.
+func (co *Core) ActiveFeatures() feature.Set { return feature.UpTo(co.CatLog.ActiveVersion()) }
+
+// ActiveFeatures returns the features of the shard's current format, which can differ from the catalog's
+// during an activation.
+func (g *ShardGroup) ActiveFeatures() feature.Set { return feature.UpTo(g.Log.ActiveVersion()) }
+
+// Require ensures that f is active. A single node activates it automatically if it supports it. In a
+// cluster an operator must, since it prevents downgrading.
+func (co *Core) Require(ctx context.Context, f feature.Feature) error {
+	return co.RequireFormat(ctx, f.Format())
+}
+
+// RequireFormat is Require for a format that is derived from a command, as by catalog.Since.
+func (co *Core) RequireFormat(ctx context.Context, need uint32) error {
 	if need <= co.CatLog.ActiveVersion() {
 		return nil
 	}
-	if err := co.checkVersion(need); err != nil {
+	if err := co.checkFormat(need); err != nil {
 		return err
 	}
 	for _, g := range co.Groups() {
@@ -30,11 +61,8 @@ func (co *Core) VersionFor(ctx context.Context, need uint32) error {
 	return nil
 }
 
-// AllowsVersion reports whether VersionFor would succeed, and changes nothing.
-func (co *Core) AllowsVersion(need uint32) bool { return co.checkVersion(need) == nil }
-
-// checkVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
-func (co *Core) checkVersion(need uint32) error {
+// checkFormat returns ErrOlderNodes if RequireFormat would, and changes nothing.
+func (co *Core) checkFormat(need uint32) error {
 	if need > co.CatLog.ActiveVersion() && (co.hasOtherNodes() || need > co.MaxLogVersion) {
 		return ErrOlderNodes
 	}
@@ -44,10 +72,33 @@ func (co *Core) checkVersion(need uint32) error {
 // hasOtherNodes spares a standalone node the allocations of listing the members.
 func (co *Core) hasOtherNodes() bool { return !co.IsStandalone() && len(co.Host.Nodes()) > 1 }
 
-// HasVersion is VersionFor for callers that have a fallback: it reports false, not an error, while
+// membership is the result of hasOtherNodes at an index of the catalog's log.
+type membership struct {
+	index         uint64
+	hasOtherNodes bool
+}
+
+// hasOtherNodesCached spares the requests of an unfinalized cluster the cost of listing the members,
+// which change only with an entry in the catalog's log.
+func (co *Core) hasOtherNodesCached() bool {
+	index := co.CatLog.Applied() // before the members
+	if index == 0 {
+		return co.hasOtherNodes() // a joining node may learn them from a shard first
+	}
+
+	known := co.members.Load()
+	if known == nil || known.index != index {
+		known = &membership{index: index, hasOtherNodes: co.hasOtherNodes()}
+		co.members.Store(known)
+	}
+
+	return known.hasOtherNodes
+}
+
+// TryActivate is Require for callers that have a fallback: it reports false, not an error, while
 // older nodes remain.
-func (co *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, error) {
-	switch err := co.VersionFor(ctx, need); {
+func (co *Core) TryActivate(ctx context.Context, c *Call, f feature.Feature) (bool, error) {
+	switch err := co.Require(ctx, f); {
 	case errors.Is(err, ErrOlderNodes):
 		return false, nil
 	case err != nil:

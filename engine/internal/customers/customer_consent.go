@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -46,9 +47,6 @@ func (svc *Service) Consents(ctx context.Context, c core.Call) (*wire.Consents, 
 	return out, nil
 }
 
-// consentNamesSince is the first log version that supports display names in schemas.
-const consentNamesSince = 3
-
 // CheckConsentNames validates the display names of schema properties. They require an upgraded
 // cluster, because older nodes would not enforce such a schema.
 func (svc *Service) CheckConsentNames(ctx context.Context, c *core.Call, requested wire.Raw) error {
@@ -66,7 +64,7 @@ func (svc *Service) CheckConsentNames(ctx context.Context, c *core.Call, request
 		if _, err := domain.CompileDisplayNames(c, name, wire.Raw(p.Names)); err != nil {
 			return err
 		}
-		if err := svc.core.VersionFor(ctx, consentNamesSince); err != nil {
+		if err := svc.core.Require(ctx, feature.DisplayNames); err != nil {
 			return core.Replication(c, err)
 		}
 	}

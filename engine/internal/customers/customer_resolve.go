@@ -309,7 +309,7 @@ func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 
 // encryptedProfile is EncryptProfile with a size check.
 func encryptedProfile(c *core.Call, g *core.ShardGroup, buf []byte, key *[shard.DataKeyBytes]byte, requested *wire.Customer, former domain.MergedKeys) ([]byte, error) {
-	encrypted, err := domain.EncryptProfile(buf, g.Log.ActiveVersion(), key, requested, former)
+	encrypted, err := domain.EncryptProfile(buf, g.ActiveFeatures(), key, requested, former)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}

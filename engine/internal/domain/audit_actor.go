@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -141,7 +142,7 @@ const (
 
 // AppendActor adds the caller to a record's details, once every node supports the audit log.
 func (svc *Service) AppendActor(details []byte, c *core.Call) []byte {
-	if svc.core.CatLog.ActiveVersion() < catalog.AuditVersion {
+	if !svc.core.ActiveFeatures().Has(feature.AuditLog) {
 		return details
 	}
 	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, svc.core.Actor(c)))

@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/crypto/chacha20poly1305"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,9 +37,9 @@ type MergedKeys [][shard.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
 
-// EncryptProfile encrypts a profile for the given data format, reusing the memory of buf.
-func EncryptProfile(buf []byte, format uint32, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
-	aead, err := profileCipher(format, key)
+// EncryptProfile encrypts a profile for a shard with the given features, reusing the memory of buf.
+func EncryptProfile(buf []byte, active feature.Set, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
+	aead, err := profileCipher(active.Has(feature.ChaChaProfiles), key)
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +64,8 @@ func HasProfile(v *shard.CustomerView, c *wire.Customer) bool {
 }
 
 // profileCipher prefers ChaCha20, which has no key schedule to compute and allocate per customer.
-func profileCipher(format uint32, key *[shard.DataKeyBytes]byte) (cipher.AEAD, error) {
-	if format < catalog.Format4 {
+func profileCipher(useChaCha bool, key *[shard.DataKeyBytes]byte) (cipher.AEAD, error) {
+	if !useChaCha {
 		return newGCM(key)
 	}
 	return chacha20poly1305.New(key[:])
@@ -73,8 +73,8 @@ func profileCipher(format uint32, key *[shard.DataKeyBytes]byte) (cipher.AEAD, e
 
 // openProfile returns the plaintext of a profile of any format.
 func openProfile(v *shard.CustomerView) ([]byte, error) {
-	for _, format := range [...]uint32{catalog.Format4, catalog.Format4 - 1} {
-		aead, err := profileCipher(format, &v.DataKey)
+	for _, useChaCha := range [...]bool{true, false} {
+		aead, err := profileCipher(useChaCha, &v.DataKey)
 		if err != nil {
 			return nil, err
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,7 +14,7 @@ func TestProfileCiphers(t *testing.T) {
 	t.Parallel()
 	for format := uint32(1); format <= catalog.NewestVersion; format++ {
 		v := shard.CustomerView{DataKey: [shard.DataKeyBytes]byte{1, 2, 3}}
-		encrypted, err := EncryptProfile(nil, format, &v.DataKey, &wire.Customer{SourceID: "c1", Email: "c1@shop.example"}, nil)
+		encrypted, err := EncryptProfile(nil, feature.UpTo(format), &v.DataKey, &wire.Customer{SourceID: "c1", Email: "c1@shop.example"}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -27,8 +28,6 @@ import (
 // erased.
 
 const (
-	// metadataEncryptionVersion is the first log version that supports encrypted metadata.
-	metadataEncryptionVersion = 3
 	// EncryptedDetailsBytesMax leaves space in an order's details for the results of its codes.
 	EncryptedDetailsBytesMax = coupon.KeptBytesMax + coupon.KeptBytesMax/2
 )
@@ -36,7 +35,7 @@ const (
 var errMetadata = errors.New("failed to decrypt metadata")
 
 func (svc *Service) EncryptsMetadata() bool {
-	return svc.core.CatLog.ActiveVersion() >= metadataEncryptionVersion
+	return svc.core.ActiveFeatures().Has(feature.EncryptedMetadata)
 }
 
 // EnableMetadataEncryption activates encryption on a single node after an upgrade. A cluster activates it when
@@ -45,7 +44,7 @@ func (svc *Service) EnableMetadataEncryption(ctx context.Context) {
 	if svc.EncryptsMetadata() || svc.node.WaitsForOperator() {
 		return
 	}
-	if err := svc.core.VersionFor(ctx, metadataEncryptionVersion); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := svc.core.Require(ctx, feature.EncryptedMetadata); err != nil && !errors.Is(err, core.ErrOlderNodes) {
 		svc.core.Log.Debug("metadata strings are not encrypted yet", "error", err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,22 +38,22 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if err := svc.requireFormatOf(c, &d); err != nil {
+	if err := svc.requireFeatureOf(c, &d); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	return promo.AppendDiscount(nil, &d), nil
 }
 
-// requireFormatOf ensures that every node can read the discount. Commands carry discounts as opaque
+// requireFeatureOf ensures that every node can read the discount. Commands carry discounts as opaque
 // bytes, so their own versions do not cover this.
-func (svc *Service) requireFormatOf(c *core.Call, d *promo.Discount) error {
-	var format uint32
+func (svc *Service) requireFeatureOf(c *core.Call, d *promo.Discount) error {
+	var need feature.Feature
 
 	switch {
 	case d.Kind == promo.Unit && d.Currency != coupon.NoCurrency:
-		format = catalog.Format7
+		need = feature.FreeItemCurrencies
 	case d.NeedsFormat6():
-		format = catalog.Format6
+		need = feature.DiscountOptions
 	default:
 		return nil
 	}
@@ -61,7 +62,7 @@ func (svc *Service) requireFormatOf(c *core.Call, d *promo.Discount) error {
 	ctx, cancel := context.WithTimeout(context.Background(), coupon.CommandMillisMax*time.Millisecond)
 	defer cancel()
 
-	return svc.core.RequireVersion(ctx, c, format)
+	return svc.core.RequireOrCheck(ctx, c, need)
 }
 
 // EvaluationOf returns the evaluation version of a project's new discounts.

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -62,7 +62,7 @@ func NetCredit(rec *shard.Record) int64 {
 
 // RecordsDebt reports whether every node can store debt.
 func (svc *Service) RecordsDebt(ctx context.Context, c *core.Call) (bool, error) {
-	return svc.core.HasVersion(ctx, c, catalog.Format4)
+	return svc.core.TryActivate(ctx, c, feature.CardDebt)
 }
 
 // RepayFrom settles a card's debt from another card of the same holder and campaign. It is

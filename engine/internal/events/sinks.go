@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -189,7 +190,7 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 		}
 	}
 	if req.Pipeline.Or(false) {
-		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+		if err := e.core.Require(ctx, feature.SinkPipelines); err != nil {
 			return core.Replication(c, err)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -38,7 +39,7 @@ type streamDecision struct {
 
 // decideStream stores the operator's decision about the source's current stream in body.
 func (e *Events) decideStream(ctx context.Context, c *core.Call, d *catalog.Document, body *sourceBody, as string) error {
-	if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+	if err := e.core.Require(ctx, feature.SourceResumption); err != nil {
 		return core.Replication(c, err)
 	}
 	body.Resume = &streamDecision{Streams: e.sourceState(d).Streams, As: as}

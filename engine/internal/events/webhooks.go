@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
@@ -135,7 +136,7 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 		return err
 	}
 	if body.Redacted { // an older leader would send whole events
-		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+		if err := e.core.Require(ctx, feature.RedactedWebhooks); err != nil {
 			return core.Replication(c, err)
 		}
 	}

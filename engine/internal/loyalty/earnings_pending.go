@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -184,7 +184,7 @@ func (ly *Loyalty) proposeEarnedPending(ctx context.Context, c *core.Call, o *ea
 // entryToShare returns the entry of a full card that activates closest to by.from. It returns
 // errPendingFull before format 8, because older nodes would attribute the whole entry to one order.
 func (ly *Loyalty) entryToShare(ctx context.Context, c *core.Call, by *ruleEarnings, points int64) (coupon.ID, error) {
-	canShare, err := ly.core.HasVersion(ctx, c, catalog.Format8)
+	canShare, err := ly.core.TryActivate(ctx, c, feature.SharedPendingEntries)
 	if !canShare {
 		return coupon.ID{}, cmp.Or(err, errPendingFull)
 	}

@@ -6,13 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Coin rewards let members pay with points. Package redemption redeems them.
-
-// coinSince is the first log version that supports paying with points.
-const coinSince = 3
 
 // ratioMax bounds both terms of the exchange rate to prevent overflow.
 const ratioMax = 1_000_000_000
@@ -22,7 +20,7 @@ func paysWithPoints(q *wire.RewardParameters) bool {
 	return q != nil && q.Coin != nil && *q.Coin != wire.RewardCoin{}
 }
 
-// checkPayWithPoints requires coinSince, since older nodes would roll such redemptions back
+// checkPayWithPoints requires feature.PayingWithPoints, since older nodes would roll such redemptions back
 // differently.
 func (ly *Loyalty) checkPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
 	if !paysWithPoints(req.Parameters) {
@@ -31,7 +29,7 @@ func (ly *Loyalty) checkPayWithPoints(ctx context.Context, c *core.Call, req *wi
 	if err := ly.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}
-	if err := ly.core.VersionFor(ctx, coinSince); err != nil {
+	if err := ly.core.Require(ctx, feature.PayingWithPoints); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil

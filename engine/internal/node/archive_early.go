@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -114,7 +114,7 @@ func (n *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
 // ArchiveEarly archives the records up to a sequence regardless of their age. It returns
 // core.ErrOlderNodes until every node checks idempotency keys against the archive.
 func (n *Node) ArchiveEarly(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
-	if err := n.VersionFor(ctx, catalog.Format4); err != nil {
+	if err := n.Require(ctx, feature.EarlyArchiving); err != nil {
 		return err
 	}
 	began := time.Now()

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -24,9 +24,6 @@ import (
 //   - If it is running, it rejoins (watchMembership, Admit).
 
 const (
-	// noVoteVersion is the first active version that supports non-voters. Older nodes would promote
-	// them.
-	noVoteVersion = catalog.OrdersVersion
 	// nonVoterTimeout outlasts a restart but keeps the node list current.
 	nonVoterTimeout = time.Minute
 	// silentTime is the silence after which a node counts as unreachable: several heartbeats.
@@ -153,12 +150,12 @@ func (n *Nodes) signedOff(ctx context.Context, node string) error {
 	return n.mark(ctx, all[i], memberGone)
 }
 
-// checkCanJoin rejects a non-voter until the cluster supports them.
+// checkCanJoin rejects a non-voter until the cluster supports them. Older nodes would promote it.
 func (n *Nodes) checkCanJoin(ctx context.Context, peer MemberRecord) error {
 	if !peer.NoVote {
 		return nil
 	}
-	err := n.node.VersionFor(ctx, noVoteVersion)
+	err := n.node.Require(ctx, feature.NonVoters)
 	if errors.Is(err, core.ErrOlderNodes) {
 		return errors.New("the cluster does not support --no-vote yet: upgrade all nodes, then run scrip cluster finalize")
 	}

@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
@@ -221,7 +221,7 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 		return true, err
 	}
 
-	if err := ch.core.VersionFor(ctx, ch.format()); err != nil {
+	if err := ch.core.Require(ctx, ch.newestFeature()); err != nil {
 		return true, core.Replication(ch.call, err)
 	}
 
@@ -244,18 +244,22 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 	return true, ch.cancelCards(ctx, out)
 }
 
-// format returns the data format that the change's own fields need, or 0 for any.
-func (ch *change) format() uint32 {
+// newestFeature returns the newest feature that the change's own fields need.
+func (ch *change) newestFeature() feature.Feature {
 	switch {
-	case ch.statesRefund() || ch.keepsSale():
-		return catalog.Format8
+	case ch.statesRefund():
+		return feature.RefundAmounts
+	case ch.keepsSale():
+		return feature.RefundsWithoutRedemption
 	case len(ch.unlisted) > 0:
-		return catalog.Format7
-	case ch.recordsPayment || len(ch.originals()) > shard.ReplacedMaxOfFormat4:
-		return catalog.Format5
+		return feature.ChargedGifts
+	case ch.recordsPayment:
+		return feature.RecordedPayments
+	case len(ch.originals()) > shard.ReplacedMaxOfFormat4:
+		return feature.LargeOrders
 	}
 
-	return 0
+	return feature.None
 }
 
 // changeableUntil returns the end of the rollback window. It rejects an order that is past it, is

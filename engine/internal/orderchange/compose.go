@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -132,7 +132,7 @@ func (ch *change) settleGifts() {
 		ch.target = ledger.AsOrdered(ch.target)
 
 		added := ch.Held.Complete(ch.target)
-		if ch.core.AllowsVersion(catalog.Format7) {
+		if ch.core.Features().Has(feature.ChargedGifts) {
 			ch.unlisted = append(ch.unlisted, added...)
 		}
 	}

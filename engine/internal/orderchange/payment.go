@@ -3,7 +3,7 @@ package orderchange
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -44,7 +44,7 @@ func (ch *change) due(priced *redemption.Repricing) orderstate.AmountsDue {
 
 // statesRefund reports whether the change records its refund, which it does for a paid order.
 func (ch *change) statesRefund() bool {
-	return ch.cash.IsPaid && ch.core.AllowsVersion(catalog.Format8)
+	return ch.cash.IsPaid && ch.core.Features().Has(feature.RefundAmounts)
 }
 
 // beforeAndAfter returns the order as it was paid, and its new price. A change ends every redemption and

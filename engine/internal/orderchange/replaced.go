@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -169,7 +170,7 @@ func (rep *replaced) checkReplaceable() error {
 func (rep *replaced) keepsSale() bool {
 	isSale := rep.Order.IsPaid() || len(rep.empty) > 0
 
-	return isSale && rep.service.core.AllowsVersion(catalog.Format8)
+	return isSale && rep.service.core.Features().Has(feature.RefundsWithoutRedemption)
 }
 
 // originals returns the redemptions with which the rollback windows of the order began.

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -15,7 +16,7 @@ const windowPassedNotice = "Codes stay used and cards stay charged, because the 
 
 // stateRefundOfCancellation adds the refund to a write that cancels and rolls back a paid order.
 func (svc *Service) stateRefundOfCancellation(ctx context.Context, c *core.Call, p *catalog.Project, was *orderstate.ShopOrder, sale *shard.Sale) error {
-	if !sale.GivesBack || !svc.core.AllowsVersion(catalog.Format8) {
+	if !sale.GivesBack || !svc.core.Features().Has(feature.RefundAmounts) {
 		return nil
 	}
 
@@ -26,11 +27,11 @@ func (svc *Service) stateRefundOfCancellation(ctx context.Context, c *core.Call,
 
 	sale.Details = shard.AppendRefund(sale.Details, was.Name, refund.Value)
 
-	return svc.requireRefundFormat(ctx, c)
+	return svc.requireRefundAmounts(ctx, c)
 }
 
-func (svc *Service) requireRefundFormat(ctx context.Context, c *core.Call) error {
-	if err := svc.core.RequireVersion(ctx, c, catalog.Format8); err != nil {
+func (svc *Service) requireRefundAmounts(ctx context.Context, c *core.Call) error {
+	if err := svc.core.RequireOrCheck(ctx, c, feature.RefundAmounts); err != nil {
 		return core.Replication(c, err)
 	}
 

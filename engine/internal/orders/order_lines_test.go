@@ -137,7 +137,7 @@ func TestLinesAreCopiedBeforeFormat7(t *testing.T) {
 	w.create("o")
 	w.write("o", `{"status":"PAID"}`)
 	w.UpgradeTo(catalog.Format7)
-	w.OK(w.Core.VersionFor(t.Context(), catalog.Format7))
+	w.OK(w.Core.RequireFormat(t.Context(), catalog.Format7))
 	w.write("o", `{"status":"FULFILLED"}`)
 
 	if copies := w.copiesOfLines(); copies != 2 {

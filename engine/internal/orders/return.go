@@ -5,10 +5,10 @@ import (
 	"context"
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -185,7 +185,7 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err != nil {
 		return r.replayOr(err)
 	}
-	if err := r.Service.core.VersionFor(ctx, r.format()); err != nil {
+	if err := r.Service.core.Require(ctx, r.newestFeature()); err != nil {
 		return shard.Reply{}, core.Replication(r.Call, err)
 	}
 	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q)}
@@ -195,21 +195,22 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	return r.Service.proposeReversal(ctx, r.Call, r.Group, cmd)
 }
 
-// format returns the data format that the return needs, or 0 for any.
-func (r *ItemReturn) format() uint32 {
-	if r.statesRefund() {
-		return catalog.Format8
+// newestFeature returns the newest feature that the return needs.
+func (r *ItemReturn) newestFeature() feature.Feature {
+	switch {
+	case r.statesRefund():
+		return feature.RefundAmounts
+	case len(r.Sold.Children) > coupon.OrderRedemptionsMax:
+		return feature.LargeSales
+	case r.hasRecordedPayment():
+		return feature.RecordedPayments
+	case len(r.Sold.Children) > coupon.RedeemablesMax:
+		return feature.LargeOrders
+	case r.Sold.IsPaidWithPoints():
+		return feature.PointsRefunds
 	}
-	if len(r.Sold.Children) > coupon.OrderRedemptionsMax {
-		return catalog.Format7
-	}
-	if r.hasRecordedPayment() || len(r.Sold.Children) > coupon.RedeemablesMax {
-		return catalog.Format5
-	}
-	if r.Sold.IsPaidWithPoints() {
-		return catalog.Format4
-	}
-	return 0
+
+	return feature.None
 }
 
 // replayOr replays the key's receipt, if any, in place of an error that the first attempt may have

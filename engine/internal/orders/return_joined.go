@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -66,11 +66,11 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 
 // joinedMax returns the most redemptions that every node accepts in one return.
 func (r *ItemReturn) joinedMax() int {
-	if r.Service.core.AllowsVersion(catalog.Format7) {
+	if r.Service.core.Features().Has(feature.LargeSales) {
 		return ordersize.RedemptionsMax
 	}
 
-	if r.Service.core.AllowsVersion(catalog.Format5) {
+	if r.Service.core.Features().Has(feature.LargeOrders) {
 		return coupon.OrderRedemptionsMax
 	}
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -77,7 +77,7 @@ func (r *ItemReturn) appendPayment(details []byte, refund int64) []byte {
 }
 
 func (r *ItemReturn) statesRefund() bool {
-	return r.Sold.HasOrder && r.Service.core.AllowsVersion(catalog.Format8)
+	return r.Sold.HasOrder && r.Service.core.Features().Has(feature.RefundAmounts)
 }
 
 // appendRefund records the cash that the customer gets for the returned goods.

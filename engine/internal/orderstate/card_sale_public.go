@@ -3,6 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -23,7 +24,7 @@ func (svc *Service) hasWithheldCards(p *catalog.Project, o *ShopOrder) (bool, er
 	}
 
 	// A write raises no format, but the page's redemption has raised it where that is possible.
-	if svc.core.CatLog.ActiveVersion() < catalog.Format8 {
+	if !svc.core.ActiveFeatures().Has(feature.WithheldCards) {
 		return false, nil
 	}
 

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -46,7 +47,7 @@ func (svc *Service) EffectOfStatus(c *core.Call, p *catalog.Project) StatusEffec
 		return statusIsStored
 	case pays:
 		return statusIsIgnored // the caller would take a paid status in the response for a payment
-	case !svc.core.AllowsVersion(catalog.Format8):
+	case !svc.core.Features().Has(feature.ProvisionalStatus):
 		return statusIsIgnored // a write on an older node would inherit it
 	}
 
@@ -86,7 +87,7 @@ func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, request
 	}
 
 	couldBeInherited := status.Shown != OrderCreated || followsRequest
-	status.IsProvisional = couldBeInherited && !effect.decides() && svc.core.AllowsVersion(catalog.Format8)
+	status.IsProvisional = couldBeInherited && !effect.decides() && svc.core.Features().Has(feature.ProvisionalStatus)
 
 	return status
 }
@@ -103,7 +104,7 @@ func (svc *Service) StatusOfChange(c *core.Call, p *catalog.Project, requested, 
 		return recorded, "", err
 	}
 
-	if o.Sale != nil || !svc.core.AllowsVersion(catalog.Format8) {
+	if o.Sale != nil || !svc.core.Features().Has(feature.ProvisionalStatus) {
 		return RequestStatus{Shown: written}, written, nil
 	}
 

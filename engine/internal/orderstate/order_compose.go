@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -292,7 +293,7 @@ func (o *ShopOrder) TermsOf(rec *shard.Record) (t orderTerms, err error) {
 
 // OrderGuard returns shard.FlagOrderGuard, or zero while some node would ignore the flag.
 func (svc *Service) OrderGuard(ctx context.Context, c *core.Call) (uint16, error) {
-	if active, err := svc.core.HasVersion(ctx, c, catalog.Format4); !active {
+	if active, err := svc.core.TryActivate(ctx, c, feature.OrderGuard); !active {
 		return 0, err
 	}
 	return shard.FlagOrderGuard, nil

@@ -3,9 +3,9 @@ package orderstate
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -17,7 +17,7 @@ func (svc *Service) MarkCreatedPaid(ctx context.Context, c *core.Call, sale *sha
 		return nil
 	}
 
-	isStorable, err := svc.core.HasVersion(ctx, c, catalog.Format8)
+	isStorable, err := svc.core.TryActivate(ctx, c, feature.CreatedPaidEvent)
 	if isStorable {
 		sale.Details = shard.AppendDetail(sale.Details, shard.TagCreatedPaid, []byte{1})
 	}

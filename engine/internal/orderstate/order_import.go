@@ -3,9 +3,9 @@ package orderstate
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,7 +24,7 @@ func (svc *Service) MarkImported(ctx context.Context, c *core.Call, ch *OrderWri
 	case !requested:
 		return nil
 	}
-	if err := svc.core.RequireVersion(ctx, c, catalog.OrdersVersion); err != nil {
+	if err := svc.core.RequireOrCheck(ctx, c, feature.HistoryImports); err != nil {
 		return core.Replication(c, err)
 	}
 	placed := int64(ch.Req.CreatedAt.Or(0))

@@ -3,9 +3,9 @@ package orderstate
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 )
 
 // OtherOwner returns the customer whose erasure must cover copies of the order's lines and metadata. It
@@ -14,7 +14,7 @@ func (svc *Service) OtherOwner(o *ShopOrder, customer coupon.ID) (coupon.ID, err
 	owner, err := svc.owner(o)
 
 	isCovered := owner == coupon.ID{} || customer != coupon.ID{} && svc.domain.IsSameCustomer(customer, owner)
-	if err != nil || isCovered || !svc.core.AllowsVersion(catalog.Format8) {
+	if err != nil || isCovered || !svc.core.Features().Has(feature.ErasableCopies) {
 		return coupon.ID{}, err
 	}
 

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -30,9 +30,9 @@ const (
 
 var errPaymentRecord = fmt.Errorf("the payment of an order: %w", node.ErrHistory)
 
-// RecordsPayments reports whether every node can read recorded payments. Call Core.VersionFor before
+// RecordsPayments reports whether every node can read recorded payments. Call Core.Require before
 // writing one.
-func (svc *Service) RecordsPayments() bool { return svc.core.AllowsVersion(catalog.Format5) }
+func (svc *Service) RecordsPayments() bool { return svc.core.Features().Has(feature.RecordedPayments) }
 
 // RecordPayment adds the payment to a write that marks an order as paid.
 func (svc *Service) RecordPayment(ctx context.Context, c *core.Call, o *ShopOrder, sale *shard.Sale) error {
@@ -41,7 +41,7 @@ func (svc *Service) RecordPayment(ctx context.Context, c *core.Call, o *ShopOrde
 		return err
 	}
 
-	if err := svc.core.VersionFor(ctx, catalog.Format5); err != nil {
+	if err := svc.core.Require(ctx, feature.RecordedPayments); err != nil {
 		return core.Replication(c, err)
 	}
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -22,7 +22,7 @@ func (svc *Service) OpenSale(ctx context.Context, c *core.Call, order coupon.ID)
 		return err
 	}
 
-	if err := svc.core.VersionFor(ctx, catalog.Format8); err != nil {
+	if err := svc.core.Require(ctx, feature.RefundsWithoutRedemption); err != nil {
 		return core.Replication(c, err)
 	}
 

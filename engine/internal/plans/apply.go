@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -101,7 +102,7 @@ func emptyJob(c *core.Call) *catalog.PutJob {
 
 // acceptEmpty creates a job without a plan, which would displace one that can be undone.
 func (svc *Service) acceptEmpty(ctx context.Context, c *core.Call, r request) (*wire.Accepted, error) {
-	if err := svc.core.VersionFor(ctx, catalog.Format6); err != nil {
+	if err := svc.core.Require(ctx, feature.PromotionPlans); err != nil {
 		return nil, core.Replication(c, err)
 	}
 
@@ -145,8 +146,8 @@ func (svc *Service) apply(ctx context.Context, c *core.Call, id string) (*wire.A
 		return svc.replay(ctx, c, h.Request, err)
 	}
 
-	// Format 7 protects audit entries from those of the plan. A single node raises its format on demand.
-	if _, err := svc.core.HasVersion(ctx, c, catalog.Format7); err != nil {
+	// The plan's audit entries could otherwise displace those about access and money.
+	if _, err := svc.core.TryActivate(ctx, c, feature.ProtectedAuditEntries); err != nil {
 		return nil, err
 	}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,7 +37,7 @@ func (d *draft) tryBatches() catalog.PlanTrial {
 // applyBatches returns the job of the last batch, whose undo also reverts the others.
 func (d *draft) applyBatches(ctx context.Context, r request) (accepted *wire.Accepted, err error) {
 	// An older node would undo only the last batch.
-	canLink, err := d.core.HasVersion(ctx, d.call, catalog.Format7)
+	canLink, err := d.core.TryActivate(ctx, d.call, feature.LinkedPlanBatches)
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
@@ -89,11 +90,13 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 
 	plan := mapping.ReadPlan(file, mapping.PlanOptions{Map: u.Map, Saved: u.Saved, Currency: d.currency}, report)
 	d.preview.File, d.preview.FileNotes = report, report.Notes
-	d.learned, d.needsFormat8 = plan.Learned, plan.NeedsFormat8
+	d.learned = plan.Learned
 	u.Notes, u.Learned = report.Notes, plan.Learned
 
 	if plan.NeedsFormat8 {
-		if err := d.core.CheckWrite(d.call, catalog.Format8); err != nil {
+		d.needs = feature.PlanMappingConstants
+
+		if err := d.core.CheckWrite(d.call, d.needs); err != nil {
 			return err
 		}
 	}
@@ -102,8 +105,8 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 		return nil
 	}
 
-	if plan.IsPriceList && d.core.AllowsVersion(catalog.Format8) {
-		d.priceList, d.needsFormat8 = digestOf(sha256.Sum256(file), u.Map), true
+	if plan.IsPriceList && d.core.Features().Has(feature.PriceListOrder) {
+		d.priceList, d.needs = digestOf(sha256.Sum256(file), u.Map), feature.PriceListOrder
 	}
 
 	return d.addRows(ctx, plan)

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 )
 
 // fileNotePages keeps the notes about a file with its plan, since the approver does not get the file. It
@@ -15,7 +16,7 @@ func (d *draft) fileNotePages(ctx context.Context) ([]catalog.DocumentEntry, err
 		return nil, nil
 	}
 
-	if isStorable, err := d.core.HasVersion(ctx, d.call, catalog.Format8); !isStorable {
+	if isStorable, err := d.core.TryActivate(ctx, d.call, feature.PlanFileNotes); !isStorable {
 		return nil, err
 	}
 

@@ -18,7 +18,7 @@ const oneWeek = 7 * 24 * time.Hour
 
 func (s *teaShop) preferNewest() *teaShop {
 	s.Helper()
-	s.OK(s.Core.VersionFor(s.Context(), catalog.Format8))
+	s.OK(s.Core.RequireFormat(s.Context(), catalog.Format8))
 
 	update := &catalog.UpdateProject{Project: s.Call.Caller.Project, NewestPriceList: catalog.Set(true)}
 

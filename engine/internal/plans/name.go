@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,14 +20,14 @@ func (d *draft) setName(options *wire.PlanImport) error {
 		return core.Field(d.call, wire.KeyInvalidQueryParams, "name", fmt.Sprintf("is longer than %d bytes", nameBytesMax))
 	}
 
-	if name == "" && !d.core.AllowsVersion(catalog.Format7) {
+	if name == "" && !d.core.Features().Has(feature.PlanNamesAndPrices) {
 		return nil
 	}
 
 	fileName := options.FileName[:min(len(options.FileName), nameBytesMax)]
 	d.preview.Name = cmp.Or(name, singleLine(fileName))
 
-	return d.core.CheckWrite(d.call, catalog.Format7)
+	return d.core.CheckWrite(d.call, feature.PlanNamesAndPrices)
 }
 
 func singleLine(text string) string {

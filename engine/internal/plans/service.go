@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
@@ -61,7 +62,7 @@ func (svc *Service) authorize(ctx context.Context, c *core.Call) error {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot change promotions")
 	}
 
-	return svc.core.CheckWrite(c, catalog.Format6)
+	return svc.core.CheckWrite(c, feature.PromotionPlans)
 }
 
 // digestOf identifies values that have a JSON form.

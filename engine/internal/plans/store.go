@@ -221,10 +221,8 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 }
 
 func (d *draft) pages(ctx context.Context) ([]catalog.DocumentEntry, error) {
-	if d.needsFormat8 {
-		if err := d.core.VersionFor(ctx, catalog.Format8); err != nil {
-			return nil, core.Replication(d.call, err)
-		}
+	if err := d.core.Require(ctx, d.needs); err != nil {
+		return nil, core.Replication(d.call, err)
 	}
 
 	fileNotes, err := d.fileNotePages(ctx)

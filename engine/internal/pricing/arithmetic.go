@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,7 +14,7 @@ import (
 // has evaluation 3, no stored sale of the order has the older arithmetic, and all nodes can read the
 // allocation. Every later operation follows what the records show (promo.PricedByUnit).
 func (in *Input) PricesByUnit() bool {
-	if in.Order == nil || in.Purpose == ForImport || !in.Decoded.AllowsFormat(catalog.Format5) {
+	if in.Order == nil || in.Purpose == ForImport || !in.Features.Has(feature.UnitAllocation) {
 		return false
 	}
 
@@ -81,7 +81,7 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 // depends on them. A cart without catalog products has none.
 func (c *Cart) chooseTies() {
 	hasProducts := len(c.lines) > 0
-	if !hasProducts || !c.in.Decoded.AllowsFormat(catalog.Format7) || c.hasOlderTies() {
+	if !hasProducts || !c.in.Features.Has(feature.TiesBySource) || c.hasOlderTies() {
 		return
 	}
 

@@ -29,9 +29,6 @@ type Decoded interface {
 	// HasV150Pricing reports whether a project counts each variant as a product, and breaks ties by
 	// generated IDs.
 	HasV150Pricing(p *catalog.Project) bool
-
-	// AllowsFormat reports whether every node can read a data format.
-	AllowsFormat(format uint32) bool
 }
 
 // ZoneOf returns the time zone of a campaign, or the project's if that is nil.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 )
@@ -20,7 +20,7 @@ func (s screener) revise(p *Verdict) *promo.Discount {
 	in, change, offered := s.cart.in, s.cart.cartChange(), p.Selection.offer.Discount
 
 	mayJoin := in.selectsPromotions() && change.addsUnits() && p.mayGrow()
-	if !mayJoin || !offered.IsPerUnit() || !in.Decoded.AllowsFormat(catalog.Format7) {
+	if !mayJoin || !offered.IsPerUnit() || !in.Features.Has(feature.RevisedTerms) {
 		return nil
 	}
 

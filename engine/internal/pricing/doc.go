@@ -4,6 +4,8 @@
 // Result has a Verdict for each offer. Checkouts, quotes, reported sales and order changes differ only in
 // their input: each offer has an origin, which determines where its amount comes from.
 //
+// The input also has the available features, so a price never sees both sides of an upgrade.
+//
 // The package does no I/O and imports no service. Package promo has the arithmetic of one discount, and
 // package selection the stacking rules and the choice among promotions. The files in testdata show
 // examples.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/promo"
@@ -38,6 +39,7 @@ func (e example) input(t *testing.T) *Input {
 
 	in := &Input{Purpose: ForPayment, Partial: true, IsStacked: true, Stacking: &selection.Policy{StackingRules: &rules}, Order: new(wire.Order)}
 	in.View, in.Decoded = catalog.New().View(), emptyCatalog{}
+	in.Features = feature.UpTo(catalog.NewestVersion)
 	in.Project = &catalog.Project{Currency: "USD", Evaluation: wire.Evaluation3}
 	in.Now, in.Facts, in.Secret = exampleTime, guest{}, coupon.NewSecret([coupon.SecretBytes]byte{})
 
@@ -203,7 +205,6 @@ func (emptyCatalog) ZoneOf(*catalog.Project, *catalog.Campaign) *time.Location {
 func (emptyCatalog) RulesOf(*catalog.ValidationRule) *promo.Rules              { return nil }
 func (emptyCatalog) HasV150Pricing(*catalog.Project) bool                      { return false }
 func (emptyCatalog) IsLegacy(*catalog.Project) bool                            { return false }
-func (emptyCatalog) AllowsFormat(uint32) bool                                  { return true }
 
 // guest has no profile. No example has a rule on the customer, so pricing must not ask for one.
 type guest struct{ Facts }

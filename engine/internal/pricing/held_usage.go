@@ -158,9 +158,9 @@ func (h heldPricer) keepsPrice(p *Verdict, limits limitState) bool {
 // restorable returns what an offer may give the order after it has ended. Without a peak, it may spread its
 // current amount over more of the old units, as it could while it ran.
 func (h heldPricer) restorable(p *Verdict) int64 {
-	hasFormat6 := h.change.Terms.IsRecorded()
+	hasTerms := h.change.Terms.IsRecorded()
 
-	if p.Held.Peak.Total > 0 || !hasFormat6 || p.IsReported() || h.cart.cartChange().addsUnits() {
+	if p.Held.Peak.Total > 0 || !hasTerms || p.IsReported() || h.cart.cartChange().addsUnits() {
 		return p.Held.Peak.Total
 	}
 

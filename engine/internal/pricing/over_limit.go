@@ -3,8 +3,8 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
@@ -79,7 +79,7 @@ func reportedOverLimit(r *Result) (all ledger.OverLimits) {
 		}
 
 		amount := p.Report.Amount - redeemed.Taken()
-		if amount <= 0 || !r.Input.Decoded.AllowsFormat(catalog.Format7) {
+		if amount <= 0 || !r.Input.Features.Has(feature.OverLimitAmounts) {
 			continue
 		}
 

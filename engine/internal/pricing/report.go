@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,7 +38,7 @@ func reportQuote(in *Input, ws *Workspace, quote *Quote) *Result {
 	r.report = match
 	r.sortCodes()
 
-	if quote == in.Quote && in.Decoded.AllowsFormat(catalog.Format8) {
+	if quote == in.Quote && in.Features.Has(feature.UnquotedAmounts) {
 		r.Cart.quotedAmount = match.reservedOrder()
 	}
 

@@ -91,6 +91,7 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 		outcomes:  map[string]Outcome{},
 	}
 
+	t.input.Features = svc.core.Features()
 	t.input.Now, t.searchedAt = planned.Time(), max(planned.Time(), svc.core.Clock.UnixMilli())
 
 	// The shared index would keep every product that the contest compiles.

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -71,13 +72,13 @@ func (ld *loader) checkAutomaticAvailable() error {
 		return core.FieldWith(ld.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsNeedOneLog)
 	}
 
-	if !ld.Service.core.AllowsVersion(catalog.Format5) {
+	if !ld.features.Has(feature.AutomaticPromotions) {
 		return core.Replication(ld.Call, core.ErrOlderNodes)
 	}
 
 	// Not a server error, so that a shop can price the cart without the list.
-	if len(ld.req.Options.UnavailableGifts) > 0 && !ld.Service.core.AllowsVersion(catalog.Format6) {
-		return core.Field(ld.Call, wire.KeyNotSupported, unavailableGiftsOption, "needs format 6. When all nodes are upgraded, run: scrip cluster finalize")
+	if len(ld.req.Options.UnavailableGifts) > 0 && !ld.features.Has(feature.UnavailableGifts) {
+		return errFieldNeeds(ld.Call, unavailableGiftsOption, feature.UnavailableGifts)
 	}
 
 	return nil

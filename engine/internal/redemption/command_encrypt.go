@@ -6,10 +6,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -65,7 +65,7 @@ func (co *checkout) loadCopiesOwner(ctx context.Context) (err error) {
 		return nil
 	}
 
-	if err := co.Service.core.VersionFor(ctx, catalog.Format8); err != nil {
+	if err := co.Service.core.Require(ctx, feature.ErasableCopies); err != nil {
 		return core.Replication(co.Call, err)
 	}
 

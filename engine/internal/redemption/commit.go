@@ -5,11 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,8 +36,8 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 	if err := co.Service.core.CheckWritable(co.Call); err != nil {
 		return nil, err
 	}
-	if need := co.format(); need != 0 {
-		if err := co.Service.core.VersionFor(ctx, need); err != nil {
+	if need := co.newestFeature(); need != feature.None {
+		if err := co.Service.core.Require(ctx, need); err != nil {
 			return nil, core.Replication(co.Call, err)
 		}
 	}
@@ -74,65 +73,6 @@ func (co *checkout) encode(ctx context.Context, op operation) ([]byte, error) {
 	}
 
 	return cmd, co.chargeCardSales(ctx)
-}
-
-// format returns the data format that the body of the command needs, or 0 for any.
-func (co *checkout) format() uint32 {
-	if co.req.Order != nil && (co.orderStatus().IsProvisional || co.withholdsCards()) {
-		return catalog.Format8
-	}
-
-	if co.hasReportedFields() {
-		return catalog.Format8
-	}
-
-	hasNewTerms := co.result.Cart.TiesBySource || co.result.Cart.HasRevisions()
-	hasNewParts := len(co.result.OverLimit()) > 0 || slices.ContainsFunc(co.result.Applied, sharesUse)
-	hasNewFields := co.payment.isRequested || co.wantsGrowingHistory()
-	if hasNewTerms || hasNewParts || hasNewFields || co.exceedsOlderSize() {
-		return catalog.Format7
-	}
-	if co.result.Cart.Order.ByUnit {
-		return catalog.Format5
-	}
-	if co.needsFormat4() {
-		return catalog.Format4
-	}
-	return 0
-}
-
-// hasReportedFields reports whether the command of a report or change may have the fields of format 8.
-func (co *checkout) hasReportedFields() bool {
-	if !co.req.Sold && co.replaces == nil {
-		return false
-	}
-
-	hasUnquoted := slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool { return p.Unquoted > 0 })
-	hasExcess := len(co.result.OverLimit()) > 0 && co.recordsEveryReport()
-
-	return hasUnquoted || hasExcess || co.isEmptyReport
-}
-
-func (co *checkout) needsFormat4() bool {
-	hasTax := co.result.Cart.Completed != nil && orderstate.HasTax(co.result.Cart.Completed.Items)
-	replacesPoints := co.replaces != nil && co.replaces.IsPaidWithPoints()
-
-	return co.session.multiCapture || hasTax || replacesPoints
-}
-
-// exceedsOlderSize reports whether the command lists more offers than nodes before format 7 can read.
-func (co *checkout) exceedsOlderSize() bool {
-	if co.replaces == nil {
-		return len(co.result.Sequence) > coupon.OrderRedemptionsMax // a quote lists the skipped ones too
-	}
-
-	const olderReplacedMax = 3 * coupon.OrderRedemptionsMax
-
-	return len(co.result.Applied) > coupon.OrderRedemptionsMax || len(co.replaces.Offers) > olderReplacedMax
-}
-
-func sharesUse(p *pricing.Verdict) bool {
-	return slices.ContainsFunc(p.Use.Takes, func(t shard.Take) bool { return t.PerOrder })
 }
 
 // endCommit records the duration of a commit and converts its error.

@@ -3,9 +3,9 @@ package redemption
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -59,7 +59,7 @@ func (co *checkout) saveCustomer(ctx context.Context) error {
 func (ld *loader) customerFlag() uint16 {
 	wasFound := ld.Customer.ID != (coupon.ID{}) && ld.Customer.Missing == nil
 
-	if ld.isSpeculating() && wasFound && ld.Group.Log.ActiveVersion() >= catalog.Format5 {
+	if ld.isSpeculating() && wasFound && ld.Group.ActiveFeatures().Has(feature.CustomerGuard) {
 		return shard.FlagCustomerGuard
 	}
 

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -105,7 +105,7 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 		return nil
 	}
 	ld.orderHistory.loaded, ld.orderHistory.Past = true, promo.Past{}
-	ld.orderHistory.marksReductions = ld.Service.core.CatLog.ActiveVersion() >= catalog.Format7
+	ld.orderHistory.marksReductions = ld.Service.core.ActiveFeatures().Has(feature.GrowingHistory)
 	past := &ld.orderHistory.Past
 	ids := ld.customerIDs()
 	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(ids) == 0 {
@@ -230,9 +230,9 @@ func (ld *loader) historyMayGrow() bool {
 	return ld.orderHistory.marksReductions && ld.wantsGrowingHistory()
 }
 
-// wantsGrowingHistory is historyMayGrow for a single server that has yet to switch to format 7.
+// wantsGrowingHistory is historyMayGrow for a single server that has yet to activate the feature.
 func (ld *loader) wantsGrowingHistory() bool {
-	return ld.historyFlag() != 0 && ld.orderHistory.reachesBound() && ld.Service.core.AllowsVersion(catalog.Format7)
+	return ld.historyFlag() != 0 && ld.orderHistory.reachesBound() && ld.features.Has(feature.GrowingHistory)
 }
 
 // historyFlag makes the shard verify the history too.

@@ -106,7 +106,7 @@ func TestHistoryConflicts(t *testing.T) {
 			t.Parallel()
 
 			a := newStorefront(t).newSharedAccount()
-			a.OK(a.Core.VersionFor(t.Context(), catalog.Format7))
+			a.OK(a.Core.RequireFormat(t.Context(), catalog.Format7))
 
 			a.buy("paid")
 			a.write("paid", `"status":"PAID"`)
@@ -123,7 +123,7 @@ func TestSimultaneousFirstOrdersConflict(t *testing.T) {
 	t.Parallel()
 
 	a := newStorefront(t).newSharedAccount()
-	a.OK(a.Core.VersionFor(t.Context(), catalog.Format7))
+	a.OK(a.Core.RequireFormat(t.Context(), catalog.Format7))
 	a.Customer(fmt.Sprintf(`{"source_id":%q}`, a.name))
 
 	if !a.conflicts(func() { a.buy("first") }, onHistory("first_order", "$is", true)) {

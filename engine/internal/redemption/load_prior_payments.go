@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -111,12 +112,12 @@ func (in *requestState) hasGiftCard() bool {
 	return false
 }
 
-// OrdersEnabled reports whether every node supports OrdersVersion. A true result is cached.
+// OrdersEnabled reports whether every node supports feature.OncePerOrder. A true result is cached.
 func (svc *Service) OrdersEnabled(ctx context.Context) (bool, error) {
 	if svc.ordersSupported.Load() {
 		return true, nil
 	}
-	switch err := svc.core.VersionFor(ctx, catalog.OrdersVersion); {
+	switch err := svc.core.Require(ctx, feature.OncePerOrder); {
 	case errors.Is(err, core.ErrOlderNodes):
 		return false, nil
 	case err != nil:

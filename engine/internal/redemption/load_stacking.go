@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
@@ -23,7 +24,7 @@ func (ld *loader) loadStackingRules() {
 	if sold := ld.stackingProject(); sold != ld.Project {
 		ld.rules = new(domain.StackingPolicy(sold))
 	}
-	if ld.mayHaveTiers() && !ld.Service.core.AllowsVersion(catalog.Format7) {
+	if ld.mayHaveTiers() && !ld.features.Has(feature.SaleCountsOnce) {
 		ld.rules = new(*ld.rules)
 		ld.rules.SplitsSales = true
 	}

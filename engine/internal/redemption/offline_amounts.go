@@ -3,9 +3,9 @@ package redemption
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -27,13 +27,13 @@ func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable, tiersMax int
 	return nil
 }
 
-// offlineFormat returns the data format that an offline sale needs.
-func offlineFormat(redeemables []wire.Redeemable) uint32 {
+// offlineFeature returns the newest feature that an offline sale needs.
+func offlineFeature(redeemables []wire.Redeemable) feature.Feature {
 	if len(redeemables) > coupon.RedeemablesMax {
-		return catalog.Format5
+		return feature.LargeOrders
 	}
 
-	return offlineSalesVersion
+	return feature.OfflineSales
 }
 
 // checkSparseShares validates given.lines for an order of n lines. field is the redeemable's path.

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -19,7 +19,7 @@ import (
 // recordsEveryReport reports whether a report can be an empty selection, and can state a shard.Excess. Both need
 // a single log.
 func (in *requestState) recordsEveryReport() bool {
-	return len(in.Service.core.Shards) == 1 && in.Service.core.AllowsVersion(catalog.Format8)
+	return len(in.Service.core.Shards) == 1 && in.features.Has(feature.ReportsAsSales)
 }
 
 // checkNoRedeemables rejects a request without redeemables, unless it is a report that can be stored.

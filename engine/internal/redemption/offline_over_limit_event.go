@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +17,7 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 	if entry.Status != wire.BeyondOpen {
 		return nil
 	}
-	if active, err := svc.core.HasVersion(ctx, c, catalog.Format4); !active {
+	if active, err := svc.core.TryActivate(ctx, c, feature.OverLimitEvent); !active {
 		return err // v1.2.0 cannot render the event; the entry is still listed, logged and counted
 	}
 	own := core.SystemCall(p.Ordinal)

@@ -18,9 +18,6 @@ import (
 // mode, so no limit is exceeded (P2). There are three differences: a discount deducts the reported
 // amount, a card pays up to its balance, and the excess is recorded for review.
 
-// offlineSalesVersion is the first log version that supports the over-limit list.
-const offlineSalesVersion = 3
-
 // redeemOffline records a report. late is nil unless the report is that of a quote.
 func (svc *Service) redeemOffline(ctx context.Context, c *core.Call, req *wire.RedeemRequest, late *latePayment, out *wire.RedeemResponse) error {
 	again, err := svc.reportOfflineSale(ctx, c, req, late, out, true)
@@ -119,7 +116,7 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 	if err := r.Begin(ctx); err != nil {
 		return reply, err
 	}
-	if err := r.Service.core.VersionFor(ctx, offlineFormat(r.req.Redeemables)); err != nil {
+	if err := r.Service.core.Require(ctx, offlineFeature(r.req.Redeemables)); err != nil {
 		return reply, core.Replication(r.Call, err)
 	}
 	reply, err = r.run(ctx, r)
@@ -146,7 +143,7 @@ func (svc *Service) CheckOfflineChange(ctx context.Context, c *core.Call, req *w
 	if err := authorizeOfflineSale(c); err != nil {
 		return err
 	}
-	if err := svc.core.VersionFor(ctx, offlineFormat(req.Redeemables.Value)); err != nil {
+	if err := svc.core.Require(ctx, offlineFeature(req.Redeemables.Value)); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -13,10 +14,10 @@ import (
 // amendment reads the request's order and returns its next write, or nil if it needs none.
 type amendment func(context.Context) (*shard.Sale, error)
 
-// amendOrder writes the order after the request has taken effect. The write needs the given data format.
-func (co *checkout) amendOrder(ctx context.Context, format uint32, compose amendment) error {
+// amendOrder writes the order after the request has taken effect. The write needs the given feature.
+func (co *checkout) amendOrder(ctx context.Context, need feature.Feature, compose amendment) error {
 	for range domain.AttemptsMax {
-		switch outcome, err := co.tryAmendOrder(ctx, format, compose); {
+		switch outcome, err := co.tryAmendOrder(ctx, need, compose); {
 		case err != nil || outcome == coupon.OK:
 			return core.AfterCommit(co.Call, err)
 		case outcome != coupon.Stale && outcome != coupon.Reevaluate:
@@ -27,7 +28,7 @@ func (co *checkout) amendOrder(ctx context.Context, format uint32, compose amend
 	return core.AfterCommit(co.Call, co.errContended())
 }
 
-func (co *checkout) tryAmendOrder(ctx context.Context, format uint32, compose amendment) (coupon.Outcome, error) {
+func (co *checkout) tryAmendOrder(ctx context.Context, need feature.Feature, compose amendment) (coupon.Outcome, error) {
 	svc, c := co.Service, co.Call
 
 	slot := svc.core.Secret.Hash(co.Project.ID, coupon.DomainOrder, co.orderSourceID()).Slot()
@@ -39,7 +40,7 @@ func (co *checkout) tryAmendOrder(ctx context.Context, format uint32, compose am
 		return coupon.OK, err
 	}
 
-	if err := svc.core.VersionFor(ctx, format); err != nil {
+	if err := svc.core.Require(ctx, need); err != nil {
 		return coupon.OK, core.Replication(c, err)
 	}
 

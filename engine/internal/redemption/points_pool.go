@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -123,7 +124,7 @@ func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.Co
 
 // canTransfer is false, and points are not pooled, while the cluster has older nodes.
 func (svc *Service) canTransfer(ctx context.Context, c *core.Call) (bool, error) {
-	switch err := svc.core.VersionFor(ctx, shard.TransferVersion); {
+	switch err := svc.core.Require(ctx, feature.PooledPoints); {
 	case errors.Is(err, core.ErrOlderNodes):
 		return false, nil
 	case err != nil:

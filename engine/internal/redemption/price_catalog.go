@@ -49,8 +49,6 @@ func (d decodedCatalog) HasV150Pricing(p *catalog.Project) bool {
 	return d.svc.core.PricingCompatibilityOf(p) == core.ReleaseV150
 }
 
-func (d decodedCatalog) AllowsFormat(format uint32) bool { return d.svc.core.AllowsVersion(format) }
-
 // ItemAt resolves an order line for evaluating rules at a given time.
 func (svc *Service) ItemAt(project uint32, item *wire.OrderItem, at int64) promo.Item {
 	v := svc.core.Catalog.View()

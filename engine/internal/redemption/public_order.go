@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -110,7 +110,7 @@ func (r *Redemption) separateOrder(ctx context.Context) error {
 
 // withholdsCards reports whether the order's writes must record that its gift cards await confirmation.
 func (co *checkout) withholdsCards() bool {
-	return co.isPublic() && !co.quote && co.result.Cart.SellsCards() && co.Service.core.AllowsVersion(catalog.Format8)
+	return co.isPublic() && !co.quote && co.result.Cart.SellsCards() && co.features.Has(feature.WithheldCards)
 }
 
 // isPublic reports whether the caller is a public key.

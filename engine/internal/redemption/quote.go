@@ -3,8 +3,8 @@ package redemption
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -46,7 +46,7 @@ func (b *commandBuilder) attachQuote(q *shard.Order) {
 		return
 	}
 
-	b.scratch.quote = b.result.AppendQuote(b.scratch.quote[:0], b.Service.core.AllowsVersion(catalog.Format7))
+	b.scratch.quote = b.result.AppendQuote(b.scratch.quote[:0], b.features.Has(feature.ReportMatching))
 	q.Quote = b.scratch.quote
 }
 

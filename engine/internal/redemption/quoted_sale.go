@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -77,17 +77,11 @@ func (svc *Service) admitQuote(ctx context.Context, c *core.Call, req *wire.Rede
 		return core.Field(c, wire.KeyInvalidPayload, "quote", "needs the validation's order and options.automatic_promotions, without which it lists no offers")
 	}
 
-	return svc.requireFormat8(ctx, c, "quote")
-}
-
-// requireFormat8 rejects a field of the request until the upgrade is finalized. That is no server error,
-// so that a shop can send the request in an older form.
-func (svc *Service) requireFormat8(ctx context.Context, c *core.Call, field string) error {
-	if isActive, err := svc.core.HasVersion(ctx, c, catalog.Format8); isActive || err != nil {
+	if isActive, err := svc.core.TryActivate(ctx, c, feature.ReportsByQuote); isActive || err != nil {
 		return err
 	}
 
-	return core.Field(c, wire.KeyNotSupported, field, "needs format 8. When all nodes are upgraded, run: scrip cluster finalize")
+	return errFieldNeeds(c, "quote", feature.ReportsByQuote)
 }
 
 // redeemAsQuoted decides the request as a checkout. It returns a late payment, and leaves out unchanged,

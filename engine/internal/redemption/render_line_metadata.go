@@ -5,8 +5,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +22,7 @@ func (in *requestState) orderToRedact() *orderstate.ShopOrder {
 	}
 
 	// An older node would store a placeholder that is sent back, and lose the metadata.
-	if !in.Service.core.AllowsVersion(catalog.Format6) {
+	if !in.Service.core.Features().Has(feature.HiddenLineMetadata) {
 		return nil
 	}
 

@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
@@ -22,6 +23,9 @@ type requestState struct {
 	quote bool
 	// explains marks a quote whose checks are the response.
 	explains bool
+
+	// features are the available features. Each attempt reads them once, with its View.
+	features feature.Set
 
 	View    catalog.View
 	Project *catalog.Project

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -20,7 +20,7 @@ func (val validation) recordLateReservation(ctx context.Context) error {
 		return nil
 	}
 
-	return val.amendOrder(ctx, catalog.Format5, val.composeReservation)
+	return val.amendOrder(ctx, feature.RecordedPayments, val.composeReservation)
 }
 
 func (val validation) composeReservation(ctx context.Context) (*shard.Sale, error) {

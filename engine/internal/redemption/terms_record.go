@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
@@ -12,7 +12,7 @@ import (
 )
 
 // recordTerms encodes the terms that the command stores, in its record or its quote. It returns
-// errReload after switching a single server to format 6.
+// errReload after a single server has activated feature.SaleTerms.
 func (co *checkout) recordTerms(ctx context.Context) error {
 	ev := co.result
 
@@ -32,10 +32,10 @@ func (co *checkout) recordTerms(ctx context.Context) error {
 	return nil
 }
 
-// startRetention switches to format 6, unless the cluster is not finalized. The request must then be
-// loaded again, because an edit just before the switch has not retained the versions that it saw.
+// startRetention activates feature.SaleTerms, unless the cluster is not finalized. The request must
+// then be loaded again, because an edit just before has not retained the versions that it saw.
 func (co *checkout) startRetention(ctx context.Context) error {
-	if !co.Service.core.AllowsVersion(catalog.Format6) {
+	if !co.features.Has(feature.SaleTerms) {
 		return nil
 	}
 
@@ -43,7 +43,7 @@ func (co *checkout) startRetention(ctx context.Context) error {
 		return err
 	}
 
-	return reloadIf(co.Service.core.HasVersion(ctx, co.Call, catalog.Format6))
+	return reloadIf(co.Service.core.TryActivate(ctx, co.Call, feature.SaleTerms))
 }
 
 // loadSiblings loads the other tiers of the automatic campaigns whose tier the request names, as an

@@ -14,9 +14,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// FormerSince is the first log version that supports former IDs.
-const FormerSince = 3
-
 // RedemptionMatch is an existing redemption that matches a reconciliation entry.
 type RedemptionMatch struct {
 	*wire.Redemption

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,7 +30,7 @@ func (svc *Service) causeOf(ctx context.Context, c *core.Call, card *shard.CodeV
 	default:
 		return shard.CauseUnsaid, nil
 	}
-	switch err := svc.core.VersionFor(ctx, shard.CauseVersion); {
+	switch err := svc.core.Require(ctx, feature.BalanceCauses); {
 	case errors.Is(err, core.ErrOlderNodes):
 		return shard.CauseUnsaid, nil
 	case err != nil:

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,7 +54,7 @@ func (svc *Service) AuthorizePINWrite(ctx context.Context, c *core.Call, has boo
 	if !has {
 		return nil
 	}
-	if err := svc.core.RequireVersion(ctx, c, shard.PINVersion); err != nil {
+	if err := svc.core.RequireOrCheck(ctx, c, feature.PINs); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil
