@@ -13,7 +13,7 @@ const (
 // older nodes would stop at them.
 //
 // Since considers only the kind and header. Code that writes a new field, flag or tag of an
-// existing kind must call Core.VersionFor first.
+// existing kind must call Core.Require first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
 	case kind > lastKindOfFormat7:

@@ -15,7 +15,7 @@ var constants = regexp.MustCompile(`(?m)^(?:\s+|const )((?:Kind|Tag|Flag|Record|
 
 // Without it: somebody adds a field, a flag or a tag, and the first upgrade of a cluster ends its older
 // nodes. testdata/since/version1.txt has what the first version of the cluster knows, and the
-// others what is written only after Core.VersionFor has allowed that version.
+// others what is written only after Core.Require has allowed that version.
 func TestFormatAdditionsAreVersioned(t *testing.T) {
 	names := map[string]bool{}
 	files, err := filepath.Glob("*.go")
@@ -57,7 +57,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 	}
 	for name := range names {
 		if !slices.Contains(known, name) {
-			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.VersionFor(ctx, catalog.Format8) in the engine before it is written. Then add the name to testdata/since/version8.txt", name)
+			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.Require for a feature of format 8 in the engine before it is written. Then add the name to testdata/since/version8.txt", name)
 		}
 	}
 }

@@ -10,6 +10,7 @@
 //	L6 The terms in words_test.go are not used, and docs and UI text avoid those in terms_test.go.
 //	L7 The files, headings, names and metrics that the docs refer to exist.
 //	L8 An engine package exports only names that other packages use.
+//	L9 The engine names features, not format numbers.
 //
 // A comment that starts with "sleep:" or "order:" exempts a sleep or a map iteration and gives the
 // reason.

@@ -10,7 +10,7 @@ import (
 type Tag uint8
 
 const (
-	// Code that writes a new tag must call Core.VersionFor first (see Since) and reference records
+	// Code that writes a new tag must call Core.Require first (see Since) and reference records
 	// by ID (S17).
 
 	TagOrderSource   Tag = 1 // order.source_id
