@@ -4,10 +4,12 @@ import { MantineProvider } from '@mantine/core'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { createRootRoute, createRoute, createRouter, lazyRouteComponent, Link, Outlet, RouterProvider, type ErrorComponentProps } from '@tanstack/react-router'
 import { setNonce } from 'get-nonce'
+import { lazy } from 'react'
 import { createRoot } from 'react-dom/client'
 import { refetchOnReturn } from './api/refetch'
 import { projectPath, toLastProject } from './api/client'
 import { queries } from './api/queries'
+import { ApprovalPromptContext } from './approval-prompt'
 import { deferBlurDuringPress } from './deferred-blur'
 import { Account } from './pages/account'
 import type { CampaignSearch } from './pages/campaign-search'
@@ -19,10 +21,12 @@ import { Welcome } from './pages/welcome'
 import type { RedemptionFilters } from './pages/support/redemptions'
 import { Failed, PageHead } from './parts'
 import { guardDoubleSubmit } from './double-submit'
-import { SignedIn } from './session'
 import { Shell } from './shell'
+import { SignedIn } from './signed-in'
 import { I18nProvider, useText } from './text'
 import { theme } from './theme'
+
+const RequestApproval = lazy(() => import('./pages/approvals/request-approval'))
 
 const text = (value: unknown) => (typeof value === 'string' || typeof value === 'number' ? String(value) : '')
 const number = (value: unknown) => Math.max(1, Math.floor(Number(value)) || 1)
@@ -125,6 +129,12 @@ const host = document.getElementById('root')
 if (!host) throw new Error('the page has no place for the console')
 if (!toLastProject()) createRoot(host).render(
   <MantineProvider theme={theme} defaultColorScheme="auto" getStyleNonce={() => nonce}>
-    <I18nProvider><QueryClientProvider client={queries}><RouterProvider router={router} /></QueryClientProvider></I18nProvider>
+    <I18nProvider>
+      <QueryClientProvider client={queries}>
+        <ApprovalPromptContext value={RequestApproval}>
+          <RouterProvider router={router} />
+        </ApprovalPromptContext>
+      </QueryClientProvider>
+    </I18nProvider>
   </MantineProvider>,
 )

@@ -1,9 +1,9 @@
 import { Button, Skeleton } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { IconAlertTriangle, IconCheck, IconInfoCircle } from '@tabler/icons-react'
-import { lazy, useEffect, useState, type ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 import { isVersionConflict, RequestError } from './api/client'
-import { LazyBoundary } from './lazy-boundary'
+import { ApprovalPrompt } from './approval-prompt'
 import { useErrorDetails } from './server-message'
 import { useText } from './text'
 
@@ -60,8 +60,6 @@ export function Note({ tone = 'plain', action, children }: { tone?: Tone; action
   )
 }
 
-const RequestApproval = lazy(() => import('./pages/approvals/request-approval'))
-
 /**
  * Shows an error, its outcome and a remedy. kept replaces "no changes were made" after a partial
  * success. readAnew is called if an approval request hits a version conflict.
@@ -71,7 +69,10 @@ export function Failed({ error, again, kept, readAnew }: { error: unknown; again
   const errorDetails = useErrorDetails()
   const apiError = error instanceof RequestError ? error.answer : undefined
   const details = isVersionConflict(error) ? t.olderCopy : apiError?.validation_rule_id ? apiError.details : errorDetails(apiError) // rule messages are user text
-  if (error instanceof RequestError && apiError?.key === 'release_required' && error.request) return <LazyBoundary><RequestApproval key={apiError.request_id} refused={error} kept={kept} readAnew={readAnew} /></LazyBoundary>
+
+  const needsApproval = error instanceof RequestError && apiError?.key === 'release_required' && error.request
+  if (needsApproval) return <ApprovalPrompt refused={error} kept={kept} readAnew={readAnew} />
+
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
       <b>{apiError ? sentence(t.errors[apiError.key] ?? t.refusals[apiError.key] ?? apiError.message) : t.failed}</b> {apiError ? sentence(details) : error instanceof RequestError ? t.noAnswer : t.pageBroke}{' '}

@@ -1,9 +1,10 @@
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState, type ReactNode } from 'react'
-import { isVersionConflict, type RequestError } from '../../api/client'
+import { useState } from 'react'
+import { isVersionConflict } from '../../api/client'
 import * as approvals from '../../api/approvals'
+import type { ApprovalPromptProps } from '../../approval-prompt'
 import { ActionButton } from '../../confirm'
 import { Failed, Note } from '../../parts'
 import { useErrorDetails } from '../../server-message'
@@ -17,7 +18,7 @@ import { PendingCredit } from './pending-credit'
 const unsent = new Map<string, string>()
 
 /** Prompts for an approval request. It renders inside another form, so it is not a form itself. */
-export default function RequestApproval({ refused, kept, readAnew }: { refused: RequestError; kept?: ReactNode; readAnew?: (() => Promise<void>) | undefined }) {
+export default function RequestApproval({ refused, kept, readAnew }: ApprovalPromptProps) {
   const { t } = useText()
   const errorDetails = useErrorDetails()
   const url = refused.request?.url ?? ''
