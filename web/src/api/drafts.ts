@@ -1,5 +1,5 @@
-import { changesOf, codesOf, createOf, discountPatch, draftKey, kinds, type Amount, type Create, type Form } from '../pages/offers/form'
-import { reopened, unansweredIn } from '../pages/offers/unanswered'
+import { changesOf, codesOf, createOf, discountPatch, draftKey, kinds, type Amount, type Create, type Form } from '../offer-form/form'
+import { reopened, unansweredIn } from '../offer-form/unanswered'
 import { read as readCampaign, removeDraft } from './campaigns'
 import { withoutWaiting, change, quiet } from './mutation'
 import { api, unwrap, RequestError, type Campaign } from './client'

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { blank, withKind } = (await runnerImport('./src/pages/offers/form.ts', { logLevel: 'error' })).module
+const { blank, withKind } = (await runnerImport('./src/offer-form/form.ts', { logLevel: 'error' })).module
 
 test('an answer about uses does not go over to a kind of which it means something else', () => {
   const f = (uses, kind, want, was = 'shared') => assert.equal(withKind({ ...blank, uses, kind: was }, kind).uses, want)

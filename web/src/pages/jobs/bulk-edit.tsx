@@ -10,7 +10,7 @@ import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
 import { useProject } from '../../session'
 import { useText } from '../../text'
-import { readCount } from '../offers/form'
+import { readCount } from '../../offer-form/form'
 
 type Change = components['schemas']['MatchingChange']
 const actions = ['disable', 'enable', 'start', 'end', 'limit', 'delete'] as const

@@ -1,5 +1,5 @@
 import { root } from '../../api/client'
-import { codesOf, createOf, type Amount, type Form } from './form'
+import { codesOf, createOf, type Amount, type Form } from '../../offer-form/form'
 
 // Quotes a shell argument.
 const quoted = (text: string) => `'${text.replaceAll("'", `'\\''`)}'`

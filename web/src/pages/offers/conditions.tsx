@@ -14,7 +14,7 @@ import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { CurrencyAmounts } from './currency-amounts'
-import { minimumOrderOf, type Form } from './form'
+import { minimumOrderOf, type Form } from '../../offer-form/form'
 import type { StepProps } from './problems'
 import { RequiredCode } from './required-code'
 

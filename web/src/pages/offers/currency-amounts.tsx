@@ -1,7 +1,7 @@
 import { Button, CloseButton, NativeSelect, TextInput } from '@mantine/core'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
-import type { CurrencyAmount } from './offer-types'
+import type { CurrencyAmount } from '../../offer-form/offer-types'
 import './wizard.css'
 
 type Props = { label: string; help: string; rows: CurrencyAmount[]; error: string | undefined; onChange: (rows: CurrencyAmount[]) => void }

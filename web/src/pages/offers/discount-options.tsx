@@ -2,8 +2,8 @@ import { Checkbox } from '@mantine/core'
 import { useProject } from '../../session'
 import { useText } from '../../text'
 import { Choice } from './fields'
-import { canExcludeSaleItems } from './form'
-import { canCountSeparately } from './offer-types'
+import { canExcludeSaleItems } from '../../offer-form/form'
+import { canCountSeparately } from '../../offer-form/offer-types'
 import type { StepProps } from './problems'
 
 const countings = ['together', 'PRODUCT', 'SKU'] as const

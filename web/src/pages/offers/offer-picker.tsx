@@ -1,8 +1,8 @@
 import { IconBolt, IconDiscount, IconGift, IconGiftCard, IconPackages, IconRepeat, IconShoppingBagPlus, IconStar, IconTag, IconTruck, IconUsers } from '@tabler/icons-react'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { withOffer } from './form'
-import { offerTypes } from './offer-types'
+import { withOffer } from '../../offer-form/form'
+import { offerTypes } from '../../offer-form/offer-types'
 import type { StepProps } from './problems'
 import './wizard.css'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useFormat } from '../../format'
-import type { Form } from './form'
+import type { Form } from '../../offer-form/form'
 
 /** Notifies a form when the project's time zone changes. Unedited dates keep their instant. */
 export function useOtherZone(stored: Form, onOther: (moved: (form: Form) => Form) => void) {

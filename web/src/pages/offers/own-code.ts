@@ -3,7 +3,7 @@ import * as audit from '../../api/audit'
 import type { Campaign } from '../../api/client'
 import * as codes from '../../api/codes'
 import { usePermission, useSession } from '../../session'
-import { draftKey } from './form'
+import { draftKey } from '../../offer-form/form'
 import { hasSharedCode } from './terms'
 
 /**

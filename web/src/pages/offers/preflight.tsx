@@ -15,7 +15,7 @@ import { useText } from '../../text'
 import { asideButton } from '../../theme'
 import { endOf, wallAt } from '../../zone'
 import { Choice } from './fields'
-import type { Update } from './form'
+import type { Update } from '../../offer-form/form'
 import { billOf, type SampleBill } from './sample-bill'
 import { cityOf } from './summary'
 

@@ -1,8 +1,8 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { canBeCapped, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
-import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type CurrencyAmount } from './offer-types'
+import { canBeCapped, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from '../../offer-form/form'
+import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type CurrencyAmount } from '../../offer-form/offer-types'
 
 export type Problems = Partial<Record<keyof Form, string>>
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }

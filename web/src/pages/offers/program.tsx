@@ -11,8 +11,8 @@ import { useText } from '../../text'
 import { useApprovalLabels } from '../approvals/campaign'
 import { programOf } from '../programs/form'
 import { useFriendRules } from '../programs/friend-rules'
-import { namesOf, readCount, spendUnit, type Form } from './form'
-import { isProgramCampaign } from './offer-types'
+import { namesOf, readCount, spendUnit, type Form } from '../../offer-form/form'
+import { isProgramCampaign } from '../../offer-form/offer-types'
 
 /** Creates the program of a validated form. If launches need approval, its campaigns remain drafts. */
 export function useCreateProgram(onError: (e: Error) => unknown) {

@@ -1,7 +1,7 @@
 import { Checkbox, Stack } from '@mantine/core'
 import { useProject } from '../../session'
 import { useText } from '../../text'
-import { canBeSale } from './form'
+import { canBeSale } from '../../offer-form/form'
 import type { StepProps } from './problems'
 
 /** Where a promotion applies, and whether it is a sale. */

@@ -13,7 +13,7 @@ import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { raised, raiseOf, tightest } from '../live/progress'
 import { Outdates } from '../approvals/outdates'
-import { readCount } from './form'
+import { readCount } from '../../offer-form/form'
 import { versionOf, ReloadedNotice } from './reloaded'
 
 /** Raises the tightest limit, suggesting a value that lasts until the end date. */

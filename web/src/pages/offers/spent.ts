@@ -5,7 +5,7 @@ import type { Campaign } from '../../api/client'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { usesOf } from '../live/budget'
-import { readBudget, readCount, readTotalUses, type Form } from './form'
+import { readBudget, readCount, readTotalUses, type Form } from '../../offer-form/form'
 
 /** The amount that the edited campaign has spent. */
 export const Spent = createContext(0)

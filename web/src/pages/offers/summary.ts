@@ -4,9 +4,9 @@ import { discountOptions } from '../../cart/labels'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { instantOf, type Wall } from '../../zone'
-import { codesOf, discountOf, formOf, isPlain, isSale, spendUnit, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from './form'
+import { codesOf, discountOf, formOf, isPlain, isSale, spendUnit, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from '../../offer-form/form'
 import { useLimitLabels } from './limit-labels'
-import { hasScope, isProgram, offerLimits, toTargets } from './offer-types'
+import { hasScope, isProgram, offerLimits, toTargets } from '../../offer-form/offer-types'
 import { useConditions, useDates, useDiscountLabel, useProductNames } from './terms'
 
 /** Formats a date and time in the project's time zone. */

@@ -8,7 +8,7 @@ import { Failed, Note } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { CampaignPicker } from './campaign-picker'
-import { blank, isPlain, type Form } from './form'
+import { blank, isPlain, type Form } from '../../offer-form/form'
 
 const names = ['welcome', 'season', 'sorry', 'cart', 'cards'] as const
 

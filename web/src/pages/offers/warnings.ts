@@ -1,7 +1,7 @@
 import { dayOf, isDay } from '../../days'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
-import { maxDiscountOf, readBudget, readPrefix, type Form } from './form'
+import { maxDiscountOf, readBudget, readPrefix, type Form } from '../../offer-form/form'
 
 /** Returns warnings for valid but unusual input, shown at the field and before launch. */
 export function useFormWarnings(form: Form) {

@@ -13,7 +13,7 @@ import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { useApprovalLabels } from '../approvals/campaign'
 import { Choice } from '../offers/fields'
-import { readCount } from '../offers/form'
+import { readCount } from '../../offer-form/form'
 import { targetOption, useTargetName } from '../products/targets'
 
 /** Adds a discount code or a product to the rewards of a loyalty program. */

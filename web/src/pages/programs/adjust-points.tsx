@@ -8,7 +8,7 @@ import * as programs from '../../api/programs'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
-import { readCount } from '../offers/form'
+import { readCount } from '../../offer-form/form'
 import '../offers/offers.css'
 import { ReasonInput } from '../support/reason-input'
 

@@ -4,8 +4,17 @@ import type { components } from '../../api/schema'
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { changesOf, discountOf, formOf, namesOf, readCount, type Create, type Form, type Update } from '../offers/form'
-import { offerTypeOf } from '../offers/offer-types'
+import {
+  changesOf,
+  discountOf,
+  formOf,
+  namesOf,
+  readCount,
+  type Create,
+  type Form,
+  type Update,
+} from '../../offer-form/form'
+import { offerTypeOf } from '../../offer-form/offer-types'
 import { problemsOf, type Problems } from '../offers/problems'
 
 type Limit = components['schemas']['CampaignLimit']

@@ -2,7 +2,7 @@ import { useLookup } from '../../api/lookup'
 import { byId } from '../../api/rules'
 import { useFormat } from '../../format'
 import { useCommonRules } from '../offers/conditions'
-import { blank, type Form } from '../offers/form'
+import { blank, type Form } from '../../offer-form/form'
 import { usePlainRule } from '../offers/plain-rules'
 
 /** Converts between a referral program's conditions and its validation rules, given by ID. */

@@ -1,7 +1,7 @@
 import { useFormat } from '../../format'
 import { Section } from '../../parts'
 import { useText } from '../../text'
-import { readCount, spendUnit, type Form } from '../offers/form'
+import { readCount, spendUnit, type Form } from '../../offer-form/form'
 import { useDateTimeLabel, useSummary } from '../offers/summary'
 import { limitFields, maximumCost } from './form'
 

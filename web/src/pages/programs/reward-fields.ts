@@ -3,7 +3,7 @@ import type { Campaign } from '../../api/client'
 import * as programs from '../../api/programs'
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
-import { readCount } from '../offers/form'
+import { readCount } from '../../offer-form/form'
 import { hasSimpleDiscount } from './form'
 
 export type RewardField = {

@@ -12,7 +12,7 @@ import { usePermission, useProject } from '../../session'
 import { SettingsSection } from '../../settings-section'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
-import { readCount } from '../offers/form'
+import { readCount } from '../../offer-form/form'
 import '../offers/offers.css'
 
 type Rules = Project['stacking_rules']

@@ -3,8 +3,8 @@ import type { Campaign } from '../../api/client'
 import type { Tier, TierUpdate } from '../../api/promotions'
 import type { components } from '../../api/schema'
 import type { Formats } from '../../formats'
-import { createOf, discountOf, discountPatch, formOf, readCount, type Form } from '../offers/form'
-import { readPercent, targetKey, toTargets } from '../offers/offer-types'
+import { createOf, discountOf, discountPatch, formOf, readCount, type Form } from '../../offer-form/form'
+import { readPercent, targetKey, toTargets } from '../../offer-form/offer-types'
 
 type Discount = components['schemas']['Discount']
 type Target = components['schemas']['DiscountTarget']

@@ -1,5 +1,5 @@
 import { readInteger } from '../../formats'
-import type { Amount } from '../offers/form'
+import type { Amount } from '../../offer-form/form'
 
 /** The input type of a condition's values. */
 export type Kind = 'money' | 'count' | 'goods' | 'segments' | 'campaigns' | 'texts' | 'days' | 'yes'

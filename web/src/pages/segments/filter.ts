@@ -1,4 +1,4 @@
-import { readCount, type Amount } from '../offers/form'
+import { readCount, type Amount } from '../../offer-form/form'
 
 /** The supported segment criteria: customer field, operator and value format. */
 export const criteria = {

@@ -11,7 +11,7 @@ import { MoneyInput } from '../../money-input'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { dayAfter, instantOf, wallAt } from '../../zone'
-import { readCount } from '../offers/form'
+import { readCount } from '../../offer-form/form'
 import { ReasonInput } from './reason-input'
 
 type Props = { v: Voucher; onClose: () => void }

@@ -1,8 +1,8 @@
 // The wizard's offer types, and their conversion to and from the API's discounts and limits.
-import type { Campaign } from '../../api/client'
-import type { components } from '../../api/schema'
-import { isFreeShipping } from '../../cart/labels'
-import { readInteger, type Formats } from '../../formats'
+import type { Campaign } from '../api/client'
+import type { components } from '../api/schema'
+import { isFreeShipping } from '../cart/labels'
+import { readInteger, type Formats } from '../formats'
 
 type Schemas = components['schemas']
 type Discount = Schemas['Discount']

@@ -1,8 +1,8 @@
-import type { components } from '../../api/schema'
-import type { Campaign } from '../../api/client'
-import { readInteger, type Formats } from '../../formats'
-import { perOf, shippingUnit } from '../../cart/labels'
-import { endOf, instantOf, wallAt, type Wall } from '../../zone'
+import type { components } from '../api/schema'
+import type { Campaign } from '../api/client'
+import { readInteger, type Formats } from '../formats'
+import { perOf, shippingUnit } from '../cart/labels'
+import { endOf, instantOf, wallAt, type Wall } from '../zone'
 import {
   amountEffects, blankOffer, bundleOf, buyGetDiscount, canCountSeparately, giftDiscount, hasDiscountValue, hasScope, isProgram, limitFieldOf, offerFieldsOf, offerLimits, offerTypeOf,
   perUnitEffect, readPercent, setsPrice, toTargets, type CurrencyAmount, type OfferFields, type OfferType,
