@@ -1,6 +1,6 @@
 // Cards with a PIN: made in the console for a printer, typed and scanned at the till, freed by staff.
 import { readFile } from 'node:fs/promises'
-import { address, asks, examine, expect, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, scan, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -50,7 +50,7 @@ await test(async () => {
   for (const wrong of ['0001', '0002', '0003']) await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: code, pin: wrong }] })
   await type()
   await olga.getByText('The PIN is temporarily locked').waitFor()
-  await olga.keyboard.type(`${code}\n`) // as quick as a scanner
+  await scan(olga, code)
   await olga.getByText('Enter the sale total first.').waitFor()
 
   await olga.goto(`${address}/console/codes/${code}`)
