@@ -106,7 +106,8 @@ async function till(olga) {
   await scan(tim, 'SHIP-FREE')
   await tim.getByText('This free shipping code needs a sale with shipping').waitFor()
   await button('Continue without it').and(tim.locator(':focus')).waitFor()
-  const asked = new Promise((done) => tim.route('**/v1/products?*', done, { times: 1 }))
+  const isLookup = (url) => url.searchParams.get('identifier') === 'SHIP-FREE' // a stalled scan also starts a search
+  const asked = new Promise((done) => tim.route(isLookup, done, { times: 1 }))
   await scan(tim, 'SHIP-FREE')
   const held = await asked
   await tim.getByRole('heading', { name: 'Checking…' }).waitFor()

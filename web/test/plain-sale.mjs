@@ -86,8 +86,11 @@ async function recordsOnceDespiteALostResponse(till, admin) {
 
   await (await ringUp(till, ['JACKET'], '60.00')).click()
   await till.getByText('It won’t be recorded twice').waitFor()
-  await reconnect()
+
+  // Reconnecting first would let a retry finish the sale before the reload.
   await till.reload()
+  await till.getByText('It won’t be recorded twice').waitFor()
+  await reconnect()
 
   await heading(till, 'Sale recorded').waitFor()
   assert.equal((await ordersOf(admin)).length, before.length + 1)

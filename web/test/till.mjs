@@ -264,7 +264,7 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Clear cart' }).click()
 
   // By hand, without the mouse: a card pays a part.
-  await tim.keyboard.type('CARD-35')
+  await tim.keyboard.type('CARD-35', { delay: 100 })
   await tim.keyboard.press('Enter')
   await tim.getByLabel('Sale total').and(tim.locator(':focus')).waitFor()
   await tim.keyboard.type('42,50', { delay: 100 }) // as a hand does: quicker keys are a scanner's
@@ -290,7 +290,7 @@ await test(async () => {
   expect(`half a sum is asked about or announced: ${questions.length} questions`, questions.length === 1 && !/1\.[02]0/.test(String(await heard())))
   await tim.keyboard.type('0')
   await sum.blur()
-  await sum.focus()
+  await sum.click() // separates the typed key from the next scan, however soon that follows
   await tim.getByText('This amount is ambiguous.').waitFor()
   expect('a sum from before can be redeemed', (await redeem.count()) === 0 && (await tim.getByText(/(Amount|Balance) due/).count()) === 0)
   await examine(tim, 'unclear sum')
