@@ -14,10 +14,10 @@ const patience = Number(process.env.BROWSER_PATIENCE) || 180_000 // ms, for a ve
 let browser
 
 /** A browser of somebody's own. What its console complains of is wrong, and so is every request to another host. */
-export async function person(options = {}) {
+export async function person({ clockRate, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB', reducedMotion: 'reduce', ...options })
   context.setDefaultTimeout(patience)
-  await followServerClock(context)
+  await followServerClock(context, clockRate)
   const page = await context.newPage()
   const refused = /the server responded with a status of 40[134]|net::ERR_(FAILED|INTERNET_DISCONNECTED|CONNECTION_FAILED)/ // what a test provokes
   page.on('console', (m) => ['error', 'warning'].includes(m.type()) && !refused.test(m.text()) && wrong.push(`${page.url()}: ${m.text()}`))

@@ -1,5 +1,6 @@
 // Carts: at the till, on "Try a code" and in the check of a campaign.
 import { address, asks, examine, expect, go, nextCaller, owner, person, provoked, redeemButton, scan, test } from './browser.mjs'
+import { registerClockRate } from './clock.mjs'
 
 async function stock(olga) {
   const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
@@ -26,7 +27,7 @@ async function stock(olga) {
 
 async function till(olga) {
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'tim@shop.example', name: 'Tim', role: 'till' })
-  const tim = await person()
+  const tim = await person({ clockRate: registerClockRate })
   await tim.goto(`${address}/console/welcome#${token}`)
   await tim.getByLabel('New password').fill('another good password')
   await tim.getByRole('button', { name: 'Set password and sign in' }).click()

@@ -1,6 +1,7 @@
 // A cashier records carts without a code or promotion, in a shop that has no offers.
 import assert from 'node:assert/strict'
 import { address, asks, examine, owner, person, provoked, scan, test } from './browser.mjs'
+import { registerClockRate } from './clock.mjs'
 
 const button = (page, name) => page.getByRole('button', { name })
 const heading = (page, name) => page.getByRole('heading', { name })
@@ -13,7 +14,7 @@ async function openRegister(admin) {
 
   const cashier = { email: 'tim@shop.example', name: 'Tim', role: 'till' }
   const { token } = await asks(admin, 'POST', '/staff/v1/members', cashier)
-  const till = await person()
+  const till = await person({ clockRate: registerClockRate })
 
   await till.goto(`${address}/console/welcome#${token}`)
   await till.getByLabel('New password').fill('correct horse battery')

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encode } from 'uqr'
 import { address, asks, examine, expect, listen, owner, person, redeemButton, scan, test, typeThrough } from './browser.mjs'
+import { registerClockRate } from './clock.mjs'
 
 /** A film of a QR code, for the browser's camera. */
 function film(file, text) {
@@ -49,7 +50,7 @@ await test(async () => {
   const uses = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).redemption.redeemed_quantity
 
   // Tim is new. His scanner is set to a German keyboard, and then to his own.
-  const tim = await person({ permissions: ['camera'] })
+  const tim = await person({ permissions: ['camera'], clockRate: registerClockRate })
   await tim.goto(`${address}/console/welcome#${token}`)
   await tim.getByLabel('New password').fill('another good password')
   await tim.getByRole('button', { name: 'Set password and sign in' }).click()
