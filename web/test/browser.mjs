@@ -9,7 +9,7 @@ import { followServerClock } from './clock.mjs'
 export const [address, link] = process.argv.slice(2)
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const wrong = []
-const patience = Number(process.env.BROWSER_PATIENCE) || 180_000 // ms, for a very busy machine; no verdict depends on it
+export const patience = Number(process.env.BROWSER_PATIENCE) || 180_000 // ms, for a very busy machine; no verdict depends on it
 
 let browser
 
@@ -49,14 +49,27 @@ export async function asks(page, method, path, body, project) {
   return answer.status() === 204 ? undefined : answer.json()
 }
 
-/** Polls a campaign until a background worker has added a matching code. */
-export async function issuedCode(page, campaign, matches = () => true) {
-  for (let attempt = 0; attempt < 2000; attempt++) {
-    const code = (await asks(page, 'GET', `/v1/vouchers?campaign=${encodeURIComponent(campaign)}`)).vouchers.find(matches)?.code
-    if (code) return code
+/** Returns the first truthy result of read. Playwright's waitForFunction calls an async function only once. */
+export async function eventually(what, read) {
+  const deadline = Date.now() + patience
+
+  while (Date.now() < deadline) {
+    const result = await read()
+    if (result) return result
+
     await new Promise((done) => setTimeout(done, 50))
   }
-  throw new Error(`no code in ${campaign}`)
+
+  throw new Error(`timed out waiting for ${what}`)
+}
+
+/** Polls a campaign until a background worker has added a matching code. */
+export function issuedCode(page, campaign, matches = () => true) {
+  return eventually(`a code in ${campaign}`, async () => {
+    const { vouchers } = await asks(page, 'GET', `/v1/vouchers?campaign=${encodeURIComponent(campaign)}`)
+
+    return vouchers.find(matches)?.code
+  })
 }
 
 /** Opens a page from the sidebar, through its section if that is collapsed. */

@@ -1,11 +1,19 @@
 // The page of a shop's customers, as they use it on their phones, and in a frame of the shop.
 import { createServer } from 'node:http'
-import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
+import { address, asks, eventually, examine, expect, owner, patience, person, provoked, test } from './browser.mjs'
 import { followServerClock, serverNow } from './clock.mjs'
 
 const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true, timezoneId: 'Asia/Tokyo' } // the shop is on UTC
 /** Noon in the customer's time zone, the given number of days from today. */
 const noonIn = (days) => `${new Date(serverNow() + (9 + 24 * days) * 3_600_000).toISOString().slice(0, 10)}T12:00:00+09:00`
+
+/** Runs in the page, and reports whether the service worker has cached its scripts and styles. */
+async function isCached() {
+  const assets = document.querySelectorAll('script[src], link[rel=modulepreload], link[rel=stylesheet]')
+  const cached = await Promise.all([...assets].map((asset) => caches.match(asset.src ?? asset.href)))
+
+  return cached.every(Boolean)
+}
 
 await test(async () => {
   const olga = await owner()
@@ -78,7 +86,7 @@ await test(async () => {
   expect('the QR code is too small for a scanner', size !== null && size.width > 200)
 
   // Without network, and after the page was closed, the code is still there.
-  await ann.waitForFunction(async () => (await (await caches.open('scrip-my')).keys()).length > 3)
+  await eventually('the offline cache', () => ann.evaluate(isCached))
   await ann.context().setOffline(true)
   await ann.close()
   const later = await ann.context().newPage()
@@ -198,6 +206,7 @@ await test(async () => {
   shop.unref() // a test that fails ends, too
   const shopAt = `http://localhost:${shop.address().port}` // another site than 127.0.0.1
   const bob = await eve.context().browser().newContext({ locale: 'en-GB' })
+  bob.setDefaultTimeout(patience)
   await followServerClock(bob)
   const visit = await bob.newPage()
   const refused = visit.waitForEvent('console', (m) => m.text().includes('frame-ancestors'))
