@@ -72,6 +72,11 @@ export function issuedCode(page, campaign, matches = () => true) {
   })
 }
 
+/** Waits until lists, totals and search include every acknowledged change, as this report does. */
+export async function listsCurrent(page) {
+  await asks(page, 'GET', '/v1/discount-costs')
+}
+
 /** Opens a page from the sidebar, through its section if that is collapsed. */
 export async function go(page, name) {
   const link = page.locator('aside nav').getByRole('link', { name, exact: true, includeHidden: true })

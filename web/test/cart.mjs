@@ -1,5 +1,5 @@
 // Carts: at the till, on "Try a code" and in the check of a campaign.
-import { address, asks, examine, expect, go, nextCaller, owner, person, provoked, redeemButton, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, go, listsCurrent, nextCaller, owner, person, provoked, redeemButton, scan, test } from './browser.mjs'
 import { registerClockRate } from './clock.mjs'
 
 async function stock(olga) {
@@ -56,6 +56,7 @@ async function till(olga) {
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await tim.locator('.worth').getByText(/55\.58/).waitFor()
   expect('the card has not paid', (await voucher('CARD-3TVA')).gift.balance === 0)
+  await listsCurrent(olga)
   expect('the sale is not paid', (await asks(olga, 'GET', '/v1/orders?limit=1')).orders[0].status === 'PAID')
   await tim.getByText('Return an item').click()
   await button('Return 1 × Trail boots').click()
@@ -370,6 +371,7 @@ async function tooLarge(olga) {
 async function cameBack(olga) {
   const { redemptions: [paid] } = await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'CARD-3TVA' }], customer: { source_id: 'jw2' }, order: { source_id: '10590', items: [{ source_id: 'woolly', related_object: 'product' }] } })
   await asks(olga, 'POST', `/v1/redemptions/${paid.id}/returns`, { items: [{ line: 0 }], reason: 'They itch' })
+  await listsCurrent(olga)
   await olga.keyboard.press('Control+k')
   await olga.getByRole('dialog').getByRole('combobox').fill('3TVA')
   await olga.getByRole('option', { name: /^Order 10590 US\$12\.90/ }).waitFor()

@@ -1,6 +1,6 @@
 // A shop moves in with the list of its old system: nothing is created before somebody has seen what it would be.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, go, opened, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, go, listsCurrent, opened, owner, test } from './browser.mjs'
 
 const list = [
   'code,voucher_type,value,gift_balance,expiration_date',
@@ -130,6 +130,7 @@ await test(async () => {
   await olga.getByRole('cell', { name: '3 Apr 2031' }).first().waitFor()
   await olga.getByText('The code appears twice in the file').waitFor()
   await examine(olga, 'dry run')
+  await listsCurrent(olga)
   expect('the dry run has created something', (await asks(olga, 'GET', '/v1/vouchers?search=OLD-CARD')).total === 0)
 
   await olga.getByRole('button', { name: 'Create 3 codes' }).focus()
@@ -171,6 +172,7 @@ await test(async () => {
   await olga.getByRole('dialog').getByRole('button', { name: 'Undo' }).click()
   await olga.getByRole('heading', { name: /^Delete codes/ }).waitFor()
   await olga.getByText('Partially completed').waitFor()
+  await listsCurrent(olga)
   expect('the cards are still there', (await asks(olga, 'GET', '/v1/vouchers?search=OLD-CARD')).total === 0)
   expect('a used code is gone', (await asks(olga, 'GET', '/v1/vouchers/OLD-TEN')).code === 'OLD-TEN')
 
@@ -195,6 +197,7 @@ await test(async () => {
   // All codes that a list shows: counted before, changed by a job, and put back. By keyboard alone.
   const code = (n) => asks(olga, 'GET', `/v1/vouchers/MANY-${n}`)
   for (const n of [1, 2, 3]) await asks(olga, 'POST', `/v1/vouchers/MANY-${n}`, { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 } })
+  await listsCurrent(olga)
   await olga.goto(`${address}/console/codes?q=MANY-`)
   await olga.getByRole('button', { name: 'Bulk edit' }).press('Enter')
   await examine(olga, 'change all')
@@ -241,6 +244,7 @@ await test(async () => {
   await more.getByLabel('Number of codes').fill('1,500')
   await more.getByLabel('Number of codes').press('Enter')
   await olga.getByText('All items were processed.').waitFor()
+  await listsCurrent(olga)
   expect(`${await inPosters()} codes are made`, (await inPosters()) === 1500)
   await olga.goto(`${address}/console/campaigns/${poster.id}?tab=codes`)
   await olga.getByRole('button', { name: 'Add codes' }).press('Enter')
@@ -252,6 +256,7 @@ await test(async () => {
   await examine(olga, 'more codes, checked')
   await more.getByRole('button', { name: 'Create 2 codes' }).press('Enter')
   await olga.getByRole('heading', { name: /^Import codes\s*Completed$/ }).waitFor()
+  await listsCurrent(olga)
   expect('the codes of the list are not in the campaign', (await inPosters()) === 1502 && (await asks(olga, 'GET', '/v1/vouchers/WALL-2')).campaign_id === poster.id)
 
   // A filter has a name, and is found again from any page of the list.

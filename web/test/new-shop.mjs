@@ -1,6 +1,6 @@
 // An empty server becomes a shop that sells in euros at a listed price, by following the console's links.
 import assert from 'node:assert/strict'
-import { address, asks, examine, go, owner, person, scan, settler, test } from './browser.mjs'
+import { address, asks, examine, go, listsCurrent, owner, person, scan, settler, test } from './browser.mjs'
 
 const catalog = `Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Price
 shirt,Shirt,Size,S,SH-S,10.00
@@ -124,6 +124,7 @@ async function sell(admin) {
   await press(admin, 'Redeem and collect €13.00')
 
   const number = await admin.locator('.sale-number dd').innerText()
+  await listsCurrent(admin)
   const [order] = (await asks(admin, 'GET', '/v1/orders')).orders
   assert.deepEqual([order.status, order.currency, order.total_amount], ['PAID', 'EUR', 1300])
 

@@ -1,6 +1,6 @@
 // Creates each offer type in the console, redeems it and checks the total. See also programs.mjs.
 import assert from 'node:assert/strict'
-import { address, asks, issuedCode, opened, owner, person, provoked, scan, test } from './browser.mjs'
+import { address, asks, issuedCode, listsCurrent, opened, owner, person, provoked, scan, test } from './browser.mjs'
 import { serverNow } from './clock.mjs'
 
 const prices = { camera: 40000, lens: 10000, film: 500, strap: 1000, cloth: 200, case: 800 }
@@ -250,6 +250,7 @@ async function pointOfSale(card) {
   await till.getByRole('heading', { name: 'Valid' }).waitFor()
   await redeemAndUndo('270.00')
   assert.equal((await api('GET', `vouchers/${card}`)).gift.balance, 5000)
+  await listsCurrent(page)
   const { redemptions } = await api('GET', 'campaigns/Cameras/summary')
   assert.deepEqual([redemptions.total_succeeded, redemptions.total_rolled_back], [2, 2])
   await till.close()

@@ -1,12 +1,17 @@
 // A cashier records carts without a code or promotion, in a shop that has no offers.
 import assert from 'node:assert/strict'
-import { address, asks, examine, owner, person, provoked, scan, test } from './browser.mjs'
+import { address, asks, examine, listsCurrent, owner, person, provoked, scan, test } from './browser.mjs'
 import { registerClockRate } from './clock.mjs'
 
 const button = (page, name) => page.getByRole('button', { name })
 const heading = (page, name) => page.getByRole('heading', { name })
-const ordersOf = async (admin) => (await asks(admin, 'GET', '/v1/orders')).orders
 const isReversed = (order) => Object.values(order.redemptions).every((request) => request.rollback_id)
+
+async function ordersOf(admin) {
+  await listsCurrent(admin)
+
+  return (await asks(admin, 'GET', '/v1/orders')).orders
+}
 
 async function openRegister(admin) {
   await asks(admin, 'POST', '/v1/products', { source_id: 'JACKET', name: 'Jacket', price: 6000 })

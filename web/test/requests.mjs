@@ -1,6 +1,6 @@
 // Work goes from hand to hand: a file of codes that is asked for and kept, changes that a second person releases, and what support hands out.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, go, opened, owner, person, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, go, listsCurrent, opened, owner, person, provoked, test } from './browser.mjs'
 
 const shot = async (page, name) => {
   if (!process.env.PICTURES) return
@@ -258,6 +258,7 @@ await test(async () => {
   expect('the file is not named after its purpose', download.suggestedFilename().includes('January issue'))
   await ivo.getByRole('row', { name: /0003.*Exported.*January issue/ }).waitFor()
   await asks(olga, 'POST', '/v1/vouchers/TRAIL-0001/redemption', { order: { amount: 5000 } })
+  await listsCurrent(olga)
   await ivo.evaluate(() => dispatchEvent(new Event('focus'))) // the user returns to the tab
   await ivo.getByRole('cell', { name: /^2 codes ?1 used/ }).waitFor()
   await shot(ivo, 'files')

@@ -1,6 +1,6 @@
 // A customer is on the phone, and it is the end of a month: what support and finance do in the console.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, go, opened, nextCaller, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, go, listsCurrent, nextCaller, opened, owner, person, test } from './browser.mjs'
 
 /** Finds something by keyboard alone, from whatever page is open. */
 async function find(page, text, what) {
@@ -54,6 +54,7 @@ await test(async () => {
   await box.getByRole('button', { name: 'Assign code' }).dblclick()
   const code = await box.getByText(/^SORRY-\w{4}-\w{4}$/).innerText()
   await box.getByRole('button', { name: 'Done' }).click()
+  await listsCurrent(olga)
   expect('a double click hands out two codes', (await asks(olga, 'GET', '/v1/vouchers?campaign=sorry')).total === 1)
 
   // Support tries a dictated code. A store-specific code names its store and can be tried there.
@@ -110,6 +111,7 @@ await test(async () => {
   expect('a reply blames the cart', (await sam.getByText('Suggested reply').count()) === 0)
 
   await asks(olga, 'POST', '/v1/customers', { source_id: 'zoe', name: 'Zoe Chain', phone: '+49 171 555 01 23' })
+  await listsCurrent(olga)
   await find(sam, '0171 5550123', /^Customer Zoe Chain/)
   await olga.goto(`${address}/console/customers/zoe`)
   await olga.getByRole('button', { name: 'Issue gift card' }).click()
@@ -295,6 +297,7 @@ await test(async () => {
 
   // What a shop gave for a code that nobody knows is listed until somebody has dealt with it.
   await asks(olga, 'POST', '/v1/redemptions', { sold: true, redeemables: [{ object: 'voucher', id: 'NEVER-MADE', given: { amount: 600 } }], order: { source_id: 'away-1', amount: 6000 } })
+  await listsCurrent(olga)
   await go(olga, 'Over-limit sales')
   await olga.getByRole('row', { name: /away-1.*Code not found.*6\.00/ }).waitFor()
   await examine(olga, 'beyond-limit')
