@@ -90,6 +90,7 @@ await test(async () => {
   await olga.locator('.opens-here:focus').waitFor()
   await olga.getByText('US$4.00 left. A larger redemption was declined').waitFor()
   await olga.getByRole('button', { name: 'Edit Stores' }).click()
+  await opened(olga)
   await olga.getByLabel('Budget per store').fill('5')
   await olga.getByText('Market has already spent US$50.00').waitFor()
   await olga.getByLabel('Online store budget').fill('')

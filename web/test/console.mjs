@@ -58,7 +58,7 @@ await test(async () => {
   // An invited marketer sees masked codes and no Team page.
   await go(olga, 'Team')
   await olga.getByRole('button', { name: 'Invite' }).click()
-  const box = olga.getByRole('dialog')
+  const box = await opened(olga)
   await box.getByLabel('Email address').fill('mia@shop.example')
   await box.getByRole('combobox', { name: 'Role' }).selectOption('marketer')
   await box.getByRole('button', { name: 'Invite' }).click()

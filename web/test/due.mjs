@@ -1,5 +1,5 @@
 // Gift cards that are sold, and what happens by itself, as the owner of a shop sets them up.
-import { address, asks, examine, expect, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, test } from './browser.mjs'
 import { serverNow } from './clock.mjs'
 
 await test(async () => {
@@ -15,6 +15,7 @@ await test(async () => {
 
   await olga.goto(`${address}/console/products`)
   await olga.getByRole('button', { name: 'New product' }).click()
+  await opened(olga)
   // An id that is taken changes no product, also if the list does not show that one yet.
   await asks(olga, 'POST', '/v1/products', { source_id: 'wool/1', name: 'Wool gloves' })
   await olga.getByLabel('Product ID').fill('wool/1 ')

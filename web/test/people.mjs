@@ -1,11 +1,11 @@
 // Mails, lost passwords and the audit log.
-import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, person, provoked, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
   await olga.goto(`${address}/console/team`)
   await olga.getByRole('button', { name: 'Invite' }).click()
-  const box = olga.getByRole('dialog')
+  const box = await opened(olga)
   await box.getByLabel('Email address').fill('mia@shop.example')
   await box.getByLabel('Name').fill('Mia <b>M</b>')
   await box.getByRole('button', { name: 'Invite' }).click()
@@ -22,7 +22,7 @@ await test(async () => {
   await mia.getByRole('button', { name: 'Set password and sign in' }).click()
   await mia.getByRole('navigation', { name: 'Pages' }).first().waitFor()
   await olga.getByRole('button', { name: 'Edit' }).first().click()
-  const words = olga.getByRole('dialog')
+  const words = await opened(olga)
   await words.getByLabel('Body').fill('Welcome to {Store}: {link}')
   await words.getByRole('button', { name: 'Save' }).click()
   await words.getByText('Not saved: the body contains the unknown placeholder {store}').waitFor()
@@ -45,7 +45,7 @@ await test(async () => {
   // A key is made, seen once, used and revoked.
   await olga.goto(`${address}/console/keys`)
   await olga.getByRole('button', { name: 'New API key' }).click()
-  const key = olga.getByRole('dialog')
+  const key = await opened(olga)
   await key.getByLabel('Key name').fill('Shop <i>1</i>')
   await key.getByLabel('Allowed networks').fill('127.0.0.0/8')
   await examine(olga, 'new key')
@@ -69,7 +69,7 @@ await test(async () => {
   // A second project has nothing of the first one, and the same team.
   await olga.goto(`${address}/console/projects`)
   await olga.getByRole('button', { name: 'New project' }).click()
-  const project = olga.getByRole('dialog')
+  const project = await opened(olga)
   await project.getByLabel('Name').fill('Outlet')
   await examine(olga, 'new project')
   await project.getByRole('button', { name: 'New project' }).click()

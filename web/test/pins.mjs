@@ -1,12 +1,13 @@
 // Cards with a PIN: made in the console for a printer, typed and scanned at the till, freed by staff.
 import { readFile } from 'node:fs/promises'
-import { address, asks, examine, expect, owner, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, scan, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
   const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Plastic', voucher: { type: 'GIFT_VOUCHER', gift: { amount: 5000 } } })
   await olga.goto(`${address}/console/campaigns/${campaign.id}?tab=codes`)
   await olga.getByRole('button', { name: 'Add codes' }).click()
+  await opened(olga)
   await olga.getByRole('dialog').getByRole('textbox').fill('2')
   await olga.getByLabel('Generate a PIN for each code').check()
   await olga.getByRole('dialog').locator('button[type=submit]').click()

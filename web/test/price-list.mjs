@@ -1,6 +1,6 @@
 // A shop's own catalog and price list, from the upload through a sale and a return to the results.
 import assert from 'node:assert/strict'
-import { address, asks, examine, owner, person, scan, test } from './browser.mjs'
+import { address, asks, examine, opened, owner, person, scan, test } from './browser.mjs'
 
 // The workbook takes 50.00 off the kettle, and 2.00 off the small shirt.
 const workbook = process.argv[4]
@@ -81,7 +81,7 @@ async function returnShirt(page, saleNumber) {
   await page.getByRole('link', { name: saleNumber }).click()
   await press(page, 'Return items')
 
-  const dialog = page.getByRole('dialog')
+  const dialog = await opened(page)
   await dialog.getByLabel(/^Quantity to return: Shirt.*\bS\b/).fill('1')
   await dialog.getByLabel('Reason').fill('Wrong size')
   await press(dialog, 'Preview refund')

@@ -1,6 +1,6 @@
 // Creates, limits, edits and measures a loyalty program and a referral program.
 import assert from 'node:assert/strict'
-import { address, asks, examine, issuedCode, owner, test } from './browser.mjs'
+import { address, asks, examine, issuedCode, opened, owner, test } from './browser.mjs'
 
 let page
 let orders = 0
@@ -134,6 +134,7 @@ async function addedRewards() {
 
   await page.goto(`${address}/console/campaigns/Club?tab=settings`)
   await press('Add reward')
+  await opened(page)
   await dialog.getByLabel('Reward value').fill('20')
   await examine(page, 'adding a reward')
   await add('300', 'US$20.00 off')

@@ -10,7 +10,7 @@ await test(async () => {
   // A segment, and a rule that asks for it. By keyboard alone.
   await olga.goto(`${address}/console/products?tab=segments`)
   await olga.getByRole('button', { name: 'New segment' }).click()
-  const box = olga.getByRole('dialog')
+  const box = await opened(olga)
   await box.getByLabel('Name').fill('Regulars <b>')
   await box.getByLabel('Minimum number of orders').fill('no')
   await box.getByRole('button', { name: 'Save' }).click()

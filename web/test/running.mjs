@@ -1,7 +1,7 @@
 // Who runs a shop's Scrip: settings, wrong guesses, servers.
 import { createServer } from 'node:http'
 import { createServer as createTCPServer } from 'node:net'
-import { address, asks, examine, expect, go, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, owner, test } from './browser.mjs'
 import { serverNow } from './clock.mjs'
 
 await test(async () => {
@@ -95,7 +95,7 @@ await test(async () => {
   await go(olga, 'Webhooks')
   await olga.getByRole('heading', { name: 'No webhooks yet' }).waitFor()
   await olga.getByRole('button', { name: 'New webhook' }).click()
-  const box = olga.getByRole('dialog')
+  const box = await opened(olga)
   await box.getByLabel('URL').fill(`http://127.0.0.1:${shop.address().port}/hooks`)
   await box.getByRole('combobox', { name: 'Events' }).click()
   await olga.getByRole('option', { name: 'Code created', exact: true }).click()
@@ -137,6 +137,7 @@ await test(async () => {
   await go(olga, 'Queues')
   await olga.getByRole('heading', { name: 'No queues yet' }).waitFor()
   await olga.getByRole('button', { name: 'New queue' }).click()
+  await opened(olga)
   await box.getByRole('textbox', { name: /^Name/ }).fill('Warehouse')
   await box.getByLabel('URL').fill(`nats://127.0.0.1:${deaf.address().port}`)
   await box.getByLabel('Username').fill('scrip')

@@ -1,6 +1,6 @@
 // A cashier sells at the demo's prices. Support finds the sale by its number and returns an item.
 import assert from 'node:assert/strict'
-import { address, asks, examine, owner, person, scan, test } from './browser.mjs'
+import { address, asks, examine, opened, owner, person, scan, test } from './browser.mjs'
 
 async function join(admin, role) {
   const { token } = await asks(admin, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name: role, role })
@@ -62,7 +62,7 @@ async function returnPump(page) {
   await examine(page, 'an order with discounts')
 
   await page.getByRole('button', { name: 'Return items' }).click()
-  const dialog = page.getByRole('dialog')
+  const dialog = await opened(page)
   await dialog
     .getByRole('row', { name: /^Floor pump.*Pump sale \(.+\): .US\$10\.00/ })
     .getByRole('textbox')

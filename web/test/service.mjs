@@ -37,7 +37,7 @@ await test(async () => {
   expect('support sees a code whole', (await sam.getByText(/RIDE-/).count()) === 0)
   await examine(sam, 'customer')
   await sam.getByRole('button', { name: 'Assign code' }).click()
-  const box = sam.getByRole('dialog')
+  const box = await opened(sam)
   await box.getByRole('combobox', { name: 'Campaign' }).fill('no such')
   await sam.getByText('No matching campaign has available codes').first().waitFor()
   for (const [name, says, barred] of [['safe-start', 'shared code can’t be assigned', true], ['radio', 'All available codes are multi-use', true], ['fair', '1 available code is multi-use', false]]) {
@@ -221,7 +221,7 @@ await test(async () => {
   expect('a card that has ended takes goodwill', (await sam.getByRole('button', { name: 'Add store credit' }).count()) === 0)
   await sam.goto(`${address}/console/codes/${cards.vouchers[0].id}`)
   await sam.getByRole('button', { name: 'Add store credit' }).click()
-  const gift = sam.getByRole('dialog')
+  const gift = await opened(sam)
   await gift.getByText('You can add up to US$5.00 more today.').waitFor()
   for (const key of '5,01') {
     await gift.getByRole('textbox', { name: 'Amount' }).press(key)
