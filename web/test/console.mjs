@@ -84,7 +84,7 @@ await test(async () => {
   await olga.getByRole('row', { name: /mia@shop.example/ }).getByRole('button', { name: 'Disable' }).click()
   await olga.getByRole('dialog').getByRole('button', { name: 'Disable' }).click()
   await olga.getByRole('button', { name: 'Enable' }).waitFor()
-  await mia.getByRole('link', { name: 'Kampagnen' }).click()
+  await mia.getByRole('link', { name: 'Kampagnen' }).evaluateAll(([menuLink]) => menuLink?.click()) // gone if a poll came first
   await mia.getByText('Sie wurden abgemeldet').waitFor()
   await mia.getByLabel('E-Mail-Adresse').fill('mia@shop.example')
   await mia.getByRole('textbox', { name: 'Passwort' }).fill('another good password')

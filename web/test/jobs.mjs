@@ -214,6 +214,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Undo' }).press('Enter')
   await (await opened(olga)).getByRole('button', { name: 'Undo' }).press('Enter')
   await olga.waitForURL((now) => now.href !== job)
+  await olga.locator(`main a[href="${new URL(job).pathname}"]`).waitFor() // the URL changes before the page does
   await olga.getByText('All items were processed.').waitFor()
   expect('the codes are still off', (await code(1)).active && (await code(3)).active)
 

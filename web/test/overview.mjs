@@ -79,7 +79,8 @@ await test(async () => {
   await olga.getByRole('searchbox').fill('no such')
   await olga.getByRole('link', { name: 'Show all campaigns' }).press('Enter')
   await olga.getByRole('link', { name: 'winter-wear' }).waitFor()
-  await olga.route('**/v1/overview/campaigns*', (route) => route.fulfill({ status: 400, json: { key: 'invalid_query_params', message: 'Invalid query', outcome: 'not_done' } }), { times: 1 })
+  const isPausedList = (url) => url.pathname === '/v1/overview/campaigns' && url.searchParams.get('state') === 'paused'
+  await olga.route(isPausedList, (route) => route.fulfill({ status: 400, json: { key: 'invalid_query_params', message: 'Invalid query', outcome: 'not_done' } }), { times: 1 })
   await chips.getByRole('link', { name: /^Paused/ }).press('Enter')
   await olga.getByRole('alert').getByRole('button').press('Enter')
   await olga.getByRole('link', { name: 'courier-crew' }).waitFor()
