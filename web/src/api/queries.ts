@@ -1,5 +1,6 @@
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query'
 import { RequestError } from './client'
+import type { Key } from './mutation'
 import * as projects from './projects'
 import * as session from './session'
 
@@ -12,12 +13,24 @@ export const queries: QueryClient = new QueryClient({
     onSuccess: async (response, _asked, _result, { meta }) => {
       if (!meta) return
       if (meta.becomes) queries.setQueryData(meta.becomes, response)
-      const read = Promise.all(meta.outdates.map((queryKey) => queries.invalidateQueries({ queryKey })))
+      const read = Promise.all(meta.outdates.map(invalidate))
       if (!meta.first) await read
     },
   }),
   defaultOptions: { queries: { retry: (n, e) => n < 2 && (!(e instanceof RequestError) || e.status === 0 || e.status === 503) } },
 })
+
+/**
+ * Refetches queries after a change. TanStack Query reuses a first load that is in flight, although
+ * its response may predate the change, so those queries are fetched once more.
+ */
+async function invalidate(queryKey: Key): Promise<void> {
+  const inFlight = queries.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' })
+  const firstLoads = inFlight.filter((query) => query.state.data === undefined)
+
+  await queries.invalidateQueries({ queryKey })
+  await queries.invalidateQueries({ predicate: (query) => firstLoads.includes(query) })
+}
 
 const hasDate = (variables: unknown) => /"\d{4}-\d\d-\d\d["T]/.test(JSON.stringify(variables ?? null))
 

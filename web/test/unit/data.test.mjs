@@ -61,6 +61,21 @@ test('a change is over when the pages have read again what it outdates', async (
   orders.leave()
 })
 
+test('a change during the first load of a list reads the list again', async () => {
+  const list = reads(['exports'])
+  const done = made(change(async () => undefined, 'exports'))
+  await turn()
+
+  list.open[0].answer([])
+  await turn()
+  assert.equal(list.open.length, 2)
+
+  list.open[1].answer(['new export'])
+  await done
+  assert.deepEqual(queries.getQueryData(['exports']), ['new export'])
+  list.leave()
+})
+
 test('a read ends when its page is left', async () => {
   let asked
   globalThis.fetch = (request) => new Promise((_, fail) => {
