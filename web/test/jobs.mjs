@@ -16,6 +16,30 @@ async function anotherFile(page) {
   await page.getByRole('dialog').getByRole('button', { name: 'Change file' }).click()
 }
 
+/**
+ * Opens the page of a job that generates codes. A million can take less time than a page load, so a
+ * placeholder is shown as running, and the job starts just ahead of the page's request to stop it.
+ * The result has the job's ID from then on.
+ */
+async function openRunningJob(page, campaignId, codes) {
+  const generate = async (count) => (await asks(page, 'POST', `/v1/campaigns/${campaignId}/vouchers?vouchers_count=${count}`, {})).async_action_id
+
+  const placeholder = await generate(2) // a single code needs no job
+  const path = `/v1/async-actions/${placeholder}`
+  const running = { ...(await asks(page, 'GET', path)), status: 'IN_PROGRESS' }
+  const job = { id: undefined }
+
+  await page.route((url) => url.pathname.startsWith(path), async (route) => {
+    const url = route.request().url()
+    if (url.endsWith('/cancel')) job.id = await generate(codes)
+
+    return job.id ? route.continue({ url: url.replace(placeholder, job.id) }) : route.fulfill({ json: running })
+  })
+  await page.goto(`${address}/console/jobs/${placeholder}`)
+
+  return job
+}
+
 await test(async () => {
   const olga = await owner({ acceptDownloads: true })
   await go(olga, 'Imports and exports')
@@ -295,12 +319,11 @@ await test(async () => {
 
   // A job that runs can be stopped, and says what it has done.
   const sale = await asks(olga, 'POST', '/v1/campaigns', { name: 'Too many', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 } } })
-  const long = await asks(olga, 'POST', `/v1/campaigns/${sale.id}/vouchers?vouchers_count=1000000`, {})
-  await olga.goto(`${address}/console/jobs/${long.async_action_id}`)
+  const long = await openRunningJob(olga, sale.id, 1_000_000)
   await olga.getByRole('button', { name: 'Stop' }).click()
   await olga.getByRole('dialog').getByRole('button', { name: 'Stop' }).click()
   await olga.getByText('Stopped', { exact: true }).waitFor()
   await examine(olga, 'a stopped job')
-  const stopped = (await asks(olga, 'GET', `/v1/async-actions/${long.async_action_id}`)).result
+  const stopped = (await asks(olga, 'GET', `/v1/async-actions/${long.id}`)).result
   expect(`the job went on: ${JSON.stringify(stopped)}`, stopped.done_count < 1_000_000 && stopped.done_count + stopped.failed_count === 1_000_000)
 })
