@@ -15,7 +15,6 @@ import (
 func (k *keyRules) applyMessage(h *Header, body []byte, r *Reply) error {
 	var m Message
 	command, err := decodeMessage(body, &m)
-
 	if err != nil {
 		return err
 	}
