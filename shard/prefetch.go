@@ -2,7 +2,6 @@ package shard
 
 import (
 	"encoding/binary"
-	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
@@ -18,8 +17,10 @@ func (s *Shard) PrefetchIndex(h coupon.Hash) {
 
 // Prefetch prefetches the rows and texts of codes.
 func (s *Shard) Prefetch(hashes []coupon.Hash) {
-	for batch := range slices.Chunk(hashes, tables.PrefetchMax) {
-		s.tables.Codes.PrefetchLookups(batch)
+	for len(hashes) > 0 { // slices.Chunk would move the caller's buffer to the heap
+		n := min(len(hashes), tables.PrefetchMax)
+		s.tables.Codes.PrefetchLookups(hashes[:n])
+		hashes = hashes[n:]
 	}
 }
 
