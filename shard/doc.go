@@ -5,7 +5,8 @@
 // disk, so replicas that apply the same entries have the same state and replies (P1). Rules and
 // discounts are evaluated by the proposer at a catalog index; fences reject stale evaluations (P7).
 //
-// Apply runs on one goroutine, concurrently with readers, which never see a partial command.
+// Apply runs on one goroutine, concurrently with readers. A read sees a code consistently with its
+// counters and receipts; use Shard.OneState to combine several reads.
 //
 // # Structure
 //

@@ -73,7 +73,7 @@ func TestAnOrderHoldsTheLocksOfAllItsCodes(t *testing.T) {
 
 	view := w.s.tables.ViewSlot(b.Slot)
 	applied := startBlocked(t, func() { w.apply(order) })
-	codesRead := startBlocked(t, func() { a, b = w.look("A").View, w.look("B").View })
+	codeRead := startBlocked(t, func() { a = w.look("A").View })
 	recordRead := startBlocked(t, func() { w.s.Record(before+1, &parent) })
 
 	if last := w.s.LastSeq(); last != before || w.s.AppendEncoded(nil, before+1) != nil {
@@ -82,9 +82,10 @@ func TestAnOrderHoldsTheLocksOfAllItsCodes(t *testing.T) {
 
 	view.Close()
 	<-applied
-	<-codesRead
+	<-codeRead
 	<-recordRead
 
+	b = w.look("B").View
 	if a.Used != 1 || b.Used != 1 || parent.Kind != KindOrder {
 		t.Errorf("uses = %d and %d in a record of kind %v, want 1 and 1 in an order", a.Used, b.Used, parent.Kind)
 	}

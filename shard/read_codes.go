@@ -76,7 +76,7 @@ func (s *Shard) IssuedWithin(of func(campaign uint32) bool, from, to int64) (seq
 
 // BloomKeys calls yield with the key of every indexed code until it returns false, for rebuilding a
 // filter. Concurrently issued codes may be missed, but are passed to Add. Each slot is scanned
-// under its stripe, about 0.1 ms for 24,000 codes.
+// under its stripe, about 0.1 ms for 24,000 codes, so yield must not call the shard.
 func (s *Shard) BloomKeys(yield func(key uint64) bool) { s.tables.Codes.ScanBloomKeys(yield) }
 
 // NextEnd returns a lower bound on the replicated time of the next unrecorded points expiration.

@@ -11,7 +11,8 @@ import (
 // LastSeq returns the sequence of the newest record.
 func (s *Shard) LastSeq() uint64 { return s.tables.Journal.Committed() }
 
-// Record reads a record by sequence. It returns false if it is missing or archived.
+// Record reads a record by sequence. It returns false if it is missing or archived. If its command
+// is still being applied, Record waits for the end of that command.
 func (s *Shard) Record(seq uint64, rec *Record) bool { return s.tables.Journal.Copy(seq, rec) }
 
 // AppendEncoded appends the encoded record seq to dst, or nothing if it is not in memory. An

@@ -16,12 +16,14 @@
 // # Concurrency
 //
 // There is one writer, the goroutine that applies commands. It reads without locks. A method that
-// changes a row first locks it and saves its undo, and the lock is held until Tx.Commit. Readers
-// therefore see all of a command or none of it (docs/adr/0084).
+// changes a row first locks its slot and saves its undo, and the lock is held until Tx.Commit. Readers
+// therefore see all of a transaction's rows and records or none (docs/adr/0084). Shared state, which is
+// campaigns, jobs, reservations, issues and erasures, can be seen earlier: only consecutive changes to
+// it are atomic. Use Set.OneState to read a whole entry's result.
 //
-// Other goroutines call the same read methods within a View: of the slot for rows that are stored by
-// slot, and of the shared state for campaigns, jobs, reservations, issues and erasures. Methods that
-// are documented as safe for concurrent use need no View.
+// Other goroutines call the same read methods within a View. Set.ViewSlot covers the rows of a slot,
+// Set.ViewShared the shared state, and Set.View both. Finding or reading a code needs both, because it
+// has an issue and a campaign. Methods that are documented as safe for concurrent use need no View.
 //
 // # Memory
 //

@@ -15,16 +15,32 @@ import (
 func (t *Journal) Committed() uint64 { return t.committed.Load() }
 
 // Copy decodes record seq into rec. It returns false if that is missing or archived. Conflicts can
-// name a record before its commit, in which case Copy waits for it.
+// name a record before its commit, in which case Copy waits for that, so the caller must have no View open.
 func (t *Journal) Copy(seq uint64, rec *record.Record) bool {
-	if seq > t.Committed() && t.Get(seq) != nil {
-		t.locks.awaitEntry()
+	if slot, isPending := t.uncommittedSlot(seq); isPending {
+		t.locks.viewSlot(slot).Close() // the writer holds it until the commit
 	}
 
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 
 	return seq > t.archived && seq <= t.Committed() && t.at(seq).CopyTo(rec)
+}
+
+// uncommittedSlot returns the slot of record seq, if that is appended but not committed.
+func (t *Journal) uncommittedSlot(seq uint64) (slot uint16, ok bool) {
+	if seq <= t.Committed() {
+		return 0, false
+	}
+
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+
+	if seq <= t.archived || seq > t.rows.len() {
+		return 0, false
+	}
+
+	return t.at(seq).ID().Slot, true
 }
 
 // AppendEncoded appends record seq to dst, or nothing if it is not in memory.

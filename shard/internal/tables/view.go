@@ -7,7 +7,7 @@ import (
 )
 
 // View keeps the writer from changing part of the tables. A goroutine may have one View open at a
-// time, and the writer must not open any.
+// time, and must not wait for the writer within it. The writer must not open any.
 type View struct{ stripe, shared *sync.RWMutex }
 
 // View opens a view of one slot and of the shared state.
