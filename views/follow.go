@@ -93,7 +93,8 @@ func (f *follower) follow() {
 		f.throttle.observe(start, last)
 		more := f.step()
 		if !f.loadingFilter() && !f.isHurried() {
-			f.pause(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
+			hasGrown := f.rest(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
+			more = more || hasGrown
 		}
 		if more {
 			f.backOff()
@@ -133,17 +134,40 @@ func (f *follower) finish() {
 }
 
 // pause sleeps for d, or until a caller waits for the view.
-func (f *follower) pause(d time.Duration) {
-	if d == 0 || f.waiting.Load() > 0 {
-		return
+func (f *follower) pause(d time.Duration) { f.pauseUntil(d, nil) }
+
+// rest is pause for the throttle. A caller can await a record whose command is still being applied, and
+// has then used up its interrupt. The rest therefore also ends when the journal grows, and reports that.
+func (f *follower) rest(d time.Duration) (hasGrown bool) {
+	var grown <-chan struct{}
+
+	f.mu.Lock()
+	if f.hurried > f.projected.Load() {
+		grown = f.wake
 	}
+	f.mu.Unlock()
+
+	return f.pauseUntil(d, grown)
+}
+
+// pauseUntil is pause with a further signal, which may be nil. It reports whether that ended it.
+func (f *follower) pauseUntil(d time.Duration, signal <-chan struct{}) bool {
+	if d == 0 || f.waiting.Load() > 0 {
+		return false
+	}
+
 	t := time.NewTimer(d)
 	defer t.Stop()
+
 	select {
+	case <-signal:
+		return true
 	case <-t.C:
 	case <-f.urgent:
 	case <-f.v.running.Done():
 	}
+
+	return false
 }
 
 func (f *follower) interruptPause() {

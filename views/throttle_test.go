@@ -75,3 +75,21 @@ func TestWaiterInterruptsThrottling(t *testing.T) {
 	v.stop()
 	<-rested
 }
+
+func TestAwaitedRecordEndsTheRest(t *testing.T) {
+	v := &Views{cfg: Config{Sources: []Source{nil}}, running: t.Context()}
+	f := newFollower(v, 0, nil)
+	v.followers = []*follower{f}
+
+	v.Notify(0)
+
+	if f.rest(time.Millisecond) {
+		t.Error("a record that is not awaited ended the rest")
+	}
+
+	f.hurried = 1
+
+	if !f.rest(time.Minute) {
+		t.Error("an awaited record did not end the rest")
+	}
+}
