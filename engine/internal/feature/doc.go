@@ -5,7 +5,7 @@
 // activate it. A single server may, on the first write that needs it. In a cluster, only an operator
 // can, because that prevents a downgrade. Package core has both sets, and activates features:
 //
-//	Features        the available features; a write that relies on one must also require it
+//	Features        the available features; a write that older nodes cannot read must also Require
 //	ActiveFeatures  the active features, for code that must not cause an upgrade
 //	Require         activates a feature, or fails
 //	TryActivate     activates a feature, or reports false so that the caller can fall back

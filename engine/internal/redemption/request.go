@@ -24,7 +24,7 @@ type requestState struct {
 	// explains marks a quote whose checks are the response.
 	explains bool
 
-	// features are the available features. Each attempt reads them once, with its View.
+	// features are the available features. Each attempt reads them with its View, and prices by that set.
 	features feature.Set
 
 	View    catalog.View
