@@ -9,11 +9,7 @@ import (
 )
 
 // PrefetchIndex prefetches the slot and index page for a later Look.
-func (s *Shard) PrefetchIndex(h coupon.Hash) {
-	view := s.tables.ViewSlot(h.Slot())
-	s.tables.Codes.PrefetchIndex(h)
-	view.Close()
-}
+func (s *Shard) PrefetchIndex(h coupon.Hash) { s.tables.Codes.PrefetchIndex(h) }
 
 // Prefetch prefetches the rows and texts of codes.
 func (s *Shard) Prefetch(hashes []coupon.Hash) {

@@ -14,11 +14,16 @@ import (
 // PrefetchMax is the batch size, chosen to fill about half of an L1 cache.
 const PrefetchMax = 32
 
-// PrefetchIndex prefetches the slot and index page for a later Find.
+// PrefetchIndex prefetches the slot and index page for a later Find. It opens its own view.
 func (t *Codes) PrefetchIndex(h coupon.Hash) {
 	s := &t.slots[h.Slot()]
+	prefetch.Line(&s.rows)
 	prefetch.Line(&s.texts)
+	prefetch.Line(&t.receipts.slots[h.Slot()])
+
+	view := t.locks.viewSlot(h.Slot())
 	s.index.fetch(s.arena, h.Lo)
+	view.Close()
 }
 
 // PrefetchLookups prefetches the rows and texts of up to PrefetchMax codes. It opens its own views.
