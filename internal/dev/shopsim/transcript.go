@@ -101,7 +101,8 @@ func (t *Transcript) Await(done func() bool) {
 // of one code after another. The accountant must have closed its books.
 func (t *Transcript) ReportChanges() {
 	for i, sale := range t.sales {
-		order, redeemables := sale["order"].(object), sale["redeemables"].([]any)
+		order := sale["order"].(object)
+		redeemables, _ := sale["redeemables"].([]any) // a report may have none
 
 		id := fmt.Sprint("edited-", i)
 		order["source_id"] = id
