@@ -86,7 +86,10 @@ func (p *latePayment) createOffers() {
 	club := name + "-CLUB"
 	p.create(post("/v1/loyalties", object{"name": club, "voucher": object{"type": "LOYALTY_CARD", "loyalty_card": object{"points": lateBalance}}}))
 	p.create(post("/v1/campaigns/"+club+"/vouchers/"+club, object{}))
-	p.create(post("/v1/publications", object{"voucher": club, "customer": object{"source_id": name}}))
+
+	publication := post("/v1/publications", object{"voucher": club, "customer": object{"source_id": name}})
+	publication.Key = club // otherwise its ID is random
+	p.create(publication)
 
 	p.reward = p.create(post("/v1/rewards", object{"name": name, "parameters": p.anyRate()}))
 	p.fetch(post("/v1/loyalties/"+club+"/rewards", []object{{"reward": p.reward}}), nil)
