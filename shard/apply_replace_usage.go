@@ -94,7 +94,9 @@ func (x *replacement) takesNoMore(p *Part) bool {
 		}
 	}
 
-	return stays && used != p.isHistorical() && p.Applied <= discount && p.Gift <= credits && p.Units <= units
+	keepsItsUse := stays && used != p.isHistorical()
+
+	return keepsItsUse && p.Applied <= discount && p.Gift <= credits && p.Units <= units
 }
 
 // retainHistoricalPayments excludes retained historical card payments from the refunds, since they are not debited

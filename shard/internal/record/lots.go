@@ -8,7 +8,7 @@ import (
 )
 
 // Lots lists a card's expiring points; the rest of its balance never expires. Lots end the extra
-// block and are flagged by hasLots:
+// block and are flagged in its size word:
 //
 //	{until i64, amount i64} in order of expiration | count u16
 //

@@ -57,7 +57,8 @@ func (b *Budget) Follow(version uint32) {
 	b.reservesJournal.Store(version >= journalShareVersion)
 }
 
-// permanent returns the bytes that archiving cannot free.
+// permanent returns the bytes of all tables but the journal. Of those, archiving frees only the
+// receipts' entries by order.
 func (b *Budget) permanent() int64 {
 	s := b.tables
 	return s.Codes.size() + s.Customers.size() + s.Uses.bytes + s.Meters.size() + s.Reservations.bytes + s.Receipts.bytes

@@ -124,7 +124,7 @@ func (c Code) IsUsed() bool {
 	return c.row.has(flagUsed)
 }
 
-// IsUnassigned reports whether the code is active by its own fields, and was never handed out.
+// IsUnassigned reports whether the code is active by its own fields, and was never assigned.
 func (c Code) IsUnassigned() bool {
 	if c.row.has(flagDisabled | flagDeleted | flagWithdrawn) {
 		return false
@@ -137,7 +137,7 @@ func (c Code) IsUnassigned() bool {
 
 	isExpired := extra.mask()&SpecUntil != 0 && c.table.clock.Now() >= extra.i64(extraUntil)
 
-	return !isExpired && !extra.isHandedOut()
+	return !isExpired && !extra.wasAssigned()
 }
 
 // Funds is the value of a card as of its last ledger entry. Unlike a CodeView, it ignores points

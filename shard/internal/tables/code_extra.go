@@ -89,9 +89,9 @@ func (b extraBlock) lots() record.Lots {
 	return record.Lots(b[begin:end:end])
 }
 
-// isHandedOut reports whether a code has a holder, or is a card whose holder was erased. Such a card
+// wasAssigned reports whether a code has a holder, or is a card whose holder was erased. Such a card
 // keeps SpecHolder with a zero ID.
-func (b extraBlock) isHandedOut() bool {
+func (b extraBlock) wasAssigned() bool {
 	const cardWithHolder = SpecGift | SpecHolder
 
 	return b.i64(extraHolder) != 0 || b.mask()&cardWithHolder == cardWithHolder

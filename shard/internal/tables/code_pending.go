@@ -89,7 +89,11 @@ func (p Pendings) valid() bool {
 
 	for ; len(p) > 0; n++ {
 		e, rest, ok := p.first()
-		if !ok || e.Amount <= 0 || e.Amount > coupon.AmountMax || e.From <= 0 || e.From < last || e.From > StampMax || e.Until < 0 || e.ID.Slot >= coupon.Slots {
+
+		hasValidAmount := e.Amount > 0 && e.Amount <= coupon.AmountMax
+		hasValidDates := e.From > 0 && e.From >= last && e.From <= StampMax && e.Until >= 0
+
+		if !ok || !hasValidAmount || !hasValidDates || e.ID.Slot >= coupon.Slots {
 			return false
 		}
 

@@ -77,7 +77,10 @@ func Unreserved(v *CodeView) int64 { return max(v.Balance-v.ReservedBalance, 0) 
 
 // Spare returns the points that can be spent or transferred at time now.
 func (v *CodeView) Spare(now int64) int64 {
-	if !v.Found || v.Deleted || v.Disabled || !v.InPoints() || now < v.From || now >= v.Until {
+	isEnabled := v.Found && !v.Deleted && !v.Disabled
+	isCurrent := now >= v.From && now < v.Until
+
+	if !isEnabled || !isCurrent || !v.InPoints() {
 		return 0
 	}
 

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 )
 
-// Stripes is the number of locks over the slots. A command holds one for under a microsecond,
+// Stripes is the number of locks over the slots. A command holds one for a few microseconds,
 // so 256 avoid contention without a cache line per slot.
 const Stripes = 256
 
