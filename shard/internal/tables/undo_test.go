@@ -36,7 +36,7 @@ func newShop(t *testing.T) *shop {
 	return s
 }
 
-// Each write takes a lock, stays out of an open snapshot, is in the next one, and costs what a restore
+// Each write locks every slot that it changes, stays out of an open snapshot, is in the next one, and costs what a restore
 // counts for it.
 func TestEveryWriteIsLockedUndoneAndCounted(t *testing.T) {
 	t.Parallel()
@@ -95,9 +95,12 @@ func TestEveryWriteIsLockedUndoneAndCounted(t *testing.T) {
 			s := newShop(t)
 			before := imageOf(t, s.Set)
 
+			slotsBefore := slotImages(s.Set)
+
 			open := s.Snapshot()
 			change(s)
 			equal(t, "holds a lock", len(s.locks.held) > 0 || s.locks.holdsShared, true)
+			wasHeld := s.locks.isHeld
 			s.Tx.Commit()
 			equal(t, "the open snapshot is unchanged", bytes.Equal(write(t, open), before), true)
 
@@ -105,11 +108,31 @@ func TestEveryWriteIsLockedUndoneAndCounted(t *testing.T) {
 			equal(t, "the next snapshot is unchanged", bytes.Equal(after, before), false)
 			equal(t, "blobs that wait to be freed", len(s.memory.freed), 0)
 
+			for slot, image := range slotImages(s.Set) {
+				if !bytes.Equal(image, slotsBefore[slot]) && !wasHeld[slot%Stripes] {
+					t.Errorf("slot %d changed without its lock", slot)
+				}
+			}
+
 			restored := restore(t, after)
 			equal(t, "the restored state is the same", bytes.Equal(imageOf(t, restored), after), true)
 			equal(t, "size", s.Budget.logical(), restored.Budget.logical())
 		})
 	}
+}
+
+// slotImages returns each slot's section of a snapshot.
+func slotImages(s *Set) (slots [][]byte) {
+	snap := s.Snapshot()
+	defer snap.Release()
+
+	for slot := range uint16(coupon.Slots) {
+		w := &snapshotWriter{locks: &s.locks, batchRows: batchRows}
+		snap.writeSlot(w, slot)
+		slots = append(slots, w.b)
+	}
+
+	return slots
 }
 
 func TestAbandonedSnapshotLeavesNoUndo(t *testing.T) {
