@@ -738,6 +738,15 @@ func WithField(details, field []byte) (out []byte) {
 	return record.WithField(details, field)
 }
 
+// move codes from memory to the journal
+const KindRetire = record.KindRetire
+
+// move a page of the creation log likewise; recorded as KindRetire
+const KindTrimCreations = record.KindTrimCreations
+
+// retirement: a retired.Batch
+const TagRetired = record.TagRetired
+
 const AlwaysFrom = tables.AlwaysFrom
 
 const AlwaysUntil = tables.AlwaysUntil

@@ -13,6 +13,7 @@ type handler func(h *Header, body []byte, r *Reply) error
 // dispatcher passes each command to its family, and commits its writes.
 type dispatcher struct {
 	gate     *gate
+	reviver  *reviver
 	handlers []handler // by Kind
 
 	tx       *tables.Tx
@@ -21,13 +22,14 @@ type dispatcher struct {
 	meters   *tables.Meters
 	receipts *tables.Receipts
 
-	header Header
+	header  Header
+	carried carriedCodes
 }
 
 func (d *dispatcher) apply(cmd []byte, r *Reply) error {
 	h := &d.header
 
-	body, check, err := decodeCommand(cmd, h)
+	body, check, err := d.decode(cmd)
 	if err != nil {
 		return err
 	}
@@ -47,6 +49,10 @@ func (d *dispatcher) apply(cmd []byte, r *Reply) error {
 		return replayReceipt(f, h, r)
 	}
 
+	if !d.reviver.begin(&d.carried, r) {
+		return nil
+	}
+
 	before := d.journal.Last()
 	if err := d.decide(h, body, r); err != nil {
 		return err
@@ -60,6 +66,20 @@ func (d *dispatcher) apply(cmd []byte, r *Reply) error {
 	}
 
 	return nil
+}
+
+// decode fills d.header and d.carried.
+func (d *dispatcher) decode(cmd []byte) (body []byte, check keyCheck, err error) {
+	d.carried = carriedCodes{}
+
+	if carriesCodes(cmd) {
+		cmd, d.carried, err = cutCarriedCodes(cmd)
+		if err != nil {
+			return nil, check, err
+		}
+	}
+
+	return decodeCommand(cmd, &d.header)
 }
 
 func (d *dispatcher) decide(h *Header, body []byte, r *Reply) error {

@@ -13,6 +13,7 @@ import (
 type cardRules struct {
 	gate     *gate
 	recorder *recorder
+	reviver  *reviver
 	guards   *conflictGuards
 	ledger   *cardLedger
 	editor   *codeEditor

@@ -14,6 +14,7 @@ import (
 type codeEditor struct {
 	gate     *gate
 	recorder *recorder
+	reviver  *reviver
 	reuse    *reuseRules
 
 	tx        *tables.Tx
@@ -31,6 +32,10 @@ type codeEditor struct {
 // resulting code does not exist, r is final.
 func (e *codeEditor) beginChange(h *Header, project, ordinal uint32, v *CodeView, r *Reply) (tables.Code, error) {
 	r.Slot, r.Ordinal = h.Slot, ordinal
+
+	if !e.reviver.at(CodePlace{Slot: h.Slot, Ordinal: ordinal}, r) {
+		return tables.Code{}, nil
+	}
 
 	code := e.codes.At(h.Slot, ordinal)
 	if !code.Exists() {

@@ -39,6 +39,7 @@ func (is *issuer) applyImport(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.ResourceNotFound
 	case !isTracked && !is.jobs.HasRoom(q.OldestActive), is.budget.FullForBulk(q.need(len(body))):
 		r.Outcome = coupon.CapacityExceeded
+	case !is.reviver.withTexts(q.Project, q.Rules, q.Codes, r): // it has set the outcome
 	default:
 		return is.importChunk(h, q, job, r)
 	}

@@ -13,6 +13,7 @@ import (
 type issuer struct {
 	gate     *gate
 	recorder *recorder
+	reviver  *reviver
 	reuse    *reuseRules
 
 	tx        *tables.Tx
@@ -41,6 +42,10 @@ func (is *issuer) applyCreate(h *Header, body []byte, r *Reply) error {
 
 	if q.Code.Hash.Slot() != h.Slot {
 		r.Outcome = coupon.Moved
+		return nil
+	}
+
+	if !is.reviver.withTexts(q.Project, q.Rules, []NewCode{q.Code}, r) {
 		return nil
 	}
 

@@ -52,6 +52,10 @@ func (c *cardRules) applyTryPIN(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
+	if !c.reviver.at(CodePlace{Slot: h.Slot, Ordinal: q.Ordinal}, r) {
+		return nil
+	}
+
 	card := c.codes.At(h.Slot, q.Ordinal)
 	if !card.Exists() {
 		r.Outcome = coupon.LookAgain

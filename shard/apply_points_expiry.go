@@ -24,6 +24,10 @@ func (c *cardRules) applyExpire(h *Header, body []byte, r *Reply) error {
 		return err
 	}
 
+	if !c.reviver.at(CodePlace{Slot: h.Slot, Ordinal: q.Ordinal}, r) {
+		return nil
+	}
+
 	card := c.codes.At(h.Slot, q.Ordinal)
 
 	switch {

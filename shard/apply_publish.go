@@ -14,6 +14,7 @@ import (
 type publisher struct {
 	gate     *gate
 	recorder *recorder
+	reviver  *reviver
 	reuse    *reuseRules
 	issuer   *issuer
 
@@ -52,6 +53,10 @@ func (pb *publisher) applyPublish(h *Header, body []byte, r *Reply) error {
 	q.Customer = pb.customers.Canonical(q.Customer)
 	if !pb.customers.InProject(q.Project, q.Customer).Exists() {
 		r.Outcome = coupon.ResourceNotFound
+		return nil
+	}
+
+	if !pb.reviveCodes(q, r) {
 		return nil
 	}
 

@@ -26,6 +26,30 @@ func (q *Publish) scope() uint64 {
 	return uint64(q.Campaign)
 }
 
+// reviveCodes revives the codes of q, and those of the earlier publications that it is compared with.
+func (pb *publisher) reviveCodes(q *Publish, r *Reply) bool {
+	if !pb.reviver.isNeeded() {
+		return true
+	}
+
+	if p, found := pb.meters.Publication(q.Source); found && !q.Source.IsZero() {
+		pb.reviver.at(p.Code, r)
+	}
+
+	for _, id := range pb.customers.IDs(q.Customer) {
+		for n := range publicationsMax {
+			p, found := pb.meters.Publication(publicationName(q.scope(), id, n))
+			if !found {
+				break
+			}
+
+			pb.reviver.at(p.Code, r)
+		}
+	}
+
+	return pb.reviver.atAll(q.Codes, r) && pb.reviver.withTexts(q.Project, q.Rules, q.New, r)
+}
+
 // replayBySource replays the publication with q's source, and reports whether r is final. A source that
 // belongs to another customer or code is declined with ScopeCustomer, to distinguish it from a duplicate code.
 func (pb *publisher) replayBySource(q *Publish, r *Reply) bool {
@@ -34,7 +58,7 @@ func (pb *publisher) replayBySource(q *Publish, r *Reply) bool {
 		return false
 	}
 
-	holder, exists := holderOf(pb.codes, p.Code)
+	holder, exists := pb.holderOf(p.Code)
 	isOtherCode := q.Named && p.Code != q.Codes[0]
 
 	switch {
@@ -80,7 +104,7 @@ func (r *Reply) replayPublication(id, customer coupon.ID) {
 
 // isAssigned reports whether the code exists and is assigned to q's customer.
 func (pb *publisher) isAssigned(q *Publish, p CodePlace) bool {
-	holder, exists := holderOf(pb.codes, p)
+	holder, exists := pb.holderOf(p)
 	if holder == (coupon.ID{}) {
 		return exists && q.Shared
 	}
@@ -88,8 +112,8 @@ func (pb *publisher) isAssigned(q *Publish, p CodePlace) bool {
 	return exists && pb.customers.Same(holder, q.Customer)
 }
 
-func holderOf(codes *tables.Codes, place CodePlace) (holder coupon.ID, exists bool) {
-	code := codes.At(place.Slot, place.Ordinal)
+func (pb *publisher) holderOf(place CodePlace) (holder coupon.ID, exists bool) {
+	code := pb.codes.At(place.Slot, place.Ordinal)
 	if !code.Exists() || code.IsGone() {
 		return coupon.ID{}, false
 	}

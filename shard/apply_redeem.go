@@ -19,6 +19,7 @@ import (
 type redeemer struct {
 	gate     *gate
 	recorder *recorder
+	reviver  *reviver
 	guards   *conflictGuards
 	ledger   *cardLedger
 	usage    *usageRules
@@ -110,6 +111,10 @@ func (rd *redeemer) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		return nil
 	}
 
+	if rd.reviver.isNeeded() && !rd.reviveCodes(h, o, r) {
+		return nil
+	}
+
 	anchor := rd.codes.At(h.Slot, o.Anchor)
 	if o.Name != 0 && !anchor.Exists() {
 		o.Anchor = NoCode
@@ -188,6 +193,18 @@ func (rd *redeemer) ownsOrder(o *redemption) bool {
 	}
 
 	return owned
+}
+
+func (rd *redeemer) reviveCodes(h *Header, o *redemption, r *Reply) bool {
+	for i := range o.Parts {
+		rd.reviver.at(o.Parts[i].place(), r)
+	}
+
+	if o.replaces != nil {
+		rd.reviver.ofRedemptions(o.replaces.Was, r)
+	}
+
+	return rd.reviver.at(CodePlace{Slot: h.Slot, Ordinal: o.Anchor}, r)
 }
 
 // receiptOf returns the receipt for the key under the order's name or first code, or nil.

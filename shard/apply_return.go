@@ -23,6 +23,10 @@ func (rf *refunder) applyReversal(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
+	if !rf.reviver.ofRedemptions(q.Children, r) {
+		return nil
+	}
+
 	var order Record
 
 	known, missed := rf.loadOrder(h, q, &order)

@@ -14,6 +14,7 @@ import (
 type refunder struct {
 	gate     *gate
 	recorder *recorder
+	reviver  *reviver
 	guards   *conflictGuards
 	ledger   *cardLedger
 	usage    *usageRules
@@ -44,6 +45,10 @@ func (rf *refunder) applyRollback(h *Header, body []byte, r *Reply) error {
 
 	if q.Redemption.Slot != h.Slot {
 		r.Outcome = coupon.Moved
+		return nil
+	}
+
+	if !rf.reviver.ofRedemptions([]Rollback{q}, r) {
 		return nil
 	}
 

@@ -58,6 +58,10 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
+	if !c.reviver.atAll([]CodePlace{{Slot: h.Slot, Ordinal: q.Ordinal}, {Slot: q.FromSlot, Ordinal: q.FromOrdinal}}, r) {
+		return nil
+	}
+
 	target, source := c.codes.At(h.Slot, q.Ordinal), c.codes.At(q.FromSlot, q.FromOrdinal)
 	if !target.Exists() || !source.Exists() {
 		r.Outcome = coupon.NotFound

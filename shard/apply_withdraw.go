@@ -29,6 +29,10 @@ func (e *codeEditor) applyWithdraw(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
+	if !e.reviver.atAll(q.Codes, r) {
+		return nil
+	}
+
 	// ---- no declines below this line ----
 	for _, p := range q.Codes {
 		e.withdraw(q, e.codes.At(p.Slot, p.Ordinal))

@@ -15,7 +15,10 @@ func BudgetNeeds(budget int64) uint32 {
 func (s *Shard) Follow(version uint32) { s.tables.Budget.Follow(version) }
 
 // RoomForMany returns the bytes available for bulk creation.
-func (s *Shard) RoomForMany() int64 { return s.tables.Budget.RoomForMany() }
+func (s *Shard) RoomForMany() int64 { return s.tables.Budget.RoomForMany(0) }
+
+// RoomForManyAfter returns what RoomForMany will once some bytes are freed.
+func (s *Shard) RoomForManyAfter(freed int64) int64 { return s.tables.Budget.RoomForMany(freed) }
 
 // IsSpent reports whether only the reserve is left, which bulk jobs must not use.
 func (s *Shard) IsSpent() bool { return s.tables.Budget.IsSpent() }

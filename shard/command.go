@@ -70,6 +70,8 @@ const (
 	versionAfterBarrier = 1 << 7
 	// versionHistoryMayGrow is added likewise for Header.HistoryMayGrow.
 	versionHistoryMayGrow = 1 << 2
+	// versionCarriesCodes is added likewise by Shard.WithRetired.
+	versionCarriesCodes = 1 << 3
 )
 
 // Header opens every command. On the wire it is little-endian and fixed:
@@ -158,7 +160,9 @@ func AppendHeader(dst []byte, h *Header) []byte {
 const headerKeyAt = 52
 
 // layoutOf returns the version that determines the length of a command's header.
-func layoutOf(cmd []byte) byte { return cmd[1] &^ (versionAfterBarrier | versionHistoryMayGrow) }
+func layoutOf(cmd []byte) byte {
+	return cmd[1] &^ (versionAfterBarrier | versionHistoryMayGrow | versionCarriesCodes)
+}
 
 // DecodeHeader decodes a header and returns the command body, which aliases b.
 func DecodeHeader(b []byte, h *Header) (body []byte, err error) {

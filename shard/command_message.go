@@ -62,7 +62,7 @@ func verifyMessage(body []byte) error {
 	if _, err := DecodeHeader(command, &h); err != nil {
 		return err
 	}
-	if h.Kind == KindMessage || h.Kind == KindArchive || h.Flags&FlagKeyCheck != 0 {
+	if h.Kind == KindMessage || h.Kind == KindArchive || h.Flags&FlagKeyCheck != 0 || carriesCodes(command) {
 		return fmt.Errorf("%v in a message: %w", h.Kind, ErrFormat)
 	}
 	return Verify(command)

@@ -31,6 +31,11 @@ type Reply struct {
 	Failed        uint32
 	// FailedRows lists the declined codes of an import chunk. The receiver owns the slice.
 	FailedRows []FailedRow
+
+	// NeedsRetired marks a LookAgain that the proposer resolves with Shard.WithRetired. Retired lists the
+	// places to pass to it.
+	NeedsRetired bool
+	Retired      []CodePlace
 }
 
 // fill builds both first replies and replays from the record, so they cannot differ (P3) except in

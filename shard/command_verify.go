@@ -15,6 +15,15 @@ type Verifier struct{ parts []Part }
 
 // Verify is like the function Verify.
 func (v *Verifier) Verify(cmd []byte) error {
+	if carriesCodes(cmd) {
+		rest, _, err := cutCarriedCodes(cmd)
+		if err != nil {
+			return err
+		}
+
+		cmd = rest
+	}
+
 	var h Header
 	body, _, err := decodeCommand(cmd, &h)
 	if err != nil {
@@ -94,6 +103,10 @@ func verifyBody(kind Kind, body []byte) error {
 		return new(TryPIN).fields(codec.NewDecoder(body)).End()
 	case KindTakeOver:
 		return new(TakeOver).fields(codec.NewDecoder(body)).End()
+	case KindRetire:
+		return new(Retire).fields(codec.NewDecoder(body)).End()
+	case KindTrimCreations:
+		return new(TrimCreations).fields(codec.NewDecoder(body)).End()
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:

@@ -188,3 +188,27 @@ func (s *Shard) Session(name coupon.Hash, v *SessionView) bool { return s.Reserv
 //
 // Deprecated: Use Reservations.
 func (s *Shard) Sessions() int { return s.Reservations() }
+
+// IsFree is CheckFree, and reports false after an error.
+//
+// Deprecated: Use CheckFree.
+func (s *Shard) IsFree(p CodePlace, shared bool) bool {
+	isFree, err := s.CheckFree(p, shared)
+	return err == nil && isFree
+}
+
+// IsReceipt is CheckReceipt, and reports false after an error.
+//
+// Deprecated: Use CheckReceipt.
+func (s *Shard) IsReceipt(k *KeyRef, encoded []byte) bool {
+	isReceipt, err := s.CheckReceipt(k, encoded)
+	return err == nil && isReceipt
+}
+
+// UsedBy is Users. whole is false after an error.
+//
+// Deprecated: Use Users.
+func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (users []CustomerUses, whole bool) {
+	users, whole, err := s.Users(CodePlace{Slot: slot, Ordinal: ordinal}, used, limit)
+	return users, err == nil && whole
+}

@@ -26,7 +26,8 @@
 //
 // A receipt is the journal record replayed for an idempotency key, and an anchor is the object to
 // which the key is scoped. A meter is a limit counter, and a take is usage charged to it. A lot is
-// a quantity of points with one expiration time.
+// a quantity of points with one expiration time. A code is resident while its row is in memory, and
+// retired after that has moved to the journal.
 //
 // # Invariants
 //
@@ -34,7 +35,7 @@
 //	S2  now = max(last, stamp), unless an entry explicitly turns time back (P9).
 //	S3  Nothing changes before the last check. A decline writes no record; it only
 //	    advances time, expiring receipts, reservations and period counters.
-//	    A wrong PIN is counted (S16).
+//	    A wrong PIN is counted (S16), and retired codes are revived (S18).
 //	S4  Declines follow coupon.Precedence (P6).
 //	S5  0 ≤ uses ≤ limit when a use is granted, and balance ≥ 0, for every code and
 //	    each of its customers (P2).
@@ -61,4 +62,8 @@
 //	    failures lock a card at any concurrency. Setting a PIN invalidates
 //	    earlier evaluations.
 //	S17 Records are referenced by ID. Join must renumber any stored sequence.
+//	S18 Retiring a code changes no result. A retired code has no reservation,
+//	    value or unarchived record, and its newest batch holds all of its state.
+//	    A command revives it first. A read that cannot find that batch fails
+//	    with ErrUndecided.
 package shard

@@ -16,16 +16,17 @@ import (
 //test:norace
 func TestModel(t *testing.T) {
 	t.Parallel()
-	suite.Check(t, func(t *rapid.T) {
-		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
-		defer func() { p.quiet.Close(); p.moved.Close() }()
-		p.gen = newGenerator(t, p.m)
-		p.gen.record = p.record
-		for _, c := range p.gen.campaigns() {
-			p.run(modelStart, c)
-		}
-		p.live(rapid.IntRange(1, 60).Draw(t, "steps"))
-	})
+	suite.Check(t, func(t *rapid.T) { modelOfAllKinds(t, newPair(t)) })
+}
+
+func modelOfAllKinds(t *rapid.T, p *pair) {
+	defer p.close()
+	p.gen = newGenerator(t, p.m)
+	p.gen.record = p.record
+	for _, c := range p.gen.campaigns() {
+		p.run(modelStart, c)
+	}
+	p.live(rapid.IntRange(1, 60).Draw(t, "steps"))
 }
 
 // A stack that is counted in part, a limit that is oversold or loses its last unit, a
@@ -35,32 +36,33 @@ func TestModel(t *testing.T) {
 //test:norace
 func TestModelOfOrders(t *testing.T) {
 	t.Parallel()
-	suite.Check(t, func(t *rapid.T) {
-		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
-		defer func() { p.quiet.Close(); p.moved.Close() }()
-		p.gen = newGenerator(t, p.m)
-		p.gen.record = p.record
-		p.gen.kinds = []Kind{KindOrder, KindOrder, KindOrder, KindOrder, KindOrder, KindOrder, KindRedeem, KindRelease,
-			KindOrderRollback, KindReturn, KindReturn, KindReturn, KindRollback, KindRollback, KindBalance, KindDelete, KindEnable, KindForget}
-		p.gen.later = []int64{0, 0, 0, 1, 500, 999, 1000, -1000, dayMillis / 2, dayMillis}
-		p.gen.calm = true
-		for _, c := range p.gen.campaigns() {
-			p.run(modelStart, c)
+	suite.Check(t, func(t *rapid.T) { modelOfOrders(t, newPair(t)) })
+}
+
+func modelOfOrders(t *rapid.T, p *pair) {
+	defer p.close()
+	p.gen = newGenerator(t, p.m)
+	p.gen.record = p.record
+	p.gen.kinds = []Kind{KindOrder, KindOrder, KindOrder, KindOrder, KindOrder, KindOrder, KindRedeem, KindRelease,
+		KindOrderRollback, KindReturn, KindReturn, KindReturn, KindRollback, KindRollback, KindBalance, KindDelete, KindEnable, KindForget}
+	p.gen.later = []int64{0, 0, 0, 1, 500, 999, 1000, -1000, dayMillis / 2, dayMillis}
+	p.gen.calm = true
+	for _, c := range p.gen.campaigns() {
+		p.run(modelStart, c)
+	}
+	for _, name := range []string{"ann", "bob"} {
+		q := Customer{Project: 1, Source: p.gen.secret.Hash("b", coupon.DomainCustomer, []byte(name))}
+		p.run(modelStart, &command{Header{Kind: KindCustomer, Slot: q.Source.Slot(), Epoch: 1, NotAfter: AlwaysUntil}, &q})
+	}
+	for i, campaign := range []uint32{1, 2, 3, 3, 0, 2} {
+		n := NewCode{Hash: p.gen.hash(1, string(rune('a'+i))), Issued: []byte{byte('a' + i)}}
+		if campaign == 0 {
+			n.Spec = Spec{Mask: SpecLimit, Limit: 3}
 		}
-		for _, name := range []string{"ann", "bob"} {
-			q := Customer{Project: 1, Source: p.gen.secret.Hash("b", coupon.DomainCustomer, []byte(name))}
-			p.run(modelStart, &command{Header{Kind: KindCustomer, Slot: q.Source.Slot(), Epoch: 1, NotAfter: AlwaysUntil}, &q})
-		}
-		for i, campaign := range []uint32{1, 2, 3, 3, 0, 2} {
-			n := NewCode{Hash: p.gen.hash(1, string(rune('a'+i))), Issued: []byte{byte('a' + i)}}
-			if campaign == 0 {
-				n.Spec = Spec{Mask: SpecLimit, Limit: 3}
-			}
-			h := Header{Slot: n.Hash.Slot(), Kind: KindCreate, Epoch: 1, NotAfter: AlwaysUntil, CatalogIndex: 200, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}
-			p.run(modelStart, &command{h, &Create{Project: 1, Campaign: campaign, Rules: testRules, Code: n}})
-		}
-		p.live(rapid.IntRange(1, 60).Draw(t, "steps"))
-	})
+		h := Header{Slot: n.Hash.Slot(), Kind: KindCreate, Epoch: 1, NotAfter: AlwaysUntil, CatalogIndex: 200, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}
+		p.run(modelStart, &command{h, &Create{Project: 1, Campaign: campaign, Rules: testRules, Code: n}})
+	}
+	p.live(rapid.IntRange(1, 60).Draw(t, "steps"))
 }
 
 // A guest who buys a second time after logging in, a customer who is merged and starts at

@@ -31,6 +31,8 @@ type pair struct {
 	since []entry // applied after the moment of the snapshot
 
 	history []string // every record as it was written
+
+	index *modelIndex // nil unless codes are retired
 }
 
 type entry struct {
@@ -60,19 +62,24 @@ func snapshotOf(t *rapid.T, s *Shard) []byte {
 
 // run applies one command everywhere and compares the answers.
 func (p *pair) run(stamp int64, c *command) Reply {
-	cmd := c.encode()
 	want := p.m.apply(stamp, c)
-	for _, s := range []*Shard{p.quiet, p.moved} {
-		got := make([]Reply, 1)
-		before := logicalOf(s)
-		if err := s.Apply(stamp, [][]byte{cmd}, got); err != nil {
-			p.t.Fatalf("%v %+v: %v", c.h.Kind, c.body, err)
-		}
-		if grown := logicalOf(s) - before; c.h.Kind != KindImport && grown > int64(len(cmd)+tables.OverheadMax) {
-			p.t.Fatalf("%v of %d bytes took %d: more than was asked for", c.h.Kind, len(cmd), grown)
-		}
-		if err := differs(got[0], want); err != nil {
+	for _, got := range p.propose(stamp, c) {
+		if err := differs(got, want); err != nil {
 			p.t.Fatalf("%v %+v\n header %+v: %v", c.h.Kind, c.body, c.h, err)
+		}
+	}
+	return want
+}
+
+// apply applies an encoded command to both machines, and returns their replies.
+func (p *pair) apply(stamp int64, kind Kind, cmd []byte) (got [2]Reply) {
+	for i, s := range []*Shard{p.quiet, p.moved} {
+		before := logicalOf(s)
+		if err := s.Apply(stamp, [][]byte{cmd}, got[i:i+1]); err != nil {
+			p.t.Fatalf("%v: %v", kind, err)
+		}
+		if grown := logicalOf(s) - before; kind != KindImport && grown > int64(len(cmd)+tables.OverheadMax) {
+			p.t.Fatalf("%v of %d bytes took %d: more than was asked for", kind, len(cmd), grown)
 		}
 	}
 	if p.fz != nil {
@@ -84,7 +91,7 @@ func (p *pair) run(stamp int64, c *command) Reply {
 	if logicalOf(p.quiet) != logicalOf(p.moved) || deletionsOf(p.quiet) != deletionsOf(p.moved) {
 		p.t.Fatalf("counted bytes: %d and %d, %d and %d of deletions", logicalOf(p.quiet), logicalOf(p.moved), deletionsOf(p.quiet), deletionsOf(p.moved))
 	}
-	return want
+	return got
 }
 
 // differs compares what an answer promises: of a refusal its reason, of a
@@ -141,6 +148,9 @@ func (p *pair) finish() {
 	restored := modelShard(restoredShards)
 	if err := restored.Restore(bytes.NewReader(p.img.Bytes())); err != nil {
 		p.t.Fatal(err)
+	}
+	if p.index != nil {
+		restored.UseIndex(p.index)
 	}
 	for _, e := range p.since {
 		if err := restored.Apply(e.stamp, [][]byte{e.cmd}, nil); err != nil {
@@ -286,6 +296,8 @@ func (p *pair) live(steps int) {
 			p.write(rapid.IntRange(1, 20).Draw(p.t, "slices"))
 		case d == 5 && (!p.gen.calm || pick(p.gen, "a day", false, false, true)):
 			p.archiveOld()
+		case d >= 15 && p.index != nil:
+			p.retire()
 		default:
 			stamp := p.gen.stamp()
 			p.run(stamp, p.gen.command(stamp))

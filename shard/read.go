@@ -38,6 +38,8 @@ type Query struct {
 	Past bool
 	// Clock excludes points expired at this time, even if replicated time lags.
 	Clock int64
+	// Resident skips the retired codes. Set it for a text that is never retired, so that the read cannot fail.
+	Resident bool
 }
 
 func (q *Query) text() tables.Text {
@@ -52,31 +54,35 @@ type Look struct {
 	Receipt Record
 	// HasReceipt reports whether Receipt is valid.
 	HasReceipt bool
+	// Err is the result of the last Shard.Look or Shard.IsTextFree. If it is set, the code may exist
+	// although View.Found is false.
+	Err error
 
 	buf     []byte
 	scratch []byte
 	record  []byte
 }
 
-// Look fills l. A code that does not exist leaves View.Found false.
-func (s *Shard) Look(q *Query, l *Look) {
-	slot := q.Hash.Slot()
-	if q.ByPlace {
-		slot = q.Slot
-	}
+// Look is Lookup with the error in l.Err. That is nil for a code that cannot be retired, such as a
+// loyalty card.
+func (s *Shard) Look(q *Query, l *Look) { l.Err = s.Lookup(q, l) }
 
+// Lookup fills l. A code that does not exist leaves View.Found false. An error wraps ErrUndecided.
+func (s *Shard) Lookup(q *Query, l *Look) error {
 	l.View, l.HasReceipt = CodeView{}, false
-	if slot >= coupon.Slots {
-		return
+	if q.slot() >= coupon.Slots {
+		return nil
 	}
 
+	return s.withCode(q, &l.scratch, func(code tables.Code) { s.read(q, code, l) })
+}
+
+func (s *Shard) read(q *Query, code tables.Code, l *Look) {
 	t := s.tables
-	defer t.View(slot).Close()
 
 	l.Now = t.Clock.Now()
 	l.View.Fence = t.Campaigns.ProjectFence(q.Project)
 
-	code := l.find(&t.Codes, q)
 	if !code.Exists() {
 		return
 	}
@@ -96,8 +102,14 @@ func (s *Shard) Look(q *Query, l *Look) {
 
 	s.usage.addCustomerUses(v, q.Customer)
 
+	var guests []coupon.ID
 	if len(q.Guests) > 0 {
-		s.usage.addGuestUses(v, q.Customer, s.Apart(q.Customer, q.Guests))
+		guests = s.Apart(q.Customer, q.Guests)
+		s.usage.addGuestUses(v, q.Customer, guests)
+	}
+
+	if code.Stored() != nil {
+		s.usage.addRetiredUses(v, code, append(guests, q.Customer))
 	}
 
 	if t.Reservations.Len() > 0 {
@@ -106,16 +118,6 @@ func (s *Shard) Look(q *Query, l *Look) {
 
 	l.buf = tables.Detach(v, l.buf)
 	l.readReceipt(&t.Receipts, q, code)
-}
-
-func (l *Look) find(codes *tables.Codes, q *Query) tables.Code {
-	if q.ByPlace {
-		return codes.At(q.Slot, q.Ordinal)
-	}
-
-	text := q.text()
-
-	return codes.Find(&text, &l.scratch)
 }
 
 func (l *Look) readReceipt(receipts *tables.Receipts, q *Query, code tables.Code) {
@@ -142,12 +144,14 @@ func (l *Look) readReceipt(receipts *tables.Receipts, q *Query, code tables.Code
 	}
 }
 
-// IsTextFree reports whether q's text is available for a new code. l is scratch space.
-func (s *Shard) IsTextFree(q *Query, l *Look) bool {
-	defer s.tables.View(q.Hash.Slot()).Close()
+// IsTextFree reports whether q's text is available for a new code. It sets l.Err, and uses the rest of
+// l as scratch space.
+func (s *Shard) IsTextFree(q *Query, l *Look) (isFree bool) {
+	byText := Query{Project: q.Project, Rules: q.Rules, Hash: q.Hash, Folded: q.Folded}
 
-	text := q.text()
-	old := s.tables.Codes.Find(&text, &l.scratch)
+	l.Err = s.withCode(&byText, &l.scratch, func(old tables.Code) {
+		isFree = newReuseRules(s.tables).checkText(old, true, &l.View) == coupon.OK
+	})
 
-	return newReuseRules(s.tables).checkText(old, true, &l.View) == coupon.OK
+	return isFree
 }

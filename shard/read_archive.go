@@ -39,22 +39,24 @@ func (s *Shard) EarlyArchive() (seq uint64, until int64) { return s.tables.Journ
 // HasArchivedKeys reports whether a key that is not in memory may be live in the history.
 func (s *Shard) HasArchivedKeys() bool { return s.tables.Journal.HasArchivedKeysAfter(0, s.Now()) }
 
-// IsReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
-// whether a rollback has released the key.
-func (s *Shard) IsReceipt(k *KeyRef, encoded []byte) bool {
+// CheckReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
+// whether a rollback has released the key. An error wraps ErrUndecided.
+func (s *Shard) CheckReceipt(k *KeyRef, encoded []byte) (isReceipt bool, err error) {
 	f := record.Encoded(encoded)
 
 	isInScope := record.KeyKind(f.Kind()) == record.KeyKind(k.Kind) && f.ID().Slot == k.Slot && f.AnchoredAt(k.anchor())
 	if f.Key() != k.Key || !isInScope || !tables.IsLive(s.Now(), f) {
-		return false
+		return false, nil
 	}
 
 	if k.Code == nil {
-		return true
+		return true, nil
 	}
 
-	defer s.tables.View(k.Slot).Close()
 	text := k.Code.text()
+	err = s.withCodeAt(CodePlace{Slot: k.Slot, Ordinal: f.Ordinal()}, func(code tables.Code) {
+		isReceipt = code.HasText(&text, new([]byte))
+	})
 
-	return s.tables.Codes.At(k.Slot, f.Ordinal()).HasText(&text, new([]byte))
+	return isReceipt, err
 }

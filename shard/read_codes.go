@@ -1,9 +1,11 @@
 package shard
 
 import (
+	"errors"
 	"sort"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
@@ -14,13 +16,9 @@ func (s *Shard) CodeID(slot uint16, ordinal uint32) coupon.ID {
 		return coupon.ID{}
 	}
 
-	defer s.tables.View(slot).Close()
+	defer s.tables.ViewSlot(slot).Close()
 
-	if code := s.tables.Codes.At(slot, ordinal); code.Exists() {
-		return code.ID()
-	}
-
-	return coupon.ID{}
+	return s.tables.Codes.ID(CodePlace{Slot: slot, Ordinal: ordinal})
 }
 
 func (s *Shard) creationLog() tables.CreationLog {
@@ -34,24 +32,72 @@ func (s *Shard) Issued() uint32 {
 	return s.tables.Codes.Len()
 }
 
-// Place returns the location of the code with a shard-wide ordinal, counted from 0 in creation
-// order.
-func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
-	log := s.creationLog()
-	if ordinal >= log.Codes() {
-		return 0, 0, false
-	}
-
-	place := log.Place(ordinal)
-
-	return place.Slot, place.Ordinal, true
+// Resident returns the number of codes in memory, which are all but the retired ones.
+func (s *Shard) Resident() uint32 {
+	retiredCodes := s.tables.Codes.Retired() // first, so that it cannot exceed the total
+	return s.Issued() - retiredCodes
 }
 
-// EachCode yields the texts of n codes in creation order from first, including deleted ones. It
-// returns false if there are fewer. yield must not retain the text or call the shard.
+// ErrNotIssued means that a shard-wide ordinal is beyond the newest code.
+var ErrNotIssued = errors.New("no code has this position")
+
+// Locate returns the location of the code with a shard-wide ordinal, counted from 0 in creation order.
+// An error is ErrNotIssued, or wraps ErrUndecided.
+func (s *Shard) Locate(ordinal uint32) (CodePlace, error) {
+	log := s.creationLog()
+	return s.locate(&log, ordinal)
+}
+
+func (s *Shard) locate(log *tables.CreationLog, ordinal uint32) (CodePlace, error) {
+	if ordinal >= log.Codes() {
+		return CodePlace{}, ErrNotIssued
+	}
+
+	if place, isResident := log.Place(ordinal); isResident {
+		return place, nil
+	}
+
+	packed, err := s.trimmedPlace(ordinal)
+
+	return record.Unpack(packed), err
+}
+
+// Place is Locate for callers that treat all errors alike.
+func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
+	place, err := s.Locate(ordinal)
+	return place.Slot, place.Ordinal, err == nil
+}
+
+// EachCode yields the texts of n codes in creation order from first, including deleted ones. It returns
+// false if there are fewer, or if a retired one cannot be read. yield must not retain the text or call
+// the shard.
 func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool) {
 	log := s.creationLog()
-	return log.EachText(first, n, yield)
+	if uint64(first)+uint64(n) > uint64(log.Codes()) {
+		return false
+	}
+
+	for next, end := first, first+uint32(n); next < end; {
+		batchEnd := min(next+tables.PrefetchMax, end)
+
+		for next += log.EachText(next, batchEnd-next, yield); next < batchEnd; next++ {
+			if s.withCreated(&log, next, func(code tables.Code) { yield(code.Text()) }) != nil {
+				return false
+			}
+		}
+	}
+
+	return true
+}
+
+// withCreated is withCode by shard-wide ordinal.
+func (s *Shard) withCreated(log *tables.CreationLog, ordinal uint32, read func(tables.Code)) error {
+	place, err := s.locate(log, ordinal)
+	if err != nil {
+		return err
+	}
+
+	return s.withCodeAt(place, read)
 }
 
 // IssuedWithin returns the sequences of the records that issued codes in [from, to] for the
@@ -74,7 +120,7 @@ func (s *Shard) IssuedWithin(of func(campaign uint32) bool, from, to int64) (seq
 	return seqs
 }
 
-// BloomKeys calls yield with the key of every indexed code until it returns false, for rebuilding a
+// BloomKeys calls yield with the key of every resident code until it returns false, for rebuilding a
 // filter. Concurrently issued codes may be missed, but are passed to Add. Each slot is scanned
 // under its stripe, about 0.1 ms for 24,000 codes, so yield must not call the shard.
 func (s *Shard) BloomKeys(yield func(key uint64) bool) { s.tables.Codes.ScanBloomKeys(yield) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // CustomerBySource returns the customer with the given identifier hash.
@@ -92,33 +93,68 @@ func (s *Shard) Apart(customer coupon.ID, guests []coupon.ID) (apart []coupon.ID
 // useScanBatch is the number of rows scanned per lock acquisition.
 const useScanBatch = 4096
 
-// UsedBy returns the users of a code with a per-customer limit, in order of first use. used is the
-// code's total use count. whole is false if the users exceed the given maximum.
-func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (users []CustomerUses, whole bool) {
-	positions := make(map[coupon.ID]int)
+// Users returns the users of a code with a per-customer limit, in order of first use. used is the code's
+// total use count. whole is false if the users exceed the given maximum. An error wraps ErrUndecided.
+func (s *Shard) Users(place CodePlace, used int64, limit int) (users []CustomerUses, whole bool, err error) {
+	for {
+		// A retirement moves the slot's rows, and a revival moves them back.
+		head := s.tables.Codes.ChainSeq(place.Slot)
+		count := userCount{shard: s, left: used, positions: map[coupon.ID]int{}}
 
-	add := func(row CustomerUses) {
-		id := s.Lead(row.Customer)
-		if _, isListed := positions[id]; !isListed {
-			positions[id] = len(users)
-			users = append(users, CustomerUses{Customer: id})
+		err := s.withCodeAt(place, func(code tables.Code) {
+			for customer, uses := range code.RetiredUses() {
+				count.add(CustomerUses{Customer: customer, Uses: uses})
+			}
+		})
+		if err != nil {
+			return nil, false, err
 		}
 
-		users[positions[id]].Uses += row.Uses
-		used -= row.Uses
+		if len(count.users) == 0 {
+			count.scan(place, limit)
+		}
+
+		switch {
+		case len(count.users) > limit:
+			return nil, false, nil
+		case s.tables.Codes.ChainSeq(place.Slot) == head:
+			return count.users, true, nil
+		}
+	}
+}
+
+// userCount sums a code's uses by customer, over their merged IDs.
+type userCount struct {
+	shard     *Shard
+	left      int64 // uses that are not counted yet
+	users     []CustomerUses
+	positions map[coupon.ID]int
+}
+
+func (c *userCount) add(row CustomerUses) {
+	if row.Uses == 0 {
+		return
 	}
 
-	for from, more := uint32(0), true; more && used > 0; from += useScanBatch {
-		view := s.tables.ViewSlot(slot)
-		more = s.tables.Uses.Scan(CodePlace{Slot: slot, Ordinal: ordinal}, from, useScanBatch, add)
+	id := c.shard.Lead(row.Customer)
+	if _, isListed := c.positions[id]; !isListed {
+		c.positions[id] = len(c.users)
+		c.users = append(c.users, CustomerUses{Customer: id})
+	}
+
+	c.users[c.positions[id]].Uses += row.Uses
+	c.left -= row.Uses
+}
+
+// scan adds the resident rows, until it has all uses or more than limit users.
+func (c *userCount) scan(place CodePlace, limit int) {
+	t := c.shard.tables
+
+	for from, more := uint32(0), true; more && c.left > 0 && len(c.users) <= limit; from += useScanBatch {
+		view := t.ViewSlot(place.Slot)
+		more = t.Uses.Scan(place, from, useScanBatch, c.add)
 		view.Close()
-
-		if len(users) > limit {
-			return nil, false
-		}
 	}
-
-	return users, true
 }
 
 // ForgottenCount returns the number of erasures.

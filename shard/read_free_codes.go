@@ -18,7 +18,10 @@ type FreeCodes struct {
 	// Among filters by issue time; nil matches all.
 	Among func(issued int64) bool
 	// Special instead selects codes with an extra block, free or not.
-	Special   bool
+	Special bool
+	// Err is set if the last Find ended because it could not read a retired code. The next one retries.
+	Err error
+
 	issue, at uint32 // next position
 }
 
@@ -52,18 +55,12 @@ func (s Spans) String() (text string) {
 const searchMax = 1 << 16
 
 // Find appends candidates to dst, up to the given length. done means that the search has reached
-// the newest code; it can resume later. Apply makes the final decision.
+// the newest code or has set f.Err; it can resume later. Apply makes the final decision.
 func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlace, done bool) {
 	log := s.creationLog()
+	f.Err = nil
 
-	issueOf := func(i uint32) uint32 {
-		place := log.Place(i)
-		defer s.tables.ViewSlot(place.Slot).Close()
-
-		return s.tables.Codes.At(place.Slot, place.Ordinal).Issue()
-	}
-
-	for scanned := 0; f.issue < log.Issues(); scanned++ {
+	for scanned := 0; f.issue < log.Issues() && f.Err == nil; scanned++ {
 		if scanned == searchMax {
 			return dst, false
 		}
@@ -77,14 +74,15 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlac
 			break
 		}
 
-		switch issue := issueOf(f.at); {
-		case issue < f.issue: // codes are ordered by issue
-			f.at += uint32(sort.Search(int(log.Codes()-f.at), func(i int) bool { return issueOf(f.at+uint32(i)) >= f.issue }))
-		case issue > f.issue:
+		switch code := f.inspect(s, &log, f.at); {
+		case f.Err != nil:
+		case code.issue < f.issue:
+			f.skipEarlierIssues(s, &log)
+		case code.issue > f.issue:
 			f.issue++
 		default:
-			if place := log.Place(f.at); f.selects(s, place) {
-				dst = append(dst, place)
+			if code.isSelected {
+				dst = append(dst, code.place)
 			}
 
 			f.at++
@@ -98,29 +96,54 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlac
 	return dst, true
 }
 
+type inspectedCode struct {
+	place      CodePlace
+	issue      uint32
+	isSelected bool
+}
+
+// inspect reads the code with a shard-wide ordinal, or sets f.Err.
+func (f *FreeCodes) inspect(s *Shard, log *tables.CreationLog, ordinal uint32) (out inspectedCode) {
+	err := s.withCreated(log, ordinal, func(code tables.Code) {
+		out = inspectedCode{place: code.Place(), issue: code.Issue(), isSelected: f.selects(s, code)}
+	})
+	if err != nil {
+		f.Err = err
+	}
+
+	return out
+}
+
+// skipEarlierIssues advances to the first code of the current issue or a later one. Codes are ordered by issue.
+func (f *FreeCodes) skipEarlierIssues(s *Shard, log *tables.CreationLog) {
+	skipped := sort.Search(int(log.Codes()-f.at), func(i int) bool { return f.inspect(s, log, f.at+uint32(i)).issue >= f.issue })
+
+	if f.Err == nil {
+		f.at += uint32(skipped)
+	}
+}
+
 func (f *FreeCodes) includes(issue tables.Issue) bool {
 	return issue.Campaign == f.Campaign && (f.Among == nil || f.Among(issue.Stamp))
 }
 
-func (f *FreeCodes) selects(s *Shard, place CodePlace) bool {
-	if !f.Special {
-		return s.IsFree(place, f.Shared)
+func (f *FreeCodes) selects(s *Shard, code tables.Code) bool {
+	if f.Special {
+		return !code.IsDeleted() && code.HasExtra()
 	}
 
-	defer s.tables.ViewSlot(place.Slot).Close()
-	code := s.tables.Codes.At(place.Slot, place.Ordinal)
-
-	return !code.IsDeleted() && code.HasExtra()
+	return s.isFree(code, f.Shared)
 }
 
-// IsFree reports whether a code can be published: active, without a holder and, unless shared,
-// unused and unreserved.
-func (s *Shard) IsFree(p CodePlace, shared bool) bool {
-	defer s.tables.View(p.Slot).Close()
+// CheckFree reports whether a code can be published: active, without a holder and, unless shared,
+// unused and unreserved. An error wraps ErrUndecided.
+func (s *Shard) CheckFree(p CodePlace, shared bool) (isFree bool, err error) {
+	err = s.withCodeAt(p, func(code tables.Code) { isFree = code.Exists() && s.isFree(code, shared) })
+	return isFree, err
+}
 
-	code := s.tables.Codes.At(p.Slot, p.Ordinal)
-	isInUse := code.IsUsed() || s.tables.Reservations.Uses(p) > 0
-
+func (s *Shard) isFree(code tables.Code, shared bool) bool {
+	isInUse := code.IsUsed() || s.tables.Reservations.Uses(code.Place()) > 0
 	return code.IsUnassigned() && (shared || !isInUse)
 }
 
@@ -131,7 +154,8 @@ func (s *Shard) Reopened(campaign uint32) uint64 {
 	return s.tables.Campaigns.Reopened(campaign)
 }
 
-// PublicationNamed returns the publication with a source hash, if its code still exists.
+// PublicationNamed returns the publication with a source hash, unless its code is known to be deleted.
+// If the code cannot be read, the caller's lookup of it reports that.
 func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
 	view := s.tables.ViewSlot(name.Slot())
 	publication, ok := s.tables.Meters.Publication(name)
@@ -141,8 +165,8 @@ func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
 		return coupon.ID{}, false
 	}
 
-	defer s.tables.View(publication.Code.Slot).Close()
-	_, exists := holderOf(&s.tables.Codes, publication.Code)
+	var isGone bool
+	err := s.withCodeAt(publication.Code, func(code tables.Code) { isGone = !code.Exists() || code.IsGone() })
 
-	return publication.ID, exists
+	return publication.ID, err != nil || !isGone
 }

@@ -37,6 +37,21 @@ func (ur *usageRules) addCustomerUses(v *CodeView, customer coupon.ID) {
 	}
 }
 
+// addRetiredUses completes addCustomerUses for a retired code.
+func (ur *usageRules) addRetiredUses(v *CodeView, code tables.Code, customers []coupon.ID) {
+	if v.PerCustomer == 0 {
+		return
+	}
+
+	for user, uses := range code.RetiredUses() {
+		for _, customer := range customers {
+			if customer != (coupon.ID{}) && ur.customers.Same(user, customer) {
+				v.CustomerUses += uses
+			}
+		}
+	}
+}
+
 // addGuestUses counts guests as if they were merged into customer.
 func (ur *usageRules) addGuestUses(v *CodeView, customer coupon.ID, guests []coupon.ID) {
 	for _, guest := range guests {

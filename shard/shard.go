@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/retired"
 	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
@@ -36,6 +37,8 @@ type Shard struct {
 	tables *tables.Set
 	usage  *usageRules
 	guards *conflictGuards
+
+	retiredIndex retired.Index // may be nil
 
 	// The remaining fields belong to the Apply goroutine.
 	dispatcher *dispatcher

@@ -16,7 +16,7 @@ const (
 // existing kind must call Core.Require first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
-	case kind > lastKindOfFormat7:
+	case kind > lastKindOfFormat7 || carriesCodes(cmd):
 		return 8
 	case cmd[1]&versionHistoryMayGrow != 0:
 		return 7

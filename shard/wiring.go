@@ -17,12 +17,17 @@ func newReuseRules(t *tables.Set) *reuseRules {
 	return &reuseRules{clock: &t.Clock, journal: &t.Journal, reservations: &t.Reservations}
 }
 
+func newResidenceRules(t *tables.Set) *residenceRules {
+	return &residenceRules{journal: &t.Journal, reservations: &t.Reservations}
+}
+
 func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 	// Rules that several families share.
 	gate := &gate{slots: slots, clock: &t.Clock, journal: &t.Journal, receipts: &t.Receipts}
 	recorder := &recorder{clock: &t.Clock, journal: &t.Journal, receipts: &t.Receipts}
 	ledger := &cardLedger{recorder: recorder, clock: &t.Clock, campaigns: &t.Campaigns}
 	excess := &excessRules{campaigns: &t.Campaigns, meters: &t.Meters}
+	reviver := &reviver{tx: &t.Tx, budget: &t.Budget, codes: &t.Codes}
 	usage, guards, reuse := newUsageRules(t), newConflictGuards(t), newReuseRules(t)
 
 	// The command families.
@@ -31,22 +36,22 @@ func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 		clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, journal: &t.Journal, receipts: &t.Receipts,
 	}
 	issuer := &issuer{
-		gate: gate, recorder: recorder, reuse: reuse,
+		gate: gate, recorder: recorder, reviver: reviver, reuse: reuse,
 		tx: &t.Tx, clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes,
 		jobs: &t.Jobs, journal: &t.Journal, receipts: &t.Receipts, uses: &t.Uses,
 	}
 	editor := &codeEditor{
-		gate: gate, recorder: recorder, reuse: reuse,
+		gate: gate, recorder: recorder, reviver: reviver, reuse: reuse,
 		tx: &t.Tx, clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes, receipts: &t.Receipts,
 	}
 	cards := &cardRules{
-		gate: gate, recorder: recorder, guards: guards, ledger: ledger, editor: editor,
+		gate: gate, recorder: recorder, reviver: reviver, guards: guards, ledger: ledger, editor: editor,
 		clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes, customers: &t.Customers,
 		reservations: &t.Reservations,
 	}
 	profiles := &customerRules{gate: gate, recorder: recorder, budget: &t.Budget, customers: &t.Customers}
 	publisher := &publisher{
-		gate: gate, recorder: recorder, reuse: reuse, issuer: issuer,
+		gate: gate, recorder: recorder, reviver: reviver, reuse: reuse, issuer: issuer,
 		clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes, customers: &t.Customers,
 		meters: &t.Meters, reservations: &t.Reservations,
 	}
@@ -54,18 +59,19 @@ func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 	sales := &saleRules{gate: gate, recorder: recorder, guards: guards, excess: excess, budget: &t.Budget, campaigns: &t.Campaigns}
 	keys := &keyRules{gate: gate, recorder: recorder, clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, receipts: &t.Receipts}
 	refunder := &refunder{
-		gate: gate, recorder: recorder, guards: guards, ledger: ledger, usage: usage, excess: excess,
+		gate: gate, recorder: recorder, reviver: reviver, guards: guards, ledger: ledger, usage: usage, excess: excess,
 		clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes, journal: &t.Journal,
 		meters: &t.Meters, receipts: &t.Receipts, uses: &t.Uses,
 	}
 	redeemer := &redeemer{
-		gate: gate, recorder: recorder, guards: guards, ledger: ledger, usage: usage, excess: excess,
+		gate: gate, recorder: recorder, reviver: reviver, guards: guards, ledger: ledger, usage: usage, excess: excess,
 		profiles: profiles, refunder: refunder,
 		clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes, customers: &t.Customers,
 		journal: &t.Journal, meters: &t.Meters, receipts: &t.Receipts, reservations: &t.Reservations, uses: &t.Uses,
 	}
+	retirer := &retirer{gate: gate, recorder: recorder, residence: newResidenceRules(t), codes: &t.Codes}
 
-	d := &dispatcher{gate: gate, tx: &t.Tx, budget: &t.Budget, journal: &t.Journal, meters: &t.Meters, receipts: &t.Receipts}
+	d := &dispatcher{gate: gate, reviver: reviver, tx: &t.Tx, budget: &t.Budget, journal: &t.Journal, meters: &t.Meters, receipts: &t.Receipts}
 	keys.decideInner = d.decide
 
 	d.handlers = []handler{
@@ -104,6 +110,9 @@ func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 
 		KindClaim:   keys.applyClaim,
 		KindMessage: keys.applyMessage,
+
+		KindRetire:        retirer.applyRetire,
+		KindTrimCreations: retirer.applyTrimCreations,
 
 		KindCampaign: admin.applyCampaign,
 		KindFence:    admin.applyFence,

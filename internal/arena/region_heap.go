@@ -7,3 +7,7 @@ func newRegion() *[RegionBytes]byte { return new([RegionBytes]byte) }
 func freeRegion(*[RegionBytes]byte) {}
 
 func prefault(*[RegionBytes]byte) {}
+
+func mapWords(int) []uint64 { return nil }
+
+func unmapWords([]uint64) {}

@@ -31,6 +31,20 @@ func newRegion() *[RegionBytes]byte {
 
 func freeRegion(r *[RegionBytes]byte) { unmap(unsafe.Pointer(r), RegionBytes) }
 
+// mapWords returns nil if the system denies the mapping.
+func mapWords(n int) []uint64 {
+	p, err := unix.MmapPtr(-1, 0, nil, uintptr(8*n), unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE)
+	if err != nil {
+		return nil
+	}
+
+	return unsafe.Slice((*uint64)(p), n)
+}
+
+func unmapWords(words []uint64) {
+	unmap(unsafe.Pointer(unsafe.SliceData(words)), uintptr(8*len(words)))
+}
+
 func unmap(p unsafe.Pointer, n uintptr) {
 	if n == 0 {
 		return

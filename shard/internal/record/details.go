@@ -101,7 +101,8 @@ const (
 	TagUnquoted Tag = 119 // redemption: see Record.Unquoted
 	TagRestated Tag = 120 // sale: its TagOverLimit replaces that of the order's first requests; their number, a uvarint
 
-	TagQuoted Tag = 122 // reported order: the total, item offers and gifts of the quote that it was sent with
+	TagRetired Tag = 121 // retirement: a retired.Batch
+	TagQuoted  Tag = 122 // reported order: the total, item offers and gifts of the quote that it was sent with
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

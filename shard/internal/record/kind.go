@@ -37,6 +37,8 @@ const (
 	KindTransfer      Kind = 30 // move value between cards; recorded as two KindBalance
 	KindTryPIN        Kind = 31 // check a card's PIN
 	KindTakeOver      Kind = 32 // move reservations between a customer's sessions
+	KindRetire        Kind = 33 // move codes from memory to the journal
+	KindTrimCreations Kind = 34 // move a page of the creation log likewise; recorded as KindRetire
 )
 
 // String returns the unique, stable name used in logs and events.
@@ -58,4 +60,5 @@ var kindNames = [...]string{
 	KindSale:    "sale", KindHappening: "happening", KindExpire: "expire", KindPending: "pending",
 	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message", KindTransfer: "transfer",
 	KindTryPIN: "try_pin", KindTakeOver: "take_over",
+	KindRetire: "retire", KindTrimCreations: "trim_creations",
 }

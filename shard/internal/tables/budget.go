@@ -44,7 +44,7 @@ type Budget struct {
 // publishedSizes are in bytes, as of the last entry.
 type publishedSizes struct {
 	logical, permanent, records, deletions atomic.Int64
-	extras, profiles                       atomic.Int64
+	extras, profiles, batches              atomic.Int64
 	used, mapped, unfreed                  atomic.Int64
 }
 
@@ -78,6 +78,7 @@ func (b *Budget) publish() {
 	sizes.records.Store(s.Journal.bytes)
 	sizes.unfreed.Store(s.Journal.unfreedBytes())
 	sizes.deletions.Store(s.Journal.deletionBytes)
+	sizes.batches.Store(s.Journal.batchBytes)
 	sizes.extras.Store(s.Codes.extraBytes)
 	sizes.profiles.Store(s.Customers.profileBytes)
 }
@@ -146,9 +147,12 @@ func (b *Budget) Used() (all, deletions int64) {
 	return b.published.logical.Load(), b.published.deletions.Load()
 }
 
-// RoomForMany returns the bytes available for bulk creation.
-func (b *Budget) RoomForMany() int64 {
-	return max(0, BulkBudget(b.limit.Load())-b.published.logical.Load())
+// BatchBytes returns the size of the unarchived batches of retired codes.
+func (b *Budget) BatchBytes() int64 { return b.published.batches.Load() }
+
+// RoomForMany returns the bytes available for bulk creation, once some are freed.
+func (b *Budget) RoomForMany(freed int64) int64 {
+	return max(0, BulkBudget(b.limit.Load())-b.published.logical.Load()+freed)
 }
 
 // IsSpent reports whether only the reserve is left.
@@ -174,7 +178,7 @@ func (b *Budget) IsFullForDeletions() bool {
 	allowance := share - min(OverheadMax, share/2) // allow for commands in flight
 	exceedsAllowance := deletions > allowance || used > limit-limit/ReserveShare+allowance
 
-	return b.RoomForMany() < OverheadMax && exceedsAllowance
+	return b.RoomForMany(0) < OverheadMax && exceedsAllowance
 }
 
 // Pressure is the use of the memory budget after the last entry, in bytes.

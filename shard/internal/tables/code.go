@@ -4,25 +4,29 @@ import (
 	"bytes"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/retired"
 	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
-// Code refers to a row of Codes. It is valid within one command or View. Methods other than Exists
-// and Place require that the code exists.
+// Code refers to a row of Codes. It is valid within one command or View, until a code is retired or
+// revived. Methods other than Exists and Place require that the code exists.
 type Code struct {
 	table *Codes
 	row   *codeRow
 	place record.CodePlace
+
+	// stored is set for a retired code, which is read-only. Its row is then a private copy.
+	stored *retired.Code
 }
 
-// Exists reports whether the code was ever issued.
+// Exists reports whether the code was found.
 func (c Code) Exists() bool { return c.row != nil }
 
 // Place returns the code's location.
 func (c Code) Place() record.CodePlace { return c.place }
 
 // ID returns the code's public ID.
-func (c Code) ID() coupon.ID { return c.issue().codeID(c.place.Slot, c.place.Ordinal) }
+func (c Code) ID() coupon.ID { return codeID(c.place, c.issue().generation()) }
 
 // Issue returns the position of the code's issue in the CreationLog.
 func (c Code) Issue() uint32 { return c.row.issue() }
@@ -51,12 +55,21 @@ func (c Code) extra() extraBlock {
 		return nil
 	}
 
+	if c.stored != nil {
+		return c.stored.Extra
+	}
+
 	return c.slot().extraAt(c.row.extra())
 }
 
 // Text returns the code as it was issued.
 func (c Code) Text() []byte {
+	if c.stored != nil {
+		return c.stored.Text
+	}
+
 	s := c.slot()
+
 	return s.texts.at(s.arena, c.row.text())
 }
 

@@ -11,7 +11,7 @@ import (
 
 func (c Code) editRow() *codeRow {
 	c.table.locks.holdSlot(c.place.Slot)
-	c.slot().rows.save(c.place.Ordinal, c.row[:])
+	c.slot().rows.save(c.place.Ordinal, c.row)
 
 	return c.row
 }

@@ -26,6 +26,8 @@ const (
 	// requires WithdrawVersion.
 	flagWithdrawn = uint64(1) << 60
 
+	knownFlags = flagDisabled | flagDeleted | flagUsed | flagExtra | flagWithdrawn
+
 	useMask = uint64(1)<<48 - 1
 )
 

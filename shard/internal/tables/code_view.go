@@ -94,7 +94,7 @@ func (c Code) Read(v *CodeView) {
 	slot, ordinal := c.place.Slot, c.place.Ordinal
 
 	*v = CodeView{
-		Found: true, Slot: slot, Ordinal: ordinal, ID: issue.codeID(slot, ordinal), Version: row.version(),
+		Found: true, Slot: slot, Ordinal: ordinal, ID: codeID(c.place, issue.generation()), Version: row.version(),
 		Project: issue.project(), Campaign: issue.campaign(), Created: issue.stamp(), IssueSeq: issue.seq(),
 		Disabled: row.has(flagDisabled | flagWithdrawn), Deleted: row.has(flagDeleted),
 		Limit: 1, From: AlwaysFrom, Until: AlwaysUntil,

@@ -9,8 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
-// Codes holds every code that was issued. A code is in the slot of its hash, and keeps its ordinal
-// there. Reading one may also read its issue and campaign, which are shared state.
+// Codes holds the codes that are resident, which are all but the retired ones. A code is in the slot of
+// its hash, and keeps its ordinal there. Reading one may also read its issue and campaign, which are
+// shared state.
 type Codes struct {
 	locks     *locks
 	memory    *memory
@@ -18,37 +19,45 @@ type Codes struct {
 	campaigns *Campaigns
 	journal   *Journal
 	receipts  *Receipts
+	uses      *Uses
 
 	filter     BloomFilter
 	filterKeys []uint64
 
-	// The rows of these two are immutable.
 	common *arena.Arena
-	issues rows // issueRow
-	order  rows // code locations in creation order
+	issues rows // issueRow; immutable
+	order  creationOrder
 
 	rowBytes   int64 // the budget cost of all but the extra blocks
 	extraBytes int64
 	nextDue    atomic.Int64 // see NextDue
 
-	slots [coupon.Slots]codeSlot
+	slots      [coupon.Slots]codeSlot
+	retirement retirement
 }
 
 type codeSlot struct {
 	// Fields used by redemptions come first, within two or three cache lines.
 	arena *arena.Arena
-	rows  mutableRows // codeRow
-	index index       // hash of the folded text -> ordinal of the newest such code
-	texts texts       // as issued
+	rows  codeRows
+	index index // hash of the folded text -> ordinal of the newest such code
+	texts texts // as issued
+
+	unusedTextBytes int // of retired codes
+	generations     generationList
 
 	extraUndo undoLog // by Ref; newer blocks are saved too, but never read
 	hashUndo  undoLog // index hashes of codes whose text was reused, by ordinal
-	expiries  expirySchedule
+	// moved has the snapshot's encoding of each code that was retired since it was taken, and nil for
+	// those that were retired before and revived since.
+	moved map[uint32][]byte
+
+	expiries expirySchedule
 }
 
-func (t *Codes) open(locks *locks, memory *memory, clock *Clock, campaigns *Campaigns, journal *Journal, receipts *Receipts, filter BloomFilter) {
+func (t *Codes) open(locks *locks, memory *memory, clock *Clock, campaigns *Campaigns, journal *Journal, receipts *Receipts, uses *Uses, filter BloomFilter) {
 	t.locks, t.memory, t.clock = locks, memory, clock
-	t.campaigns, t.journal, t.receipts = campaigns, journal, receipts
+	t.campaigns, t.journal, t.receipts, t.uses = campaigns, journal, receipts, uses
 	t.filter, t.common = filter, memory.common()
 	t.nextDue.Store(AlwaysUntil)
 
@@ -65,15 +74,24 @@ func (t *Codes) HasRoom(slot uint16, n int) bool {
 	return int(t.slots[slot].rows.n)+n-1 <= codesPerSlotMax
 }
 
-// At returns the code with an ordinal in a slot. It may not exist.
+// At returns the resident code with an ordinal in a slot. It may not exist.
 func (t *Codes) At(slot uint16, ordinal uint32) Code {
-	code := Code{table: t, place: record.CodePlace{Slot: slot, Ordinal: ordinal}}
+	s := &t.slots[slot]
+	return Code{table: t, row: s.rows.at(s.arena, ordinal), place: record.CodePlace{Slot: slot, Ordinal: ordinal}}
+}
 
-	if s := &t.slots[slot]; ordinal < s.rows.n {
-		code.row = (*codeRow)(s.rows.at(s.arena, ordinal, codeRowBytes))
+// WasIssued reports whether a code is resident or retired.
+func (t *Codes) WasIssued(place record.CodePlace) bool {
+	return place.Ordinal < t.slots[place.Slot].rows.n
+}
+
+// ID returns the public ID of a resident or retired code, or zero if it was not issued.
+func (t *Codes) ID(place record.CodePlace) coupon.ID {
+	if !t.WasIssued(place) {
+		return coupon.ID{}
 	}
 
-	return code
+	return codeID(place, t.slots[place.Slot].generations.of(place.Ordinal))
 }
 
 // Text identifies a code by its text.
@@ -84,7 +102,7 @@ type Text struct {
 	Folded  []byte
 }
 
-// Find returns the newest code with a text, even if it is deleted. It may not exist.
+// Find returns the newest code with a text if it is resident, even if it is deleted. It may not exist.
 func (t *Codes) Find(text *Text, scratch *[]byte) (code Code) {
 	slot := text.Hash.Slot()
 	s := &t.slots[slot]
@@ -116,7 +134,10 @@ func (t *Codes) Add(issue uint32, n *NewCode, replaced Code) Code {
 
 	campaign := t.issueAt(issue).campaign()
 
-	code := t.addRow(slot, issue, n.Issued)
+	ordinal, row := s.rows.add(s.arena)
+	s.generations.note(ordinal, t.issueAt(issue).generation())
+
+	code := t.fillRow(record.CodePlace{Slot: slot, Ordinal: ordinal}, row, issue, n.Issued)
 	code.row.setVersion(1)
 	code.row.setUse(t.initialState(s, campaign, &n.Spec))
 	s.index.add(s.arena, n.Hash.Lo, uint64(code.place.Ordinal))
@@ -128,17 +149,20 @@ func (t *Codes) Add(issue uint32, n *NewCode, replaced Code) Code {
 	return code
 }
 
-func (t *Codes) addRow(slot uint16, issue uint32, text []byte) Code {
-	s := &t.slots[slot]
-	ordinal, b := s.rows.add(s.arena, codeRowBytes)
+// fillRow sets the issue and text of a new row, and counts its cost.
+func (t *Codes) fillRow(place record.CodePlace, row *codeRow, issue uint32, text []byte) Code {
+	s := &t.slots[place.Slot]
 
-	row := (*codeRow)(b)
 	row.setIssue(issue)
 	row.setText(s.texts.add(s.arena, text))
-	t.rowBytes += int64(codeBytes + len(text))
+	t.rowBytes += rowCost(text)
 
-	return Code{table: t, row: row, place: record.CodePlace{Slot: slot, Ordinal: ordinal}}
+	return Code{table: t, row: row, place: place}
 }
+
+// rowCost returns the budget cost of a resident code, without its extra block and its entry in the
+// creation log.
+func rowCost(text []byte) int64 { return int64(codeBytes - orderRowBytes + len(text)) }
 
 // initialState returns the use field of a new code, and allocates its extra block if it needs one.
 func (t *Codes) initialState(s *codeSlot, campaign uint32, requested *Spec) (use uint64) {
@@ -200,10 +224,10 @@ func (t *Codes) size() int64 { return t.rowBytes + t.extraBytes }
 
 func (t *Codes) measureSlot(slot uint16, m *Tables) {
 	s := &t.slots[slot]
-	m.Codes += s.rows.bytes(codeRowBytes) + int64(len(s.texts.chunks))*textChunkBytes
+	m.Codes += s.rows.bytes + int64(len(s.texts.chunks))*textChunkBytes
 	m.Indexes += int64(s.index.bytes)
 }
 
 func (t *Codes) measureShared(m *Tables) {
-	m.Codes += t.issues.bytes(issueRowBytes) + t.order.bytes(orderRowBytes)
+	m.Codes += t.issues.bytes(issueRowBytes) + t.order.bytes()
 }

@@ -6,26 +6,13 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/retired"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
 // noHash replaces the index hash of a code whose text was reused.
-const noHash = 1<<32 - 1
-
-func (l *CreationLog) writeIssues(w *snapshotWriter) {
-	w.immutableRows(l.table.common, &l.issues, issueRowBytes)
-}
-func (l *CreationLog) writeOrder(w *snapshotWriter) {
-	w.immutableRows(l.table.common, &l.order, orderRowBytes)
-}
-
-func (t *Codes) readCreationLog(r *snapshotReader) {
-	r.immutableRows(t.common, &t.issues, issueRowBytes)
-	r.immutableRows(t.common, &t.order, orderRowBytes)
-
-	t.rowBytes += int64(t.issues.n) * issueRowBytes
-}
+const noHash = retired.NoHash
 
 func (t *Codes) captureSlot(slot uint16, h *slotHeader) {
 	s := &t.slots[slot]
@@ -33,7 +20,7 @@ func (t *Codes) captureSlot(slot uint16, h *slotHeader) {
 	s.extraUndo.open()
 	s.hashUndo.open()
 
-	h.codes = s.rows.n
+	h.codes, h.retired, h.generations = s.rows.n, t.ChainHead(slot), s.generations
 }
 
 func (t *Codes) releaseSlot(slot uint16) {
@@ -41,6 +28,37 @@ func (t *Codes) releaseSlot(slot uint16) {
 	s.rows.undo.close()
 	s.extraUndo.close()
 	s.hashUndo.close()
+	s.moved = nil
+}
+
+// saveRetired must precede the removal of a code with an index hash.
+func (s *codeSlot) saveRetired(ordinal, hash uint32) {
+	if _, hasMoved := s.moved[ordinal]; hasMoved || !s.rows.isCaptured(ordinal) {
+		return
+	}
+
+	if original := s.hashUndo.saved[ordinal]; original != nil {
+		hash = ShortHash(codec.HashAt(original))
+	}
+
+	var w snapshotWriter
+	s.writeCode(&w, ordinal, hash)
+	s.noteMoved(ordinal, w.b)
+}
+
+// saveRevived must precede the revival of a code.
+func (s *codeSlot) saveRevived(ordinal uint32) {
+	if _, hasMoved := s.moved[ordinal]; !hasMoved && s.rows.isCaptured(ordinal) {
+		s.noteMoved(ordinal, nil)
+	}
+}
+
+func (s *codeSlot) noteMoved(ordinal uint32, original []byte) {
+	if s.moved == nil {
+		s.moved = map[uint32][]byte{}
+	}
+
+	s.moved[ordinal] = original
 }
 
 func (t *Codes) writeSlot(w *snapshotWriter, slot uint16, h *slotHeader) {
@@ -48,16 +66,59 @@ func (t *Codes) writeSlot(w *snapshotWriter, slot uint16, h *slotHeader) {
 	w.hashes = slices.Grow(w.hashes[:0], int(h.codes))[:h.codes]
 
 	view := t.locks.viewSlot(slot)
-	s.originalHashes(w.hashes)
+	w.ordinals = s.appendOriginalOrdinals(w.ordinals[:0], h.codes)
+	s.originalHashes(w.hashes, w.ordinals)
 	view.Close()
 
-	w.eachRow(slot, h.codes, func(i uint32) { s.writeCode(w, i, w.hashes[i]) })
+	if w.hasRetired() {
+		w.link(h.retired)
+		h.generations.write(w)
+		w.u32(uint32(len(w.ordinals)))
+	}
+
+	next := uint32(0)
+
+	w.eachRow(slot, uint32(len(w.ordinals)), func(i uint32) {
+		ordinal := w.ordinals[i]
+		if w.hasRetired() {
+			w.varint(int64(ordinal - next))
+			next = ordinal + 1
+		}
+
+		if original := s.moved[ordinal]; original != nil {
+			w.raw(original)
+		} else {
+			s.writeCode(w, ordinal, w.hashes[ordinal])
+		}
+	})
 }
 
-// originalHashes fills hashes with the 28 bits under which each code of the snapshot is found.
-func (s *codeSlot) originalHashes(hashes []uint32) {
-	for i := range hashes {
-		hashes[i] = noHash
+// appendOriginalOrdinals appends the ordinals that are resident in the snapshot, in order.
+func (s *codeSlot) appendOriginalOrdinals(dst []uint32, issued uint32) []uint32 {
+	for ordinal := range s.rows.resident(0, issued) {
+		if _, hasMoved := s.moved[ordinal]; !hasMoved {
+			dst = append(dst, ordinal)
+		}
+	}
+
+	for ordinal, original := range s.moved { // order: sorted below
+		if original != nil {
+			dst = append(dst, ordinal)
+		}
+	}
+
+	if len(s.moved) > 0 {
+		slices.Sort(dst)
+	}
+
+	return dst
+}
+
+// originalHashes stores, by ordinal, the 28 bits under which each code of the snapshot is found. Those
+// of the codes that have moved are undefined.
+func (s *codeSlot) originalHashes(hashes, ordinals []uint32) {
+	for _, ordinal := range ordinals {
+		hashes[ordinal] = noHash
 	}
 
 	put := func(hash, ordinal uint64) {
@@ -73,13 +134,15 @@ func (s *codeSlot) originalHashes(hashes []uint32) {
 	}
 }
 
+// writeCode writes a resident code as the snapshot has it.
 func (s *codeSlot) writeCode(w *snapshotWriter, ordinal, hash uint32) {
-	row := (*codeRow)(s.rows.original(s.arena, ordinal, codeRowBytes))
+	current := s.rows.at(s.arena, ordinal)
+	row := (*codeRow)(s.rows.undo.original(ordinal, current[:]))
 
 	w.u32(row.issue())
 	w.u32(row.version())
 	w.u32(hash)
-	w.bytes(s.texts.at(s.arena, row.text()))
+	w.bytes(s.texts.at(s.arena, current.text())) // it may have moved
 
 	if !row.has(flagExtra) {
 		w.u64(row.use())
@@ -91,15 +154,45 @@ func (s *codeSlot) writeCode(w *snapshotWriter, ordinal, hash uint32) {
 }
 
 func (t *Codes) readSlot(r *snapshotReader, slot uint16, h *slotHeader) {
-	s := &t.slots[slot]
-	s.index.reserve(s.arena, h.codes)
+	s, resident := &t.slots[slot], h.codes
 
-	for i := uint32(0); i < h.codes && r.err == nil; i++ {
+	if r.hasRetired() && !h.isEmpty() {
+		t.setChainHead(slot, r.link())
+		s.generations.read(r)
+		resident = r.u32()
+	}
+
+	if resident > h.codes || resident < h.codes && t.ChainSeq(slot) == 0 {
+		r.fail("retired codes")
+		return
+	}
+
+	s.index.reserve(s.arena, resident)
+
+	for i := uint32(0); i < resident && r.err == nil; i++ {
+		if r.hasRetired() {
+			s.readGap(r, h.codes)
+		}
+
 		t.readCode(r, slot)
 	}
 
+	s.rows.skipTo(s.arena, h.codes)
+	t.retirement.codes.Add(int64(h.codes - resident))
+
 	r.codes += uint64(h.codes)
 	t.flushFilterKeys()
+}
+
+// readGap reads the number of retired ordinals before the next code.
+func (s *codeSlot) readGap(r *snapshotReader, issued uint32) {
+	gap := r.varint()
+	if gap < 0 || gap >= int64(issued-s.rows.n) {
+		r.fail("ordinal of a code")
+		return
+	}
+
+	s.rows.skipTo(s.arena, s.rows.n+uint32(gap))
 }
 
 func (t *Codes) readCode(r *snapshotReader, slot uint16) {
@@ -115,28 +208,32 @@ func (t *Codes) readCode(r *snapshotReader, slot uint16) {
 		return
 	}
 
-	code := t.addRow(slot, issue, text)
+	s := &t.slots[slot]
+	ordinal, row := s.rows.add(s.arena)
+
+	if !r.hasRetired() {
+		s.generations.note(ordinal, t.issueAt(issue).generation())
+	}
+
+	code := t.fillRow(record.CodePlace{Slot: slot, Ordinal: ordinal}, row, issue, text)
 	code.row.setVersion(version)
 	t.readState(r, code)
 
-	switch s := &t.slots[slot]; {
-	case r.err != nil, hash == noHash:
-	case hash >= 1<<hashBits:
+	if hash != noHash && hash >= 1<<hashBits {
 		r.fail("hash of a code")
-	default:
-		t.filterKeys = append(t.filterKeys, uint64(slot)<<hashBits|uint64(hash))
-		s.index.add(s.arena, uint64(hash)<<(64-hashBits), uint64(code.place.Ordinal))
+	}
+
+	if r.err == nil {
+		t.indexCode(code.place, hash)
 	}
 }
 
 // readState reads a code's flags, and its last use or extra block.
 func (t *Codes) readState(r *snapshotReader, code Code) {
-	const knownBits = flagDisabled | flagDeleted | flagUsed | flagExtra | flagWithdrawn | useMask
-
 	use := r.u64()
 	hasExtra := use&flagExtra != 0
 
-	if use&^knownBits != 0 || hasExtra && use&(useMask|flagUsed) != 0 {
+	if use&^(knownFlags|useMask) != 0 || hasExtra && use&(useMask|flagUsed) != 0 {
 		r.fail("flags of a code")
 		return
 	}
@@ -179,6 +276,26 @@ func (t *Codes) verify(r *snapshotReader) {
 	if r.lastUse > t.journal.Last() || r.codes != uint64(t.order.n) {
 		r.fail("uses or order of codes")
 	}
+
+	if r.hasRetired() != (t.LastRetirement() != 0) || !t.hasValidChains() {
+		r.fail("chains of retired codes")
+	}
+}
+
+// hasValidChains reports whether the unarchived part of each chain consists of its own batches.
+func (t *Codes) hasValidChains() bool {
+	for chain := range uint16(retired.Chains) {
+		for seq := t.ChainSeq(chain); seq > t.journal.Archived(); {
+			batch, ok := BatchOf(t.journal.Get(seq))
+			if !ok || batch.Chain != chain || batch.Previous.Seq >= seq {
+				return false
+			}
+
+			seq = batch.Previous.Seq
+		}
+	}
+
+	return true
 }
 
 const extraBytesMax = extraFixedBytes + DiscountBytesMax + 2*coupon.MetadataBytesMax + coupon.NameBytesMax +

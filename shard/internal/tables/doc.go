@@ -2,7 +2,7 @@
 // open snapshot, their cost against the budget, and their section of a snapshot. A Set wires the
 // tables together. The package decides nothing about a command; that is left to package shard.
 //
-//	Codes         codes with their texts, balances and overrides, and the order of creation
+//	Codes         resident codes, the order of creation, and the links to retired codes
 //	Uses          uses of one code by one customer
 //	Customers     profiles, identifiers, merges and erasures
 //	Meters        limit counters and the index of publications
@@ -27,7 +27,8 @@
 //
 // # Memory
 //
-// Rows are grouped by slot in off-heap arenas and never move. A single-use campaign code takes a
+// Rows are grouped by slot in off-heap arenas. They move only when codes are retired or revived, and a
+// retired code leaves two bits behind (docs/adr/0085). A single-use campaign code takes a
 // 20-byte row, its text and a 6-byte index entry. A balance, limit, dates or holder add an extra
 // block. A meter takes 32 bytes. Journal records serve as receipts, redemptions and events, and are
 // append-only until archived. Reservations and the list of cards with expiring points are on the Go
@@ -36,6 +37,6 @@
 // The budget counts logical sizes, not arena usage, so all replicas become full at the same
 // command. The last 1/64 is reserved for disabling, deleting and rolling back.
 //
-// Package shard exports the names in its api.txt, and lists the invariants S1 to S17. The methods
+// Package shard exports the names in its api.txt, and lists the invariants S1 to S18. The methods
 // of those types are public too, so a helper that only the shard needs is a function.
 package tables

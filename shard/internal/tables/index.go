@@ -82,6 +82,9 @@ func (x *index) valueBits() uint {
 
 func short(h uint64) uint64 { return h >> (64 - hashBits) }
 
+// expand returns a hash whose short form is s.
+func expand(s uint32) uint64 { return uint64(s) << (64 - hashBits) }
+
 // pageOf returns the directory position for a 28-bit hash.
 func (x *index) pageOf(s uint64) int { return int(s >> (hashBits - uint64(x.depth))) }
 

@@ -74,3 +74,29 @@ func (x *index) newPage(a *arena.Arena, capacity int, depth uint8) page {
 	x.bytes += uint32(x.pageBytes(p.cap))
 	return p
 }
+
+// shrink rebuilds the index if its pages are less than a third full.
+func (x *index) shrink(a *arena.Arena) {
+	needed := max(x.n, pageEntriesMin) * uint32(x.entryBytes())
+	if x.bytes <= 3*needed {
+		return
+	}
+
+	old := *x
+	*x = index{wide: old.wide}
+	x.reserve(a, old.n)
+
+	old.entries(a, func(hash, value uint64) { x.add(a, expand(uint32(hash)), value) })
+	old.clear(a)
+}
+
+// clear removes all entries and frees their pages.
+func (x *index) clear(a *arena.Arena) {
+	for i := 0; i < len(x.dir); i += 1 << (x.depth - x.dir[i].depth) {
+		if p := x.dir[i]; p.cap > 0 {
+			a.Free(p.ref, x.pageBytes(p.cap))
+		}
+	}
+
+	*x = index{wide: x.wide}
+}

@@ -56,6 +56,10 @@ func Join(logs []Log, revise Revise) (*Joining, error) {
 			return nil, fmt.Errorf("log %d does not begin at slot %d: %w", i, slot, codec.ErrFormat)
 		}
 
+		if l.State.Codes.LastRetirement() != 0 {
+			return nil, fmt.Errorf("log %d has retired codes: %w", i, codec.ErrFormat)
+		}
+
 		slot = int(l.State.config.Slots.Last) + 1
 		j.logs = append(j.logs, &joinedLog{Log: l})
 	}
@@ -270,7 +274,7 @@ func (j *Joining) joinIssues(l *joinedLog, upTo uint64) {
 		binary.LittleEndian.PutUint64(row[16:], l.seqOf(issueRow(row).seq()))
 
 		for ; l.codes < creations.Codes(); l.codes++ {
-			place := creations.Place(l.codes)
+			place, _ := from.order.place(from.common, l.codes) // Join has rejected trimmed pages
 
 			code := from.At(place.Slot, place.Ordinal)
 			if code.Issue() != l.issues {

@@ -36,6 +36,7 @@ type Journal struct {
 	chain         uint64
 	bytes         int64 // the budget cost of the unarchived records
 	deletionBytes int64 // of these, the records of deleted codes
+	batchBytes    int64 // of these, the batches of retired codes
 	scratch       []byte
 
 	slots [coupon.Slots]eventSlot
@@ -120,8 +121,12 @@ func (t *Journal) account(f record.Encoded, sign int64) {
 	cost := sign * int64(len(f)+eventBytes)
 
 	t.bytes += cost
-	if f.Kind() == record.KindDelete {
+
+	switch f.Kind() {
+	case record.KindDelete:
 		t.deletionBytes += cost
+	case record.KindRetire:
+		t.batchBytes += cost
 	}
 }
 

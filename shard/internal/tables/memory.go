@@ -10,6 +10,8 @@ type Memory struct {
 	Codes   uint32 // ever issued
 	Records uint64 // in the journal
 	Tables  Tables
+	// Retired counts those of the Codes that have left memory.
+	Retired uint32
 }
 
 // Tables holds table sizes, including unused chunk space. Extra blocks and profiles count their
@@ -66,7 +68,7 @@ func (s *Set) Memory() Memory {
 
 	defer s.ViewShared().Close()
 
-	m.Codes = s.Codes.Len()
+	m.Codes, m.Retired = s.Codes.Len(), s.Codes.Retired()
 	s.Codes.measureShared(&m.Tables)
 	s.Journal.measureShared(&m.Tables)
 

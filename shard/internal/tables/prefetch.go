@@ -94,8 +94,8 @@ func (t *Codes) PrefetchAdd(codes []NewCode) {
 		s := &t.slots[h.Slot()]
 		s.index.fetch(s.arena, h.Lo)
 
-		if n := s.rows.n; n%rowsPerChunk != 0 {
-			prefetch.Line(&s.rows.at(s.arena, n-1, codeRowBytes)[0])
+		if n := s.rows.n; n%rowsPerPage != 0 {
+			t.At(h.Slot(), n-1).Prefetch()
 		}
 
 		if n := s.texts.n; n%textChunkBytes != 0 {

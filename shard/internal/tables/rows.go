@@ -30,6 +30,15 @@ func (t *rows) add(a *arena.Arena, size int) (uint32, []byte) {
 	return i, t.at(a, i, size)
 }
 
+// clear removes all rows and frees their chunks.
+func (t *rows) clear(a *arena.Arena, size int) {
+	for _, chunk := range t.chunks {
+		a.Free(chunk, rowsPerChunk*size)
+	}
+
+	*t = rows{}
+}
+
 // window is a vector that can free its oldest chunks. Ordinals are stable.
 type window struct {
 	rows  rows   // those from first on

@@ -76,7 +76,7 @@ func (s *Set) open() {
 	s.Meters.open(locks, memory, clock, &s.Campaigns)
 	s.Journal.open(locks, memory, &s.Conflicts)
 	s.Receipts.open(locks, memory, clock, &s.Journal, &s.Codes)
-	s.Codes.open(locks, memory, clock, &s.Campaigns, &s.Journal, &s.Receipts, s.config.BloomFilter)
+	s.Codes.open(locks, memory, clock, &s.Campaigns, &s.Journal, &s.Receipts, &s.Uses, s.config.BloomFilter)
 }
 
 // reset empties the tables and frees their memory.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/internal/retired"
 )
 
 // Snapshots are canonical: replicas at the same index write the same bytes. The format is
@@ -27,6 +28,10 @@ const (
 	snapshotVersionEarly = 4
 	// snapshotVersionSoft adds soft fences, and is likewise written only if there are any.
 	snapshotVersionSoft = 5
+	// snapshotVersionRetired is written once a code has been retired. It adds a flag for the soft fences
+	// and for each page of the order, the heads of the chains, each slot's generations, and the gaps between
+	// resident ordinals.
+	snapshotVersionRetired = 6
 )
 
 // Snapshot is a point-in-time view of a shard. WriteTo may run concurrently with Apply.
@@ -40,7 +45,8 @@ type Snapshot struct {
 	journal      capturedJournal
 	campaigns    capturedCampaigns
 	jobs         capturedJobs
-	creations    CreationLog
+	creations    capturedCreations
+	hasRetired   bool
 	customers    capturedCustomers
 	reservations capturedReservations
 	cancelled    bucketList
@@ -51,6 +57,10 @@ type Snapshot struct {
 type slotHeader struct {
 	codes, uses, customers, events, archived uint32
 	meters, freeMeter, names                 uint32
+
+	// Codes also captures these.
+	retired     retired.Link
+	generations generationList
 }
 
 func (h *slotHeader) isEmpty() bool { return h.codes|h.uses|h.customers|h.events|h.meters|h.names == 0 }
@@ -70,7 +80,8 @@ func (s *Set) Snapshot() *Snapshot {
 		journal:      s.Journal.capture(),
 		campaigns:    s.Campaigns.capture(),
 		jobs:         s.Jobs.capture(),
-		creations:    s.Codes.CreationLog(),
+		creations:    s.Codes.captureCreations(),
+		hasRetired:   s.Codes.LastRetirement() != 0,
 		customers:    s.Customers.capture(),
 		reservations: s.Reservations.capture(),
 		cancelled:    s.Conflicts.cancelled.list(),

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/retired"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
@@ -32,12 +33,14 @@ func newSnapshotReader(in *bufio.Reader) *snapshotReader {
 	}
 
 	r.version = r.u16()
-	if r.version == 0 || r.version > snapshotVersionSoft {
+	if r.version == 0 || r.version > snapshotVersionRetired {
 		r.fail("version")
 	}
 
 	return r
 }
+
+func (r *snapshotReader) hasRetired() bool { return r.version >= snapshotVersionRetired }
 
 func (r *snapshotReader) fail(detail string) {
 	if r.err == nil {
@@ -76,6 +79,8 @@ func (r *snapshotReader) u32() uint32       { return binary.LittleEndian.Uint32(
 func (r *snapshotReader) u64() uint64       { return binary.LittleEndian.Uint64(r.raw(8)) }
 func (r *snapshotReader) i64() int64        { return int64(r.u64()) }
 func (r *snapshotReader) hash() coupon.Hash { return codec.HashAt(r.raw(16)) }
+
+func (r *snapshotReader) link() retired.Link { return retired.Link{Seq: r.u64(), Digest: r.u64()} }
 
 func (r *snapshotReader) varint() int64 {
 	v, err := binary.ReadVarint(r.r)

@@ -86,7 +86,12 @@ func (s *Set) readMeta(r *snapshotReader) {
 		s.Journal.readEarly(r)
 	}
 
-	if r.version >= snapshotVersionSoft {
+	hasSoftFences := r.version == snapshotVersionSoft
+	if r.hasRetired() {
+		hasSoftFences = r.u8() != 0
+	}
+
+	if hasSoftFences {
 		s.Campaigns.softFences.read(r, "soft fences")
 	}
 }
@@ -118,10 +123,11 @@ func (s *Set) readSlot(r *snapshotReader, slot uint16) {
 	s.Customers.readNames(r, slot, h)
 }
 
-// hasReferences reports whether the codes and the customer that rec references exist.
+// hasReferences reports whether the codes and the customer that rec references exist. The code that it
+// changes must be resident (S18).
 func (s *Set) hasReferences(rec *record.Record) bool {
 	hasCode := s.Codes.At(rec.ID.Slot, rec.Ordinal).Exists()
-	hasAnchor := hasCode || rec.Ordinal == record.NoCode
+	hasAnchor := rec.Ordinal == record.NoCode || s.Codes.WasIssued(record.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal})
 
 	switch rec.Kind {
 	case record.KindRollback:
@@ -139,10 +145,10 @@ func (s *Set) hasReferences(rec *record.Record) bool {
 		}
 
 		return rec.Ordinal < s.Customers.NextOrdinal(slot)
-	case record.KindImport, record.KindCampaign, record.KindClaim, record.KindSale, record.KindHappening, record.KindMessage:
+	case record.KindImport, record.KindCampaign, record.KindClaim, record.KindSale, record.KindHappening, record.KindMessage, record.KindRetire:
 		return true
 	case record.KindPublish:
-		return !slices.ContainsFunc(record.Published(nil, rec), func(p record.CodePlace) bool { return !s.Codes.At(p.Slot, p.Ordinal).Exists() })
+		return !slices.ContainsFunc(record.Published(nil, rec), func(p record.CodePlace) bool { return !s.Codes.WasIssued(p) })
 	}
 
 	return false

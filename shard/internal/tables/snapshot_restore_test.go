@@ -261,7 +261,8 @@ func viewOfText(t *testing.T, s *Set, text string) *CodeView {
 
 	log := s.Codes.CreationLog()
 	for i := range log.Codes() {
-		if code := s.Codes.At(log.Place(i).Slot, log.Place(i).Ordinal); string(code.Text()) == text {
+		place, _ := log.Place(i)
+		if code := s.Codes.At(place.Slot, place.Ordinal); string(code.Text()) == text {
 			return viewOf(code)
 		}
 	}

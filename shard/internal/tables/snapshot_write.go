@@ -25,7 +25,7 @@ func WriteWithHooks(snap *Snapshot, out io.Writer, hooks WriteHooks) (int64, err
 }
 
 func (snap *Snapshot) write(w *snapshotWriter) (int64, error) {
-	w.locks = &snap.tables.locks
+	w.locks, w.version = &snap.tables.locks, snap.version()
 
 	w.section("version", snap.writeVersion)
 	w.section("meta", snap.writeMeta)
@@ -49,6 +49,8 @@ func (snap *Snapshot) write(w *snapshotWriter) (int64, error) {
 // version returns the oldest version that can hold the state.
 func (snap *Snapshot) version() uint16 {
 	switch {
+	case snap.hasRetired:
+		return snapshotVersionRetired
 	case len(snap.campaigns.softFences) > 0:
 		return snapshotVersionSoft
 	case snap.journal.earlySeq != 0:
@@ -84,7 +86,12 @@ func (snap *Snapshot) writeMeta(w *snapshotWriter) {
 		snap.journal.writeEarly(w)
 	}
 
-	if snap.version() >= snapshotVersionSoft {
+	hasSoftFences := len(snap.campaigns.softFences) > 0
+	if snap.hasRetired {
+		w.bool(hasSoftFences)
+	}
+
+	if hasSoftFences {
 		snap.campaigns.softFences.write(w)
 	}
 }

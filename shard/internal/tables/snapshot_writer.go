@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/arena"
+	"github.com/scrip-engine/scrip/internal/retired"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
@@ -26,8 +27,14 @@ type snapshotWriter struct {
 	locks     *locks
 	batchRows uint32
 	hooks     WriteHooks
-	hashes    []uint32 // of the codes of the current slot
+	version   uint16
+
+	// Of the codes of the current slot.
+	ordinals []uint32
+	hashes   []uint32
 }
+
+func (w *snapshotWriter) hasRetired() bool { return w.version >= snapshotVersionRetired }
 
 func (w *snapshotWriter) u8(v byte)          { w.b = append(w.b, v) }
 func (w *snapshotWriter) u16(v uint16)       { w.b = binary.LittleEndian.AppendUint16(w.b, v) }
@@ -39,6 +46,11 @@ func (w *snapshotWriter) bytes(b []byte)     { w.b = codec.AppendBytes(w.b, b) }
 func (w *snapshotWriter) bool(v bool)        { w.u8(codec.BoolByte(v)) }
 func (w *snapshotWriter) varint(v int64)     { w.b = binary.AppendVarint(w.b, v) }
 func (w *snapshotWriter) hash(h coupon.Hash) { w.b = codec.AppendHash(w.b, h) }
+
+func (w *snapshotWriter) link(l retired.Link) {
+	w.u64(l.Seq)
+	w.u64(l.Digest)
+}
 
 // flush writes the buffer if it is full or all is set. No lock may be held.
 func (w *snapshotWriter) flush(all bool) {

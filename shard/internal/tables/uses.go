@@ -21,6 +21,9 @@ type useSlot struct {
 	arena *arena.Arena
 	index index
 	rows  mutableRows
+
+	// frozen holds the rows of the open snapshot, if some have been removed since. It replaces their undo.
+	frozen []byte
 }
 
 // useRow counts the uses of one code by one customer, 16 bytes:
@@ -125,11 +128,21 @@ func (t *Uses) captureSlot(slot uint16, h *slotHeader) {
 	h.uses = s.rows.n
 }
 
-func (t *Uses) releaseSlot(slot uint16) { t.slots[slot].rows.undo.close() }
+func (t *Uses) releaseSlot(slot uint16) {
+	t.slots[slot].rows.undo.close()
+	t.slots[slot].frozen = nil
+}
 
 func (t *Uses) writeSlot(w *snapshotWriter, slot uint16, h *slotHeader) {
 	s := &t.slots[slot]
-	w.eachRow(slot, h.uses, func(i uint32) { w.raw(s.rows.original(s.arena, i, useRowBytes)) })
+
+	w.eachRow(slot, h.uses, func(i uint32) {
+		if s.frozen != nil {
+			w.raw(s.frozen[i*useRowBytes:][:useRowBytes])
+		} else {
+			w.raw(s.rows.original(s.arena, i, useRowBytes))
+		}
+	})
 }
 
 func (t *Uses) readSlot(r *snapshotReader, slot uint16, h *slotHeader) {

@@ -1,0 +1,78 @@
+package shard
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
+
+// retirer moves codes and pages of the creation log to the journal. It ignores the budget, so that it
+// can relieve a full shard.
+type retirer struct {
+	gate      *gate
+	recorder  *recorder
+	residence *residenceRules
+
+	codes *tables.Codes
+
+	body Retire
+	view CodeView
+}
+
+func (rt *retirer) applyRetire(h *Header, body []byte, r *Reply) error {
+	q := &rt.body
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
+		return err
+	}
+
+	if rt.gate.isLate(h) {
+		r.Outcome = coupon.TooLate
+		return nil
+	}
+
+	recorded := rt.residence.recordedCodes(h.Slot)
+
+	ordinals := slices.DeleteFunc(q.Ordinals, func(ordinal uint32) bool {
+		code := rt.codes.At(h.Slot, ordinal)
+		if !code.Exists() || recorded[ordinal] {
+			return true
+		}
+
+		code.Read(&rt.view)
+
+		return rt.residence.mustStay(code, &rt.view)
+	})
+
+	if len(ordinals) > 0 {
+		batch, codes := rt.codes.Retire(h.Slot, ordinals)
+		rt.record(h, batch, codes, r)
+	}
+
+	return nil
+}
+
+func (rt *retirer) applyTrimCreations(h *Header, body []byte, r *Reply) error {
+	var q TrimCreations
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
+		return err
+	}
+
+	switch {
+	case rt.gate.isLate(h):
+		r.Outcome = coupon.TooLate
+	case rt.codes.CanTrim(q.Page):
+		rt.record(h, rt.codes.Trim(q.Page), 0, r)
+	}
+
+	return nil
+}
+
+func (rt *retirer) record(h *Header, batch []byte, codes int, r *Reply) {
+	rec := rt.recorder.begin(&Header{Kind: KindRetire})
+	rec.Ordinal, rec.Uses, rec.Details = NoCode, int64(codes), AppendDetail(nil, TagRetired, batch)
+
+	rt.recorder.append(h.Slot, rec)
+	r.fill(rec)
+}

@@ -1,0 +1,47 @@
+package shard
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/shard/internal/codec"
+)
+
+// RetireCodesMax limits one Retire to under a millisecond of Apply.
+const RetireCodesMax = 1024
+
+// Retire moves codes of Header.Slot from memory to the journal, with their counters. That changes no
+// result, so the proposer is free to choose them. Codes that cannot be retired are skipped, as are those
+// that exceed the size of a record. Reply.Uses is the number retired. It needs format 8.
+type Retire struct {
+	Ordinals []uint32 // ascending
+}
+
+func (r *Retire) fields(c *codec.Coder) *codec.Coder {
+	codec.Length(c, &r.Ordinals, RetireCodesMax)
+
+	for i := range r.Ordinals {
+		c.U32(&r.Ordinals[i])
+		c.Check(i == 0 || r.Ordinals[i-1] < r.Ordinals[i], "order of codes")
+	}
+
+	return c
+}
+
+// AppendRetire appends the body to dst.
+func AppendRetire(dst []byte, r *Retire) []byte {
+	return r.fields(codec.NewEncoder(slices.Grow(dst, 4*len(r.Ordinals)))).Out
+}
+
+// TrimCreations moves a full page of the creation log from memory to the journal; see
+// Shard.SparseCreationPages. It is idempotent, and needs format 8.
+type TrimCreations struct{ Page uint32 }
+
+func (r *TrimCreations) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Page)
+	return c
+}
+
+// AppendTrimCreations appends the body to dst.
+func AppendTrimCreations(dst []byte, r *TrimCreations) []byte {
+	return r.fields(codec.NewEncoder(dst)).Out
+}

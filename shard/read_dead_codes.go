@@ -1,0 +1,64 @@
+package shard
+
+import "github.com/scrip-engine/scrip/shard/internal/tables"
+
+// DeadCodes is the result of Shard.FindDead for one slot. Sizes are parts of the budget.
+type DeadCodes struct {
+	// Ordinals lists the codes that can be retired now, in order, and Bytes is their size.
+	Ordinals []uint32
+	Bytes    int64
+	// RecordedBytes is the size of those that can be retired once their records are archived.
+	RecordedBytes int64
+}
+
+// deadScanBatch is the number of ordinals scanned per lock acquisition.
+const deadScanBatch = 1024
+
+// FindDead scans the resident codes of a slot for those that isDead selects and that may be retired.
+// lastChanged is the time of the code's creation, last update or deletion. isDead must not retain v or
+// call the shard.
+func (s *Shard) FindDead(slot uint16, isDead func(v *CodeView, lastChanged int64) bool) (dead DeadCodes) {
+	residence := newResidenceRules(s.tables)
+
+	var v CodeView
+	var recorded map[uint32]bool
+
+	visit := func(code tables.Code) {
+		code.Read(&v)
+		v.Code = code.Text()
+
+		if !isDead(&v, code.LastChanged()) || residence.mustStay(code, &v) {
+			return
+		}
+
+		if recorded == nil {
+			recorded = residence.recordedCodes(slot)
+		}
+
+		if recorded[v.Ordinal] {
+			dead.RecordedBytes += code.Cost()
+			return
+		}
+
+		dead.Ordinals = append(dead.Ordinals, v.Ordinal)
+		dead.Bytes += code.Cost()
+	}
+
+	for from, more := uint32(0), true; more; from += deadScanBatch {
+		view := s.tables.View(slot)
+		more = s.tables.Codes.ScanResident(slot, from, deadScanBatch, visit)
+		view.Close()
+	}
+
+	return dead
+}
+
+// SparseCreationPages returns the pages of the creation log that are worth a TrimCreations, because most
+// of their codes are retired.
+func (s *Shard) SparseCreationPages() []uint32 {
+	log := s.creationLog()
+	return log.SparsePages()
+}
+
+// RetiredRecordBytes returns the size of the records of KindRetire that are not archived yet.
+func (s *Shard) RetiredRecordBytes() int64 { return s.tables.Budget.BatchBytes() }

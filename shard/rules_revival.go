@@ -1,0 +1,132 @@
+package shard
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/retired"
+	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/shard/internal/tables"
+)
+
+// reviver makes retired codes resident again, so that the other rules deal only with rows in memory. A
+// rule must revive all of its codes before it looks up any, because that moves rows.
+//
+// Its methods report whether the command can proceed, which is while r.Outcome remains OK. LookAgain asks
+// the proposer for all codes that are missing so far; see Shard.WithRetired.
+type reviver struct {
+	tx     *tables.Tx
+	budget *tables.Budget
+	codes  *tables.Codes
+
+	searchedUpTo uint64 // of the current command
+	text         tables.Text
+	scratch      []byte
+}
+
+// isNeeded reports whether a code has ever been retired.
+func (rv *reviver) isNeeded() bool { return rv.codes.LastRetirement() != 0 }
+
+// begin revives the codes that a command carries.
+func (rv *reviver) begin(carried *carriedCodes, r *Reply) bool {
+	rv.searchedUpTo = carried.UpTo
+
+	for stored := range carried.Codes.All() {
+		place := record.Unpack(stored.Place)
+
+		// A newer batch takes precedence over the proposer's copy.
+		rv.reviveAt(place, retired.Found{UpTo: carried.UpTo, Codes: retired.List(nil).With(&stored)}, r)
+	}
+
+	if carried.isPartial {
+		askForRetired(r)
+	}
+
+	return r.Outcome == coupon.OK
+}
+
+// at revives the code at a place, if it is retired.
+func (rv *reviver) at(place CodePlace, r *Reply) bool {
+	rv.reviveAt(place, retired.Found{}, r)
+	return r.Outcome == coupon.OK
+}
+
+func (rv *reviver) atAll(places []CodePlace, r *Reply) bool {
+	for _, place := range places {
+		rv.at(place, r)
+	}
+
+	return r.Outcome == coupon.OK
+}
+
+func (rv *reviver) reviveAt(place CodePlace, found retired.Found, r *Reply) {
+	if !rv.codes.IsRetired(place) {
+		return
+	}
+
+	if code := rv.codes.RetiredAt(place, found); code.Exists() {
+		rv.revive(code, r)
+		return
+	}
+
+	askForRetired(r)
+	r.Retired = append(r.Retired, place)
+}
+
+// ofRedemptions revives the codes of archived redemptions. Those of the others are resident.
+func (rv *reviver) ofRedemptions(rollbacks []Rollback, r *Reply) bool {
+	for i := range rollbacks {
+		if f := record.Encoded(rollbacks[i].Archived); len(f) > 0 && f.Kind() == KindRedeem {
+			rv.at(CodePlace{Slot: f.ID().Slot, Ordinal: f.Ordinal()}, r)
+		}
+	}
+
+	return r.Outcome == coupon.OK
+}
+
+// withTexts revives the newest code with the text of each new one. The proposer has searched for them,
+// so only later batches can hold any.
+func (rv *reviver) withTexts(project uint32, rules coupon.CodeRules, codes []NewCode, r *Reply) bool {
+	for i := 0; i < len(codes) && rv.isNeeded(); i++ {
+		if n := &codes[i]; rv.codes.ChainSeq(n.Hash.Slot()) > rv.searchedUpTo {
+			rv.withText(project, rules, n, r)
+		}
+	}
+
+	return r.Outcome == coupon.OK
+}
+
+func (rv *reviver) withText(project uint32, rules coupon.CodeRules, n *NewCode, r *Reply) {
+	folded, err := rules.AppendFolded(rv.text.Folded[:0], n.Issued)
+	if err != nil {
+		return // issuer.findCode reports it
+	}
+
+	rv.text = tables.Text{Project: project, Rules: rules, Hash: n.Hash, Folded: folded}
+	if rv.codes.Find(&rv.text, &rv.scratch).Exists() {
+		return
+	}
+
+	switch code, isDecided := rv.codes.RetiredWithText(&rv.text, retired.Found{UpTo: rv.searchedUpTo}, &rv.scratch); {
+	case !isDecided:
+		askForRetired(r)
+	case code.Exists():
+		rv.revive(code, r)
+	}
+}
+
+// revive may use the reserve, since it serves changes to existing codes.
+func (rv *reviver) revive(code tables.Code, r *Reply) {
+	if rv.budget.ReserveExhausted(int(code.Cost())) {
+		r.Outcome, r.NeedsRetired = coupon.CapacityExceeded, false
+		return
+	}
+
+	rv.codes.Revive(code)
+	rv.tx.Commit()
+}
+
+// askForRetired keeps CapacityExceeded, which another attempt would only repeat.
+func askForRetired(r *Reply) {
+	if r.Outcome != coupon.CapacityExceeded {
+		r.Outcome, r.NeedsRetired = coupon.LookAgain, true
+	}
+}
