@@ -1,0 +1,34 @@
+package retiredindex
+
+import "encoding/binary"
+
+// Keys begin with their chain, so that a pass over the slots writes them in order. Numbers are big-endian.
+//
+//	chain u16 | 'f'                        the slot's filter
+//	chain u16 | 'h' | bucket u8 | seq u64  the hash entries that one commit has added to a bucket
+//	chain u16 | 'p' | page u32             a retired.List of 32 ordinals, or a retired.CreationPage
+//	chain u16 | 's'                        the retired.Link of the last indexed batch
+const (
+	kindFilter   = 'f'
+	kindHashes   = 'h'
+	kindPage     = 'p'
+	kindPosition = 's'
+
+	pageOrdinals = 32
+)
+
+func chainPrefix(chain uint16) []byte {
+	return binary.BigEndian.AppendUint16(make([]byte, 0, 12), chain)
+}
+
+func keyOf(chain uint16, kind byte) []byte { return append(chainPrefix(chain), kind) }
+
+func pageKey(chain uint16, page uint32) []byte {
+	return binary.BigEndian.AppendUint32(keyOf(chain, kindPage), page)
+}
+
+func bucketPrefix(slot uint16, bucket uint8) []byte { return append(keyOf(slot, kindHashes), bucket) }
+
+func hashesKey(slot uint16, bucket uint8, seq uint64) []byte {
+	return binary.BigEndian.AppendUint64(bucketPrefix(slot, bucket), seq)
+}
