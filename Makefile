@@ -317,6 +317,10 @@ bench-backtest: build bin/measure ## a backtest of a million orders and its effe
 bench-scale: build bin/measure ## Scrip with up to 50 million codes (quarter of an hour, 10 GB of disk)
 	bin/measure scale $(BENCH_FLAGS)
 
+.PHONY: bench-mailings
+bench-mailings: build bin/measure ## 52 weekly mailings of a million codes, of which two are live (quarter of an hour, 6 GB of disk)
+	bin/measure mailings $(BENCH_FLAGS)
+
 .PHONY: bench-cluster
 bench-cluster: build bin/scrip-wrongclock ## failover time, and the CPU cost of redemptions and joins (PARTS; twenty minutes)
 	scripts/bench-cluster.sh $(PARTS)

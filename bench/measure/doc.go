@@ -7,6 +7,7 @@
 //	make bench-zones       pricing, checkouts and failover on three nodes with a delay between them
 //	make bench-retailer    the full reference retailer in its third year, against its first week
 //	make bench-scale       Scrip with many codes
+//	make bench-mailings    a year of weekly mailings, whose expired codes are retired
 //
 // It is a separate module, so that importing Scrip does not pull in its database drivers.
 //

@@ -218,6 +218,7 @@ type state struct {
 	} `json:"groups"`
 	Shards []struct {
 		Codes      int64            `json:"codes"`
+		Retired    int64            `json:"retired_codes"`
 		TableBytes map[string]int64 `json:"table_bytes"`
 	} `json:"shards"`
 }

@@ -85,13 +85,21 @@ func (s *scrip) ops(ctx context.Context, path string) (string, error) {
 
 // post sends JSON to the API, and requests a minimal response.
 func (s *scrip) post(ctx context.Context, path, body string) (string, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.url+path, strings.NewReader(body))
+	return s.request(ctx, http.MethodPost, path, body)
+}
+
+func (s *scrip) request(ctx context.Context, method, path, body string) (string, error) {
+	return s.requestWith(ctx, http.DefaultClient, method, path, body)
+}
+
+func (s *scrip) requestWith(ctx context.Context, client *http.Client, method, path, body string) (string, error) {
+	req, err := http.NewRequestWithContext(ctx, method, s.url+path, strings.NewReader(body))
 	if err != nil {
 		return "", err
 	}
 
 	req.Header = http.Header{"X-App-Id": {appID}, "X-App-Token": {appToken}, "Content-Type": {"application/json"}, "Prefer": {"return=minimal"}}
-	return fetchText(req)
+	return fetchWith(client, req)
 }
 
 // redeemed returns the number of a code's redemptions.
@@ -104,8 +112,10 @@ func (s *scrip) redeemed(ctx context.Context, code string) (int64, error) {
 	return v.Redemption.RedeemedQuantity, nil
 }
 
-func fetchText(req *http.Request) (string, error) {
-	res, err := http.DefaultClient.Do(req)
+func fetchText(req *http.Request) (string, error) { return fetchWith(http.DefaultClient, req) }
+
+func fetchWith(client *http.Client, req *http.Request) (string, error) {
+	res, err := client.Do(req)
 	if err != nil {
 		return "", err
 	}
