@@ -25,6 +25,9 @@ type CapacityQuestion struct {
 	LivePromotions     int64   // running or scheduled
 	EndedPromotions    int64   // after Days, including deleted ones
 	MatchingPromotions float64 // automatic promotions per checkout, whether or not they win
+
+	// RetiredCodes have expired, or are used up or deleted, after Days. Codes and Cards count only the others.
+	RetiredCodes int64
 }
 
 // CapacityAnswer lists a workload's resource requirements, in bytes.
@@ -52,6 +55,8 @@ type CapacityAnswer struct {
 	Disk int64 `json:"disk_bytes"`
 	// Catalog is the memory of products, promotions and their indexes. It is outside the budget.
 	Catalog int64 `json:"catalog_bytes,omitempty"`
+	// Retired is the memory of the retired codes' filters and index. It is outside the budget.
+	Retired int64 `json:"retired_codes_bytes,omitempty"`
 }
 
 const (
@@ -68,6 +73,8 @@ const (
 	discountBytes = 16
 	// promotionBytes is what a matching promotion adds to the records of a checkout.
 	promotionBytes = 520
+	// A retired code takes retiredCodeBytes of memory, and its index has caches of retiredIndexBytes.
+	retiredCodeBytes, retiredIndexBytes = 3, 40 << 20
 	// Line items above compressThreshold bytes are compressed by a factor of at least compressRatio.
 	compressThreshold, compressRatio = 1 << 10, 4
 )
@@ -99,6 +106,10 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
 	a.Catalog = catalogBytes(&q).heap
 	a.Resident += catalogResidentFactor * a.Catalog
+	if q.RetiredCodes > 0 {
+		a.Retired = q.RetiredCodes*retiredCodeBytes + retiredIndexBytes
+		a.Resident += a.Retired
+	}
 	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
 	a.estimateDisk(&q, need)
 	return a

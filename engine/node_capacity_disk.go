@@ -22,6 +22,9 @@ const (
 	freeBytesMin = 1 << 30
 )
 
+// retiredDiskBytes is what a retired code takes in the archive, in its index and in the lists.
+const retiredDiskBytes = 85
+
 // estimateDisk sets the disk figures of an answer that has its budgets and HistoryDay.
 func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need shard.Need) {
 	a.ViewsDay = int64(q.Rate * secondsPerDay * (viewsRecordBytes + q.MatchingPromotions*viewsPromotionBytes))
@@ -36,7 +39,7 @@ func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need shard.Need) {
 		snapshot := permanent + records
 		log := min(logBytes(snapshot), permanent+history) + walBytes
 
-		return history + views + catalog + snapshotsOnDisk*snapshot + log + reserveBytes
+		return history + views + q.RetiredCodes*retiredDiskBytes + catalog + snapshotsOnDisk*snapshot + log + reserveBytes
 	}
 
 	// Records are archived once they fill half of the unused budget.

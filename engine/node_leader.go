@@ -12,6 +12,7 @@ import (
 func (e *Engine) beginLeaderWork() {
 	e.core.LeaderWork(e.core.DriveFences)
 	e.core.LeaderWork(e.node.RunArchiver)
+	e.core.LeaderWork(e.node.RunRetirer)
 	upkeep := []func(context.Context){e.orders.RunPendingRollbacks, e.reports.RunAudit, e.vouchers.RunErasedOwners, e.plans.RunJobs}
 	for _, part := range [][]func(context.Context){e.bulk.Lead(), e.backtest.Lead(), e.loyalty.Lead(), upkeep, e.access.Lead(), e.events.Lead(), e.automation.Lead()} {
 		for _, work := range part {

@@ -21,6 +21,7 @@ type collector struct {
 	open bool // guarded by mu; components are safe to read
 
 	codes, records, logical, live, budget, tables *prometheus.Desc
+	liveCodes, retiredCodes, retiredLag           *prometheus.Desc
 	bloomKeys, filterFill, filterRate             *prometheus.Desc
 	lag, queue                                    *prometheus.Desc
 	diskFree, diskMark, fences, jobs, catalog     *prometheus.Desc
@@ -37,15 +38,18 @@ func newCollector(e *Engine) *collector {
 		return prometheus.NewDesc(prometheus.BuildFQName("scrip", subsystem, name), help, labels, nil)
 	}
 	return &collector{
-		e:          e,
-		codes:      desc("shard", "codes", "Codes ever issued, deleted ones included.", "shard"),
-		records:    desc("shard", "journal_records", "Records in the journal.", "shard"),
-		logical:    desc("shard", "logical_bytes", "Bytes counted against the memory budget; identical on every replica.", "shard"),
-		live:       desc("shard", "arena_bytes", "Bytes of the arena in use.", "shard"),
-		budget:     desc("shard", "budget_bytes", "Bytes of the memory budget, above which writes are rejected with capacity.", "shard"),
-		tables:     desc("shard", "table_bytes", "Bytes of memory by table.", "shard", "table"),
-		bloomKeys:  desc("filter", "keys", "Keys in the Bloom filter of codes (approximate).", "shard"),
-		filterFill: desc("filter", "fill_ratio", "Share of the filter's bits that are set, as a ratio from 0 to 1.", "shard"),
+		e:            e,
+		codes:        desc("shard", "codes", "Codes ever issued, deleted ones included.", "shard"),
+		liveCodes:    desc("shard", "live_codes", "Codes in memory: all that are not retired.", "shard"),
+		retiredCodes: desc("shard", "retired_codes", "Codes that were moved from memory to disk.", "shard"),
+		retiredLag:   desc("shard", "retired_index_lag_slots", "Slots, of 4,096, whose newest retired codes are not indexed yet.", "shard"),
+		records:      desc("shard", "journal_records", "Records in the journal.", "shard"),
+		logical:      desc("shard", "logical_bytes", "Bytes counted against the memory budget; identical on every replica.", "shard"),
+		live:         desc("shard", "arena_bytes", "Bytes of the arena in use.", "shard"),
+		budget:       desc("shard", "budget_bytes", "Bytes of the memory budget, above which writes are rejected with capacity.", "shard"),
+		tables:       desc("shard", "table_bytes", "Bytes of memory by table.", "shard", "table"),
+		bloomKeys:    desc("filter", "keys", "Keys in the Bloom filter of codes (approximate).", "shard"),
+		filterFill:   desc("filter", "fill_ratio", "Share of the filter's bits that are set, as a ratio from 0 to 1.", "shard"),
 		filterRate: desc("filter", "false_positive_ratio",
 			"Estimated ratio, from 0 to 1, of unknown codes that pass the filter; 1 while it is incomplete.", "shard"),
 		lag: desc("engine", "replicated_time_lag_seconds",
@@ -85,7 +89,7 @@ func (c *collector) close() {
 
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{c.codes, c.records, c.logical, c.live, c.budget, c.tables, c.bloomKeys,
+	for _, d := range []*prometheus.Desc{c.codes, c.liveCodes, c.retiredCodes, c.retiredLag, c.records, c.logical, c.live, c.budget, c.tables, c.bloomKeys,
 		c.filterFill, c.filterRate, c.lag, c.queue, c.diskFree, c.diskMark, c.fences, c.jobs, c.catalog, c.retained, c.clock, c.timeAhead, c.timeLeapt,
 		c.limits.used, c.limits.max} {
 		ch <- d
@@ -150,6 +154,9 @@ func (c *collector) shard(gauge gaugeFunc, g *core.ShardGroup) {
 	label := strconv.Itoa(g.Index)
 	m := g.State.Memory()
 	gauge(c.codes, float64(m.Codes), label)
+	gauge(c.liveCodes, float64(m.Codes-m.Retired), label)
+	gauge(c.retiredCodes, float64(m.Retired), label)
+	gauge(c.retiredLag, float64(g.Retired.Behind()), label)
 	gauge(c.records, float64(m.Records), label)
 	gauge(c.logical, float64(m.Logical), label)
 	gauge(c.live, float64(m.Live), label)

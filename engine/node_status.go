@@ -53,7 +53,7 @@ func (e *Engine) Status() Status {
 			seq, _ = e.domain.Views.Watermark(i)
 		}
 
-		out.Shards = append(out.Shards, ShardStatus{Name: g.Name(), Codes: m.Codes, Records: m.Records,
+		out.Shards = append(out.Shards, ShardStatus{Name: g.Name(), Codes: m.Codes, RetiredCodes: m.Retired, Records: m.Records,
 			LogicalBytes: m.Logical, BudgetBytes: m.Budget, ViewSeq: seq, FilterFill: g.Bloom.Filter.Stats().Fill, TableBytes: tableBytes(&m)})
 	}
 	return out
@@ -72,7 +72,8 @@ func (e *Engine) reservedCodes(v catalog.View) (found []string) {
 		for _, word := range coupon.ReservedWords() {
 			r := e.domain.Resolve(p, word, nil)
 			var l shard.Look
-			if r.Lookup(&l); l.View.Found && !l.View.Deleted {
+			r.Query.Resident = true // a retired code cannot be redeemed
+			if e.domain.LookupForDisplay(&r, &l); l.View.Found && !l.View.Deleted {
 				found = append(found, string(l.View.Code))
 			}
 		}
@@ -128,13 +129,15 @@ type GroupStatus struct {
 // ShardStatus reports a shard's size and memory use.
 type ShardStatus struct {
 	Name         string           `json:"name"`
-	Codes        uint32           `json:"codes"`
+	Codes        uint32           `json:"codes"` // ever issued
 	Records      uint64           `json:"records"`
 	LogicalBytes int64            `json:"logical_bytes"`
 	BudgetBytes  int64            `json:"budget_bytes"`
 	TableBytes   map[string]int64 `json:"table_bytes,omitempty"`
 	ViewSeq      uint64           `json:"view_seq"` // the views' journal position; 0 until the reports can be read
 	FilterFill   float64          `json:"filter_fill"`
+	// RetiredCodes counts those of the Codes that have left memory.
+	RetiredCodes uint32 `json:"retired_codes"`
 }
 
 // RefusesChanges returns the reason this node is rejecting writes, including redemptions, or "". It

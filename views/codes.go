@@ -109,7 +109,7 @@ func (sn *snapshot) codeRef(it *item, held bool) (CodeRef, error) {
 	}
 	slot, ordinal, ok := sn.v.followers[it.shard].src.Place(uint32(it.first))
 	if !ok {
-		return CodeRef{}, ErrNotReady // the shard is being replaced
+		return CodeRef{}, ErrNotReady // the shard or its index of retired codes is being replaced
 	}
 	return CodeRef{it.shard, slot, ordinal, it.stamp}, nil
 }

@@ -90,6 +90,9 @@ func (w *owedWalk) walk() (left int64, err error) {
 			return 0, ErrNotReady // the shard is being replaced
 		}
 		src.Look(&shard.Query{Project: w.q.Project, ByPlace: true, Slot: slot, Ordinal: ordinal}, &card.Look)
+		if card.Err != nil {
+			return 0, ErrNotReady
+		}
 		switch owes, err := w.campaignOwes(card.View.Campaign); {
 		case err != nil:
 			return 0, err

@@ -168,6 +168,9 @@ func (p *listPlan) importOf(sn *snapshot) (streams []*stream, err error) {
 		var look shard.Look
 		var rec shard.Record
 		f.src.Look(&shard.Query{Project: p.q.Project, ByPlace: true, Slot: p.q.Code.Slot, Ordinal: p.q.Code.Ordinal}, &look)
+		if look.Err != nil {
+			return nil, ErrNotReady
+		}
 		if !look.View.Found || look.View.IssueSeq > sn.marks[i].seq || p.q.Kind == Transactions && !look.View.IsGift {
 			continue
 		}

@@ -26,10 +26,13 @@ func (a fund) currency() uint16     { return uint16(a) & (1<<originShift - 1) }
 func (a fund) origin() shard.Origin { return shard.Origin(a >> originShift) }
 
 // fundOf returns the fund of the record's card, which never changes.
-func (p *projector) fundOf(rec *shard.Record) fund {
+func (p *projector) fundOf(rec *shard.Record) (fund, error) {
 	place := placeOf(rec)
 	p.src.Look(&shard.Query{ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &p.card)
-	return fundOf(rec.Currency, p.card.View.Mask.Origin())
+	if p.card.Err != nil {
+		return 0, unreadable("the retired card")
+	}
+	return fundOf(rec.Currency, p.card.View.Mask.Origin()), nil
 }
 
 // move records a movement for the record's project and campaign.
@@ -62,7 +65,10 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 		return nil
 	}
 	var m Moved
-	of := p.fundOf(rec)
+	of, err := p.fundOf(rec)
+	if err != nil {
+		return err
+	}
 	switch rec.Kind {
 	case shard.KindCreate:
 		m.Issued = rec.Gift
@@ -109,7 +115,11 @@ func (p *projector) cardSold(rec *shard.Record) error {
 	if !p.src.Event(rec.Ref, &creation) {
 		return unreadable("the sold card")
 	}
-	return p.move(&creation, p.fundOf(&creation), Moved{IssuedSold: creation.Gift})
+	of, err := p.fundOf(&creation)
+	if err != nil {
+		return err
+	}
+	return p.move(&creation, of, Moved{IssuedSold: creation.Gift})
 }
 
 // cardsIssued projects an imported chunk of cards. Old records lack the issued amounts, so the
@@ -134,12 +144,16 @@ func (p *projector) cardDeleted(rec *shard.Record) error {
 	if rec.Flags&shard.RecordIsGift == 0 {
 		return nil
 	}
+	of, err := p.fundOf(rec)
+	if err != nil {
+		return err
+	}
 	st, err := p.state(rec.Campaign, placeOf(rec))
 	if err != nil {
 		return err
 	}
 	st.deleted = true
-	return p.move(rec, p.fundOf(rec), Moved{Deleted: rec.Balance})
+	return p.move(rec, of, Moved{Deleted: rec.Balance})
 }
 
 // writeOffCampaign writes off a deleted campaign's balances. All funds are in the store; see startsBatch.

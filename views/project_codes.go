@@ -53,7 +53,7 @@ func (p *projector) imported(rec *shard.Record) error {
 func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
 	slot, ordinal, ok := p.src.Place(rec.Ordinal + m.Offset)
 	if !ok {
-		return fmt.Errorf("position of code %d in record %d: %w", m.Offset, rec.Seq, errFormat)
+		return unreadable("the position of an imported code")
 	}
 	single := *rec
 	single.ID.Slot, single.Ordinal = slot, ordinal
@@ -274,7 +274,10 @@ func (p *projector) issueOf(rec *shard.Record) (seq uint64, offset int64, err er
 	}
 	for i := range issue.Uses {
 		slot, ordinal, ok := p.src.Place(issue.Ordinal + uint32(i))
-		if ok && (Place{slot, ordinal}) == place {
+		if !ok {
+			return 0, 0, unreadable("the position of an imported code")
+		}
+		if (Place{slot, ordinal}) == place {
 			return issue.Seq, i, nil
 		}
 	}

@@ -79,7 +79,7 @@ func (p *projector) writeSuffixes(n uint32) error {
 			}
 			at++
 		}) {
-			return fmt.Errorf("code %d of block %d: %w", i, n, errFormat)
+			return unreadable("the text of a code")
 		}
 	}
 	all := 0
@@ -146,6 +146,8 @@ type suffixSearch struct {
 	wanted  func(*shard.CodeView) bool
 	look    shard.Look
 	found   []CodeRef
+
+	hasMissed bool // a code could not be read
 }
 
 func (s *suffixSearch) full() bool {
@@ -179,12 +181,19 @@ func (s *suffixSearch) run(sn *snapshot) error {
 			}
 		}
 	}
+	if s.hasMissed {
+		return ErrNotReady
+	}
 	return it.Error()
 }
 
 func (s *suffixSearch) check(ordinal uint32) {
 	s.scanned++
-	if !loadCode(s.src, ordinal, &s.look) || s.look.View.Project != s.project {
+	if !loadCode(s.src, ordinal, &s.look) {
+		s.hasMissed = true
+		return
+	}
+	if s.look.View.Project != s.project {
 		return
 	}
 	c := &s.look.View

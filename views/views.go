@@ -33,7 +33,7 @@ type Source interface {
 	Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool)
 	// EachCode yields n codes starting at a shard-wide ordinal. ok is false if there are fewer.
 	EachCode(first uint32, n int, yield func(code []byte)) (ok bool)
-	// Look loads a code by location, to find its issuing record.
+	// Look loads a code by location, to find its issuing record. It sets l.Err if it cannot.
 	Look(q *shard.Query, l *shard.Look)
 	// Campaign returns a campaign's defaults for issued cards.
 	Campaign(ordinal uint32) (shard.CampaignInfo, bool)

@@ -107,6 +107,8 @@ func (s *simulation) startMember(clusterID string) *simNode {
 		nodeConfig(&n.config).ArchiveAboveBytes = 8 << 10
 	}
 
+	nodeConfig(&n.config).RetireEagerly = s.plan.has(simRetiredCodes)
+
 	n.start()
 
 	return n

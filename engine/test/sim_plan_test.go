@@ -16,6 +16,7 @@ const (
 	// Conditions hold for a whole run.
 	simTinyMemory       = "tiny memory budget"
 	simContinuousBackup = "continuous backup"
+	simRetiredCodes     = "retired codes"
 
 	simLostResponse = "lost response"
 )
@@ -55,6 +56,10 @@ func newSimPlan(seed uint64, steps int) simPlan {
 		if rng.IntN(2) == 0 {
 			plan.conditions = append(plan.conditions, condition)
 		}
+	}
+
+	if seed%2 == 0 {
+		plan.conditions = append(plan.conditions, simRetiredCodes)
 	}
 
 	if hasTwoCalls(seed) {
@@ -157,7 +162,7 @@ func (s simStep) String() string {
 }
 
 func simFaultNames() []string {
-	names := []string{simTinyMemory, simTwoCalls, simLostResponse, simRestored, simOutdatedReports}
+	names := []string{simTinyMemory, simRetiredCodes, simTwoCalls, simLostResponse, simRestored, simOutdatedReports}
 	for _, lag := range simLags {
 		names = append(names, string(lag))
 	}

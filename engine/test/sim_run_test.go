@@ -108,6 +108,9 @@ func (s *simulation) runStep(step simStep) {
 		s.endLag()
 		step.chore.run(s)
 	}
+	if s.plan.has(simRetiredCodes) && s.episode == nil {
+		s.retireCodes(s.cluster)
+	}
 	if step.episode != s.episode {
 		s.beginEpisode(step)
 	}

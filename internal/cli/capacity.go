@@ -15,7 +15,7 @@ type capacityCmd struct {
 	Rate      *float64      `help:"Sustained redemptions per second." placeholder:"R"`
 	People    int64         `help:"Customers in one sale, instead of --rate. Assumes that each has a profile and that every code is redeemed." placeholder:"N"`
 	Within    time.Duration `help:"Period over which the customers arrive." placeholder:"TIME" default:"5m"`
-	Codes     int64         `help:"Single-use campaign codes." required:"" placeholder:"N"`
+	Codes     int64         `help:"Single-use campaign codes that are live at once." required:"" placeholder:"N"`
 	Cards     int64         `help:"Gift cards, and codes with their own limit, dates or owner." placeholder:"N"`
 	Customers int64         `help:"Customers with a profile." placeholder:"N"`
 	Limits    int64         `help:"Limit counters in use, per customer, device, day, week or month." placeholder:"N"`
@@ -24,6 +24,8 @@ type capacityCmd struct {
 	LineBytes uint16        `help:"JSON size of a line item: about ${default} bytes with an ID, quantity and price, or 380 with names and metadata." default:"80" placeholder:"N"`
 	Hours     float64       `help:"Hours of redemptions to retain in memory, at least ${default}." default:"24" placeholder:"H"`
 	Days      float64       `help:"Days of history to retain on disk." default:"365" placeholder:"D"`
+
+	RetiredCodes int64 `help:"Codes that have expired, been used up or been deleted after --days." placeholder:"N"`
 
 	Products           int64   `help:"Products and SKUs." placeholder:"N"`
 	LivePromotions     int64   `help:"Running and scheduled promotions." placeholder:"N"`
@@ -44,7 +46,8 @@ func (c *capacityCmd) Run(a *app) error {
 	}
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
 		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes),
-		Products: c.Products, LivePromotions: c.LivePromotions, EndedPromotions: c.EndedPromotions, MatchingPromotions: c.MatchingPromotions})
+		Products: c.Products, LivePromotions: c.LivePromotions, EndedPromotions: c.EndedPromotions, MatchingPromotions: c.MatchingPromotions,
+		RetiredCodes: c.RetiredCodes})
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
@@ -60,6 +63,9 @@ func (c *capacityCmd) Run(a *app) error {
 		}
 		if need.Catalog > 0 {
 			t.field("Products and promotions", formatEstimate(need.Catalog))
+		}
+		if need.Retired > 0 {
+			t.field("Retired codes", formatEstimate(need.Retired))
 		}
 		t.field("Process memory", formatEstimate(need.MinResident))
 		t.field("History per day", formatEstimate(need.HistoryDay))
@@ -81,7 +87,7 @@ func (c *capacityCmd) warnOfLimits(a *app) {
 }
 
 func (c *capacityCmd) hasNegative() bool {
-	counts := min(c.Codes, c.Cards, c.Customers, c.Limits, c.Sessions, c.Products, c.LivePromotions, c.EndedPromotions)
+	counts := min(c.Codes, c.Cards, c.Customers, c.Limits, c.Sessions, c.Products, c.LivePromotions, c.EndedPromotions, c.RetiredCodes)
 
 	return counts < 0 || min(c.Days, c.Lines, c.MatchingPromotions) < 0 || c.Rate != nil && *c.Rate < 0
 }

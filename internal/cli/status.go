@@ -62,9 +62,10 @@ func showStatus(t *table, s *engine.Status) {
 		t.row(g.Name, g.State, g.Term, g.CommitIndex, g.Applied, g.Queue, server.FormatBytes(uint64(max(g.LogBytes, 0))), g.ImageIndex)
 	}
 	t.blank()
-	t.row("SHARD", "CODES", "RECORDS", "MEMORY", "BUDGET")
+	t.row("SHARD", "CODES", "RECORDS", "MEMORY", "BUDGET", "LIVE CODES", "RETIRED CODES")
 	for _, shard := range s.Shards {
-		t.row(shard.Name, shard.Codes, shard.Records, server.FormatBytes(uint64(max(shard.LogicalBytes, 0))), server.FormatBytes(uint64(max(shard.BudgetBytes, 0))))
+		t.row(shard.Name, shard.Codes, shard.Records, server.FormatBytes(uint64(max(shard.LogicalBytes, 0))), server.FormatBytes(uint64(max(shard.BudgetBytes, 0))),
+			shard.Codes-shard.RetiredCodes, shard.RetiredCodes)
 	}
 }
 

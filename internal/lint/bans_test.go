@@ -15,7 +15,7 @@ var deterministic = slices.Concat(integersOnly, []string{"promo", "internal/time
 // integersOnly are the packages whose results are compared bit by bit between
 // processors; promo meets decimals at its edge (JSON, CEL) and turns them into
 // integers there.
-var integersOnly = []string{"shard", "shard/internal/codec", "shard/internal/record", "shard/internal/tables", "catalog"}
+var integersOnly = []string{"shard", "shard/internal/codec", "shard/internal/record", "shard/internal/tables", "internal/retired", "catalog"}
 
 // bannedImports of the deterministic packages, each with its remedy.
 var bannedImports = map[string]string{

@@ -22,7 +22,8 @@ var forTests = map[string]string{
 	"engine/internal/core": "ErrInvalidCommand",
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Keeper Listed MemberRecord MayVote MemberIn Named " +
-		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup ScanArchive WriteHistory",
+		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup RetireAll RetireDead " +
+		"ScanArchive WriteHistory",
 	"engine/internal/campaigns":  "AssignTierRule",
 	"engine/internal/domain":     "CustomerName FindCustomer ProjectCounts RefByText Slot WaitForReports",
 	"engine/internal/orders":     "Command FindPendingRollbacks FinishOrderWrite ItemReturn OrderToChange Redemption",

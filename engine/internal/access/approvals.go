@@ -116,7 +116,11 @@ func (p *Service) AskForFile(ctx context.Context, c core.Call, req *wire.FileReq
 	if singleUse {
 		need.Changes = append(need.Changes, wire.RequestChange{Field: "single_use_only", After: fmt.Append(nil, true)})
 	}
-	if need.Codes = p.vouchers.CountForExport(v, m, p.vouchers.FreeSpans(v, m), singleUse); need.Codes == 0 {
+	need.Codes, err = p.vouchers.CountForExport(v, m, p.vouchers.FreeSpans(v, m), singleUse)
+	if err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	if need.Codes == 0 {
 		return nil, vouchers.ErrNoFreeCodes(&c)
 	}
 	file := &wire.ExportCreate{ExportedObject: "voucher", Amounts: wire.AmountsMajor, FreeCodes: true, KeepCodes: req.KeepCodes, Purpose: req.Reason,

@@ -126,7 +126,9 @@ func (p *Service) recountFreeCodes(c *core.Call, body *approvalRequest) error {
 	v := p.core.Catalog.View()
 	m := v.Campaign(body.Need.Campaign)
 	singleUse := body.Call != nil && body.Call.File != nil && body.Call.File.SingleUse
-	switch free := p.vouchers.CountForExport(v, m, p.vouchers.FreeSpans(v, m), singleUse); {
+	switch free, err := p.vouchers.CountForExport(v, m, p.vouchers.FreeSpans(v, m), singleUse); {
+	case err != nil:
+		return core.AsWire(c, err)
 	case free == 0:
 		return vouchers.ErrNoFreeCodes(c)
 	case free > body.Need.Codes:

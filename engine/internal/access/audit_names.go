@@ -89,7 +89,7 @@ func (p *Service) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeVie
 	var l shard.Look
 	if id, ok := p.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && v.Project(r.Project) != nil {
 		if ref := p.domain.RefByID(v.Project(r.Project), id); ref.Known {
-			ref.Lookup(&l)
+			p.domain.LookupForDisplay(&ref, &l)
 		}
 	}
 	return &l.View

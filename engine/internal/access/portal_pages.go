@@ -111,7 +111,9 @@ func (p *Service) walletOffer(ev *qualification.Evaluation, o *qualification.Off
 
 func (p *Service) walletCode(ctx context.Context, ev *qualification.Evaluation, o *qualification.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
-	o.Ref.Lookup(&l)
+	if err := o.Ref.Lookup(&l); err != nil {
+		return out, core.AsWire(ev.Call, err)
+	}
 	out = wire.WalletCode{Voucher: p.render.Voucher(ev.Input.View, &l.View), Refusal: ev.DeclineForAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
 	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(p.redemption.ReservedUntil(&l.View))
 	if c := ev.Input.View.Campaign(o.Campaign); c != nil {

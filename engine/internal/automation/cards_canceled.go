@@ -49,7 +49,10 @@ func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
 	if amount <= 0 || err != nil {
 		return nil, err
 	}
-	code := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
+	code, err := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
+	if err != nil {
+		return nil, err
+	}
 	sold, err := p.saleBefore(code, rollback.Seq)
 	if sold == nil || err != nil {
 		return nil, err
@@ -110,7 +113,11 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 		return nil, err
 	}
 	if lost, ok := funding.OtherCard(); ok {
-		return p.saleBefore(p.cardAt(lost.Slot, lost.Ordinal), funding.Seq)
+		replaced, err := p.cardAt(lost.Slot, lost.Ordinal)
+		if err != nil {
+			return nil, err
+		}
+		return p.saleBefore(replaced, funding.Seq)
 	}
 	// The command that funds a sold card writes its action as the next record.
 	var next shard.Record

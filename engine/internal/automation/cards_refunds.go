@@ -20,14 +20,24 @@ func (p *project) refundsFollower() *follower.Follower {
 		Wants: func(rec *shard.Record) bool { return rec.Project == p.ordinal && rec.Money() > 0 },
 		Keys:  p.refundKeys,
 		Handle: p.inLane(func(lane *project, ctx context.Context, rec *shard.Record) error {
-			return lane.forwardBalance(ctx, lane.cardAt(rec.ID.Slot, rec.Ordinal))
+			card, err := lane.cardAt(rec.ID.Slot, rec.Ordinal)
+			if err != nil {
+				return err
+			}
+
+			return lane.forwardBalance(ctx, card)
 		}),
 	})
 }
 
 // refundKeys returns the cards that a refund may pass through.
 func (p *project) refundKeys(rollback *shard.Record) (keys []follower.Key, err error) {
-	for at := p.cardAt(rollback.ID.Slot, rollback.Ordinal); at.Found; {
+	at, err := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
+	if err != nil {
+		return nil, err
+	}
+
+	for at.Found {
 		key := follower.CardKey(at.Slot, at.Ordinal)
 		if slices.Contains(keys, key) {
 			break
@@ -78,7 +88,10 @@ func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) erro
 				return err
 			}
 		}
-		from = p.cardAt(at.Slot, at.Ordinal) // it may have been replaced while the money moved
+		from, err = p.cardAt(at.Slot, at.Ordinal) // it may have been replaced while the money moved
+		if err != nil {
+			return err
+		}
 		at = from
 	}
 	return nil
@@ -106,8 +119,9 @@ func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, 
 	}
 }
 
-func (p *project) cardAt(slot uint16, ordinal uint32) *shard.CodeView {
+func (p *project) cardAt(slot uint16, ordinal uint32) (*shard.CodeView, error) {
 	var l shard.Look
-	p.core.ShardOf(slot).State.Look(&shard.Query{Project: p.ordinal, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l)
-	return &l.View
+	err := p.core.ShardOf(slot).State.Lookup(&shard.Query{Project: p.ordinal, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l)
+
+	return &l.View, err
 }

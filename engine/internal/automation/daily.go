@@ -187,7 +187,10 @@ func (d *dailyScan) expirations(ctx context.Context, cust *customer) error {
 			}
 			for _, ref := range page.Codes {
 				var l shard.Look
-				if d.domain.LookupRef(d.settings(), ref, &l); !slices.Contains(cust.persons, l.View.Holder) || !d.canBeUsed(&l.View) {
+				if err := d.domain.LookupRef(d.settings(), ref, &l); err != nil {
+					return err
+				}
+				if !slices.Contains(cust.persons, l.View.Holder) || !d.canBeUsed(&l.View) {
 					continue
 				}
 				if err := d.remind(ctx, cust, &l.View); err != nil {

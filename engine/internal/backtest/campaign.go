@@ -96,7 +96,9 @@ func (r *run) loadSharedCode(c *campaign) error {
 	}
 	var look shard.Look
 	ref := page.Codes[0]
-	r.core.Shards[ref.Shard].State.Look(&shard.Query{Project: c.Project, ByPlace: true, Slot: ref.Slot, Ordinal: ref.Ordinal}, &look)
+	if err := r.core.Shards[ref.Shard].State.Lookup(&shard.Query{Project: c.Project, ByPlace: true, Slot: ref.Slot, Ordinal: ref.Ordinal}, &look); err != nil {
+		return err
+	}
 	v := &look.View
 	c.sharedCode, c.usesEach = string(v.Code), v.Limit
 	c.sharedSpec = shard.Spec{Mask: v.Mask & (shard.SpecLimit | shard.SpecPerCustomer | shard.SpecDiscount | shard.SpecCategory),

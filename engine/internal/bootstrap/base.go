@@ -123,6 +123,9 @@ func (b *Base) Open() error {
 	if err := b.openShards(); err != nil {
 		return err
 	}
+	if err := b.openRetiredIndexes(); err != nil {
+		return err
+	}
 	if err := <-indexed; err != nil {
 		return fmt.Errorf("index the product identifiers: %w", err)
 	}
@@ -157,6 +160,11 @@ func (b *Base) Close() error {
 	var errs []error
 	if b.Domain.Views != nil {
 		errs = append(errs, b.Domain.Views.Close())
+	}
+	for _, g := range b.Core.Shards {
+		if g.Retired != nil {
+			errs = append(errs, g.Retired.Close())
+		}
 	}
 	if b.Node.Erasures != nil {
 		errs = append(errs, b.Node.Erasures.Close())

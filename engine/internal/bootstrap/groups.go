@@ -65,7 +65,9 @@ func (b *Base) openShards() error {
 			History:     g.History,
 			Shards:      b.cfg.MemoryShards,
 		})
+		b.attachRetiredIndex(g)
 		notify := func() {
+			g.Retired.Notify()
 			b.notifyViews(i)
 			b.Node.WatchPressure(g)
 		}

@@ -5,12 +5,14 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
+const viewsDir = "views"
+
 func (b *Base) openViews() error {
 	sources := make([]views.Source, len(b.Core.Shards))
 	for i, g := range b.Core.Shards {
 		sources[i] = &domain.WholeJournal{Shard: g.State, Group: g, Log: b.Core.Log}
 	}
-	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, "views"), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
+	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, viewsDir), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
 		HasRoom:       b.hasRoomForViews,
 		DeferReports:  true,
 		IndexFirst:    b.endsLongRecovery(),

@@ -20,13 +20,15 @@ import (
 )
 
 // Bulk operations leave a memory reserve for redemptions. Jobs that would not fit are rejected up
-// front; shards also enforce the limit.
+// front; shards also enforce the limit. The memory of dead codes counts as available, since a job
+// has them retired when it needs their room.
 
-// bulkCapacity returns the bytes available for new codes, net of running jobs.
-func (b *Bulk) bulkCapacity() int64 {
+// bulkCapacity returns the bytes available for new codes, net of running jobs. reclaimable returns what
+// a shard can free.
+func (b *Bulk) bulkCapacity(reclaimable func(*core.ShardGroup) int64) int64 {
 	left := int64(math.MaxInt64)
 	for _, g := range b.core.Shards {
-		left = min(left, g.State.RoomForMany())
+		left = min(left, g.State.RoomForManyAfter(reclaimable(g)))
 	}
 	left *= int64(len(b.core.Shards)) // codes are spread evenly
 	v := b.core.Catalog.View()
@@ -50,7 +52,13 @@ func (b *Bulk) checkCapacity(need, codes, commands int64, campaigns int) string 
 	need = b.withChunks(need, codes, campaigns)
 	// Each shard's last chunk needs extra headroom to be admitted.
 	last := min(shard.ChunksNeed(codes, commands, 0), shard.ChunksNeed(coupon.ImportChunkCodesMax, coupon.ImportChunkBytesMax, 0))
-	left := max(0, b.bulkCapacity()-last*int64(len(b.core.Shards)))
+	headroom := last * int64(len(b.core.Shards))
+
+	left := max(0, b.bulkCapacity(func(*core.ShardGroup) int64 { return 0 })-headroom)
+	if need > left { // only then is a scan worth its time
+		left = max(0, b.bulkCapacity(b.node.Reclaimable)-headroom)
+	}
+
 	if need <= left {
 		return ""
 	}

@@ -55,17 +55,20 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	}
 	terms := slices.Index(exportHeader, "Campaign Terms")
 	written := make(map[uint32]bool) // campaigns whose terms are already written
-	return b.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
-		row := b.exportRow(v, code)
+	return b.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) ([]string, error) {
+		row, err := b.exportRow(v, code)
+		if err != nil {
+			return nil, err
+		}
 		if ordinal := code.Campaign; ordinal != 0 && !written[ordinal] {
 			written[ordinal], row[terms] = true, b.campaignCell(v, v.Campaign(ordinal))
 		}
-		return row
+		return row, nil
 	})
 }
 
 // writeCodes writes a row per matching code, skipping those for which cells returns nil.
-func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csvout.Writer, cells func(*shard.CodeView) []string) error {
+func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csvout.Writer, cells func(*shard.CodeView) ([]string, error)) error {
 	var l shard.Look
 	for q.Limit = lists.ExportPage; ; {
 		if err := ctx.Err(); err != nil {
@@ -76,11 +79,15 @@ func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project,
 			return domain.ViewError(c, err)
 		}
 		for _, ref := range page.Codes {
-			b.domain.LookupRef(p, ref, &l)
-			if row := cells(&l.View); row != nil {
-				if err := out.Write(row); err != nil {
-					return core.AsWire(c, err)
-				}
+			if err := b.domain.LookupRef(p, ref, &l); err != nil {
+				return core.AsWire(c, err)
+			}
+			row, err := cells(&l.View)
+			if row != nil {
+				err = out.Write(row)
+			}
+			if err != nil {
+				return core.AsWire(c, err)
 			}
 		}
 		out.Flush()
@@ -94,9 +101,11 @@ func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project,
 	}
 }
 
-func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
+func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) ([]string, error) {
 	v := b.render.Voucher(now, code)
-	b.render.PortableUsage(v, code, coupon.CarriedCustomersMax)
+	if err := b.render.PortableUsage(v, code, coupon.CarriedCustomersMax); err != nil {
+		return nil, err
+	}
 	cells, past := codeCells(v), extendedCells(v)
 	conditions := conditionCells(now, code.Project, past[ruleCell])
 	if conditions == nil {
@@ -111,7 +120,7 @@ func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
 	if v.HasPIN {
 		hasPIN = "true"
 	}
-	return append(append(append(cells, past...), conditions...), v.Campaign, "", hasPIN)
+	return append(append(append(cells, past...), conditions...), v.Campaign, "", hasPIN), nil
 }
 
 // campaignCell encodes the campaign, which is written in the row of its first code.

@@ -74,5 +74,8 @@ func (b *Bulk) includesObject(x *exportContent, object []byte) (bool, error) {
 	if uses := code.Redemption.Quantity; x.Request.SingleUse && code.Type == wire.VoucherDiscount && (uses == nil || *uses > 1) {
 		return false, nil
 	}
-	return x.FreeOf == 0 || b.vouchers.IsFreeIn(b.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID), nil
+	if x.FreeOf == 0 {
+		return true, nil
+	}
+	return b.vouchers.IsFreeIn(b.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID)
 }

@@ -115,7 +115,10 @@ func (b *Bulk) writeHistoricalCodes(ctx context.Context, c core.Call, o *orders.
 	var l shard.Look
 	for _, code := range o.Codes {
 		ref := b.domain.Resolve(domain.ProjectOf(&c, b.core.Catalog.View()), code.Code, nil)
-		switch ref.Lookup(&l); {
+		if err := ref.Lookup(&l); err != nil {
+			return core.AsWire(&c, err)
+		}
+		switch {
 		case !l.View.Found:
 			unknown = append(unknown, fmt.Sprintf("%q", code.Code))
 		case !l.View.IsGift:

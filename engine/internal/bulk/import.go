@@ -300,8 +300,14 @@ func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportReq
 	q := &jobs.Asked{Format: req.Format, Reading: opts, Named: campaign == nil, Now: wire.Time(b.core.Clock.UnixMilli()), Memory: b.savedAnswers(c), Cased: p.CaseSensitive}
 	q.Corrected = b.correctedBefore(p)
 	q.Exists = func(code string) bool {
-		_, err := domain.RulesOf(p).ParseNew(code)
-		return err == nil && b.exists(p, code)
+		if _, err := domain.RulesOf(p).ParseNew(code); err != nil {
+			return false
+		}
+
+		exists, err := b.exists(p, code)
+		b.domain.LogOmitted(err) // the shard still rejects a duplicate
+
+		return exists
 	}
 	q.LimitsEach = func(row *wire.VoucherImport) bool {
 		target := b.campaignFor(p, campaign, row)
@@ -334,7 +340,9 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		}
 		r := b.domain.ResolveText(p, row.Code, nil)
 		var l shard.Look
-		r.Lookup(&l)
+		if err := r.Lookup(&l); err != nil {
+			return core.AsWire(c, err), nil
+		}
 		exists := l.View.Found && !l.View.Deleted
 		var differs []wire.ImportDifference
 		if exists {
@@ -374,11 +382,13 @@ func (b *Bulk) campaignFor(p *catalog.Project, campaign *catalog.Campaign, row *
 	return campaign
 }
 
-func (b *Bulk) exists(p *catalog.Project, code string) bool {
+func (b *Bulk) exists(p *catalog.Project, code string) (bool, error) {
 	r := b.domain.ResolveText(p, strings.TrimSpace(wire.FromSheet(code)), nil)
+
 	var l shard.Look
-	r.Lookup(&l)
-	return l.View.Found && !l.View.Deleted
+	err := r.Lookup(&l)
+
+	return l.View.Found && !l.View.Deleted, err
 }
 
 // checkVerbatimDuplicate rejects a code that an earlier version imported without normalization, to avoid
@@ -389,7 +399,10 @@ func (b *Bulk) checkVerbatimDuplicate(c *core.Call, p *catalog.Project, row *wir
 	}
 	r, typed := b.domain.ResolveText(p, row.Written, nil), b.domain.ResolveText(p, row.Code, nil)
 	var l shard.Look
-	if r.Lookup(&l); l.View.Found && !l.View.Deleted && r.Query.Hash != typed.Query.Hash {
+	if err := r.Lookup(&l); err != nil {
+		return core.AsWire(c, err)
+	}
+	if l.View.Found && !l.View.Deleted && r.Query.Hash != typed.Query.Hash {
 		return core.Fail(c, wire.KeyDuplicateFound, messages.CodeExists)
 	}
 	return nil

@@ -67,7 +67,7 @@ func (w *memoryEstimate) add(row *wire.VoucherImport) {
 	}
 	ref := e.domain.ResolveText(w.p, row.Code, nil)
 	var l shard.Look
-	if ref.Lookup(&l); l.View.Found && !l.View.Deleted {
+	if err := ref.Lookup(&l); err == nil && l.View.Found && !l.View.Deleted { // an undecided code counts as new
 		w.codes++
 		w.need += shard.RefusedNeed
 		return

@@ -15,12 +15,27 @@ import (
 func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) (shard.Reply, error) {
 	g := j.e.core.Shards[index]
 	c := j.callOf(q.Project, uint32(q.Job))
-	reply, err := j.proposeChunk(ctx, &c, g, q)
+	reply, err := j.proposeWithRoom(ctx, &c, g, q)
 	if err != nil || reply.Outcome != coupon.OK || !reply.Replayed || reply.Seq == 0 {
 		return reply, err
 	}
 	err = domain.ReplayChunk(g, &reply)
 	return reply, err
+}
+
+// proposeWithRoom is proposeChunk, but has dead codes retired if the chunk does not fit. It tries only once
+// more: a chunk revives the codes that it duplicates, so there may always be something to retire.
+func (j *jobRunner) proposeWithRoom(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Import) (shard.Reply, error) {
+	reply, err := j.proposeChunk(ctx, c, g, q)
+	if err != nil || reply.Outcome != coupon.CapacityExceeded {
+		return reply, err
+	}
+
+	if err := j.e.node.MakeRoom(ctx, g); err != nil {
+		return shard.Reply{}, err
+	}
+
+	return j.proposeChunk(ctx, c, g, q)
 }
 
 // proposeChunk retries until the chunk passes the fences and the shard has the campaign. It proposes

@@ -173,8 +173,10 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if campaign != nil && row.Campaign == campaign.Name {
 		dropInherited(campaign, &spec)
 	}
-	if !row.Conditions.Empty() && j.e.exists(p, row.Code) { // avoid an orphaned rule for a duplicate
-		return spec, nil
+	if !row.Conditions.Empty() {
+		if exists, err := j.e.exists(p, row.Code); exists || err != nil { // avoid an orphaned rule for a duplicate
+			return spec, domain.WireError(&c, err)
+		}
 	}
 	if row, err = j.conditionsRule(ctx, &c, p, withoutSchedule(&c, campaign, row)); err != nil {
 		return spec, err

@@ -234,8 +234,8 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Hash, out *csv.Writer) error {
 	var l shard.Look
 	r := m.e.domain.Resolve(m.p, v.ID, nil)
-	if r.Lookup(&l); !l.View.Found || m.e.domain.IsDeleted(&l.View) {
-		return nil
+	if err := r.Lookup(&l); err != nil || !l.View.Found || m.e.domain.IsDeleted(&l.View) {
+		return domain.WireError(m.c, err)
 	}
 	if err := vouchers.AuthorizeCardChange(m.c, &l.View, m.set); err != nil {
 		return err
@@ -374,7 +374,10 @@ func (b *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 			}
 			var l shard.Look
 			r := b.domain.Resolve(p, row.Cells[0], nil)
-			if r.Lookup(&l); l.View.Found {
+			if err := r.Lookup(&l); err != nil {
+				return core.AsWire(c, err)
+			}
+			if l.View.Found {
 				many.Add(&l.View, row.Cells[3])
 			}
 			n++

@@ -68,11 +68,11 @@ func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 	if err := out.Write([]string{"Code", "PIN"}); err != nil {
 		return core.AsWire(&c, err)
 	}
-	return b.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *shard.CodeView) []string {
+	return b.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *shard.CodeView) ([]string, error) {
 		if pin, ok := b.core.Secret.DrawnPIN(by, code.PIN); ok && !code.Deleted {
-			return []string{string(code.Code), pin}
+			return []string{string(code.Code), pin}, nil
 		}
-		return nil
+		return nil, nil
 	})
 }
 

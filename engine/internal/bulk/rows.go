@@ -288,8 +288,8 @@ func (b *Bulk) authorizeCardChanges(ctx context.Context, c *core.Call, put *cata
 		}
 		var l shard.Look
 		r := b.domain.ResolveText(domain.ProjectOf(c, b.core.Catalog.View()), req.Code, nil)
-		if r.Lookup(&l); !l.View.Found {
-			return nil
+		if err := r.Lookup(&l); err != nil || !l.View.Found {
+			return domain.WireError(c, err)
 		}
 		setsHolder := req.HolderID.Value != "" || req.Holder != nil
 		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {

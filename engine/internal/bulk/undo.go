@@ -116,7 +116,9 @@ func (b *Bulk) eachCreated(maker *jobs.Maker, visit func(*core.ShardGroup, []sha
 		created = created[:0]
 		for i, at := range locations {
 			l := &lookups[i]
-			g.State.Look(&shard.Query{Project: project, ByPlace: true, Slot: at.Slot, Ordinal: at.Ordinal}, l)
+			if err := g.State.Lookup(&shard.Query{Project: project, ByPlace: true, Slot: at.Slot, Ordinal: at.Ordinal}, l); err != nil {
+				return err
+			}
 			if l.View.Found && !l.View.Deleted {
 				created = append(created, l.View)
 			}
@@ -140,7 +142,11 @@ func (b *Bulk) eachChunk(maker *jobs.Maker, visit func(g *core.ShardGroup, proje
 			}
 			locations := make([]shard.CodePlace, rec.Uses)
 			for i := range locations {
-				locations[i].Slot, locations[i].Ordinal, _ = g.State.Place(rec.Ordinal + uint32(i))
+				place, err := g.State.Locate(rec.Ordinal + uint32(i))
+				if err != nil {
+					return err
+				}
+				locations[i] = place
 			}
 			if err := visit(g, rec.Project, locations); err != nil {
 				return err

@@ -192,12 +192,16 @@ func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal,
 		return err
 	}
 	var sent sync.WaitGroup
+	limiter := revivalLimiter{bulk: b, inFlight: &sent}
 	slots, failed := make(chan struct{}, withdrawConcurrency), make(chan error, 1)
 	err := out.each(func(g *core.ShardGroup, codes []shard.CodePlace) error {
 		if len(failed) > 0 {
 			return nil
 		}
-		q := &shard.Withdraw{Project: project, Back: restore, Used: out.used, Codes: codes}
+		q, err := limiter.admit(ctx, g, shard.Withdraw{Project: project, Back: restore, Used: out.used, Codes: codes})
+		if err != nil || len(q.Codes) == 0 {
+			return err
+		}
 		slots <- struct{}{}
 		sent.Go(func() {
 			defer func() { <-slots }()

@@ -94,7 +94,7 @@ func (svc *Service) renderAssigned(v catalog.View, p *catalog.Project, a *assign
 	id := ""
 	var l shard.Look
 	ref := svc.domain.ResolveText(p, terms.Code, nil)
-	if ref.Lookup(&l); l.View.Found {
+	if svc.domain.LookupForDisplay(&ref, &l); l.View.Found {
 		id = svc.domain.VoucherID(l.View.Slot, l.View.Ordinal)
 	}
 	return domain.AssignmentOfCode(a.terms, terms, wire.ObjectVoucher, id)

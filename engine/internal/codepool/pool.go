@@ -72,7 +72,10 @@ type Pool struct {
 func (p *Pool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlace, want int, wait bool) error {
 	for {
 		p.mu.Lock()
-		p.find(s, want-len(*codes))
+		if err := p.find(s, want-len(*codes)); err != nil {
+			p.mu.Unlock()
+			return err
+		}
 		n := min(want-len(*codes), len(p.free))
 		if n == want-len(*codes) || p.offered == len(*codes) || !wait {
 			*codes = append(*codes, p.free[len(p.free)-n:]...)
@@ -100,7 +103,7 @@ func (p *Pool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlac
 
 // find scans until n codes are free. A finished scan restarts if codes may have been freed, but not
 // while any are on offer, since it would find those again.
-func (p *Pool) find(s *shard.Shard, n int) {
+func (p *Pool) find(s *shard.Shard, n int) error {
 	for len(p.free) < n {
 		var found []shard.CodePlace
 		found, done := p.search.Find(s, found, CodesMax)
@@ -109,23 +112,29 @@ func (p *Pool) find(s *shard.Shard, n int) {
 		if !done || len(p.free) >= n {
 			continue
 		}
+		if p.search.Err != nil {
+			return p.search.Err
+		}
 		if p.offered > 0 || !p.rescan && s.Reopened(p.search.Campaign) <= p.since {
-			return
+			return nil
 		}
 		p.search = shard.FreeCodes{Campaign: p.search.Campaign, Shared: p.search.Shared, Among: p.search.Among}
 		p.free, p.rescan, p.since = nil, false, s.LastSeq()
 	}
+	return nil
 }
 
-// hasFree reports whether a code is free, dropping stale entries.
+// hasFree reports whether a code is free, dropping stale entries. It assumes so if one cannot be read.
 func (p *Pool) hasFree(s *shard.Shard) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for {
-		p.find(s, 1)
+		if err := p.find(s, 1); err != nil || len(p.free) == 0 {
+			return err != nil
+		}
 		last := len(p.free) - 1
-		if last < 0 || s.IsFree(p.free[last], p.search.Shared) {
-			return last >= 0
+		if isFree, err := s.CheckFree(p.free[last], p.search.Shared); isFree || err != nil {
+			return true
 		}
 		p.free, p.rescan = p.free[:last], true
 	}

@@ -61,9 +61,13 @@ func (g *ShardGroup) ArchivedReceipt(k shard.KeyRef, rec *shard.Record) (bool, e
 	}
 	var receipt shard.Record
 	expired := g.History.Before(g.State.Now() - coupon.KeyMemoryMillis)
-	found, err := g.newestArchived(k.Trace(), expired+1, &receipt, func(b []byte) bool { return g.State.IsReceipt(&k, b) })
-	if !found {
-		return false, err
+	var checkErr error
+	found, err := g.newestArchived(k.Trace(), expired+1, &receipt, func(b []byte) (endsSearch bool) {
+		endsSearch, checkErr = g.State.CheckReceipt(&k, b)
+		return endsSearch || checkErr != nil
+	})
+	if !found || checkErr != nil {
+		return false, errors.Join(err, checkErr)
 	}
 	if released, err := g.isReleased(&receipt); released || err != nil {
 		return false, err

@@ -41,7 +41,7 @@ func NewBloomFilter() (*bloomFilter, error) {
 // Add satisfies shard.BloomFilter.
 func (b *bloomFilter) Add(keys ...uint64) { b.Filter.Add(keys...) }
 
-// Excludes reports whether the filter is active and the code was certainly never issued.
+// Excludes reports whether the filter is active and the code is certainly not resident.
 func (b *bloomFilter) Excludes(h coupon.Hash) bool {
 	return b.Guesses.Load() > guessesMax/2 && !b.Filter.Test(shard.BloomKey(h))
 }
@@ -61,7 +61,8 @@ func (b *bloomFilter) Observe(found bool) {
 // bloomCheckInterval can be long: an overfull filter only costs an index lookup per miss.
 const bloomCheckInterval = time.Second
 
-// RebuildBloomFilters rebuilds filters that have outgrown their size.
+// RebuildBloomFilters rebuilds filters that have outgrown their size. That drops the retired codes, which
+// have filters of their own.
 func (co *Core) RebuildBloomFilters(ctx context.Context) {
 	t := time.NewTicker(bloomCheckInterval)
 	defer t.Stop()
@@ -75,7 +76,7 @@ func (co *Core) RebuildBloomFilters(ctx context.Context) {
 			if !g.Bloom.Filter.NeedsRebuild() {
 				continue
 			}
-			err := g.Bloom.Filter.Rebuild(ctx, uint64(g.State.Issued()), func(yield func(uint64) bool) error {
+			err := g.Bloom.Filter.Rebuild(ctx, uint64(g.State.Resident()), func(yield func(uint64) bool) error {
 				g.State.BloomKeys(yield)
 				return nil
 			})

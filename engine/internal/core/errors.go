@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/raftstore"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -83,11 +84,15 @@ func Declined(c *Call, o coupon.Outcome, details string) *wire.Error {
 	return Fail(c, key, details)
 }
 
+const undecidedDetails = "This node cannot look up old codes until their index is rebuilt. Try again"
+
 // Replication converts a log error to an API error (P5).
 func Replication(c *Call, err error) *wire.Error {
 	switch {
 	case raftstore.IsUnknown(err):
 		return Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
+	case errors.Is(err, shard.ErrUndecided):
+		return Fail(c, wire.KeyUnavailable, undecidedDetails)
 	case errors.Is(err, raftstore.ErrRemoved):
 		return Fail(c, wire.KeyUnavailable, "This node was removed from the cluster: use another node")
 	case errors.Is(err, raftstore.ErrNoLeader):
@@ -122,6 +127,9 @@ func AsWire(c *Call, err error) *wire.Error {
 	}
 	if blocked := ArchiveBlockedError(c, err); blocked != nil {
 		return blocked
+	}
+	if errors.Is(err, shard.ErrUndecided) {
+		return Fail(c, wire.KeyUnavailable, undecidedDetails)
 	}
 	return Fail(c, wire.KeyInternalError, withoutPaths(err))
 }

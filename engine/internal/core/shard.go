@@ -1,12 +1,14 @@
 package core
 
 import (
+	"context"
 	"fmt"
 	"sync"
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/retired"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -17,7 +19,9 @@ type ShardGroup struct {
 	Log   *shardLog
 	Bloom *bloomFilter
 	// History stores the shard's archived records.
-	History  *history.Store
+	History *history.Store
+	// Retired finds the shard's retired codes.
+	Retired  RetiredIndex
 	freeOnce sync.Once
 
 	throttled atomic.Int32 // writes waiting for the archiver
@@ -36,6 +40,18 @@ type ShardGroup struct {
 
 	Loading sync.Mutex // held while a snapshot is loaded
 	Read    bool       // readers may exist; guarded by Loading
+}
+
+// RetiredIndex is a *retiredindex.Index; see Host for the reason.
+type RetiredIndex interface {
+	retired.Index
+
+	Open() error
+	Close() error
+	Run(ctx context.Context)
+	Notify()
+	CatchUpAll(ctx context.Context) error
+	Behind() (slots int)
 }
 
 // Release releases the shard's memory and history.

@@ -71,7 +71,10 @@ func (svc *Service) sumPoints(c *core.Call, persons []coupon.ID, out *wire.Custo
 		}
 		for _, ref := range page.Codes {
 			var l shard.Look
-			if svc.domain.LookupRef(p, ref, &l); l.View.Found && l.View.InPoints() && !svc.domain.IsDeleted(&l.View) {
+			if err := svc.domain.LookupRef(p, ref, &l); err != nil {
+				return err
+			}
+			if l.View.Found && l.View.InPoints() && !svc.domain.IsDeleted(&l.View) {
 				all.PointsToGo += l.View.Balance
 				all.RedeemedPoints += l.View.Issued - l.View.Balance
 				if err := svc.addProgram(c, v, &l.View, programs); err != nil {

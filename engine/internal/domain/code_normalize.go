@@ -26,7 +26,9 @@ func IsPlain(text string) bool {
 // spaces is set, it also tries removing spaces, since cards print codes in groups.
 func (svc *Service) resolveLookalike(p *catalog.Project, text string, r CodeRef, spaces bool) CodeRef {
 	var l shard.Look
-	if r.Lookup(&l); l.View.Found || len(text) > PastedBytesMax {
+
+	r.err = r.Lookup(&l)
+	if r.err != nil || l.View.Found || len(text) > PastedBytesMax {
 		return r
 	}
 	plain := coupon.AsTyped(text)
@@ -40,7 +42,9 @@ func (svc *Service) resolveLookalike(p *catalog.Project, text string, r CodeRef,
 			continue
 		}
 		other := svc.ResolveText(p, form, nil)
-		if other.Lookup(&l); l.View.Found && !l.View.Deleted {
+		other.err = other.Lookup(&l)
+
+		if other.err != nil || l.View.Found && !l.View.Deleted {
 			return other
 		}
 	}

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"bytes"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -18,6 +19,8 @@ type CodeRef struct {
 	Known bool // false if no code can have this text
 	// Hypothetical is set for a simulated code of that campaign.
 	Hypothetical *catalog.Campaign
+
+	err error // of a lookup that was needed to resolve the text; Lookup returns it
 }
 
 func RulesOf(p *catalog.Project) coupon.CodeRules {
@@ -50,11 +53,16 @@ func (svc *Service) ResolveText(p *catalog.Project, text string, folded []byte) 
 		return r
 	}
 	var l shard.Look
-	if r.Group.State.Look(&r.Query, &l); l.View.Found && !l.View.Deleted {
+
+	r.err = r.Group.State.Lookup(&r.Query, &l)
+	if r.err != nil || l.View.Found && !l.View.Deleted {
 		return r
 	}
+
 	r = svc.RefByID(p, id)
-	if r.Lookup(&l); svc.IsTierCode(l.View.Code) { // stored like a voucher, but not one
+	r.err = r.Lookup(&l)
+
+	if svc.IsTierCode(l.View.Code) { // stored like a voucher, but not one
 		return CodeRef{}
 	}
 	return r
@@ -110,25 +118,54 @@ func (r *CodeRef) Prefetch() {
 	}
 }
 
-// Lookup reads the code. During a flood of guesses, a Bloom filter first rejects text that was never
-// issued.
-func (r *CodeRef) Lookup(l *shard.Look) {
-	if !r.Known {
+// Lookup reads the code. During a flood of guesses, Bloom filters first reject text that was never
+// issued. An error wraps shard.ErrUndecided.
+func (r *CodeRef) Lookup(l *shard.Look) error {
+	if !r.Known || r.err != nil || r.isExcluded() {
 		l.View, l.HasReceipt = shard.CodeView{}, false
-		if r.Hypothetical != nil {
+
+		if !r.Known && r.Hypothetical != nil {
 			r.simulate(l)
 		}
-		return
+
+		return r.err
 	}
-	if !r.Query.ByPlace && r.Group.Bloom.Excludes(r.Query.Hash) {
-		l.View, l.HasReceipt = shard.CodeView{}, false
-		return
+
+	if err := r.Group.State.Lookup(&r.Query, l); err != nil {
+		return err
 	}
-	r.Group.State.Look(&r.Query, l)
+
 	r.Group.Bloom.Observe(l.View.Found)
+
 	if l.View.Found && l.View.Project != r.Query.Project {
 		l.View, l.HasReceipt = shard.CodeView{}, false // an ID may belong to another project
 	}
+
+	return nil
+}
+
+func (r *CodeRef) isExcluded() bool {
+	return !r.Query.ByPlace && r.Group.Bloom.Excludes(r.Query.Hash) && !r.Group.State.MayBeRetired(&r.Query)
+}
+
+// LookupForDisplay is Lookup for a detail that a response can omit. It logs an error instead of returning it.
+func (svc *Service) LookupForDisplay(r *CodeRef, l *shard.Look) { svc.LogOmitted(r.Lookup(l)) }
+
+// LogOmitted reports an error, if there is one, for which a response lacks a detail of a code.
+func (svc *Service) LogOmitted(err error) {
+	if err == nil {
+		return
+	}
+
+	if _, isDue := svc.core.LogLimiter.Due("omitted code", time.Now()); isDue {
+		svc.core.Log.Warn("a response omits a detail of a retired code", "error", err)
+	}
+}
+
+// LookupAt reads the code at a place, with the points that have expired by now.
+func (svc *Service) LookupAt(project uint32, place shard.CodePlace, l *shard.Look) error {
+	q := shard.Query{Project: project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal, Clock: svc.core.Clock.UnixMilli()}
+	return svc.core.ShardOf(place.Slot).State.Lookup(&q, l)
 }
 
 // LookupNow is LookWithReceipt at the current time, which expires points.
@@ -143,7 +180,10 @@ func ProjectOf(c *core.Call, v catalog.View) *catalog.Project { return v.Project
 
 // LookWithReceipt is Look for callers that need the receipt of r.Query.Key wherever it is.
 func (r *CodeRef) LookWithReceipt(l *shard.Look) error {
-	r.Lookup(l)
+	if err := r.Lookup(l); err != nil {
+		return err
+	}
+
 	return r.AddArchivedReceipt(l)
 }
 

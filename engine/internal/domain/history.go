@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/retiredindex"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -193,17 +194,24 @@ func HistoryError(c *core.Call, err error) *wire.Error {
 	if blocked := core.ArchiveBlockedError(c, err); blocked != nil {
 		return blocked
 	}
+	if errors.Is(err, shard.ErrUndecided) {
+		return core.AsWire(c, err)
+	}
 	return core.Fail(c, wire.KeyInternalError, err.Error())
 }
 
-// WholeJournal exposes a shard's journal, including archived records, to the views.
+// WholeJournal exposes a shard's journal, including archived records, to the views and the index of
+// retired codes.
 type WholeJournal struct {
 	*shard.Shard
 	Group *core.ShardGroup
 	Log   *slog.Logger
 }
 
-var _ views.Source = (*WholeJournal)(nil)
+var (
+	_ views.Source         = (*WholeJournal)(nil)
+	_ retiredindex.Journal = (*WholeJournal)(nil)
+)
 
 // Record implements views.Source. An unreadable record halts the view.
 func (w *WholeJournal) Record(seq uint64, rec *shard.Record) bool {
@@ -213,6 +221,16 @@ func (w *WholeJournal) Record(seq uint64, rec *shard.Record) bool {
 // Event satisfies views.Source.
 func (w *WholeJournal) Event(id coupon.ID, rec *shard.Record) bool {
 	return w.logError(storedEvent(w.Group, id, rec))
+}
+
+// ReadBatch implements retiredindex.Journal.
+func (w *WholeJournal) ReadBatch(seq uint64) ([]byte, error) {
+	var rec shard.Record
+	if found, err := StoredRecord(w.Group, seq, &rec); !found {
+		return nil, errors.Join(fmt.Errorf("%w: record %d", node.ErrHistory, seq), err)
+	}
+
+	return shard.DetailOf(rec.Details, shard.TagRetired), nil
 }
 
 func (w *WholeJournal) logError(found bool, err error) bool {

@@ -81,11 +81,12 @@ func (svc *Service) IsTierID(text string) bool {
 	return ok
 }
 
-// RefByText returns the ref of a text that needs no normalization.
+// RefByText returns the ref of a tier's code. Its text needs no normalization, and it is never retired, so
+// its Lookup cannot fail.
 func (svc *Service) RefByText(p *catalog.Project, text []byte) CodeRef {
 	h := svc.core.Secret.Hash(p.ID, coupon.DomainCode, text)
 	return CodeRef{Known: true, Group: svc.core.ShardOf(h.Slot()),
-		Query: shard.Query{Project: p.Ordinal, Rules: RulesOf(p), Hash: h, Folded: text}}
+		Query: shard.Query{Project: p.Ordinal, Rules: RulesOf(p), Hash: h, Folded: text, Resident: true}}
 }
 
 // TierID returns the ID of rec's tier, which is the text of its code.

@@ -33,7 +33,9 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 	r.Query.Kind, r.Query.Key = kind, key
 	l := new(shard.Look)
 	if c.Stale {
-		r.Lookup(l)
+		if err := r.Lookup(l); err != nil {
+			return r, l, core.AsWire(c, err)
+		}
 	} else if err := svc.LookupNow(&r, l); err != nil {
 		return r, l, core.Replication(c, err)
 	}
@@ -167,6 +169,7 @@ func (svc *Service) IsPINLocked(v *shard.CodeView) bool {
 	return v.PINWait != 0 && v.PINWait > max(svc.core.Clock.UnixMilli(), svc.core.ShardOf(v.Slot).State.Now())
 }
 
-func (svc *Service) LookupRef(p *catalog.Project, ref views.CodeRef, l *shard.Look) {
-	svc.core.Shards[ref.Shard].State.Look(&shard.Query{Project: p.Ordinal, ByPlace: true, Slot: ref.Slot, Ordinal: ref.Ordinal, Clock: svc.core.Clock.UnixMilli()}, l)
+// LookupRef reads a code that the views list.
+func (svc *Service) LookupRef(p *catalog.Project, ref views.CodeRef, l *shard.Look) error {
+	return svc.LookupAt(p.Ordinal, shard.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}, l)
 }

@@ -69,7 +69,11 @@ func (e *Events) subjectOf(ctx context.Context, c *core.Call, cmd *wire.Command)
 	}
 	s.others = append(s.others, e.namesOfCustomer(c, &body.Customer)...)
 	for _, r := range body.Redeemables {
-		s.codes = append(s.codes, e.redemption.NameOfCode(c, r.ID))
+		name, err := e.redemption.NameOfCode(c, r.ID)
+		if err != nil {
+			return s, err
+		}
+		s.codes = append(s.codes, name)
 	}
 	if s.order = body.Order.SourceID; body.Order.ID == "" && !s.refunds {
 		return s, nil

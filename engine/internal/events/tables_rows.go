@@ -26,7 +26,10 @@ func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks
 	for ordinal := range t.campaigns {
 		r.campaign(ordinal)
 	}
-	cards := r.codes(t)
+	cards, err := r.codes(t)
+	if err != nil {
+		return nil, err
+	}
 	if err := e.customers.AwaitViews(ctx); err != nil { // after reading the codes, so the views cover their balances
 		return nil, err
 	}
@@ -95,11 +98,13 @@ func (r *rowReader) campaign(ordinal uint32) {
 }
 
 // codes adds the code rows and returns the cards among them.
-func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
+func (r *rowReader) codes(t *touched) (map[shard.CodePlace]*shard.CodeView, error) {
 	cards := map[shard.CodePlace]*shard.CodeView{}
 	for place := range t.codes {
 		var l shard.Look
-		r.e.core.ShardOf(place.Slot).State.Look(&shard.Query{Project: r.p.Ordinal, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal, Clock: r.e.core.Clock.UnixMilli()}, &l)
+		if err := r.e.domain.LookupAt(r.p.Ordinal, place, &l); err != nil {
+			return nil, err
+		}
 		code := &l.View
 		if !code.Found {
 			continue // deleted with its campaign
@@ -129,7 +134,7 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 		}
 		r.out.Codes = append(r.out.Codes, row)
 	}
-	return cards
+	return cards, nil
 }
 
 // order reads the order that a record belongs to, once.

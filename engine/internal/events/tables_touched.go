@@ -122,8 +122,7 @@ func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error 
 		}
 		return nil
 	case shard.KindImport:
-		t.imported(g, rec)
-		return nil
+		return t.imported(g, rec)
 	case shard.KindCreate, shard.KindEnable, shard.KindUpdate, shard.KindDelete, shard.KindBalance, shard.KindExpire, shard.KindPending:
 	default:
 		return nil
@@ -149,12 +148,16 @@ func (t *touched) customer(rec *shard.Record) {
 	}
 }
 
-func (t *touched) imported(g *core.ShardGroup, rec *shard.Record) {
+func (t *touched) imported(g *core.ShardGroup, rec *shard.Record) error {
 	for i := range uint32(rec.Uses) {
-		if slot, ordinal, ok := g.State.Place(rec.Ordinal + i); ok {
-			place := shard.CodePlace{Slot: slot, Ordinal: ordinal}
-			t.codes[place] = true
-			t.moved = append(t.moved, ledgerRecord{g: g, rec: rec, issued: &place})
+		place, err := g.State.Locate(rec.Ordinal + i)
+		if err != nil {
+			return err
 		}
+
+		t.codes[place] = true
+		t.moved = append(t.moved, ledgerRecord{g: g, rec: rec, issued: &place})
 	}
+
+	return nil
 }

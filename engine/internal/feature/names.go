@@ -150,6 +150,7 @@ const (
 	PlanStandings
 	LargeCollectionApprovals
 	StoredApprovalProducts
+	RetiredCodes
 
 	count
 )

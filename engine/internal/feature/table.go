@@ -616,4 +616,9 @@ var table = [count]Row{
 		Title:  "All products of a collection's approval request",
 		Before: "Upgraded nodes list them while the request is pending",
 	},
+	RetiredCodes: {
+		Format: 8,
+		Title:  "Retiring codes",
+		Before: "Expired, used and deleted codes stay in memory",
+	},
 }

@@ -16,7 +16,10 @@ import (
 
 // findCodeOrDeletedCard is FindCode for a code's history lists.
 func (svc *Service) findCodeOrDeletedCard(ctx context.Context, c *core.Call, ref string) (domain.CodeRef, *shard.Look, error) {
-	if r, l := svc.DeletedCard(c, ref); l != nil {
+	switch r, l, err := svc.DeletedCard(c, ref); {
+	case err != nil:
+		return r, l, err
+	case l != nil:
 		return r, l, core.StillAllowed(c, svc.core.Catalog.View())
 	}
 	return svc.domain.FindCode(ctx, c, ref)
@@ -24,15 +27,15 @@ func (svc *Service) findCodeOrDeletedCard(ctx context.Context, c *core.Call, ref
 
 // DeletedCard looks up a deleted card by ID, since its code may have been reused. The result is nil
 // unless the caller may read it.
-func (svc *Service) DeletedCard(c *core.Call, id string) (domain.CodeRef, *shard.Look) {
+func (svc *Service) DeletedCard(c *core.Call, id string) (domain.CodeRef, *shard.Look, error) {
 	if !strings.HasPrefix(id, coupon.PrefixVoucher) {
-		return domain.CodeRef{}, nil
+		return domain.CodeRef{}, nil, nil
 	}
 	r, l := svc.domain.ResolveText(domain.ProjectOf(c, svc.core.Catalog.View()), id, nil), new(shard.Look)
-	if r.Lookup(l); !r.Query.ByPlace || !svc.CanReadDeleted(c, &l.View) {
-		return domain.CodeRef{}, nil
+	if err := r.Lookup(l); err != nil || !r.Query.ByPlace || !svc.CanReadDeleted(c, &l.View) {
+		return domain.CodeRef{}, nil, domain.WireError(c, err)
 	}
-	return r, l
+	return r, l, nil
 }
 
 func (svc *Service) CanReadDeleted(c *core.Call, v *shard.CodeView) bool {

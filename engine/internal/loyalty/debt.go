@@ -40,7 +40,7 @@ func (ly *Loyalty) expiredUnspent(ctx context.Context, by *ruleEarnings, shortfa
 		return 0, nil
 	}
 	seen := state.LastSeq()
-	card := ly.codeAt(by.card.Project, by.card.Slot, by.card.Ordinal)
+	card := ly.cardAt(by.card.Project, by.card.Slot, by.card.Ordinal)
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return 0, err
 	}
@@ -101,7 +101,7 @@ func (ly *Loyalty) creditedHolder(rec *shard.Record) (holder coupon.ID) {
 	case rec.Kind == shard.KindCustomer && shard.HasField(rec.Details, shard.TagMerged):
 		holder = shard.MergedInto(nil, rec)[0]
 	case (rec.Kind == shard.KindBalance || rec.Kind == shard.KindRollback) && rec.Currency == coupon.Points.Numeric() && rec.Gift > 0:
-		holder = ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
+		holder = ly.cardAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
 	}
 
 	return holder
@@ -135,7 +135,10 @@ func (ly *Loyalty) heldCodes(q views.CodeQuery) (codes []*shard.CodeView, err er
 		}
 
 		for _, ref := range page.Codes {
-			if code := ly.codeAt(q.Project, ref.Slot, ref.Ordinal); code.Found {
+			switch code, err := ly.codeAt(q.Project, ref.Slot, ref.Ordinal); {
+			case err != nil:
+				return nil, err
+			case code.Found:
 				codes = append(codes, code)
 			}
 		}
@@ -145,7 +148,15 @@ func (ly *Loyalty) heldCodes(q views.CodeQuery) (codes []*shard.CodeView, err er
 }
 
 // codeAt returns the current state of a code.
-func (ly *Loyalty) codeAt(project uint32, slot uint16, ordinal uint32) *shard.CodeView {
+func (ly *Loyalty) codeAt(project uint32, slot uint16, ordinal uint32) (*shard.CodeView, error) {
+	l := new(shard.Look)
+	err := ly.domain.LookupAt(project, shard.CodePlace{Slot: slot, Ordinal: ordinal}, l)
+
+	return &l.View, err
+}
+
+// cardAt is codeAt for a loyalty card, which is never retired.
+func (ly *Loyalty) cardAt(project uint32, slot uint16, ordinal uint32) *shard.CodeView {
 	l := new(shard.Look)
 	ly.core.ShardOf(slot).State.Look(&shard.Query{Project: project, ByPlace: true, Slot: slot, Ordinal: ordinal, Clock: ly.core.Clock.UnixMilli()}, l)
 	return &l.View

@@ -73,7 +73,10 @@ func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (d
 		owed[item.card] += item.amount - item.expired
 	}
 	for _, place := range locations {
-		card := ly.codeAt(c.Caller.Project, place.Slot, place.Ordinal)
+		card, err := ly.codeAt(c.Caller.Project, place.Slot, place.Ordinal)
+		if err != nil {
+			return nil, nil, err
+		}
 		free, err := ly.redemption.PooledPoints(ctx, c, card)
 		if err != nil {
 			return nil, nil, err
@@ -188,7 +191,8 @@ func (ly *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *shard
 	if red, err = ly.original(red); err != nil {
 		return nil, err
 	}
-	switch reward := ly.rewardCode(red.Project, program.ReferrerReward.Campaign, ly.domain.RedemptionID(red.ID)); {
+	reward, err := ly.rewardCode(red.Project, program.ReferrerReward.Campaign, ly.domain.RedemptionID(red.ID))
+	switch {
 	case reward == nil:
 	case reward.IsGift:
 		err = add(ly.chargeForReferrerCard(ctx, c, reward, red, true))

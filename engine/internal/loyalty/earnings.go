@@ -376,7 +376,9 @@ func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog
 		}
 		for _, ref := range page.Codes {
 			var l shard.Look
-			ly.domain.LookupRef(ly.core.Catalog.View().Project(project), ref, &l)
+			if err := ly.domain.LookupRef(ly.core.Catalog.View().Project(project), ref, &l); err != nil {
+				return nil, err
+			}
 			v := &l.View
 			if !v.Found || v.Deleted || !v.InPoints() || l.Now >= v.Until || v.Created > at+joinGraceMillis {
 				continue

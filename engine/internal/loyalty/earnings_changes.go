@@ -68,7 +68,7 @@ func (ly *Loyalty) pointsAtEarnedRate(ctx context.Context, c *core.Call, o, then
 }
 
 func (ly *Loyalty) cardOf(by *ruleEarnings) *shard.CodeView {
-	return ly.codeAt(by.card.Project, by.card.Slot, by.card.Ordinal)
+	return ly.cardAt(by.card.Project, by.card.Slot, by.card.Ordinal)
 }
 
 // earnedTerms is what an order's points under one rule were evaluated by.

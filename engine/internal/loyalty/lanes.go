@@ -1,6 +1,7 @@
 package loyalty
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -17,6 +18,7 @@ type keySet struct {
 	keys    []follower.Key
 
 	lastCustomer coupon.ID // most records of an order have the same
+	lookupErr    error     // the first; the keys are then incomplete
 }
 
 // earningKeys returns the orders, customers and cards that settleRecord may read or change.
@@ -43,7 +45,7 @@ func (ly *Loyalty) earningKeys(rec *shard.Record) ([]follower.Key, error) {
 		err = set.addOrder(rec)
 	}
 
-	return set.keys, err
+	return set.keys, cmp.Or(err, set.lookupErr)
 }
 
 // referralKeys returns the friend, the referrer and the order of a referral or its rollback.
@@ -53,13 +55,13 @@ func (ly *Loyalty) referralKeys(rec *shard.Record) ([]follower.Key, error) {
 
 	if by, isEvent := rec.Referred(); isEvent {
 		set.addHolder(by.Code.Slot, by.Code.Ordinal)
-		return set.keys, nil
+		return set.keys, set.lookupErr
 	}
 
 	set.addHolder(rec.ID.Slot, rec.Ordinal)
 	err := set.addOrder(rec)
 
-	return set.keys, err
+	return set.keys, cmp.Or(err, set.lookupErr)
 }
 
 func (s *keySet) addCustomer(id coupon.ID) {
@@ -69,7 +71,9 @@ func (s *keySet) addCustomer(id coupon.ID) {
 }
 
 func (s *keySet) addHolder(slot uint16, ordinal uint32) {
-	s.addCustomer(s.ly.codeAt(s.project, slot, ordinal).Holder)
+	code, err := s.ly.codeAt(s.project, slot, ordinal)
+	s.lookupErr = cmp.Or(s.lookupErr, err)
+	s.addCustomer(code.Holder)
 }
 
 func (s *keySet) addCard(slot uint16, ordinal uint32) {

@@ -18,10 +18,10 @@ import (
 // settleReferrerDebt records or cancels the debt for the reward of red, after the reward was
 // disabled or enabled.
 func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaign string, red *shard.Record, revoked bool) error {
-	reward := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
+	reward, err := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
 	switch {
 	case reward == nil:
-		return nil
+		return err
 	case reward.IsGift:
 		err := ly.settleCharge(ctx, c, func() (*charge, error) { return ly.chargeForReferrerCard(ctx, c, reward, red, revoked) })
 		if err != nil || revoked {
@@ -38,10 +38,10 @@ func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaig
 
 // repayFromReward settles a referrer's debts from the reward that was published under a name.
 func (ly *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, name string) error {
-	reward := ly.rewardCode(c.Caller.Project, campaign, name)
+	reward, err := ly.rewardCode(c.Caller.Project, campaign, name)
 	switch {
 	case reward == nil:
-		return nil
+		return err
 	case !reward.IsGift:
 		return ly.withholdRewards(ctx, c, reward, false)
 	}

@@ -80,7 +80,10 @@ func (ly *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.C
 	}
 	for _, ref := range page.Codes {
 		l := new(shard.Look)
-		if ly.domain.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && l.View.Referral && campaigns.ConvertsOn(domain.ReferralProgramOf(v.Campaign(l.View.Campaign)), req.Event) {
+		if err := ly.domain.LookupRef(p, ref, l); err != nil {
+			return nil, nil, core.AsWire(c, err)
+		}
+		if l.View.Found && !l.View.Deleted && l.View.Referral && campaigns.ConvertsOn(domain.ReferralProgramOf(v.Campaign(l.View.Campaign)), req.Event) {
 			return l, nil, nil
 		}
 	}

@@ -95,7 +95,9 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 		return nil
 	}
 	var l shard.Look
-	ly.core.ShardOf(code.Slot).State.Look(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l)
+	if err := ly.core.ShardOf(code.Slot).State.Lookup(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l); err != nil {
+		return err
+	}
 	if l.View.Holder == (coupon.ID{}) {
 		return nil
 	}
@@ -112,7 +114,12 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 		return err
 	}
 
-	unlock := ly.lockReferrer(ly.rewardCode(c.Caller.Project, program.ReferrerReward.Campaign, name))
+	reward, err := ly.rewardCode(c.Caller.Project, program.ReferrerReward.Campaign, name)
+	if err != nil {
+		return err
+	}
+
+	unlock := ly.lockReferrer(reward)
 	defer unlock()
 
 	return ly.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
@@ -158,7 +165,10 @@ func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire
 		}
 		for _, ref := range page.Codes {
 			l := new(shard.Look)
-			if ly.domain.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && !l.View.Disabled && l.Now < l.View.Until {
+			if err := ly.domain.LookupRef(p, ref, l); err != nil {
+				return nil, err
+			}
+			if l.View.Found && !l.View.Deleted && !l.View.Disabled && l.Now < l.View.Until {
 				return &l.View, nil
 			}
 		}
@@ -242,7 +252,12 @@ func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, p
 	}
 	campaign := program.ReferrerReward.Campaign
 
-	unlock := ly.lockReferrer(ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID)))
+	reward, err := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
+	if err != nil {
+		return err
+	}
+
+	unlock := ly.lockReferrer(reward)
 	defer unlock()
 
 	if err := ly.setRewardEnabled(ctx, c, campaign, ly.domain.RedemptionID(red.ID), on); err != nil {
@@ -263,8 +278,12 @@ func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign,
 		if ok, err := domain.Event(g, id, &rec); !ok {
 			return domain.HistoryError(c, err)
 		}
-		for _, code := range shard.Published(nil, &rec) {
-			if err := ly.setRewardCodeEnabled(ctx, c, ly.codeAt(rec.Project, code.Slot, code.Ordinal), on); err != nil {
+		for _, place := range shard.Published(nil, &rec) {
+			code, err := ly.codeAt(rec.Project, place.Slot, place.Ordinal)
+			if err != nil {
+				return err
+			}
+			if err := ly.setRewardCodeEnabled(ctx, c, code, on); err != nil {
 				return err
 			}
 		}

@@ -80,12 +80,16 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 }
 
 // rewardCode returns the code that was published under a name, or nil.
-func (ly *Loyalty) rewardCode(project uint32, campaign, name string) *shard.CodeView {
+func (ly *Loyalty) rewardCode(project uint32, campaign, name string) (*shard.CodeView, error) {
 	codes := ly.render.RewardCodes(project, campaign, name)
 	if len(codes) == 0 {
-		return nil
+		return nil, nil
 	}
-	return ly.codeAt(project, codes[0].Slot, codes[0].Ordinal)
+	code, err := ly.codeAt(project, codes[0].Slot, codes[0].Ordinal)
+	if err != nil {
+		return nil, err
+	}
+	return code, nil
 }
 
 // spentOf returns the initial value of a reward, and how much of it was redeemed or transferred and
@@ -120,11 +124,14 @@ func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record)
 		return nil, nil
 	}
 	rollback, err := ly.finalRollback(red)
-	reward := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
-	if rollback == nil || reward == nil {
+	if rollback == nil {
 		return nil, err
 	}
-	card := ly.codeAt(red.Project, red.ID.Slot, red.Ordinal)
+	reward, err := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
+	if reward == nil {
+		return nil, err
+	}
+	card := ly.cardAt(red.Project, red.ID.Slot, red.Ordinal)
 	ch, err := ly.readCharge(ctx, card, rollback, ly.rollbackID(rollback), "the reward was used before its points were refunded")
 	if err != nil {
 		return nil, err
@@ -156,7 +163,11 @@ func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, rewa
 	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
 		return nil, err
 	}
-	ch.due = ly.codeAt(reward.Project, reward.Slot, reward.Ordinal).Balance + spent
+	current, err := ly.codeAt(reward.Project, reward.Slot, reward.Ordinal)
+	if err != nil {
+		return nil, err
+	}
+	ch.due = current.Balance + spent
 	return ch, nil
 }
 
@@ -231,9 +242,9 @@ func (ly *Loyalty) settleRefundedReward(ctx context.Context, rec *shard.Record) 
 	if rec.Kind != shard.KindRollback {
 		return nil
 	}
-	code := ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal)
-	if !code.Disabled || code.Holder == (coupon.ID{}) {
-		return nil
+	code, err := ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal)
+	if err != nil || !code.Disabled || code.Holder == (coupon.ID{}) {
+		return err
 	}
 	c := core.SystemCall(rec.Project)
 	switch channel, red, err := ly.originOf(code); {

@@ -25,6 +25,8 @@ const (
 	archivePressurePart = 8
 	// archiveShare defines memory pressure: the journal exceeds 1/4 of the budget.
 	archiveShare = 4
+	// archiveRetiredBytes of retired codes are worth a segment, although they are few records.
+	archiveRetiredBytes = 1 << 20
 )
 
 // RunArchiver archives periodically until ctx is done.
@@ -79,7 +81,9 @@ func (n *Node) dueToArchive(g *core.ShardGroup) bool {
 	}
 	upTo, _ := g.State.Archivable(n.Clock.UnixMilli())
 	old, inMemory := upTo-archived, g.State.LastSeq()-archived
-	return enoughToArchive(old, inMemory, n.shortOfMemory(g)) || g.History.Durable() > archived
+	hasOldRetired := g.State.RetiredRecordBytes() >= archiveRetiredBytes && upTo >= g.State.LastRetirement()
+
+	return enoughToArchive(old, inMemory, n.shortOfMemory(g)) || hasOldRetired || g.History.Durable() > archived
 }
 
 func (n *Node) shortOfMemory(g *core.ShardGroup) bool {

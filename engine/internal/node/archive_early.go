@@ -97,8 +97,12 @@ func (n *Node) relieveEarly(ctx context.Context, g *core.ShardGroup) (persists b
 	return n.UnderPressure(g.State.Pressure())
 }
 
+func (n *Node) mayArchiveEarly() bool {
+	return !n.Disk.Low.Load() && n.InRecovery() == "" && !n.Rollbacks.BlocksArchiving(time.Now().Add(-refundGrace))
+}
+
 func (n *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
-	if n.Disk.Low.Load() || n.InRecovery() != "" || n.Rollbacks.BlocksArchiving(time.Now().Add(-refundGrace)) {
+	if !n.mayArchiveEarly() {
 		return nil
 	}
 	archived, _ := g.State.Archived()

@@ -6,8 +6,8 @@ import "os"
 // bin/scrip-wrongclock.
 var archiveEarlyVariable string
 
-// forcedArchiveThreshold lets fault tests archive every few hundred records. A budget that small
-// would not hold their codes.
+// forcedArchiveThreshold lets fault tests archive every few hundred records, and retire codes as soon. A
+// budget that small would not hold their codes.
 func forcedArchiveThreshold() int64 {
 	if archiveEarlyVariable == "" || os.Getenv(archiveEarlyVariable) == "" {
 		return 0

@@ -40,6 +40,8 @@ type Config struct {
 	MemoryShards int
 	// ArchiveAboveBytes is for tests; see core.Core.
 	ArchiveAboveBytes int64
+	// RetireEagerly makes tests retire every code as soon as its records are archived, even a live one.
+	RetireEagerly bool
 	// NewSecret lets tests choose the secret of a new cluster.
 	NewSecret func() [32]byte
 	// Membership is derived from Cluster, unless a test sets it.

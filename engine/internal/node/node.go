@@ -44,6 +44,7 @@ type Node struct {
 	openArchives  atomic.Int32 // shards whose History is set
 
 	archiveKick    chan struct{} // wakes the archiver under memory pressure
+	retireTurn     chan struct{} // holds a token during a pass that retires codes
 	eraseKick      chan struct{} // wakes the eraser
 	historyKick    chan struct{} // wakes runHistory
 	logErased      atomic.Int64  // erasures purged from the log's files
@@ -56,6 +57,8 @@ type Node struct {
 func New(c *core.Core, cfg Config, reg prometheus.Registerer) *Node {
 	n := &Node{Core: c, Settings: cfg, Counters: newMetrics(reg), Opened: c.Clock.Now(),
 		archiveKick: make(chan struct{}, 1), eraseKick: make(chan struct{}, 1), historyKick: make(chan struct{}, 1)}
+	n.retireTurn = make(chan struct{}, 1)
+	n.Settings.RetireEagerly = cfg.RetireEagerly || forcedArchiveThreshold() != 0
 	n.Nodes = newNodes(n)
 	n.archiveHealth = newArchiveHealth(reg)
 	c.ArchiveAboveBytes = cmp.Or(cfg.ArchiveAboveBytes, forcedArchiveThreshold())

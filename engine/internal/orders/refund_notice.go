@@ -40,7 +40,10 @@ func (svc *Service) refundNotice(g *core.ShardGroup, rec *shard.Record) string {
 		return ""
 	}
 	var l shard.Look
-	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
+	if err := g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l); err != nil {
+		svc.domain.LogOmitted(err)
+		return ""
+	}
 	if !l.View.Found || l.View.Deleted {
 		return "The balance cannot be spent: the card was deleted."
 	}

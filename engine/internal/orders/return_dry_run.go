@@ -113,7 +113,10 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 		}
 		decline = coupon.OK
 		if amount := min(status.Remaining(), q.Children[i].Amount); amount > 0 {
-			use := r.Service.returnedUse(r.Group, simulatedRollback(&r.Sold.Children[i], amount, status.Remaining()))
+			use, err := r.Service.returnedUse(r.Group, simulatedRollback(&r.Sold.Children[i], amount, status.Remaining()))
+			if err != nil {
+				return nil, 0, err
+			}
 			use.Rollback = ""
 			out.Redemptions = append(out.Redemptions, use)
 		}

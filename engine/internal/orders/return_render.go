@@ -31,7 +31,11 @@ func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Reco
 		if ok, err := domain.Event(g, id, &child); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
-		out.Redemptions = append(out.Redemptions, svc.returnedUse(g, &child))
+		use, err := svc.returnedUse(g, &child)
+		if err != nil {
+			return nil, core.AsWire(c, err)
+		}
+		out.Redemptions = append(out.Redemptions, use)
 	}
 	return out, nil
 }
@@ -72,12 +76,12 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 	return out, nil
 }
 
-func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.ReturnedUse {
-	out := wire.ReturnedUse{Redemption: svc.domain.RedemptionID(rec.Ref), Rollback: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
+func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) (out wire.ReturnedUse, err error) {
+	out = wire.ReturnedUse{Redemption: svc.domain.RedemptionID(rec.Ref), Rollback: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
 	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
 		out.TierID = svc.domain.TierID(g, rec)
 	} else {
-		out.VoucherID, out.Code = svc.render.VoucherOf(g, rec)
+		out.VoucherID, out.Code, err = svc.render.VoucherOf(g, rec)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.Gift, out.LoyaltyCard = domain.Credits(rec)
@@ -86,7 +90,7 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.Retu
 	if out.Gift == nil {
 		out.DiscountAmount = wire.Some(rec.Discount)
 	}
-	return out
+	return out, err
 }
 
 // ReadReturn decodes a return's cumulative totals and its own refund, the difference from the

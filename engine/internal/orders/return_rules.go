@@ -98,7 +98,9 @@ func (r *ItemReturn) offerOf(source saleterms.Catalog, terms *saleterms.Terms, r
 	}
 
 	var code shard.Look
-	r.Group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &code)
+	if err := r.Group.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &code); err != nil {
+		return nil, err
+	}
 
 	var own *offerterms.CompiledTerms
 	if d := r.Service.render.TermsOf(source.View, source.Project, code.View.Code); d != nil {

@@ -257,7 +257,11 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 	} else {
 		out.RelatedObjectType, out.RelatedObjectID = "voucher", svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal)
-		out.Voucher = svc.render.VoucherAsOf(nil, v, g, rec, new(shard.Look))
+		voucher, err := svc.render.VoucherAsOf(nil, v, g, rec, new(shard.Look))
+		if err != nil {
+			return nil, core.AsWire(c, err)
+		}
+		out.Voucher = voucher
 	}
 	var red shard.Record
 	switch ok, err := domain.Event(g, rec.Ref, &red); {

@@ -47,6 +47,8 @@ type cardSale struct {
 	byCard   bool    // the order was paid with a gift card
 
 	hasBuyer bool
+
+	lookupErr error // the first; it invalidates the result of matching cards to lines
 }
 
 // cancelReturned cancels returned cards permanently, since an order change resets the order's
@@ -64,6 +66,20 @@ func (s *cardSale) cancelReturned(was *ShopOrder) error {
 func (s *cardSale) addPayment(red *shard.Record, _ int64, active bool) error {
 	s.byCard = s.byCard || active && red.Money() > 0
 	return nil
+}
+
+// match assigns the existing cards to the new lines, and adds cards for the other units.
+func (s *cardSale) match(ch *OrderWrite, was *ShopOrder) error {
+	err := s.matchExisting()
+	if err == nil {
+		err = s.addConfirmed(ch, was)
+	}
+
+	if s.lookupErr != nil {
+		return core.AsWire(s.c, s.lookupErr)
+	}
+
+	return err
 }
 
 // sellCards returns the order's cards after a write, and sets ch.sells.
@@ -94,10 +110,7 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if err := s.matchExisting(); err != nil {
-		return nil, err
-	}
-	if err := s.addConfirmed(ch, was); err != nil {
+	if err := s.match(ch, was); err != nil {
 		return nil, err
 	}
 	ch.sells = 0
@@ -208,7 +221,7 @@ func (s *cardSale) isSameBlank(card *shard.SoldCard, line *wire.OrderItem) bool 
 func (s *cardSale) lookup(code string) *shard.CodeView {
 	var l shard.Look
 	r := s.e.domain.ResolveText(s.p, code, nil)
-	r.Lookup(&l)
+	s.lookupErr = cmp.Or(s.lookupErr, r.Lookup(&l))
 	return &l.View
 }
 

@@ -27,7 +27,7 @@ func (svc *Service) voucherIDs(codes []shard.CodePlace) []string {
 }
 
 // renderPublication renders a publication record with the current state of its codes.
-func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wire.Publication {
+func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) (*wire.Publication, error) {
 	out := &wire.Publication{
 		ID: svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID), Object: "publication", CreatedAt: wire.Time(rec.Stamp),
 		CustomerID: svc.domain.CustomerID(rec.Customer), Customer: &wire.PublishedTo{SimpleCustomer: *svc.render.SimpleCustomer(rec.Project, rec.Customer)},
@@ -42,7 +42,9 @@ func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wi
 	out.VouchersID = svc.voucherIDs(codes)
 	var l shard.Look
 	for _, place := range codes {
-		g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
+		if err := g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l); err != nil {
+			return nil, err
+		}
 		switch {
 		case !l.View.Found:
 		case len(codes) == 1:
@@ -56,7 +58,7 @@ func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wi
 			out.Vouchers = append(out.Vouchers, string(l.View.Code))
 		}
 	}
-	return out
+	return out, nil
 }
 
 // PublicationQuery filters code assignments. Empty fields match everything.
@@ -93,11 +95,16 @@ func (svc *Service) Publications(ctx context.Context, c core.Call, q Publication
 	lq := views.ListQuery{Kind: views.Publications, Project: p.Ordinal, Name: q.SourceID}
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
 	named := lists.RedemptionQuery{Campaign: q.Campaign, Customer: q.Customer, Voucher: q.Voucher}
-	if q.Result == wire.ResultFailure || !svc.reports.FilterRedemptions(v, p, &named, &lq) {
+	canMatch, err := svc.reports.FilterRedemptions(v, p, &named, &lq)
+	if err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	if q.Result == wire.ResultFailure || !canMatch {
 		return lists.EmptyList[wire.Publication](wire.ListPublications), nil
 	}
 	return lists.ListRecords(svc.lists, &c, &lq, q.Page, PublicationShape(), w, func(g *core.ShardGroup, rec *shard.Record) (*wire.Publication, error) {
-		return svc.renderPublication(g, rec), nil
+		out, err := svc.renderPublication(g, rec)
+		return out, domain.WireError(&c, err)
 	})
 }
 
@@ -172,7 +179,9 @@ func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q 
 		}
 		var lookup shard.Look
 		for i, ref := range page.Codes {
-			svc.domain.LookupRef(p, ref, &lookup)
+			if err := svc.domain.LookupRef(p, ref, &lookup); err != nil {
+				return nil, info, core.AsWire(&c, err)
+			}
 			found = append(found, lists.Entry[wire.HeldRedeemable]{At: page.At[i], Object: svc.heldRedeemable(v, &lookup, ref.Created)})
 		}
 		return found, page.PageInfo, nil

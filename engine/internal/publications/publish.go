@@ -122,7 +122,10 @@ func (pub *Request) replay() (*wire.Publication, error) {
 	if err := domain.SameRequest(pub.Call, &rec, pub.id.Fingerprint); err != nil {
 		return nil, err
 	}
-	out := pub.Service.renderPublication(pub.Group, &rec)
+	out, err := pub.Service.renderPublication(pub.Group, &rec)
+	if err != nil {
+		return nil, core.AfterCommit(pub.Call, err)
+	}
 	out.Replayed = true
 	return out, nil
 }
@@ -351,7 +354,10 @@ func (pub *Request) render(ctx context.Context, r *shard.Reply) (*wire.Publicati
 	if pub.OnlyIDs {
 		return &wire.Publication{VouchersID: pub.Service.voucherIDs(shard.Published(nil, &rec))}, nil
 	}
-	out := pub.Service.renderPublication(pub.Group, &rec)
+	out, err := pub.Service.renderPublication(pub.Group, &rec)
+	if err != nil {
+		return nil, core.AfterCommit(pub.Call, err)
+	}
 	out.Replayed = r.Replayed
 	return out, nil
 }

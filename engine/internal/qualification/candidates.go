@@ -137,7 +137,10 @@ func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView
 	}
 	var l shard.Look
 	for _, ref := range page.Codes {
-		if q.svc.domain.LookupRef(q.Project, ref, &l); !l.View.Found || l.View.Deleted || !wanted(&l.View) {
+		if err := q.svc.domain.LookupRef(q.Project, ref, &l); err != nil {
+			return nil, core.AsWire(q.Call, err)
+		}
+		if !l.View.Found || l.View.Deleted || !wanted(&l.View) {
 			continue
 		}
 		out = append(out, q.offerOfCode(&l.View))

@@ -93,7 +93,7 @@ func campaignField(c *catalog.Campaign, name string) string {
 
 func (q *Qualification) voucherType(o *Offer) string {
 	var l shard.Look
-	if o.Ref.Lookup(&l); !l.View.Found {
+	if q.svc.domain.LookupForDisplay(&o.Ref, &l); !l.View.Found {
 		return ""
 	}
 
@@ -103,7 +103,7 @@ func (q *Qualification) voucherType(o *Offer) string {
 // roleOf returns the customer's holder_role for a code.
 func (q *Qualification) roleOf(o *Offer) string {
 	var l shard.Look
-	switch o.Ref.Lookup(&l); {
+	switch q.svc.domain.LookupForDisplay(&o.Ref, &l); {
 	case l.View.Holder == coupon.ID{}:
 		return ""
 	case l.View.Referral:

@@ -38,7 +38,7 @@ func (q *Qualification) describe(o *Offer) wire.Qualified {
 		out.Name = q.svc.render.Stack(q.View, o.Stack).Name
 	case o.Object() == wire.ObjectVoucher:
 		var l shard.Look
-		if o.Ref.Lookup(&l); l.View.Found {
+		if q.svc.domain.LookupForDisplay(&o.Ref, &l); l.View.Found {
 			v := q.svc.render.Voucher(q.View, &l.View)
 			out.Code, out.Metadata, out.Category = v.Code, v.Metadata, cmp.Or(v.Category, out.Category)
 			out.Assignments = render.WithOwn(v.ValidationAssignment, out.Assignments)

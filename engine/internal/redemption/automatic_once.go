@@ -128,9 +128,12 @@ func (ld *loader) redeemedOn(order *orderstate.ShopOrder) (redeemedOffers, error
 		return found, nil
 	}
 
-	requested := ld.requestedByPlace()
+	requested, err := ld.requestedByPlace()
+	if err != nil {
+		return found, err
+	}
 
-	err := order.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
+	err = order.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
 		if !isActive {
 			return nil
 		}
@@ -170,21 +173,23 @@ func (o *redeemedOffers) add(entry *wire.Redeemable, red *shard.Record) {
 }
 
 // requestedByPlace returns the request's entries for the codes that exist.
-func (ld *loader) requestedByPlace() map[shard.CodePlace]*wire.Redeemable {
+func (ld *loader) requestedByPlace() (map[shard.CodePlace]*wire.Redeemable, error) {
 	entries := map[shard.CodePlace]*wire.Redeemable{}
 
 	var look shard.Look
 
 	for i := range ld.expanded {
 		ref := ld.Service.refOf(ld.Project, &ld.expanded[i], nil)
-		ref.Lookup(&look)
+		if err := ref.Lookup(&look); err != nil {
+			return nil, err
+		}
 
 		if ref.Known && look.View.Found {
 			entries[shard.CodePlace{Slot: look.View.Slot, Ordinal: look.View.Ordinal}] = &ld.expanded[i]
 		}
 	}
 
-	return entries
+	return entries, nil
 }
 
 // isFurtherPayment reports whether a card that paid red is meant to pay again: for another parcel, or

@@ -34,6 +34,7 @@ type loader struct {
 	applied    uint64 // log index before the load
 	consistent bool   // no entry was applied while the codes were read
 	Confirmed  bool   // the request has passed the barrier, or allows stale reads
+	lookupErr  error  // of the last loadCodes
 
 	retainsVersions bool // the catalog keeps the versions of View once they are superseded
 	viewsTimedOut   bool // the request has waited for the views in vain
@@ -141,6 +142,9 @@ func (ld *loader) load(ctx context.Context) error {
 		return err
 	}
 	ld.consistent = ld.loadConsistent()
+	if ld.lookupErr != nil {
+		return core.AsWire(ld.Call, ld.lookupErr)
+	}
 	return reloadIf(ld.ensureTierCodes(ctx))
 }
 
@@ -203,7 +207,7 @@ func (ld *loader) loadConsistent() (consistent bool) {
 		if ld.Group.State.OneState(ld.loadCodes) || ld.isAtomicRead() {
 			return true
 		}
-		if !ld.Confirmed {
+		if !ld.Confirmed || ld.lookupErr != nil {
 			return false
 		}
 		runtime.Gosched()
@@ -218,7 +222,7 @@ func (ld *loader) isAtomicRead() bool {
 }
 
 func (ld *loader) loadCodes() {
-	ld.Now, ld.profile = ld.Service.core.Clock.UnixMilli(), nil
+	ld.Now, ld.profile, ld.lookupErr = ld.Service.core.Clock.UnixMilli(), nil, nil
 	clock := cmp.Or(ld.SimulatedTime(), ld.Now)
 	if len(ld.Codes) == 0 && ld.Group != nil {
 		ld.Now = max(ld.Now, ld.verified().Now())
@@ -242,7 +246,10 @@ func (ld *loader) lookUpCode(p *loadedCode, clock int64) {
 	p.Ref.Query.Clock = clock // for point expiration
 	// The customer may have been created or resolved since the last read.
 	p.Ref.Query.Customer, p.Ref.Query.Guests = ld.Customer.ID, ld.Customer.Guests
-	p.Ref.Lookup(p.Look)
+
+	if err := p.Ref.Lookup(p.Look); err != nil {
+		ld.lookupErr = err
+	}
 
 	if ld.Call.Stale && !p.Look.View.Found {
 		ld.assumeUnusedTier(p)

@@ -90,7 +90,12 @@ func (ld *loader) addMembers(o *orderstate.ShopOrder) error {
 			return nil
 		}
 		counted[code] = true
-		s.Members = append(s.Members, ld.stackedCodeOf(red))
+		look := new(shard.Look)
+		place := shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}
+		if err := ld.Service.core.ShardOf(red.ID.Slot).State.Lookup(&place, look); err != nil {
+			return err
+		}
+		s.Members = append(s.Members, ld.stackedCodeOf(red, look))
 		if own != nil {
 			s.RepeatedOffers = append(s.RepeatedOffers, own.Index)
 		}
@@ -99,11 +104,10 @@ func (ld *loader) addMembers(o *orderstate.ShopOrder) error {
 }
 
 // stackedCodeOf returns the current stacking properties of a redeemed code or promotion tier.
-func (ld *loader) stackedCodeOf(red *shard.Record) selection.Member {
+func (ld *loader) stackedCodeOf(red *shard.Record, look *shard.Look) selection.Member {
 	p := pricing.Offer{Campaign: ld.View.Campaign(red.Campaign)}
 	p.IsPromotion = promo.IsAutomatic(shard.DetailOf(red.Details, shard.TagAllocation))
-	p.Look = new(shard.Look)
-	ld.Service.core.ShardOf(red.ID.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, p.Look)
+	p.Look = look
 	if code := p.Look.View.Code; ld.Service.domain.IsTierCode(code) {
 		if d, ok := ld.View.DocumentByRef(red.Project, catalog.DocumentTier, string(code)); ok {
 			p.Tier, _ = ld.Service.domain.Tiers.Of(d)

@@ -11,15 +11,13 @@ import (
 )
 
 // NameOfCode returns the canonical name of a code: its ID, if it exists.
-func (svc *Service) NameOfCode(c *core.Call, ref string) string {
+func (svc *Service) NameOfCode(c *core.Call, ref string) (string, error) {
 	var l shard.Look
-	if r := svc.domain.ResolveText(domain.ProjectOf(c, svc.core.Catalog.View()), ref, nil); r.Known {
-		r.Lookup(&l)
+	r := svc.domain.ResolveText(domain.ProjectOf(c, svc.core.Catalog.View()), ref, nil)
+	if err := r.Lookup(&l); err != nil || !l.View.Found {
+		return ref, domain.WireError(c, err)
 	}
-	if l.View.Found {
-		return svc.domain.VoucherID(l.View.Slot, l.View.Ordinal)
-	}
-	return ref
+	return svc.domain.VoucherID(l.View.Slot, l.View.Ordinal), nil
 }
 
 // OrderAndCodes returns an order's name and its codes' IDs. ref is its ID, source ID or a redemption ID.

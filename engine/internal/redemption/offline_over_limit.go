@@ -104,9 +104,14 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 	p := domain.ProjectOf(c, svc.core.Catalog.View())
 	for i := 0; i < len(sale.redeemables) && err == nil; i++ {
 		redeemable, isNew := &sale.redeemables[i], false
-		red := svc.redemptionFor(p, redeemable, out)
+		var look shard.Look
+		ref := svc.refOf(p, redeemable, nil)
+		if err = ref.Lookup(&look); err != nil {
+			break
+		}
+		red := svc.redemptionFor(redeemable, &look.View, out)
 		if want := sale.overLimit(p, redeemable, red, out); want != nil {
-			want.Amount = beyondLimits(sale.excess, svc.overLimitCodeOf(p, redeemable), want.Amount)
+			want.Amount = beyondLimits(sale.excess, svc.overLimitCode(p, redeemable, &look.View), want.Amount)
 			isNew, err = svc.putOverLimit(ctx, c, p, redeemable, want, out.Replayed())
 			if err == nil {
 				err = svc.publishOverLimit(ctx, c, p, redeemable, &want.BeyondLimit)
@@ -122,25 +127,14 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 	return added, domain.WireError(c, err)
 }
 
-func (svc *Service) overLimitCodeOf(p *catalog.Project, redeemable *wire.Redeemable) uint64 {
-	var look shard.Look
-
-	ref := svc.refOf(p, redeemable, nil)
-	ref.Lookup(&look)
-
-	return svc.overLimitCode(p, redeemable, &look.View)
-}
-
-// redemptionFor returns a code's redemption in out, or nil.
-func (svc *Service) redemptionFor(p *catalog.Project, redeemable *wire.Redeemable, out *wire.RedeemResponse) *wire.Redemption {
+// redemptionFor returns the redemption of a requested code or tier in out, or nil.
+func (svc *Service) redemptionFor(redeemable *wire.Redeemable, code *shard.CodeView, out *wire.RedeemResponse) *wire.Redemption {
 	id := redeemable.ID
 	if redeemable.Object == wire.ObjectVoucher {
-		var l shard.Look
-		ref := svc.refOf(p, redeemable, nil)
-		if ref.Lookup(&l); !l.View.Found {
+		if !code.Found {
 			return nil
 		}
-		id = svc.domain.VoucherID(l.View.Slot, l.View.Ordinal)
+		id = svc.domain.VoucherID(code.Slot, code.Ordinal)
 	}
 	if i := slices.IndexFunc(out.Redemptions, func(red wire.Redemption) bool { return red.RelatedObjectID == id }); i >= 0 {
 		return &out.Redemptions[i]

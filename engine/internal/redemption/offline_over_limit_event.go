@@ -30,7 +30,9 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 	if redeemable.Object == wire.ObjectVoucher {
 		var look shard.Look
 		ref := svc.refOf(p, redeemable, nil)
-		ref.Lookup(&look)
+		if err := ref.Lookup(&look); err != nil {
+			return err
+		}
 		if look.View.Found {
 			deed.Campaign = look.View.Campaign
 			deed.Code = []shard.CodePlace{{Slot: look.View.Slot, Ordinal: look.View.Ordinal}}

@@ -110,7 +110,9 @@ func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.Co
 		}
 		for _, ref := range page.Codes {
 			var l shard.Look
-			svc.domain.LookupRef(project, ref, &l)
+			if err := svc.domain.LookupRef(project, ref, &l); err != nil {
+				return nil, 0, core.AsWire(c, err)
+			}
 			place := shard.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}
 			some := l.View.Spare(max(l.Now, svc.core.Clock.UnixMilli()))
 			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p loadedCode) bool { return p.Look.View.ID == l.View.ID })

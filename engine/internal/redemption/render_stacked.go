@@ -74,7 +74,9 @@ func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemRe
 		case err != nil:
 		case c.Minimal:
 			rec := &s.Children[i]
-			g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, look)
+			if err := g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, look); err != nil {
+				return core.AsWire(c, err)
+			}
 			err = svc.orderState.RenderMinimal(b, rendered, c, g, rec, order, &look.View, replayed)
 		default:
 			err = svc.render.Full(b, rendered, c, g, &s.Children[i], s.Parent.Details, order, look)

@@ -13,6 +13,8 @@ import (
 type verifiedState interface {
 	// Codes and limits. Apply repeats their checks, and compares the terms and the time.
 	Look(q *shard.Query, l *shard.Look)
+	Lookup(q *shard.Query, l *shard.Look) error
+	MayBeRetired(q *shard.Query) bool
 	CodeID(slot uint16, ordinal uint32) coupon.ID
 	LookTakes(dst []shard.MeterView, campaign uint32, takes []shard.Take, customer coupon.ID, session coupon.Hash) []shard.MeterView
 	Now() int64

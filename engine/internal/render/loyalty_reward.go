@@ -49,7 +49,10 @@ func (svc *Service) RewardOf(v catalog.View, red *shard.Record) *wire.Raw {
 	if campaign := svc.RewardCampaign(v, red); campaign != "" && red.ID != (coupon.ID{}) {
 		for _, code := range svc.RewardCodes(red.Project, campaign, svc.domain.RedemptionID(red.ID)) {
 			var l shard.Look
-			svc.core.ShardOf(code.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l)
+			if err := svc.core.ShardOf(code.Slot).State.Lookup(&shard.Query{Project: red.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l); err != nil {
+				svc.domain.LogOmitted(err)
+				continue
+			}
 			out.Voucher = svc.Voucher(v, &l.View)
 		}
 	}

@@ -9,19 +9,23 @@ import (
 )
 
 // EventPublished adds a publication's codes to its event.
-func (svc *Service) EventPublished(rec *shard.Record, d *wire.EventData) {
+func (svc *Service) EventPublished(rec *shard.Record, d *wire.EventData) error {
 	d.PublicationID = svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID)
 	for _, place := range shard.Published(nil, rec) {
 		single := *rec
 		single.ID.Slot, single.Ordinal = place.Slot, place.Ordinal
-		id, code := svc.VoucherOf(svc.core.ShardOf(place.Slot), &single)
+		id, code, err := svc.VoucherOf(svc.core.ShardOf(place.Slot), &single)
+		if err != nil {
+			return err
+		}
 		if rec.Uses == 1 {
 			d.VoucherID, d.Code = id, code
-			return
+			return nil
 		}
 		d.Codes = append(d.Codes, code)
 	}
 	d.Count = wire.Some(rec.Uses)
+	return nil
 }
 
 // CountPublications sets a code's publication count. If the views are unavailable, it omits the
@@ -36,12 +40,11 @@ func (svc *Service) CountPublications(code *shard.CodeView, out *wire.Voucher) {
 	out.Publish.Count = page.Total
 }
 
-// VoucherOf returns the ID and text of rec's code. A purged code has only an ID.
-func (svc *Service) VoucherOf(g *core.ShardGroup, rec *shard.Record) (id, code string) {
+// VoucherOf returns the ID and text of rec's code. A purged code has only an ID, as does one that
+// returns an error.
+func (svc *Service) VoucherOf(g *core.ShardGroup, rec *shard.Record) (id, code string, err error) {
 	var l shard.Look
-	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
-	if l.View.Found {
-		code = string(l.View.Code)
-	}
-	return svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal), code
+	err = g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
+
+	return svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal), string(l.View.Code), err
 }

@@ -65,7 +65,10 @@ func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.
 		return nil
 	}
 	out.RelatedObjectType = "voucher"
-	out.Voucher = svc.VoucherAsOf(b, v, g, rec, look)
+	var err error
+	if out.Voucher, err = svc.VoucherAsOf(b, v, g, rec, look); err != nil {
+		return core.AsWire(c, err)
+	}
 	if out.Voucher != nil {
 		out.RelatedObjectID = out.Voucher.ID
 	}

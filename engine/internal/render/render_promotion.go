@@ -83,7 +83,7 @@ func (svc *Service) tierSummary(v catalog.View, d *catalog.Document) *wire.Promo
 	out := new(wire.PromotionSummary)
 	ref := svc.domain.RefByText(v.Project(d.Project), []byte(d.ID))
 	var l shard.Look
-	if ref.Lookup(&l); !l.View.Found {
+	if svc.domain.LookupForDisplay(&ref, &l); !l.View.Found {
 		return out
 	}
 	takes := make([]shard.Take, len(domain.TierCounters))

@@ -14,10 +14,10 @@ import (
 // VoucherAsOf renders rec's voucher with its counters, discount and limits as of rec, so that a
 // retry matches the first response. Metadata, dates, category, info and owner are current, since
 // records do not store them. l is scratch space.
-func (svc *Service) VoucherAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) *wire.Voucher {
-	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, l)
+func (svc *Service) VoucherAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) (*wire.Voucher, error) {
+	err := g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, l)
 	if !l.View.Found {
-		return nil
+		return nil, err
 	}
 	l.View.Used = rec.Uses
 	l.View.Balance, l.View.Debt = domain.NetBalance(rec)
@@ -44,7 +44,7 @@ func (svc *Service) VoucherAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, r
 		out.LoyaltyCard.PendingPoints = wire.Opt[int64]{}
 		out.LoyaltyCard.NextExpirationDate, out.LoyaltyCard.NextExpirationPoints = "", wire.Opt[int64]{}
 	}
-	return out
+	return out, nil
 }
 
 // withoutSums omits a card's issued total and derived fields, which a later top-up may have
@@ -192,18 +192,18 @@ const usersShownMax = 100
 
 // PortableUsage adds a code's owner and users by portable identifiers, so that another server can import
 // it.
-func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maximum int) {
+func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maximum int) error {
 	if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
 		if person := svc.domain.PersonOf(code.Project, code.Holder); person != (wire.Person{}) {
 			out.Holder = &person
 		}
 	}
 	if code.PerCustomer == 0 || code.Used == 0 || code.Used > int64(maximum)*code.PerCustomer {
-		return
+		return nil
 	}
-	found, whole := svc.core.ShardOf(code.Slot).State.UsedBy(code.Slot, code.Ordinal, code.Used, maximum)
+	found, whole, err := svc.core.ShardOf(code.Slot).State.Users(shard.CodePlace{Slot: code.Slot, Ordinal: code.Ordinal}, code.Used, maximum)
 	if !whole {
-		return
+		return err
 	}
 	users := make(wire.Users, 0, len(found))
 	for _, u := range found {
@@ -212,6 +212,7 @@ func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maxim
 		}
 	}
 	out.Redemption.RedeemedBy = &users
+	return nil
 }
 
 // rewindTerms rewinds a code's discount and limits to the time of rec.

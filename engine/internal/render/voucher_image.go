@@ -30,7 +30,7 @@ func (svc *Service) FullVoucher(v catalog.View, code *shard.CodeView) *wire.Vouc
 	if out.ID == "" || out.Deleted {
 		return out
 	}
-	svc.PortableUsage(out, code, usersShownMax)
+	svc.domain.LogOmitted(svc.PortableUsage(out, code, usersShownMax))
 	out.Categories = domain.CategoriesOf(v, code.Project, out.Category)
 	if svc.domain.IsPINLocked(code) {
 		out.PINWaitUntil = wire.Time(code.PINWait)
@@ -85,6 +85,9 @@ func (svc *Service) Picture(id string) (image []byte, contentType string, err er
 	}
 	var l shard.Look
 	found := svc.findPictured(place, &l) || svc.core.TryBarrier() && svc.findPictured(place, &l)
+	if l.Err != nil {
+		return nil, "", core.AsWire(&c, l.Err)
+	}
 	if !found || !isQR && !codeimage.HasBarcode(string(l.View.Code)) {
 		return nil, "", core.Missing(&c, "asset", id)
 	}
@@ -99,7 +102,7 @@ func (svc *Service) Picture(id string) (image []byte, contentType string, err er
 	return image, "image/png", err
 }
 
-// findPictured reads a code of any project, and reports whether it exists.
+// findPictured reads a code of any project, and reports whether it exists. It sets l.Err.
 func (svc *Service) findPictured(id coupon.ID, l *shard.Look) bool {
 	if ref := svc.domain.RefByID(new(catalog.Project), id); ref.Known {
 		ref.Group.State.Look(&ref.Query, l)

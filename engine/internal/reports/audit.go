@@ -76,9 +76,9 @@ func (svc *Service) BackfillAudit(ctx context.Context, g *core.ShardGroup, after
 func (svc *Service) backfillAuditEntry(ctx context.Context, g *core.ShardGroup, rec *shard.Record, by uint32, written *auditedSet) error {
 	c := core.SystemCall(rec.Project)
 	if rec.Kind != shard.KindBalance {
-		body := svc.vouchers.CardsAuditEntry(rec)
+		body, err := svc.vouchers.CardsAuditEntry(rec)
 		if body == nil || written.has(body.Of, rec.Stamp) {
-			return nil
+			return err
 		}
 		return svc.vouchers.AuditOnce(ctx, &c, by, body)
 	}

@@ -104,7 +104,7 @@ func (svc *Service) filterByCode(p *catalog.Project, code string, rq *refusals.R
 	}
 	r := svc.domain.Resolve(p, code, nil)
 	var l shard.Look
-	r.Lookup(&l)
+	svc.domain.LookupForDisplay(&r, &l) // the hash still matches
 	rq.CodeHash = r.Query.Hash.Lo
 	if l.View.Found {
 		rq.Voucher = redemption.DeclinedVoucher(&l.View)

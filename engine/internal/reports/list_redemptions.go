@@ -48,14 +48,18 @@ func (svc *Service) Redemptions(ctx context.Context, c core.Call, q lists.Redemp
 	if q.Campaign == "" {
 		q.Campaign = w.Only("campaign", "campaign_name", "campaign_id")
 	}
-	if q.Result == wire.ResultFailure || !svc.FilterRedemptions(v, p, &q, &lq) {
+	canMatch, err := svc.FilterRedemptions(v, p, &q, &lq)
+	if err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	if q.Result == wire.ResultFailure || !canMatch {
 		return lists.EmptyList[wire.RedemptionEntry](wire.ListRedemptions), nil
 	}
 	return lists.ListRecords(svc.lists, &c, &lq, q.Page, lists.RedemptionShape(wire.ListRedemptions), w, svc.entryRenderer(&c))
 }
 
 // FilterRedemptions resolves the references in q. It returns false if nothing can match.
-func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lists.RedemptionQuery, lq *views.ListQuery) bool {
+func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lists.RedemptionQuery, lq *views.ListQuery) (bool, error) {
 	switch q.Status {
 	case "":
 	case wire.StatusSucceeded:
@@ -63,7 +67,7 @@ func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lis
 	case wire.StatusRolledBack:
 		lq.Status = views.RolledBack
 	default:
-		return false
+		return false, nil
 	}
 	if q.Campaign != "" {
 		campaign, ok := v.CampaignByRef(p.Ordinal, q.Campaign)
@@ -71,26 +75,26 @@ func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lis
 			campaign, ok = v.CampaignByID(p.Ordinal, q.Campaign) // a deleted campaign keeps its redemptions
 		}
 		if !ok {
-			return false
+			return false, nil
 		}
 		lq.Campaign = campaign.Ordinal
 	}
 	if q.Customer != "" {
 		var cv shard.CustomerView
 		if !svc.domain.FindCustomer(p, q.Customer, &cv) {
-			return false
+			return false, nil
 		}
 		lq.Customer = cv.ID
 	}
 	if q.Voucher != "" {
 		r := svc.domain.Resolve(p, q.Voucher, nil)
 		var l shard.Look
-		if r.Lookup(&l); !l.View.Found || l.View.Project != p.Ordinal {
-			return false
+		if err := r.Lookup(&l); err != nil || !l.View.Found || l.View.Project != p.Ordinal {
+			return false, err
 		}
 		lq.Code = &views.Place{Slot: l.View.Slot, Ordinal: l.View.Ordinal}
 	}
-	return true
+	return true, nil
 }
 
 // VoucherRedemptions lists the redemptions and rollbacks of one code.

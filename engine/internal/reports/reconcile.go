@@ -106,7 +106,11 @@ func (svc *Service) firstMatch(c *core.Call, among []shard.Record, code string, 
 		if rec.Kind != shard.KindRedeem {
 			continue
 		}
-		if _, redeemed := svc.render.VoucherOf(svc.core.ShardOf(rec.ID.Slot), rec); redeemed != code {
+		_, redeemed, err := svc.render.VoucherOf(svc.core.ShardOf(rec.ID.Slot), rec)
+		if err != nil {
+			return nil, core.AsWire(c, err)
+		}
+		if redeemed != code {
 			continue // rendering reads the whole order
 		}
 		r, err := svc.render.Redemption(c, svc.core.ShardOf(rec.ID.Slot), rec)

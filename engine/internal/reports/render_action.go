@@ -33,7 +33,9 @@ func (svc *Service) CodeOfAction(rec *shard.Record, d *shard.Deed) (*shard.CodeV
 		}
 	}
 	if len(codes) > 0 {
-		svc.core.ShardOf(codes[0].Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: codes[0].Slot, Ordinal: codes[0].Ordinal}, &l)
+		if err := svc.core.ShardOf(codes[0].Slot).State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: codes[0].Slot, Ordinal: codes[0].Ordinal}, &l); err != nil {
+			return nil, err
+		}
 	}
 	return &l.View, nil
 }

@@ -71,7 +71,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 	if rec.Customer != (coupon.ID{}) {
 		d.CustomerID = svc.domain.CustomerID(rec.Customer)
 	}
-	svc.eventVoucher(g, rec, &d)
+	svc.logIncomplete(rec, svc.eventVoucher(g, rec, &d))
 	d.Past = rec.IsPast()
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder:
@@ -96,9 +96,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		d.Metadata = eventMetadata(g, *rec)
 	case shard.KindMessage:
 		if deed, ok := rec.Deed(); ok {
-			if err := svc.actionEventData(rec, &deed, &d); err != nil {
-				svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
-			}
+			svc.logIncomplete(rec, svc.actionEventData(rec, &deed, &d))
 			break
 		}
 		d.MessageID, d.Command = string(shard.DetailOf(rec.Details, shard.TagMessage)), string(shard.DetailOf(rec.Details, shard.TagCommand))
@@ -119,9 +117,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
 		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
 	}
-	if err := moneyOfOrder(g, rec, &d); err != nil {
-		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
-	}
+	svc.logIncomplete(rec, moneyOfOrder(g, rec, &d))
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
 		d.Debt, d.DebtChange = domain.RenderDebt(rec)
@@ -163,22 +159,28 @@ func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
 	return wire.Some(rec.Gift + discount)
 }
 
+func (svc *Service) logIncomplete(rec *shard.Record, err error) {
+	if err != nil {
+		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+	}
+}
+
 // eventVoucher adds an event's code. Order-level events, which precede those of their codes, have
 // none.
-func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) {
+func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) (err error) {
 	switch rec.Kind {
 	case shard.KindImport, shard.KindCustomer, shard.KindForget, shard.KindOrder, shard.KindOrderRollback, shard.KindReturn,
 		shard.KindSale, shard.KindHappening, shard.KindMessage:
-		return
+		return nil
 	case shard.KindPublish:
-		svc.render.EventPublished(rec, d)
-		return
+		return svc.render.EventPublished(rec, d)
 	}
 	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
 		d.TierID = svc.domain.TierID(g, rec)
-		return
+		return nil
 	}
-	d.VoucherID, d.Code = svc.render.VoucherOf(g, rec)
+	d.VoucherID, d.Code, err = svc.render.VoucherOf(g, rec)
+	return err
 }
 
 // eventMetadata decrypts or redacts the metadata of a custom event. No other event has any.

@@ -136,7 +136,9 @@ func (svc *Service) countUses(ctx context.Context, m *catalog.Campaign, sum code
 			return sum, err
 		}
 		for i, ref := range page.Codes {
-			svc.core.Shards[ref.Shard].State.Look(&shard.Query{Project: m.Project, ByPlace: true, Slot: ref.Slot, Ordinal: ref.Ordinal}, &l)
+			if err := svc.core.Shards[ref.Shard].State.Lookup(&shard.Query{Project: m.Project, ByPlace: true, Slot: ref.Slot, Ordinal: ref.Ordinal}, &l); err != nil {
+				return sum, err
+			}
 			if !l.View.Found {
 				return sum, views.ErrNotReady // the shard is being replaced
 			}

@@ -65,11 +65,17 @@ func (f *finder) code(ctx context.Context) error {
 	if strings.HasPrefix(f.text, coupon.PrefixVoucher) {
 		by = wire.FoundByID
 	}
-	found := f.e.vouchers.OneVoucher(f.v, f.p, f.text)
+	found, err := f.e.vouchers.OneVoucher(f.c, f.v, f.p, f.text)
+	if err != nil {
+		return err
+	}
 	for i := range found.Data {
 		f.addCode(&found.Data[i], by)
 	}
-	if _, l := f.e.lists.DeletedCard(f.c, f.text); l != nil {
+	switch _, l, err := f.e.lists.DeletedCard(f.c, f.text); {
+	case err != nil:
+		return err
+	case l != nil:
 		f.addDeleted(&l.View, by)
 	}
 	if len(found.Data) == 0 && f.c.Caller.Staff == staff.Till { // cashiers cannot list codes but do type dictated ones
@@ -119,19 +125,22 @@ func (f *finder) suffix(context.Context) error {
 		return domain.ViewError(f.c, err)
 	}
 	slices.SortFunc(found, func(a, b views.CodeRef) int { return int(b.Created - a.Created) })
-	f.addCodes(found[:min(len(found), lists.FoundMax)], wire.FoundByLastFour)
-	return nil
+	return f.addCodes(found[:min(len(found), lists.FoundMax)], wire.FoundByLastFour)
 }
 
-func (f *finder) addCodes(found []views.CodeRef, by string) {
+func (f *finder) addCodes(found []views.CodeRef, by string) error {
 	var lookup shard.Look
 	for _, ref := range found {
-		if f.e.domain.LookupRef(f.p, ref, &lookup); lookup.View.Found && !f.e.domain.IsDeleted(&lookup.View) {
+		if err := f.e.domain.LookupRef(f.p, ref, &lookup); err != nil {
+			return core.AsWire(f.c, err)
+		}
+		if lookup.View.Found && !f.e.domain.IsDeleted(&lookup.View) {
 			f.addCode(f.e.render.Voucher(f.v, &lookup.View), by)
 		} else if by == wire.FoundByLastFour && f.e.lists.CanReadDeleted(f.c, &lookup.View) {
 			f.addDeleted(&lookup.View, by)
 		}
 	}
+	return nil
 }
 
 // customer finds a customer by ID, email or phone, with their newest codes.
@@ -155,8 +164,7 @@ func (f *finder) customer(context.Context) error {
 	if err != nil {
 		return domain.ViewError(f.c, err)
 	}
-	f.addCodes(cards.Codes, wire.FoundByCustomer)
-	return nil
+	return f.addCodes(cards.Codes, wire.FoundByCustomer)
 }
 
 func (f *finder) order(ctx context.Context) error {

@@ -40,7 +40,7 @@ func AuditedActor(rec *shard.Record) (by uint32, ok bool) {
 }
 
 // CardsAuditEntry returns the audit entry for created or published cards, or nil if they are empty.
-func (svc *Service) CardsAuditEntry(rec *shard.Record) *catalog.Note {
+func (svc *Service) CardsAuditEntry(rec *shard.Record) (*catalog.Note, error) {
 	n := &catalog.Note{Project: rec.Project, Of: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)}
 	given := map[string]int64{}
 	if rec.Kind == shard.KindCreate {
@@ -52,7 +52,9 @@ func (svc *Service) CardsAuditEntry(rec *shard.Record) *catalog.Note {
 		codes := shard.Published(nil, rec)
 		for _, place := range codes {
 			var l shard.Look
-			svc.core.ShardOf(place.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
+			if err := svc.core.ShardOf(place.Slot).State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l); err != nil {
+				return nil, err
+			}
 			if l.View.Found && l.View.IsGift {
 				given[coupon.Currency(l.View.Currency).String()] += l.View.Balance
 			}
@@ -65,13 +67,13 @@ func (svc *Service) CardsAuditEntry(rec *shard.Record) *catalog.Note {
 	}
 	changes := issuedBalanceChanges(given)
 	if len(changes) == 0 {
-		return nil
+		return nil, nil
 	}
 	n.Changes = append(n.Changes, changes...)
 	if rec.Customer != (coupon.ID{}) {
 		n.Changes = append(n.Changes, catalog.NewChange("holder_id", nil, json.RawMessage(`"`+svc.domain.CustomerID(rec.Customer)+`"`)))
 	}
-	return n
+	return n, nil
 }
 
 // issuedBalanceChanges lists the balances of new cards by currency.
@@ -94,11 +96,11 @@ func (svc *Service) AuditIssuedCards(ctx context.Context, c *core.Call, rec *sha
 	if !ok {
 		return
 	}
-	body := svc.CardsAuditEntry(rec)
-	if body == nil {
-		return
+	body, err := svc.CardsAuditEntry(rec)
+	if body != nil {
+		err = svc.AuditOnce(ctx, c, by, body)
 	}
-	if err := svc.AuditOnce(ctx, c, by, body); err != nil {
+	if err != nil {
 		svc.core.Log.Debug("audit entry for an issued card deferred", "error", err)
 	}
 }

@@ -20,7 +20,9 @@ func (svc *Service) Transactions(ctx context.Context, c core.Call, code string, 
 		if rec.Kind == shard.KindImport { // one record for many cards
 			var card shard.Look
 			r := svc.domain.Resolve(domain.ProjectOf(&c, svc.core.Catalog.View()), code, nil)
-			r.Lookup(&card)
+			if err := r.Lookup(&card); err != nil {
+				return nil, core.AsWire(&c, err)
+			}
 			t, err := svc.OpeningTransaction(&c, rec, &card.View)
 			t.By = svc.transactionActor(&c, rec)
 			return &t, err

@@ -36,24 +36,30 @@ func (svc *Service) FreeSpans(v catalog.View, m *catalog.Campaign) (free shard.S
 }
 
 // countFree counts a campaign's unassigned codes issued within the spans.
-func (svc *Service) countFree(m *catalog.Campaign, in shard.Spans) (n int64) {
+func (svc *Service) countFree(m *catalog.Campaign, in shard.Spans) (n int64, err error) {
 	var found []shard.CodePlace
 	for _, g := range svc.core.Shards {
 		search := shard.FreeCodes{Campaign: m.Ordinal, Shared: domain.IsShared(m), Among: in.Has}
 		for done := false; !done; n += int64(len(found)) {
 			found, done = search.Find(g.State, found[:0], codepool.CodesMax)
 		}
+		if search.Err != nil {
+			return 0, search.Err
+		}
 	}
-	return n
+	return n, nil
 }
 
 // CountForExport is countFree, excluding multi-use codes if singleUse is set.
-func (svc *Service) CountForExport(v catalog.View, m *catalog.Campaign, in shard.Spans, singleUse bool) int64 {
-	n := svc.countFree(m, in)
-	if singleUse && m.Voucher.Type == wire.VoucherDiscount {
-		n -= svc.valueOf(v, v.Project(m.Project), m, n, &in).multiUse
+func (svc *Service) CountForExport(v catalog.View, m *catalog.Campaign, in shard.Spans, singleUse bool) (int64, error) {
+	n, err := svc.countFree(m, in)
+	if err != nil || !singleUse || m.Voucher.Type != wire.VoucherDiscount {
+		return n, err
 	}
-	return max(0, n)
+
+	value, err := svc.valueOf(v, v.Project(m.Project), m, n, &in)
+
+	return max(0, n-value.multiUse), err
 }
 
 // IsSingleUse reports whether a campaign's codes are single-use by default.
@@ -62,11 +68,15 @@ func IsSingleUse(m *catalog.Campaign) bool {
 }
 
 // IsFreeIn reports whether countFree counts a code.
-func (svc *Service) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) bool {
+func (svc *Service) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) (bool, error) {
 	var l shard.Look
 	r := svc.domain.Resolve(svc.core.Catalog.View().Project(m.Project), id, nil)
-	r.Lookup(&l)
-	return l.View.Found && in.Has(l.View.Created) && r.Group.State.IsFree(shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, domain.IsShared(m))
+
+	if err := r.Lookup(&l); err != nil || !l.View.Found || !in.Has(l.View.Created) {
+		return false, err
+	}
+
+	return r.Group.State.CheckFree(shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, domain.IsShared(m))
 }
 
 // CheckReservable rejects a campaign with a shared code.
@@ -93,7 +103,10 @@ func (svc *Service) ReserveForExport(ctx context.Context, c *core.Call, m *catal
 			return nil, core.Field(c, wire.KeyInvalidPayload, "keep_codes", fmt.Sprintf("is limited to %d exports per campaign", reservedExportsMax))
 		}
 		issued = svc.FreeSpans(v, m)
-		codes := svc.CountForExport(v, m, issued, singleUse)
+		codes, err := svc.CountForExport(v, m, issued, singleUse)
+		if err != nil {
+			return nil, core.AsWire(c, err)
+		}
 		if codes == 0 {
 			return nil, ErrNoFreeCodes(c)
 		}
@@ -175,8 +188,14 @@ func (svc *Service) KeptCodes(ctx context.Context, c core.Call, campaign string)
 	}
 	v := svc.core.Catalog.View()
 	p, free := domain.ProjectOf(&c, v), svc.FreeSpans(v, m)
-	out := &wire.KeptCodes{Object: "kept_codes", Free: svc.countFree(m, free), Files: []wire.KeptFile{}}
-	w := svc.valueOf(v, p, m, out.Free, &free)
+	out := &wire.KeptCodes{Object: "kept_codes", Files: []wire.KeptFile{}}
+	if out.Free, err = svc.countFree(m, free); err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	w, err := svc.valueOf(v, p, m, out.Free, &free)
+	if err != nil {
+		return nil, core.AsWire(&c, err)
+	}
 	out.FreeMost, out.FreeOfManyUses, out.OfManyUses = svc.withinLimits(p, m, w).Most, w.multiUse, w.named
 	if out.SingleUse = IsSingleUse(m); out.SingleUse {
 		out.SingleUseMost = svc.withinLimits(p, m, w.singleUse).Most
@@ -184,7 +203,10 @@ func (svc *Service) KeptCodes(ctx context.Context, c core.Call, campaign string)
 	_, files := svc.domain.ReservedExports(v, m)
 	for _, f := range slices.Backward(files) {
 		file := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, First: f.Codes, SingleUse: f.SingleUse,
-			Codes: svc.CountForExport(v, m, f.Issued, f.SingleUse), By: svc.domain.RenderActor(&c, v, f.By), CreatedAt: wire.Time(f.At)}
+			By: svc.domain.RenderActor(&c, v, f.By), CreatedAt: wire.Time(f.At)}
+		if file.Codes, err = svc.CountForExport(v, m, f.Issued, f.SingleUse); err != nil {
+			return nil, core.AsWire(&c, err)
+		}
 		for _, s := range f.Issued {
 			file.Made = append(file.Made, wire.KeptSpan{After: wire.Time(s.After), Until: wire.Time(s.Until)})
 		}

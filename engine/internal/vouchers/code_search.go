@@ -20,7 +20,11 @@ const CodeTailChars = 4
 
 // SearchSpellings returns the codes that text may refer to, exact match first.
 func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Project, text string) ([]wire.Voucher, error) {
-	found := svc.OneVoucher(v, p, text).Data
+	exact, err := svc.OneVoucher(c, v, p, text)
+	if err != nil {
+		return nil, err
+	}
+	found := exact.Data
 	if len(text) > domain.PastedBytesMax {
 		return found, nil
 	}
@@ -31,14 +35,13 @@ func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Pro
 	}
 	typed := coupon.AsTyped(text)
 	requested := domain.StripSeparators(typed)
-	for _, form := range spellings(v, p, typed) {
-		for _, o := range svc.OneVoucher(v, p, form).Data {
-			add(o)
+	for _, form := range withUpperCase(p, spellings(v, p, typed)) {
+		spelled, err := svc.OneVoucher(c, v, p, form)
+		if err != nil {
+			return nil, err
 		}
-		if p.CaseSensitive {
-			for _, o := range svc.OneVoucher(v, p, strings.ToUpper(form)).Data {
-				add(o)
-			}
+		for _, o := range spelled.Data {
+			add(o)
 		}
 	}
 	// In a case-sensitive project, case is part of the secret for roles that cannot see codes.
@@ -53,7 +56,10 @@ func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Pro
 			return nil, domain.ViewError(c, err)
 		}
 		for _, ref := range refs {
-			if svc.domain.LookupRef(p, ref, &lookup); lookup.View.Found {
+			if err := svc.domain.LookupRef(p, ref, &lookup); err != nil {
+				return nil, core.AsWire(c, err)
+			}
+			if lookup.View.Found {
 				add(*svc.render.FullVoucher(v, &lookup.View))
 			}
 		}
@@ -118,5 +124,18 @@ func possibleSuffixes(requested string) []string {
 	for at := n - CodeTailChars + 1; at < n; at++ {
 		all = append(all, string(r[n-CodeTailChars+1:at])+"-"+string(r[at:]))
 	}
+	return all
+}
+
+// withUpperCase follows each form with its upper case, if the project distinguishes the two.
+func withUpperCase(p *catalog.Project, forms []string) (all []string) {
+	if !p.CaseSensitive {
+		return forms
+	}
+
+	for _, form := range forms {
+		all = append(all, form, strings.ToUpper(form))
+	}
+
 	return all
 }

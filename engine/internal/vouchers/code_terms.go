@@ -155,7 +155,7 @@ func (svc *Service) CreateTerms(ctx context.Context, c *core.Call, ref *domain.C
 	}
 	var l shard.Look
 	if ref.Known && (ref.Query.ByPlace || !ref.Group.State.IsTextFree(&ref.Query, &l)) {
-		return nil
+		return domain.WireError(c, l.Err)
 	}
 	ordinal := uint32(0)
 	if campaign != nil {

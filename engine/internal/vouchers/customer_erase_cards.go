@@ -139,7 +139,9 @@ func (svc *Service) unassignCardsOf(ctx context.Context, project uint32, holder 
 		}
 		for _, ref := range page.Codes {
 			var l shard.Look
-			svc.domain.LookupRef(p, ref, &l)
+			if err := svc.domain.LookupRef(p, ref, &l); err != nil {
+				return err
+			}
 			if v := &l.View; !v.Found || !v.IsGift || v.InPoints() || v.Holder != holder || svc.domain.IsDeleted(v) {
 				continue
 			}

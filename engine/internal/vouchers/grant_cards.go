@@ -50,11 +50,13 @@ func cardGrant(v *shard.CodeView, q *shard.Update) *domain.Grant {
 	return g
 }
 
+// HasBalance reports whether a code is a card with a balance. Since that guards a change, it also does so
+// for one that cannot be read.
 func (svc *Service) HasBalance(p *catalog.Project, code string) bool {
 	var l shard.Look
 	r := svc.domain.ResolveText(p, code, nil)
-	r.Lookup(&l)
-	return l.View.Found && !l.View.Deleted && l.View.IsGift && l.View.Balance > 0
+
+	return r.Lookup(&l) != nil || l.View.Found && !l.View.Deleted && l.View.IsGift && l.View.Balance > 0
 }
 
 // authorizeTermsChange guards removing a rule or schedule from a card with a balance.
@@ -91,8 +93,8 @@ func (svc *Service) AuthorizeCardRestore(c *core.Call, id, previous string) erro
 		return core.AsWire(c, err)
 	}
 	r := svc.domain.Resolve(domain.ProjectOf(c, svc.core.Catalog.View()), id, nil)
-	if r.Lookup(&l); !l.View.Found {
-		return nil
+	if err := r.Lookup(&l); err != nil || !l.View.Found {
+		return domain.WireError(c, err)
 	}
 	return AuthorizeCardChange(c, &l.View, set)
 }

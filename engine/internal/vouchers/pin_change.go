@@ -61,13 +61,16 @@ func (svc *Service) AuthorizePINWrite(ctx context.Context, c *core.Call, has boo
 }
 
 // renderGeneratedPIN adds the PIN that this request generated, unless it has changed since.
-func (svc *Service) renderGeneratedPIN(c *core.Call, out *wire.Voucher, by coupon.Hash) {
+func (svc *Service) renderGeneratedPIN(c *core.Call, out *wire.Voucher, by coupon.Hash) error {
 	var l shard.Look
 	r := svc.domain.ResolveText(domain.ProjectOf(c, svc.core.Catalog.View()), out.ID, nil)
-	r.Lookup(&l)
+	if err := r.Lookup(&l); err != nil {
+		return core.AfterCommit(c, err)
+	}
 	if pin, drawn := svc.core.Secret.DrawnPIN(by, l.View.PIN); drawn {
 		out.PIN = &pin
 	}
+	return nil
 }
 
 // EndPINWait lifts a card's PIN lockout and resets its failure count.

@@ -33,7 +33,11 @@ func (b bound) opt() wire.Opt[int64] {
 // CostOf returns a campaign's maximum cost with a number of codes. Existing codes count with their
 // own terms.
 func (svc *Service) CostOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign, codes int64) wire.PreflightCost {
-	w := svc.valueOf(v, p, campaign, codes, nil)
+	w, err := svc.valueOf(v, p, campaign, codes, nil)
+	if err != nil { // the codes that were not read can be worth anything
+		svc.domain.LogOmitted(err)
+		w.add(bound{}, bound{})
+	}
 	if campaign.Voucher.Type != wire.VoucherGift && (offerterms.IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
 		w.add(bound{}, svc.maxPerUse(v, p, campaign))
 	}

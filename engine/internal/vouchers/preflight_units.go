@@ -51,7 +51,7 @@ func (svc *Service) maxPerUnit(v catalog.View, m *catalog.Campaign) bound {
 	offers := svc.offersOf(v, m)
 
 	seen := map[string]bool{}
-	svc.eachCustomCode(m, nil, func(code *shard.CodeView) {
+	err := svc.eachCustomCode(m, nil, func(code *shard.CodeView) {
 		if code.Mask&shard.SpecDiscount == 0 || seen[string(code.Discount)] || len(offers) > unitDiscountsMax {
 			return
 		}
@@ -65,7 +65,9 @@ func (svc *Service) maxPerUnit(v catalog.View, m *catalog.Campaign) bound {
 		offers = append(offers, offer)
 	})
 
-	if len(offers) == 0 || len(offers) > unitDiscountsMax {
+	svc.domain.LogOmitted(err)
+
+	if err != nil || len(offers) == 0 || len(offers) > unitDiscountsMax {
 		return bound{}
 	}
 

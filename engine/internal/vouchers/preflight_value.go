@@ -53,15 +53,15 @@ func (w *codeValue) addCodes(codes, quantity int64, each bound) {
 func isMultiUse(quantity int64) bool { return quantity > 1 || quantity == catalog.Unlimited }
 
 // valueOf returns the value of a number of a campaign's codes. freeIn restricts them to unassigned
-// codes issued in those spans.
-func (svc *Service) valueOf(v catalog.View, p *catalog.Project, m *catalog.Campaign, codes int64, freeIn *shard.Spans) *codeValue {
+// codes issued in those spans. After an error, the value lacks the codes that were not read.
+func (svc *Service) valueOf(v catalog.View, p *catalog.Project, m *catalog.Campaign, codes int64, freeIn *shard.Spans) (*codeValue, error) {
 	usual, quantity, isCard := svc.maxPerUse(v, p, m), m.Voucher.Quantity, m.Voucher.Type == wire.VoucherGift
 	w := &codeValue{uses: bound{set: true}, all: bound{set: true}, each: usual}
 	w.singleUse = &codeValue{uses: w.uses, all: w.all, each: usual}
 	if isCard { // a card is worth its balance, however often it is used
 		quantity = 1
 	}
-	svc.eachCustomCode(m, freeIn, func(code *shard.CodeView) {
+	err := svc.eachCustomCode(m, freeIn, func(code *shard.CodeView) {
 		uses, each := quantity, usual
 		if code.Mask&shard.SpecDiscount != 0 {
 			each = maxDiscount(code.Discount, p)
@@ -82,26 +82,47 @@ func (svc *Service) valueOf(v catalog.View, p *catalog.Project, m *catalog.Campa
 	if freeIn == nil && quantity == catalog.Unlimited { // even without any codes yet
 		w.add(bound{}, usual)
 	}
-	return w
+	return w, err
 }
 
 // eachCustomCode visits the codes that override their campaign's terms.
-func (svc *Service) eachCustomCode(m *catalog.Campaign, freeIn *shard.Spans, visit func(*shard.CodeView)) {
+func (svc *Service) eachCustomCode(m *catalog.Campaign, freeIn *shard.Spans, visit func(*shard.CodeView)) error {
 	var found []shard.CodePlace
 	var l shard.Look
-	counts := func(g *core.ShardGroup, place shard.CodePlace) bool {
-		g.State.Look(&shard.Query{Project: m.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
-		return l.View.Found && (freeIn == nil || freeIn.Has(l.View.Created) && g.State.IsFree(place, domain.IsShared(m)))
+
+	counts := func(g *core.ShardGroup, place shard.CodePlace) (bool, error) {
+		err := g.State.Lookup(&shard.Query{Project: m.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
+
+		switch {
+		case !l.View.Found || freeIn == nil:
+			return l.View.Found, err
+		case !freeIn.Has(l.View.Created):
+			return false, nil
+		}
+
+		return g.State.CheckFree(place, domain.IsShared(m))
 	}
+
 	for _, g := range svc.core.Shards {
 		search := shard.FreeCodes{Campaign: m.Ordinal, Special: true}
+
 		for done := false; !done; {
 			found, done = search.Find(g.State, found[:0], codepool.CodesMax)
+
 			for _, place := range found {
-				if counts(g, place) {
+				switch isCounted, err := counts(g, place); {
+				case err != nil:
+					return err
+				case isCounted:
 					visit(&l.View)
 				}
 			}
 		}
+
+		if search.Err != nil {
+			return search.Err
+		}
 	}
+
+	return nil
 }

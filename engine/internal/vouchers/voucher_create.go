@@ -87,7 +87,7 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 		out, err = n.IssueNamed(ctx, code)
 	}
 	if err == nil && req.DrawPIN {
-		svc.renderGeneratedPIN(c, out, n.id.Key)
+		err = svc.renderGeneratedPIN(c, out, n.id.Key)
 	}
 	if err == nil {
 		campaign, _ := svc.core.Catalog.View().CampaignByRef(n.p.Ordinal, out.CampaignID)
@@ -256,7 +256,9 @@ func (vc *voucherCreation) Create(ctx context.Context, t *codeText) (*wire.Vouch
 
 func (svc *Service) voucherAt(c *core.Call, g *core.ShardGroup, slot uint16, ordinal uint32) (*wire.Voucher, error) {
 	var l shard.Look
-	g.State.Look(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l)
+	if err := g.State.Lookup(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l); err != nil {
+		return nil, core.AfterCommit(c, err)
+	}
 	if !l.View.Found {
 		return nil, core.Fail(c, wire.KeyInternalError, "the voucher does not exist")
 	}

@@ -22,11 +22,11 @@ func (svc *Service) Vouchers(ctx context.Context, c core.Call, q lists.VoucherQu
 	}
 	svc.redemption.ExpireReservations(ctx, &c)
 	if q.Code != "" {
-		out := svc.OneVoucher(v, p, q.Code)
-		if out.Total == 0 {
+		out, err := svc.OneVoucher(&c, v, p, q.Code)
+		if err == nil && out.Total == 0 {
 			svc.domain.Hooks.Guesses.UnknownCode(&c)
 		}
-		return out, nil
+		return out, err
 	}
 	page := q.Page.Match("category", q.Category)
 	wanted, err := svc.lists.ReadFilters(&c, p, lists.VoucherShape(), page.Filters)
@@ -34,7 +34,7 @@ func (svc *Service) Vouchers(ctx context.Context, c core.Call, q lists.VoucherQu
 		return nil, err
 	}
 	if code := wanted.Only("code", "id"); code != "" {
-		return svc.listOneMatching(v, p, code, wanted), nil
+		return svc.listOneMatching(&c, v, p, code, wanted)
 	}
 	cq := views.CodeQuery{Project: p.Ordinal}
 	cq.From, cq.Until = wanted.Between(int64(q.After), int64(q.Before))
@@ -62,7 +62,9 @@ func (svc *Service) Vouchers(ctx context.Context, c core.Call, q lists.VoucherQu
 	out := lists.EmptyList[wire.Voucher](wire.ListVouchers)
 	var l shard.Look
 	for _, ref := range found.Codes {
-		svc.domain.LookupRef(p, ref, &l)
+		if err := svc.domain.LookupRef(p, ref, &l); err != nil {
+			return nil, core.AsWire(&c, err)
+		}
 		out.Data = append(out.Data, *svc.render.FullVoucher(v, &l.View))
 	}
 	lists.FillPage(svc.lists, out, &found.PageInfo, lists.CursorCodes)
@@ -95,12 +97,12 @@ func (svc *Service) matchesQuery(v catalog.View, q *views.CodeQuery, o *wire.Vou
 }
 
 // listOneMatching lists a single code if it matches w.
-func (svc *Service) listOneMatching(v catalog.View, p *catalog.Project, code string, w *lists.ListFilter) *wire.List[wire.Voucher] {
-	out := svc.OneVoucher(v, p, code)
-	if out.Total > 0 && !w.Matches(svc.encodeVoucher(nil, &out.Data[0])) {
-		return lists.EmptyList[wire.Voucher](wire.ListVouchers)
+func (svc *Service) listOneMatching(c *core.Call, v catalog.View, p *catalog.Project, code string, w *lists.ListFilter) (*wire.List[wire.Voucher], error) {
+	out, err := svc.OneVoucher(c, v, p, code)
+	if err == nil && out.Total > 0 && !w.Matches(svc.encodeVoucher(nil, &out.Data[0])) {
+		return lists.EmptyList[wire.Voucher](wire.ListVouchers), nil
 	}
-	return out
+	return out, err
 }
 
 // encodeVoucher appends the JSON that filters see.
@@ -140,7 +142,9 @@ func (svc *Service) codeListing(v catalog.View, p *catalog.Project, c *core.Call
 		found := make([]lists.Entry[wire.Voucher], len(page.Codes))
 		var lookup shard.Look
 		for i, ref := range page.Codes {
-			svc.domain.LookupRef(p, ref, &lookup)
+			if err := svc.domain.LookupRef(p, ref, &lookup); err != nil {
+				return nil, page.PageInfo, core.AsWire(c, err)
+			}
 			found[i] = lists.Entry[wire.Voucher]{At: page.At[i], Object: *svc.render.FullVoucher(v, &lookup.View)}
 		}
 		return found, page.PageInfo, nil
@@ -155,16 +159,22 @@ func appendStates(object []byte, active bool, start, end wire.Time, now int64) [
 	return append(lists.AppendStates(object, active, start, end, now), '}')
 }
 
-func (svc *Service) OneVoucher(v catalog.View, p *catalog.Project, code string) *wire.List[wire.Voucher] {
-	out := lists.EmptyList[wire.Voucher](wire.ListVouchers)
+// OneVoucher lists the code with a text or ID, if it exists.
+func (svc *Service) OneVoucher(c *core.Call, v catalog.View, p *catalog.Project, code string) (*wire.List[wire.Voucher], error) {
 	r := svc.domain.Resolve(p, code, nil)
 	r.Query.Clock = svc.core.Clock.UnixMilli()
+
 	var l shard.Look
-	if r.Lookup(&l); l.View.Found && l.View.Project == p.Ordinal && !svc.domain.IsDeleted(&l.View) {
-		out.Data = append(out.Data, *svc.render.FullVoucher(v, &l.View))
+	if err := r.Lookup(&l); err != nil {
+		return nil, core.AsWire(c, err)
 	}
-	out.Total = int64(len(out.Data))
-	return out
+
+	out := lists.EmptyList[wire.Voucher](wire.ListVouchers)
+	if l.View.Found && l.View.Project == p.Ordinal && !svc.domain.IsDeleted(&l.View) {
+		out.Data, out.Total = append(out.Data, *svc.render.FullVoucher(v, &l.View)), 1
+	}
+
+	return out, nil
 }
 
 // codesByText finds codes by text, ID or last four characters.
@@ -175,7 +185,11 @@ func (svc *Service) codesByText(c *core.Call, v catalog.View, p *catalog.Project
 				found = append(found, *o)
 			}
 		}
-		for _, o := range svc.OneVoucher(v, p, text).Data {
+		exact, err := svc.OneVoucher(c, v, p, text)
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range exact.Data {
 			add(&o)
 		}
 		ending, err := svc.domain.Views.CodesEnding(p.Ordinal, text, lists.FoundMax, func(o *shard.CodeView) bool {
@@ -186,7 +200,10 @@ func (svc *Service) codesByText(c *core.Call, v catalog.View, p *catalog.Project
 		}
 		var lookup shard.Look
 		for _, ref := range ending {
-			if svc.domain.LookupRef(p, ref, &lookup); lookup.View.Found {
+			if err := svc.domain.LookupRef(p, ref, &lookup); err != nil {
+				return nil, core.AsWire(c, err)
+			}
+			if lookup.View.Found {
 				add(svc.render.FullVoucher(v, &lookup.View))
 			}
 		}

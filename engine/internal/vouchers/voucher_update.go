@@ -22,7 +22,7 @@ func (svc *Service) UpdateVoucher(ctx context.Context, c core.Call, ref string, 
 	for range core.EditAttemptsMax {
 		out, err := svc.updateVoucher(ctx, c, ref, req, pinSeed)
 		if err == nil && req.DrawPIN {
-			svc.renderGeneratedPIN(&c, out, pinSeed)
+			err = svc.renderGeneratedPIN(&c, out, pinSeed)
 		}
 		if err == nil && req.PIN.Value != "" && !out.HasPIN && svc.ignoresPIN(&c) {
 			out.Notices = append(out.Notices, pinIgnoredNotice)

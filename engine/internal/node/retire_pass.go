@@ -1,0 +1,126 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+const (
+	// An entry takes Apply about half a millisecond: it retires entryCodesMax codes, or has entryCommandsMax
+	// commands for slots with few dead codes or for pages of the creation log.
+	entryCodesMax    = 512
+	entryCommandsMax = 16
+	// entryAgeMax is far below the lifetime of a command.
+	entryAgeMax = time.Second
+
+	// While others write, a pass rests restFactor times as long as it has worked, up to restMax at once.
+	restFactor = 4
+	restMax    = 20 * time.Millisecond
+)
+
+// retirePass proposes the commands of one pass over all slots, in small entries.
+type retirePass struct {
+	node  *Node
+	group *core.ShardGroup
+
+	commands [][]byte // of the next entry
+	codes    int      // in those
+	retired  int64
+
+	lastSeq uint64    // of the journal, after the previous entry
+	resumed time.Time // after the previous rest
+}
+
+func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
+	state := p.group.State
+
+	for slot := range uint16(coupon.Slots) {
+		for ordinals := range slices.Chunk(state.FindDead(slot, isSelected).Ordinals, entryCodesMax) {
+			cmd := shard.AppendRetire(p.header(shard.KindRetire, slot), &shard.Retire{Ordinals: ordinals})
+			if err := p.add(ctx, cmd, len(ordinals)); err != nil {
+				return err
+			}
+		}
+
+		if time.Since(p.resumed) > entryAgeMax {
+			if err := p.flush(ctx); err != nil {
+				return err
+			}
+		}
+	}
+
+	if err := p.flush(ctx); err != nil || state.LastRetirement() == 0 {
+		return err
+	}
+
+	for _, page := range state.SparseCreationPages() {
+		header := p.header(shard.KindTrimCreations, uint16(page%coupon.Slots))
+		if err := p.add(ctx, shard.AppendTrimCreations(header, &shard.TrimCreations{Page: page}), 0); err != nil {
+			return err
+		}
+	}
+
+	return p.flush(ctx)
+}
+
+func (p *retirePass) header(kind shard.Kind, slot uint16) []byte {
+	return p.node.Command(&core.Call{}, kind, slot, core.Identity{}, 0)
+}
+
+func (p *retirePass) add(ctx context.Context, cmd []byte, codes int) error {
+	if p.codes+codes > entryCodesMax || len(p.commands) == entryCommandsMax {
+		if err := p.flush(ctx); err != nil {
+			return err
+		}
+	}
+
+	p.commands = append(p.commands, cmd)
+	p.codes += codes
+
+	return nil
+}
+
+func (p *retirePass) flush(ctx context.Context) error {
+	if len(p.commands) == 0 {
+		return ctx.Err()
+	}
+
+	replies := make([]shard.Reply, len(p.commands))
+	if _, err := p.node.ProposeAll(ctx, p.group, p.commands, replies); err != nil {
+		return err
+	}
+
+	p.commands, p.codes = nil, 0
+
+	for i := range replies {
+		if replies[i].Outcome != coupon.OK {
+			return &core.OutcomeError{Outcome: replies[i].Outcome}
+		}
+
+		p.retired += replies[i].Uses
+	}
+
+	return p.restIfBusy(ctx, len(replies))
+}
+
+// restIfBusy leaves the CPU to checkouts, if the journal has grown by more than the entry's own records.
+func (p *retirePass) restIfBusy(ctx context.Context, ownRecords int) error {
+	last := p.group.State.LastSeq()
+	isBusy := last > p.lastSeq+uint64(ownRecords)
+
+	if isBusy {
+		select {
+		case <-ctx.Done():
+		case <-time.After(min(restFactor*time.Since(p.resumed), restMax)):
+		}
+	}
+
+	p.lastSeq, p.resumed = last, time.Now()
+
+	return ctx.Err()
+}
