@@ -197,10 +197,10 @@ func TestFloodOfGuessesHidesNoRetiredCode(t *testing.T) {
 	m.restartFromSnapshot() // so that the filter of resident codes lacks them
 
 	for i := range 600 {
-		m.shop().Declined(fmt.Sprint("GUESS-", i), tenDollars, wire.KeyNotFound)
+		_ = m.shop().Declined(fmt.Sprint("GUESS-", i), tenDollars, wire.KeyNotFound)
 	}
 
-	m.shop().Declined("OLD-00005", `,"customer":{"source_id":"ann"}`+tenDollars, "voucher_expired")
+	_ = m.shop().Declined("OLD-00005", `,"customer":{"source_id":"ann"}`+tenDollars, "voucher_expired")
 }
 
 func TestExtendedCampaignRevivesEachCodeForOneUse(t *testing.T) {
@@ -236,7 +236,7 @@ func TestExtendedCampaignRevivesEachCodeForOneUse(t *testing.T) {
 		t.Errorf("published %s, want the first free code, OLD-00003", next)
 	}
 
-	m.shop().Declined("OLD-00000", `,"customer":{"source_id":"ann"}`+tenDollars, "quantity_exceeded")
+	_ = m.shop().Declined("OLD-00000", `,"customer":{"source_id":"ann"}`+tenDollars, "quantity_exceeded")
 	m.rollBack(m.redemption)
 	m.shop().Redeem("OLD-00000", `,"customer":{"source_id":"ann"}`+tenDollars)
 }
