@@ -318,7 +318,7 @@ bench-scale: build bin/measure ## Scrip with up to 50 million codes (quarter of 
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-mailings
-bench-mailings: build bin/measure ## 52 weekly mailings of a million codes, of which two are live (quarter of an hour, 6 GB of disk)
+bench-mailings: build bin/measure ## 52 weekly mailings of a million codes, of which two are live (half an hour, 6 GB of disk)
 	bin/measure mailings $(BENCH_FLAGS)
 
 .PHONY: bench-cluster
