@@ -19,6 +19,18 @@ function inTheMiddleOf(request, fault) {
   })
 }
 
+/** Other orders may wait too: once a minute, each process marks all that changed recently. */
+async function expectWaiting(orders) {
+  const waitingCodes = async () => (await world.database.sql('SELECT ref FROM scrip_outbox WHERE marks > done')).map(({ ref }) => ref)
+
+  const before = await waitingCodes()
+  const { waiting } = await staff.ask('{ scripOutbox { waiting } }')
+  const after = await waitingCodes()
+
+  assert.deepEqual(orders.map(({ code }) => code).filter((code) => !before.includes(code)), [])
+  assert.ok(before.length <= waiting && waiting <= after.length, `${waiting} are reported, but ${before.length} to ${after.length} wait`)
+}
+
 export function faults() {
   it('22: five items are added at once while Scrip is slow: nothing fails, and the last total is right', async () => {
     const shopper = await cartWith({ POT: 3 }, 'HELLO')
@@ -51,7 +63,7 @@ export function faults() {
     const [kept, beyond] = [await (await calm.add({ BOOK: 1 })).checkOut(), await late.checkOut()]
     assert.deepEqual([offOf(kept), offOf(beyond)], [{ AWAY: 600 }, { CONTESTED: 1000 }])
     await staff.cancel(regretted)
-    assert.equal((await staff.ask('{ scripOutbox { waiting } }')).waiting, 3)
+    await expectWaiting([kept, beyond, regretted])
     assert.equal((await staff.ask('{ scripConnection { ok } }')).ok, false)
     await staff.move(exchanged, 'Modifying')
     assert.match((await staff.modify(exchanged, { addItems: [{ productVariantId: VARIANTS.MUG, quantity: 8 }] })).message, /Scrip is unavailable/)
