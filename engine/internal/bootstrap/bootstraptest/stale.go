@@ -35,6 +35,8 @@ func (w *World) RedeemWhileStale(req *wire.RedeemRequest, missed func()) *wire.R
 		}
 	})
 
+	// The retry must find what the attempt has committed, instead of doing the work that it has omitted.
+	w.OK(w.Core.Barrier(w.Context(), &w.Call))
 	w.OK(w.Redemption.Redeem(w.Context(), call, req, response))
 
 	return response
