@@ -34,7 +34,7 @@ func (v *Views) newIngester(db *pebble.DB, dir string, shard int) *ingester {
 	options := v.pebbleOptions(v.generation)
 	options.EnsureDefaults()
 	return &ingester{
-		fs:      v.cfg.FS,
+		fs:      options.FS,
 		path:    v.cfg.FS.PathJoin(dir, fmt.Sprintf("ingest-%d", shard)),
 		options: options.MakeWriterOptions(0, db.TableFormat()),
 		keysMin: ingestKeysMin,

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/sstable"
 
+	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/internal/machine"
 )
 
@@ -112,7 +113,7 @@ func (v *Views) newGeneration() int {
 func (v *Views) pebbleOptions(generation int) *pebble.Options {
 	background := &backgroundErrors{v: v, generation: generation}
 	o := &pebble.Options{
-		FS:                          v.cfg.FS,
+		FS:                          durable.WriteBackFS(v.cfg.FS),
 		Logger:                      pebbleLog{v},
 		FormatMajorVersion:          pebble.FormatNewest,
 		BlockPropertyCollectors:     []func() pebble.BlockPropertyCollector{newMinuteCollector},

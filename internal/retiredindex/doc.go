@@ -3,8 +3,8 @@
 //
 // # Invariants
 //
-//   - I1 A chain's codes, filter and position are written atomically. A crash loses only the newest
-//     batches, which are then read again.
+//   - I1 A chain's codes, filter and position are written atomically. There is no WAL: a crash loses the
+//     newest batches, which are then read again.
 //   - I2 A chain is used only once its position is known to be on the journal's chain. One that a restore
 //     has left behind is rebuilt.
 //   - I3 The directory is disposable. A damaged store is logged, deleted and rebuilt. Until then, reads

@@ -1,6 +1,7 @@
 package retiredindex
 
 import (
+	"context"
 	"errors"
 	"log/slog"
 	"sync"
@@ -56,6 +57,7 @@ type Index struct {
 	mu     sync.RWMutex
 	db     *pebble.DB // nil until the first batch
 	isOpen bool
+	health context.Context // of db; canceled by its first background error
 
 	chains [retired.Chains]chain
 }
@@ -104,7 +106,7 @@ func (x *Index) Open() error {
 }
 
 // Close closes the store and frees the filters. Later reads fail.
-func (x *Index) Close() error {
+func (x *Index) Close() (err error) {
 	defer x.takeTurn()()
 
 	x.mu.Lock()
@@ -112,7 +114,28 @@ func (x *Index) Close() error {
 
 	x.isOpen = false
 
-	return x.unload()
+	// The next start indexes again what is not flushed.
+	if x.db != nil && x.damage.Load() == nil && !x.cfg.IsDiskScarce() {
+		err = x.flush()
+	}
+
+	return errors.Join(err, x.unload())
+}
+
+// Checkpoint creates a copy of the store in a new directory, or nothing if there is no store.
+func (x *Index) Checkpoint(dir string) error {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+
+	if x.db == nil {
+		return nil
+	}
+
+	if err := x.flush(); err != nil {
+		return err
+	}
+
+	return x.db.Checkpoint(dir)
 }
 
 func (x *Index) takeTurn() (release func()) {

@@ -2,6 +2,7 @@ package retiredindex
 
 import (
 	"bytes"
+	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"syscall"
 
 	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/sstable"
 
 	"github.com/scrip-engine/scrip/internal/durable"
@@ -19,9 +21,15 @@ const (
 	memTableBytes = 8 << 20
 	// cacheBytes includes two memtables, which Pebble charges to its cache.
 	cacheBytes = 2*memTableBytes + 8<<20
-	// A pass over the slots overlaps the whole store. A large base level needs few others below it.
-	baseBytes  = 256 << 20
+	// A pass over the slots adds one sublevel to L0, which overlaps the whole store. Pebble compacts L0 at
+	// half of mergePasses sublevels, so most passes rewrite nothing. It stalls writes at stopPasses.
+	mergePasses = 24
+	stopPasses  = 48
+	// A large base level needs few others below it.
+	baseBytes  = 1 << 30
 	tableBytes = 8 << 20
+	// tableFilterBits spares most tables the lookup of a page.
+	tableFilterBits = 10
 	// openFilesMax leaves the descriptors to the log, the views and the archive.
 	openFilesMax = 128
 
@@ -151,18 +159,29 @@ func (x *Index) reportDamage(err error) error {
 }
 
 func (x *Index) openStore() (err error) {
+	health, fail := context.WithCancelCause(context.Background())
+	x.health = health
+
+	handleError := func(err error) {
+		fail(err)
+		x.handleBackgroundError(err)
+	}
+
 	options := &pebble.Options{
-		FS:                         x.cfg.FS,
+		FS:                         durable.WriteBackFS(x.cfg.FS),
 		Logger:                     pebbleLog{&x.cfg},
 		FormatMajorVersion:         pebble.FormatNewest,
 		MemTableSize:               memTableBytes,
 		CacheSize:                  cacheBytes,
 		LBaseMaxBytes:              baseBytes,
+		L0CompactionThreshold:      mergePasses,
+		L0StopWritesThreshold:      stopPasses,
 		MaxOpenFiles:               openFilesMax,
+		DisableWAL:                 true, // the journal replaces it (I1)
 		CompactionConcurrencyRange: func() (int, int) { return 1, 1 },
 		EventListener: &pebble.EventListener{
-			BackgroundError: x.handleBackgroundError,
-			DataCorruption:  func(info pebble.DataCorruptionInfo) { x.handleBackgroundError(info.Details) },
+			BackgroundError: handleError,
+			DataCorruption:  func(info pebble.DataCorruptionInfo) { handleError(info.Details) },
 		},
 	}
 
@@ -170,6 +189,7 @@ func (x *Index) openStore() (err error) {
 	options.Experimental.EnableColumnarBlocks = func() bool { return false }
 
 	for i := range options.Levels {
+		options.Levels[i].FilterPolicy = bloom.FilterPolicy(tableFilterBits)
 		options.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression } // texts are random
 	}
 
@@ -180,6 +200,21 @@ func (x *Index) openStore() (err error) {
 	x.db, err = pebble.Open(x.cfg.Dir, options)
 
 	return err
+}
+
+// flush makes all commits durable. The caller holds mu.
+func (x *Index) flush() error {
+	flushed, err := x.db.AsyncFlush()
+	if err != nil {
+		return err
+	}
+
+	select {
+	case <-flushed:
+		return nil
+	case <-x.health.Done():
+		return context.Cause(x.health)
+	}
 }
 
 // handleBackgroundError exits after a failed write, which Pebble would retry forever.

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"runtime"
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -104,6 +105,8 @@ func (n *Node) measureDead(g *core.ShardGroup) (sum shard.DeadCodes) {
 		dead := g.State.FindDead(slot, isDead)
 		sum.Bytes += dead.Bytes
 		sum.RecordedBytes += dead.RecordedBytes
+
+		runtime.Gosched() // yield to checkouts
 	}
 
 	return sum
