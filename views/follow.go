@@ -203,7 +203,7 @@ func (f *follower) step() (more bool) {
 func (f *follower) loadingFilter() bool { return f.p != nil && !f.p.exists.whole.Load() }
 
 // ready verifies that projection can resume and returns the journal's last sequence. A shard behind
-// the view is still replaying and is rechecked on the next Notify.
+// the view may still be replaying, and is then rechecked on the next Notify.
 func (f *follower) ready() (last uint64, err error) {
 	if f.generation != f.v.generation {
 		if err := f.restart(); err != nil {
@@ -211,7 +211,7 @@ func (f *follower) ready() (last uint64, err error) {
 		}
 	}
 	last = f.src.LastSeq()
-	if last < f.p.mark.seq {
+	if last < f.p.mark.seq && !f.v.cfg.Replayed {
 		f.publish(false)
 		return last, nil
 	}

@@ -64,6 +64,9 @@ type Config struct {
 	// IndexFirst defers the reports of a new store likewise. Its index is then complete sooner, but the
 	// journals are projected twice. It requires DeferReports.
 	IndexFirst bool
+	// Replayed means that the Sources have finished replaying their logs. A store that is ahead of them
+	// is then rebuilt. By default, it waits for them.
+	Replayed bool
 
 	Logger     *slog.Logger          // default: none
 	Registerer prometheus.Registerer // may be nil

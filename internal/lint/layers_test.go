@@ -13,7 +13,7 @@ import (
 var layers = [][]string{
 	{"internal/clock", "internal/timespan", "internal/units", "internal/idfilter", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/workerpool", "internal/prefetch", "internal/dryrun", "internal/slab", "internal/machine", "internal/binread", "internal/btree", "internal/importer/spelling", "internal/messages", "internal/csvout", "internal/campaignfield", "internal/importer/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
 	{"internal/importer/dialect", "internal/productkeys", "internal/arena", "internal/cpugate", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
-	{"internal/blobstore"},
+	{"internal/blobstore", "internal/checkpoint"},
 	{"coupon"},
 	{"shard/internal/codec", "internal/retired", "internal/owed", "engine/internal/settlement", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
 	{"shard/internal/record", "wire", "internal/indexset", "internal/importer/spreadsheet"},
