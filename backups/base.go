@@ -22,6 +22,7 @@ type baseManifest struct {
 	Secret  []byte                  `json:"secret"`
 	Groups  []raftstore.BackupGroup `json:"groups"`
 	Folders []Folder                `json:"folders"`
+	Views   []Folder                `json:"views,omitempty"` // see B9
 }
 
 // base is a set of snapshots being uploaded.
@@ -30,6 +31,7 @@ type base struct {
 	number uint64 // see baseRef
 	info   baseManifest
 	open   []*raftstore.OpenedSnapshot
+	views  viewsUpload
 	done   chan error // receives the upload's result
 }
 
@@ -38,6 +40,7 @@ func (b *base) close() (err error) {
 		err = errors.Join(err, s.Close())
 	}
 	b.open = nil
+	b.views.close()
 	return err
 }
 
@@ -59,6 +62,7 @@ func (k *Keeper) begin(ctx context.Context) error {
 // at the next one.
 func (k *Keeper) openBase(ctx context.Context) (*base, error) {
 	b := &base{done: make(chan error, 1), info: baseManifest{Format: format, Line: k.line, Of: k.cfg.Of(), Secret: k.cfg.Secret}}
+	b.views = k.openViews()
 	for _, g := range k.cfg.Groups {
 		s, err := k.cfg.Host.OpenSnapshot(ctx, g.ID)
 		if err != nil {
@@ -72,7 +76,7 @@ func (k *Keeper) openBase(ctx context.Context) (*base, error) {
 	return b, nil
 }
 
-// writeBase copies the snapshots in the background.
+// writeBase copies the snapshots and the views in the background.
 func (k *Keeper) writeBase(ctx context.Context, b *base) {
 	k.writing, k.logged = b, 0
 	k.work.Go(func() {
@@ -87,6 +91,9 @@ func (k *Keeper) writeBase(ctx context.Context, b *base) {
 			if err != nil {
 				break
 			}
+		}
+		if err == nil {
+			k.putViews(ctx, &b.views)
 		}
 		b.done <- err
 	})
@@ -116,6 +123,7 @@ func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 	}
 	// The snapshots predate this round, so the uploaded log already covers them.
 	b.info.Folders, b.info.Until, b.info.Next = folders, k.until, k.next
+	b.info.Views = k.settleViews(&b.views)
 	if err := k.finishBase(ctx, b); err != nil {
 		return k.failBase(err)
 	}

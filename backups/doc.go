@@ -11,7 +11,7 @@
 //	CHAIN/log/NUMBER-UNTIL-WRITER.zst    entries of all groups
 //	CHAIN/base/NUMBER-TIME/group-ID.zst  one group's snapshot
 //	CHAIN/base/NUMBER-TIME/base.zst      the manifest, written last
-//	files/…                              history and job files, shared by all chains
+//	files/…                              history, job files and views, shared by all chains
 //	erasures                             latest list of erased customers and revoked keys
 //	place/NAME                           destination ID; detects an unmounted disk
 //	writer.json                          the current writer and its cluster
@@ -35,4 +35,6 @@
 //	   does not transfer ownership.
 //	B8 A base is restorable only with an intact archive up to the last record that its snapshots
 //	   omit. Verify and Restore apply the same rule.
+//	B9 A base may list a checkpoint of the views, which is not newer than its snapshots. It is
+//	   restorable without them.
 package backups

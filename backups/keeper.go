@@ -27,6 +27,10 @@ type Config struct {
 	// Folders lists the auxiliary files and pins them until the returned function is called. Each
 	// round calls it before reading the log position.
 	Folders func() (all []Folder, release func() error, err error)
+	// Views, if set, lists the files of a checkpoint of the views by store, and keeps them until release
+	// is called. Each base calls it before taking its snapshots. Their objects start with ViewsFolder.
+	// It requires Log.
+	Views func() (stores []Folder, release func())
 	// Erasures returns the erasure list, or nil if it is unchanged.
 	Erasures func() ([]byte, error)
 	// Place and Until are the previous Keeper's destination ID and progress, or zero if unknown.

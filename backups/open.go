@@ -57,6 +57,9 @@ func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 	if err := k.checkWritable(ctx, chains); err != nil {
 		return nil, err
 	}
+	if err := k.removeBrokenViews(ctx); err != nil {
+		return nil, err
+	}
 	resumed, number := false, uint64(1)
 	if n := len(chains); n > 0 {
 		number = chains[n-1].number + 1

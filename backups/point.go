@@ -33,7 +33,9 @@ type Point struct {
 	Beyond int64
 	Secret []byte
 	Groups []raftstore.BackupGroup // the snapshots
-	Bytes  int64                   // the size of the snapshots, the archive and the input of jobs
+	Bytes  int64                   // the size of the snapshots, the archive, the views and the input of jobs
+	// Views lists the files of the views by store, if the base has them; see OpenObject.
+	Views []Folder
 
 	store    blobstore.Store
 	explicit bool // At was requested, rather than Latest
@@ -198,6 +200,8 @@ func (p *Point) open(ctx context.Context) error {
 	if p.Bytes, err = sizeOfFiles(ctx, p.store, info.Folders); err != nil {
 		return err
 	}
+	p.Views = info.Views
+	p.Bytes += listedBytes(info.Views)
 	for _, g := range info.Groups {
 		p.Bytes += g.Bytes
 	}

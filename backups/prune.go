@@ -106,6 +106,7 @@ func (c *chain) addListedFiles(ctx context.Context, store blobstore.Store, oldes
 		}
 
 		add(info.Folders)
+		add(info.Views)
 		if b.folder == oldest.folder {
 			first, next = b.number, info.Next
 		}

@@ -46,11 +46,11 @@ func (c testChain) putFile(name string) []Folder {
 	return []Folder{{Name: archiveFolder + "shard-0", Files: []File{file}}}
 }
 
-func (c testChain) putBase(number, next uint64, folders []Folder) {
+func (c testChain) putBase(number, next uint64, folders []Folder, views ...Folder) {
 	name := baseFolderName(chainName(1, "a"), number, chainStart) + baseName
 
 	c.ok(putCompressed(c.t.Context(), c.store, name, func(w io.Writer) error {
-		return json.NewEncoder(w).Encode(&baseManifest{Format: format, At: chainStart, Next: next, Folders: folders})
+		return json.NewEncoder(w).Encode(&baseManifest{Format: format, At: chainStart, Next: next, Folders: folders, Views: views})
 	}))
 }
 
@@ -68,7 +68,7 @@ func TestPruneKeepsFilesThatOnlyTheLogLists(t *testing.T) {
 
 	c := newTestChain(t)
 	c.putSegment(1, "a", c.putFile("expired"))
-	c.putBase(2, 4, c.putFile("base"))
+	c.putBase(2, 4, c.putFile("base"), c.putFile("views")...)
 	c.putSegment(2, "a", nil)
 	c.putSegment(3, "a", c.putFile("during-base"))
 	c.putSegment(4, "a", nil)
@@ -85,7 +85,7 @@ func TestPruneKeepsFilesThatOnlyTheLogLists(t *testing.T) {
 		got = append(got, strings.TrimSuffix(path.Base(f.Name), suffix))
 	}
 
-	if want := []string{"base", "during-base", "returning-leader"}; !slices.Equal(got, want) {
+	if want := []string{"base", "during-base", "returning-leader", "views"}; !slices.Equal(got, want) {
 		t.Errorf("files = %v, want %v", got, want)
 	}
 }

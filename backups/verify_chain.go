@@ -124,6 +124,10 @@ func (v *verifier) checkBase(ref *baseRef, info *baseManifest) error {
 		}
 	}
 
+	if err := v.checkViews(ref, info.Views); err != nil {
+		return err
+	}
+
 	return v.checkFiles(info.Folders)
 }
 
@@ -131,24 +135,35 @@ func (v *verifier) checkBase(ref *baseRef, info *baseManifest) error {
 func (v *verifier) checkFiles(folders []Folder) error {
 	for _, f := range folders {
 		for _, file := range f.Files {
-			name := filesFolder + file.Object + suffix
-			valid, read := v.files[hashOf(name)]
-			if !read { // possibly uploaded after the listing
-				o, err := v.store.Stat(v.ctx, name)
-				if err == nil {
-					err = v.file(o)
-				}
-				if err != nil && !errors.Is(err, fs.ErrNotExist) {
-					return err
-				}
-				valid = v.files[hashOf(name)]
+			name := file.objectName()
+			if err := v.readIfNew(name); err != nil {
+				return err
 			}
-			if !valid {
+
+			if !v.files[hashOf(name)] {
 				return fmt.Errorf("%w: it needs %s, which is missing or damaged", ErrDamaged, name)
 			}
 		}
 	}
 	return nil
+}
+
+// readIfNew verifies a file that may have been uploaded after the listing.
+func (v *verifier) readIfNew(name string) error {
+	if _, isRead := v.files[hashOf(name)]; isRead {
+		return nil
+	}
+
+	o, err := v.store.Stat(v.ctx, name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+
+	if err != nil {
+		return err
+	}
+
+	return v.file(o)
 }
 
 // fill verifies earlier segments uploaded during the listing. A real gap ends the span.

@@ -16,9 +16,9 @@ type trio struct {
 	now     *clock.Fake
 }
 
-func newTrio(t *testing.T) *trio {
+func newTrio(t *testing.T, change ...func(*Config)) *trio {
 	n := &trio{now: clock.NewFakeMilli(epoch)}
-	n.cluster = newCluster(t, 3, func(c *Config) { c.Clock = n.now })
+	n.cluster = newCluster(t, 3, append(change, func(c *Config) { c.Clock = n.now })...)
 	n.a, n.b, n.c = n.nodes[0], n.nodes[1], n.nodes[2]
 	for _, w := range n.nodes {
 		w.clock = n.now

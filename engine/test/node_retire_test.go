@@ -59,8 +59,8 @@ type endedMailing struct {
 	redemption string
 }
 
-func newEndedMailing(t *testing.T) *endedMailing {
-	w := newWorld(t, 1)
+func newEndedMailing(t *testing.T, change ...func(*Config)) *endedMailing {
+	w := newWorld(t, 1, change...)
 	w.shop().Create("LIVE", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	w.shop().TenPercent("Mailing", "", `,"redemption":{"quantity":1,"per_customer":1}`)
 	w.imported("Mailing", FormatCSV, mailingFile("OLD", mailingCodes))

@@ -108,6 +108,7 @@ func (s *simulation) startMember(clusterID string) *simNode {
 	}
 
 	nodeConfig(&n.config).RetireEagerly = s.plan.has(simRetiredCodes)
+	nodeConfig(&n.config).CopySmallViews = s.plan.has(simCopiedViews)
 
 	n.start()
 

@@ -17,6 +17,7 @@ const (
 	simTinyMemory       = "tiny memory budget"
 	simContinuousBackup = "continuous backup"
 	simRetiredCodes     = "retired codes"
+	simCopiedViews      = "copied views"
 
 	simLostResponse = "lost response"
 )
@@ -60,6 +61,10 @@ func newSimPlan(seed uint64, steps int) simPlan {
 
 	if seed%2 == 0 {
 		plan.conditions = append(plan.conditions, simRetiredCodes)
+	}
+
+	if seed%3 != 0 {
+		plan.conditions = append(plan.conditions, simCopiedViews)
 	}
 
 	if hasTwoCalls(seed) {
@@ -162,7 +167,7 @@ func (s simStep) String() string {
 }
 
 func simFaultNames() []string {
-	names := []string{simTinyMemory, simRetiredCodes, simTwoCalls, simLostResponse, simRestored, simOutdatedReports}
+	names := []string{simTinyMemory, simRetiredCodes, simCopiedViews, simTwoCalls, simLostResponse, simRestored, simOutdatedReports}
 	for _, lag := range simLags {
 		names = append(names, string(lag))
 	}

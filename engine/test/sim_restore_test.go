@@ -140,6 +140,7 @@ func (s *simulation) startRestored(name string, files *vfs.MemFS) *simDeployment
 
 	n := s.newNode("server from "+name, files)
 	n.config.EndRecovery = true
+	nodeConfig(&n.config).CopySmallViews = s.plan.has(simCopiedViews)
 
 	return s.startStandalone(n, maps.Clone(s.cluster.ids))
 }

@@ -137,6 +137,9 @@ func (c *restoreCmd) restore(a *app) error {
 		if info.NotJoined != "" {
 			t.field("Logs", fmt.Sprintf("not merged, because %s; restore a later backup to merge them", info.NotJoined))
 		}
+		if info.ViewsError != "" {
+			t.field("Views", "not restored, so the first start builds them: "+info.ViewsError)
+		}
 		t.field("Erasures", fmt.Sprintf("%d on the list; those in the backup are erased again at the first start", info.Erasures))
 		t.field("Next", "scrip serve is read-only until it is started once with --end-recovery")
 		t.blank()

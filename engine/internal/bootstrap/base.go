@@ -123,6 +123,9 @@ func (b *Base) Open() error {
 	if err := b.openShards(); err != nil {
 		return err
 	}
+	if err := b.Node.PrepareViews(); err != nil {
+		return err
+	}
 	if err := b.openRetiredIndexes(); err != nil {
 		return err
 	}

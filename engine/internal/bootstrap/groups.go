@@ -74,7 +74,7 @@ func (b *Base) openShards() error {
 		log, err := raftstore.OpenGroup(core.RaftHost(b.Core.Host),
 			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: domain.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
 			raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: notify,
-				Copy: func(ctx context.Context, node string) error { return b.Node.FetchHistory(ctx, g, node) }}))
+				Copy: func(ctx context.Context, sender string) error { return b.fetchForSnapshot(ctx, g, sender) }}))
 		if err != nil {
 			return fmt.Errorf("open shard %d: %w", i, err)
 		}
@@ -108,19 +108,31 @@ func (b *Base) openShards() error {
 	return b.Node.OpenErasures(b.Core.Running)
 }
 
-// awaitShard waits until a shard is readable. The history that comes with a snapshot can be newer
-// than the awaited read index, and then a later read index is needed to cover it.
+// fetchForSnapshot copies what accompanies a snapshot. The history comes first: it must be complete, and
+// the views then lack the fewest records.
+func (b *Base) fetchForSnapshot(ctx context.Context, g *core.ShardGroup, sender string) error {
+	if err := b.Node.FetchHistory(ctx, g, sender); err != nil {
+		return err
+	}
+
+	return b.Node.FetchViews(ctx, sender)
+}
+
+// awaitShard waits until a shard is readable. The history and the views that come with a snapshot can be
+// newer than the awaited read index, and then a later read index is needed to cover them.
 func (b *Base) awaitShard(g *core.ShardGroup) error {
 	for {
-		before := g.History.Durable()
+		before, hadViews := g.History.Durable(), b.Node.HasReceivedViews()
 		if err := b.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
 			return err
 		}
+
 		g.Loading.Lock()
 		end := g.History.Durable()
-		covered := end == before || end <= g.State.LastSeq()
+		coversHistory := end == before || end <= g.State.LastSeq()
 		g.Loading.Unlock()
-		if covered {
+
+		if coversHistory && hadViews == b.Node.HasReceivedViews() {
 			return nil
 		}
 	}

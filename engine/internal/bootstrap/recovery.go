@@ -20,7 +20,8 @@ var errIndexStalled = errors.New("the views make no progress")
 // staysInRecovery reports whether the directory was restored, and this start leaves it read-only.
 func (b *Base) staysInRecovery() bool { return b.Node.Recovery != nil && !b.cfg.EndRecovery }
 
-// endsLongRecovery reports whether this start must index many restored records before it can sell.
+// endsLongRecovery reports whether this start, if it finds no views, must index many restored records
+// before it can sell.
 func (b *Base) endsLongRecovery() bool {
 	if b.Node.Recovery == nil || b.staysInRecovery() {
 		return false
@@ -34,8 +35,8 @@ func (b *Base) endsLongRecovery() bool {
 	return records >= indexFirstRecords
 }
 
-// endRecovery leaves recovery mode, if requested, once the restored records are indexed. Backups have
-// no views, and most checkouts fail without them.
+// endRecovery leaves recovery mode, if requested, once the restored records are indexed. Most
+// checkouts fail until then.
 func (b *Base) endRecovery() error {
 	if b.Node.Recovery == nil || b.staysInRecovery() {
 		return nil

@@ -5,6 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/checkpoint"
 	"github.com/scrip-engine/scrip/internal/retiredindex"
 )
 
@@ -12,7 +14,7 @@ import (
 func (b *Base) attachRetiredIndex(g *core.ShardGroup) {
 	g.Retired = retiredindex.New(retiredindex.Config{
 		FS:           b.Core.Host.PebbleFS(),
-		Dir:          b.Core.FS.PathJoin(b.Node.Settings.Dir, viewsDir, "retired-"+g.Name()),
+		Dir:          b.Core.FS.PathJoin(b.Node.Settings.Dir, node.ViewsDir, retiredStoreName(g)),
 		Journal:      &domain.WholeJournal{Shard: g.State, Group: g, Log: b.Core.Log},
 		Logger:       b.Core.Log,
 		IsDiskScarce: b.Node.Disk.Scarce.Load,
@@ -33,4 +35,14 @@ func (b *Base) openRetiredIndexes() error {
 	}
 
 	return nil
+}
+
+func retiredStoreName(g *core.ShardGroup) string { return "retired-" + g.Name() }
+
+func (b *Base) retiredStores() (stores []checkpoint.Store) {
+	for _, g := range b.Core.Shards {
+		stores = append(stores, checkpoint.Store{Name: retiredStoreName(g), Write: g.Retired.Checkpoint})
+	}
+
+	return stores
 }

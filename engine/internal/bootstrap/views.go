@@ -2,19 +2,20 @@ package bootstrap
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/checkpoint"
 	"github.com/scrip-engine/scrip/views"
 )
-
-const viewsDir = "views"
 
 func (b *Base) openViews() error {
 	sources := make([]views.Source, len(b.Core.Shards))
 	for i, g := range b.Core.Shards {
 		sources[i] = &domain.WholeJournal{Shard: g.State, Group: g, Log: b.Core.Log}
 	}
-	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, viewsDir), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
+	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, node.ViewsDir), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
 		HasRoom:       b.hasRoomForViews,
 		DeferReports:  true,
+		Replayed:      true,
 		IndexFirst:    b.endsLongRecovery(),
 		NewItemReader: b.OrderState.NewItemReader,
 		Logger:        b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
@@ -26,6 +27,10 @@ func (b *Base) openViews() error {
 	for i := range b.Core.Shards {
 		v.Notify(i)
 	}
+
+	// The views come last, since a node that has them requests no copy.
+	b.Node.ShareViews(append(b.retiredStores(), checkpoint.Store{Name: views.StoreName, Write: v.Checkpoint}))
+
 	return nil
 }
 

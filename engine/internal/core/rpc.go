@@ -18,6 +18,7 @@ const (
 	RPCExport        = 26 // Ask: the pieces of an export
 	RPCExportPart    = 27 // Fetch: bytes of a piece of an export
 	RPCApplied       = 28 // Ask: a shard's applied index
+	RPCViews         = 29 // Fetch: a checkpoint of the views
 	RPCDeclines      = 40 // Ask: recent declines, in JSON
 	RPCDeclineCounts = 41 // Ask: decline counts, in JSON
 	RPCLatency       = 42 // Ask: redemption latency, in JSON

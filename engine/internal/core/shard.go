@@ -52,6 +52,7 @@ type RetiredIndex interface {
 	Notify()
 	CatchUpAll(ctx context.Context) error
 	Behind() (slots int)
+	Checkpoint(dir string) error
 }
 
 // Release releases the shard's memory and history.

@@ -151,6 +151,7 @@ const (
 	LargeCollectionApprovals
 	StoredApprovalProducts
 	RetiredCodes
+	ViewCopies
 
 	count
 )

@@ -621,4 +621,9 @@ var table = [count]Row{
 		Title:  "Retiring codes",
 		Before: "Expired, used and deleted codes stay in memory",
 	},
+	ViewCopies: {
+		Format: 8,
+		Title:  "Views in backups and snapshot transfers",
+		Before: "A restored or new node builds them from the whole journal",
+	},
 }

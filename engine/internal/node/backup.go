@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/checkpoint"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -37,6 +38,10 @@ type BackupInfo struct {
 	Spool []jobs.SpoolFile `json:"spool,omitempty"`
 	// History describes each shard's archived records, which snapshots omit.
 	History []BackupHistory `json:"history,omitempty"`
+	// ViewsBytes is the part of Bytes that a copy of the views takes, or 0 if there is none.
+	ViewsBytes int64 `json:"views_bytes,omitempty"`
+	// ViewsError explains why a restore could not use that copy. The first start then builds the views.
+	ViewsError string `json:"views_error,omitempty"`
 	// Erasures is the number of customers on the erasure list.
 	Erasures int `json:"erasures,omitempty"`
 	// Joined is the number of logs that a restore merged into one, or 0. NotJoined explains why
@@ -101,6 +106,9 @@ func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err err
 	if err := durable.MakeDir(n.Settings.FS, dir); err != nil {
 		return BackupInfo{}, err
 	}
+	copiedViews := n.viewsForBackup()
+	defer n.releaseViews(copiedViews)
+
 	if err := n.Gate.Close(ctx); err != nil {
 		return BackupInfo{}, err
 	}
@@ -113,7 +121,7 @@ func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err err
 		return BackupInfo{}, err
 	}
 	defer func() { err = errors.Join(err, held.Close()) }()
-	use, err := n.requestBackupSpace(dir)
+	use, err := n.requestBackupSpace(dir, checkpoint.TotalBytes(copiedViews.Files))
 	if err != nil {
 		return BackupInfo{}, err
 	}
@@ -131,6 +139,9 @@ func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err err
 		info.Bytes += f.Bytes
 	}
 	if err := n.copyHistory(&info, to, dir, archived); err != nil {
+		return info, err
+	}
+	if err := saveViews(copiedViews, to, dir, &info); err != nil {
 		return info, err
 	}
 	secret, err := durable.ReadFile(n.FS, n.FS.PathJoin(n.Settings.Dir, SecretFile))
@@ -196,6 +207,9 @@ func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info Backu
 		return info, err
 	}
 	if err := restoreHistory(fsys, backup, dir, &info); err != nil {
+		return info, err
+	}
+	if err := restoreSavedViews(ctx, cfg, &info); err != nil {
 		return info, err
 	}
 	_, err = raftstore.Restore(fsys, fsys.PathJoin(backup, ReplicaDir), fsys, fsys.PathJoin(dir, ReplicaDir),

@@ -40,6 +40,7 @@ func keeperConfig(n *Node, store blobstore.Store) (cfg backups.Config, err error
 	cfg = backups.Config{
 		Store: store, Host: core.RaftHost(n.Host), Secret: secret, Of: n.backupLabel, Folders: n.backupFolders, Erasures: n.newErasures(), Keep: n.backupRetention(), ListEvery: backupListEvery, Clock: n.Clock.UnixMilli, Log: n.Log,
 	}
+	cfg.Views = n.viewsFolders
 	if blobstore.IsBucket(store.String()) {
 		cfg.ListEvery = backupListBucketEvery
 	}

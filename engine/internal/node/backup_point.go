@@ -211,6 +211,9 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, p
 	if err := restoreLogs(ctx, cfg, point, &info, last); err != nil {
 		return info, err
 	}
+	if err := restorePointViews(ctx, cfg, point, &info); err != nil {
+		return info, err
+	}
 	if info.Erasures, err = restoreNewestErasures(ctx, cfg, store, point.Secret); err != nil {
 		return info, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/checkpoint"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
@@ -57,7 +58,7 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error)
 	return out, nil
 }
 
-// verifySnapshotBackup verifies a snapshot-only backup, which any damage makes unrestorable.
+// verifySnapshotBackup verifies a snapshot-only backup, which damage outside its views makes unrestorable.
 func verifySnapshotBackup(cfg *RestoreConfig) (*BackupReport, error) {
 	var info BackupInfo
 	if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
@@ -79,6 +80,9 @@ func verifySnapshotBackup(cfg *RestoreConfig) (*BackupReport, error) {
 	check(SecretFile, err)
 	if len(out.Problems) == 0 {
 		out.Until, out.Spans = info.At, []BackupSpan{{From: info.At, Until: info.At}}
+	}
+	if info.ViewsBytes > 0 {
+		check(viewsFile, readSavedViews(cfg, checkpoint.Verify))
 	}
 	return out, nil
 }

@@ -42,6 +42,8 @@ type Config struct {
 	ArchiveAboveBytes int64
 	// RetireEagerly makes tests retire every code as soon as its records are archived, even a live one.
 	RetireEagerly bool
+	// CopySmallViews makes tests copy views that would be quick to build.
+	CopySmallViews bool
 	// NewSecret lets tests choose the secret of a new cluster.
 	NewSecret func() [32]byte
 	// Membership is derived from Cluster, unless a test sets it.

@@ -182,9 +182,9 @@ func (n *Node) removeUnfinished() error {
 
 // requestBackupSpace requests space for a backup in the existing directory dir. Only the data disk has a
 // watermark.
-func (n *Node) requestBackupSpace(dir string) (*diskspace.Use, error) {
+func (n *Node) requestBackupSpace(dir string, viewsBytes int64) (*diskspace.Use, error) {
 	status := n.CatLog.Status()
-	bytes := snapshotAndLog(&status)
+	bytes := viewsBytes + snapshotAndLog(&status)
 	for _, g := range n.Shards {
 		status := g.Log.Status()
 		bytes += snapshotAndLog(&status) + g.History.Stats().Bytes

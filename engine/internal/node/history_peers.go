@@ -72,7 +72,9 @@ func (n *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, peer string
 // download passes a peer's records after a sequence, up to the end of their segment, to store. It
 // does nothing if the peer has none.
 func (n *Node) download(ctx context.Context, g *core.ShardGroup, peer string, after uint64, store func(history.Offer, io.Reader) error) error {
-	fetch := func(w io.Writer) error { return n.fetchUnlessSilent(ctx, peer, historyRequest(g, after), w) }
+	fetch := func(w io.Writer) error {
+		return n.fetchUnlessSilent(ctx, peer, core.RPCHistory, historyRequest(g, after), w)
+	}
 
 	return receiveOffer(fetch, func(offer history.Offer, records io.Reader) error {
 		if offer.Last <= after {
@@ -94,14 +96,14 @@ func (n *Node) download(ctx context.Context, g *core.ShardGroup, peer string, af
 // peerSilenceMax is how long a transfer may make no progress before another peer is tried.
 const peerSilenceMax = 15 * time.Second
 
-func (n *Node) fetchUnlessSilent(ctx context.Context, peer string, request []byte, w io.Writer) error {
+func (n *Node) fetchUnlessSilent(ctx context.Context, peer string, kind uint8, request []byte, w io.Writer) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 
 	silence := time.AfterFunc(peerSilenceMax, func() { cancel(fmt.Errorf("node %s sent nothing for %s", peer, peerSilenceMax)) })
 	defer silence.Stop()
 
-	if err := n.Host.Fetch(ctx, peer, core.RPCHistory, request, &progressWriter{w, silence}); err != nil {
+	if err := n.Host.Fetch(ctx, peer, kind, request, &progressWriter{w, silence}); err != nil {
 		return cmp.Or(context.Cause(ctx), err)
 	}
 
@@ -121,8 +123,20 @@ func (w *progressWriter) Write(b []byte) (int, error) {
 	return w.to.Write(b)
 }
 
-// receiveOffer streams the output of send to receive, and aborts it when receive returns.
+// receiveOffer streams the output of send to receive.
 func receiveOffer(send func(io.Writer) error, receive func(history.Offer, io.Reader) error) error {
+	return pipe(send, func(r io.Reader) error {
+		offer, err := history.ReadOffer(r)
+		if err != nil {
+			return err
+		}
+
+		return receive(offer, r)
+	})
+}
+
+// pipe streams the output of send to receive, and aborts it when receive returns.
+func pipe(send func(io.Writer) error, receive func(io.Reader) error) error {
 	r, w := io.Pipe()
 	sent := make(chan struct{})
 	go func() {
@@ -130,12 +144,7 @@ func receiveOffer(send func(io.Writer) error, receive func(history.Offer, io.Rea
 		w.CloseWithError(send(w))
 	}()
 
-	offer, err := history.ReadOffer(r)
-	if err == nil {
-		err = receive(offer, r)
-	}
-
-	err = errors.Join(err, r.Close())
+	err := errors.Join(receive(r), r.Close())
 	<-sent
 
 	return err

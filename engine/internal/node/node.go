@@ -40,6 +40,7 @@ type Node struct {
 	// WakeReaders resumes the consumers of a shard's journal, which halt at an unreadable record.
 	WakeReaders func(shard int)
 
+	viewsCopies   viewsCopies
 	archiveHealth *archiveHealth
 	openArchives  atomic.Int32 // shards whose History is set
 
@@ -59,6 +60,7 @@ func New(c *core.Core, cfg Config, reg prometheus.Registerer) *Node {
 		archiveKick: make(chan struct{}, 1), eraseKick: make(chan struct{}, 1), historyKick: make(chan struct{}, 1)}
 	n.retireTurn = make(chan struct{}, 1)
 	n.Settings.RetireEagerly = cfg.RetireEagerly || forcedArchiveThreshold() != 0
+	n.Settings.CopySmallViews = cfg.CopySmallViews || forcedArchiveThreshold() != 0
 	n.Nodes = newNodes(n)
 	n.archiveHealth = newArchiveHealth(reg)
 	c.ArchiveAboveBytes = cmp.Or(cfg.ArchiveAboveBytes, forcedArchiveThreshold())

@@ -17,7 +17,7 @@ type ShardMachine struct {
 	Shard  *shard.Shard
 	Group  *core.ShardGroup
 	Notify func()
-	// Copy fetches a peer's history.
+	// Copy fetches a peer's history and views.
 	Copy func(ctx context.Context, node string) error
 }
 
