@@ -22,12 +22,13 @@ type bucket struct {
 	bucket  string
 	prefix  string
 	address string
+	retry   retryPolicy // of downloads
 }
 
 const (
 	// partBytes is the upload buffer size. The 10,000-part limit caps objects at 160 GB.
 	partBytes = 16 << 20
-	// attemptsMax is low because callers report failures and retry later.
+	// attemptsMax is low because callers report failures and retry later. Downloads add a retryPolicy.
 	attemptsMax = 3
 
 	amazon = "https://s3.amazonaws.com"
@@ -60,7 +61,7 @@ func openBucket(address string, o Options) (Store, error) {
 		return nil, errors.Join(fmt.Errorf("%s: no credentials: set AWS_ACCESS_KEY_ID and "+
 			"AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with ~/.aws/credentials", address), err)
 	}
-	return &bucket{client: client, bucket: name, prefix: prefix, address: address}, nil
+	return &bucket{client: client, bucket: name, prefix: prefix, address: address, retry: defaultRetryPolicy}, nil
 }
 
 func (b *bucket) String() string { return b.address }
@@ -84,16 +85,8 @@ func (b *bucket) Get(ctx context.Context, name string) (io.ReadCloser, error) {
 	if err := validateName(name); err != nil {
 		return nil, err
 	}
-	o, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
-	if err == nil {
-		if _, err = o.Stat(); err != nil { // GetObject is lazy
-			err = errors.Join(err, o.Close())
-		}
-	}
-	if err != nil {
-		return nil, b.wrapError("read", name, err)
-	}
-	return o, nil
+
+	return b.startDownload(ctx, name)
 }
 
 func (b *bucket) Stat(ctx context.Context, name string) (Object, error) {

@@ -18,7 +18,7 @@ import (
 type Store interface {
 	// Put creates or replaces an object.
 	Put(ctx context.Context, name string, r io.Reader) error
-	// Get opens an object. The caller closes it.
+	// Get opens an object. The caller closes it. A download resumes after a broken connection.
 	Get(ctx context.Context, name string) (io.ReadCloser, error)
 	// Stat returns an object's metadata.
 	Stat(ctx context.Context, name string) (Object, error)
