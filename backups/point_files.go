@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"sync"
 
 	"github.com/scrip-engine/scrip/internal/blobstore"
 )
@@ -47,23 +48,56 @@ func brokenOr(name string, err error) error {
 	return err
 }
 
+// parallelFiles is the number of auxiliary files that a restore downloads at a time.
+const parallelFiles = 4
+
 // Files visits the auxiliary files found by Restore: the input of jobs, and the archive segments that
-// the snapshots need. A damaged segment is a BrokenError, after which you can try Without. The second
-// argument is ignored, since segments are selected by sequence and not by age.
+// the snapshots need. It calls visit concurrently, and returns the first error once all calls have
+// ended. A damaged segment is a BrokenError, after which you can try Without. The second argument is
+// ignored, since segments are selected by sequence and not by age.
 func (p *Point) Files(ctx context.Context, _ int64, visit func(folder, name string, r io.Reader) error) error {
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+
+	var downloads sync.WaitGroup
+	slots := make(chan struct{}, parallelFiles)
+
 	for _, folder := range p.order {
 		for _, file := range p.folders[folder] {
-			err := p.visitFile(ctx, file.objectName(), func(r io.Reader) error { return visit(folder, file.Name, r) })
-			if err != nil && isArchive(folder) {
-				return brokenOr(file.objectName(), err)
+			slots <- struct{}{}
+			if ctx.Err() != nil {
+				downloads.Wait()
+
+				return context.Cause(ctx)
 			}
-			if err != nil {
-				return fmt.Errorf("%s/%s: %w", folder, file.Name, err)
-			}
+
+			downloads.Go(func() {
+				defer func() { <-slots }()
+
+				if err := p.restoreFile(ctx, folder, file, visit); err != nil {
+					fail(err)
+				}
+			})
 		}
 	}
 
-	return nil
+	downloads.Wait()
+
+	return context.Cause(ctx)
+}
+
+// restoreFile visits one file, and reports a damaged archive segment as a BrokenError.
+func (p *Point) restoreFile(ctx context.Context, folder string, file File, visit func(folder, name string, r io.Reader) error) error {
+	err := p.visitFile(ctx, file.objectName(), func(r io.Reader) error { return visit(folder, file.Name, r) })
+	if err == nil {
+		return nil
+	}
+
+	if isArchive(folder) {
+		return brokenOr(file.objectName(), err)
+	}
+
+	return fmt.Errorf("%s/%s: %w", folder, file.Name, err)
 }
 
 // visitFile passes an object's content to visit. An archive segment is verified on the way.
