@@ -92,24 +92,39 @@ const claimBytesMax = 4 << 10
 // checkOwnership checks that this Keeper still owns the destination and that its last segment exists. An
 // unmounted disk leaves a writable but empty directory.
 func (k *Keeper) checkOwnership(ctx context.Context) error {
-	w, err := writerOf(ctx, k.cfg.Store)
+	// This comes first because it reports an outage at once, whereas a download would wait for its end.
+	isSegmentLost, err := k.isLastSegmentLost(ctx)
 	if err != nil {
 		return err
 	}
-	if w == nil {
+
+	w, err := writerOf(ctx, k.cfg.Store)
+
+	switch {
+	case err != nil:
+		return err
+	case w == nil:
 		return fmt.Errorf("%w: %s does not contain %s any more: it was emptied, or its disk is not mounted", ErrLost, k.cfg.Store, writerName)
-	}
-	if w.Writer != k.writer {
+	case w.Writer != k.writer:
 		return fmt.Errorf("%w: %s", ErrTaken, k.cfg.Store)
-	}
-	if k.lastSegment == "" {
-		return nil // nothing was written yet
-	}
-	_, err = k.cfg.Store.Stat(ctx, k.lastSegment)
-	if errors.Is(err, fs.ErrNotExist) {
+	case isSegmentLost:
 		return fmt.Errorf("%w: %s does not contain %s", ErrLost, k.cfg.Store, k.lastSegment)
 	}
-	return err
+
+	return nil
+}
+
+func (k *Keeper) isLastSegmentLost(ctx context.Context) (bool, error) {
+	if k.lastSegment == "" {
+		return false, nil // nothing was written yet
+	}
+
+	_, err := k.cfg.Store.Stat(ctx, k.lastSegment)
+	if errors.Is(err, fs.ErrNotExist) {
+		return true, nil
+	}
+
+	return false, err
 }
 
 // checkWritable returns an OtherError if another cluster owns the destination.
