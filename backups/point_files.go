@@ -52,15 +52,24 @@ func brokenOr(name string, err error) error {
 const parallelFiles = 4
 
 // Files visits the auxiliary files found by Restore: the input of jobs, and the archive segments that
-// the snapshots need. It calls visit concurrently, and returns the first error once all calls have
-// ended. A damaged segment is a BrokenError, after which you can try Without. The second argument is
-// ignored, since segments are selected by sequence and not by age.
+// the snapshots need. A damaged segment is a BrokenError, after which you can try Without. The second
+// argument is ignored, since segments are selected by sequence and not by age.
 func (p *Point) Files(ctx context.Context, _ int64, visit func(folder, name string, r io.Reader) error) error {
+	return p.visitFiles(ctx, 1, visit)
+}
+
+// FilesInParallel is like Files, but calls visit concurrently. It returns the first error once all calls
+// have ended.
+func (p *Point) FilesInParallel(ctx context.Context, visit func(folder, name string, r io.Reader) error) error {
+	return p.visitFiles(ctx, parallelFiles, visit)
+}
+
+func (p *Point) visitFiles(ctx context.Context, atOnce int, visit func(folder, name string, r io.Reader) error) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 
 	var downloads sync.WaitGroup
-	slots := make(chan struct{}, parallelFiles)
+	slots := make(chan struct{}, atOnce)
 
 	for _, folder := range p.order {
 		for _, file := range p.folders[folder] {

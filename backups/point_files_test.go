@@ -71,7 +71,7 @@ func TestFilesAreRestoredInParallel(t *testing.T) {
 				}
 
 				done := make(chan error, 1)
-				go func() { done <- point.Files(t.Context(), 0, visit) }()
+				go func() { done <- point.FilesInParallel(t.Context(), visit) }()
 
 				synctest.Wait()
 				if got := visits.Load(); got != parallelFiles {

@@ -229,7 +229,7 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 	cut := raftstore.Cut{Until: point.At, Root: CatalogGroup, From: catalogIndexOf}
 	groups, err := []raftstore.RestoredGroup(nil), point.Restore(ctx, into, cut)
 	if err == nil {
-		err = point.Files(ctx, point.At, cfg.addFile)
+		err = point.FilesInParallel(ctx, cfg.addFile)
 	}
 	if err == nil {
 		groups, err = into.End(cut)
