@@ -237,8 +237,8 @@ func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scan *ev
 
 		after = at[i].Next(rec)
 		if rec.Project == c.Caller.Project && includesType(scan.types, reports.TypeOfEvent(rec, at[i].Part)) {
-			if ev, ok := e.reports.EventOf(c, g, rec, at[i].Part); ok {
-				return ev, after, nil
+			if ev, ok, err := e.reports.EventOf(c, g, rec, at[i].Part); ok || err != nil {
+				return ev, after, err
 			}
 		}
 		at[i] = after

@@ -162,7 +162,10 @@ func (r *rowReader) order(id coupon.ID) error {
 }
 
 func (r *rowReader) redemption(red *shard.Record) error {
-	about := r.e.reports.EventData(r.v, r.p, r.e.core.ShardOf(red.ID.Slot), red)
+	about, err := r.e.reports.EventData(r.v, r.p, r.e.core.ShardOf(red.ID.Slot), red)
+	if err != nil {
+		return err
+	}
 	row := sinks.Redemption{ID: about.RedemptionID, OrderID: r.orders[red.OrderID()], CodeID: about.VoucherID, PromotionTierID: about.TierID, CampaignID: about.CampaignID,
 		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: columnTime(domain.HappenedAt(red))}
 	taken := red.Applied

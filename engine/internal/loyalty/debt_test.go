@@ -53,7 +53,7 @@ func (w *world) eventsOf(kind string) (all []wire.EventData) {
 		var rec shard.Record
 		_, err := domain.Record(g, seq+1, &rec)
 		w.OK(err)
-		if event, ok := w.Reports.EventOf(&w.Call, g, &rec, 0); ok && event.Type == kind {
+		if event, ok := w.EventOf(g, &rec); ok && event.Type == kind {
 			all = append(all, event.Data)
 		}
 	}

@@ -118,7 +118,7 @@ func (s storefront) wantRedemptionEvents(want ...string) {
 		_, err := domain.Record(g, seq, &rec)
 		s.OK(err)
 
-		if event, ok := s.Reports.EventOf(&s.Call, g, &rec, 0); ok && event.Data.RedemptionID != "" {
+		if event, ok := s.EventOf(g, &rec); ok && event.Data.RedemptionID != "" {
 			got = append(got, event.Type)
 		}
 	}

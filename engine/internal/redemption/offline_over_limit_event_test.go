@@ -40,7 +40,7 @@ func TestSaleBeyondLimitIsPublishedAndCountedOnce(t *testing.T) {
 		if !found {
 			break
 		}
-		if event, ok := w.Reports.EventOf(&w.Call, group, &rec, 0); ok && event.Type == wire.EventSoldBeyondLimit {
+		if event, ok := w.EventOf(group, &rec); ok && event.Type == wire.EventSoldBeyondLimit {
 			d := event.Data
 			got = append(got, fmt.Sprintf("%s %q %d %s %s", d.OrderSourceID, d.Code, d.Amount.Value, d.Currency, d.Error))
 		}

@@ -191,7 +191,7 @@ func TestImportedRedemptionsAreNotInTotals(t *testing.T) {
 	for seq := uint64(1); seq <= w.Core.Shards[0].State.LastSeq(); seq++ {
 		var rec shard.Record
 		if w.Core.Shards[0].State.Record(seq, &rec) && (rec.Kind == shard.KindRedeem || rec.Kind == shard.KindRollback) {
-			if ev, ok := w.Reports.EventOf(&w.Call, w.Core.Shards[0], &rec, 0); !ok || !ev.Data.Past {
+			if ev, ok := w.EventOf(w.Core.Shards[0], &rec); !ok || !ev.Data.Past {
 				t.Errorf("%s", jsonOf(t, ev))
 			}
 			seen++

@@ -74,7 +74,10 @@ func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.Shard
 	v := svc.core.Catalog.View()
 	voucherifyShape := domain.DefaultsOf(domain.ProjectOf(c, v)).VoucherifyFormat
 	return func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
-		ev, ok := svc.EventOf(c, g, rec, 0)
+		ev, ok, err := svc.EventOf(c, g, rec, 0)
+		if err != nil {
+			return nil, domain.HistoryError(c, err)
+		}
 		name, campaign := activityOf(ev.Type, rec), v.Campaign(rec.Campaign)
 		switch {
 		case !ok, a.Category != "" && name.action != (a.Category == wire.ActivityAction),

@@ -33,45 +33,55 @@ func (svc *Service) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record
 // sequence, which no slot reaches.
 const secondEventBit = 1 << 47
 
-// EventOf renders the event with an index in a journal record, or returns false if there is none.
-func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record, part int) (wire.Event, bool) {
+// EventOf renders the event with an index in a journal record, or returns false if there is none. See
+// EventData for errors.
+func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record, part int) (wire.Event, bool, error) {
 	kind := TypeOfEvent(rec, part)
 	if kind == "" {
-		return wire.Event{}, false
+		return wire.Event{}, false, nil
 	}
 
-	ev, ok := svc.eventAs(c, g, rec, kind)
+	ev, ok, err := svc.eventAs(c, g, rec, kind)
 	if part > 0 {
 		ev.ID = svc.core.Secret.FormatID(coupon.PrefixEvent, coupon.ID{Slot: rec.ID.Slot, Seq: rec.ID.Seq | secondEventBit})
 	}
 
-	return ev, ok
+	return ev, ok, err
 }
 
 // eventAs renders rec with a given type. It returns false if the project is gone.
-func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool) {
+func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool, error) {
 	v := svc.core.Catalog.View()
 	p := v.Project(rec.Project)
 	if p == nil {
-		return wire.Event{}, false
+		return wire.Event{}, false, nil
 	}
+
+	data, err := svc.EventData(v, p, g, rec)
+	if err != nil {
+		return wire.Event{}, false, err
+	}
+
 	ev := wire.Event{ID: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID), Object: "event", ProjectID: p.ID, Type: kind, Source: "API",
-		By: svc.domain.RenderRecordActor(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: svc.EventData(v, p, g, rec)}
+		By: svc.domain.RenderRecordActor(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: data}
 	if rec.Kind == shard.KindImport && shard.HasField(rec.Details, shard.TagJob) {
 		ev.Source = "JOB"
 	}
-	return ev, true
+	return ev, true, nil
 }
 
-// EventData returns the IDs and amounts of a record's event. The record need not be decrypted.
-func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData) {
+// EventData returns the IDs and amounts of a record's event. The record need not be decrypted. It fails
+// if it needs a retired code that cannot be read yet, since a consumer would never get the event again.
+func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData, err error) {
 	if m := v.Campaign(rec.Campaign); m != nil {
 		d.CampaignID = m.ID
 	}
 	if rec.Customer != (coupon.ID{}) {
 		d.CustomerID = svc.domain.CustomerID(rec.Customer)
 	}
-	svc.logIncomplete(rec, svc.eventVoucher(g, rec, &d))
+	if err := svc.eventVoucher(g, rec, &d); err != nil {
+		return d, err
+	}
 	d.Past = rec.IsPast()
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder:
@@ -96,7 +106,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		d.Metadata = eventMetadata(g, *rec)
 	case shard.KindMessage:
 		if deed, ok := rec.Deed(); ok {
-			svc.logIncomplete(rec, svc.actionEventData(rec, &deed, &d))
+			err = svc.actionEventData(rec, &deed, &d)
 			break
 		}
 		d.MessageID, d.Command = string(shard.DetailOf(rec.Details, shard.TagMessage)), string(shard.DetailOf(rec.Details, shard.TagCommand))
@@ -113,16 +123,21 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 			}
 		}
 	}
+	if errors.Is(err, shard.ErrUndecided) {
+		return d, err
+	}
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
 		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
 	}
-	svc.logIncomplete(rec, moneyOfOrder(g, rec, &d))
+	if err := errors.Join(err, moneyOfOrder(g, rec, &d)); err != nil {
+		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
 		d.Debt, d.DebtChange = domain.RenderDebt(rec)
 	}
-	return d
+	return d, nil
 }
 
 // moneyOfOrder adds the order and its refund or amount due, for queue clients, which get no
@@ -157,12 +172,6 @@ func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
 		return wire.Some(rec.Gift)
 	}
 	return wire.Some(rec.Gift + discount)
-}
-
-func (svc *Service) logIncomplete(rec *shard.Record, err error) {
-	if err != nil {
-		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
-	}
 }
 
 // eventVoucher adds an event's code. Order-level events, which precede those of their codes, have

@@ -26,7 +26,10 @@ func (svc *Service) Timeline(ctx context.Context, c core.Call, code string, p li
 		if !ok {
 			return nil, nil
 		}
-		ev, ok := svc.eventAs(&c, g, rec, kind)
+		ev, ok, err := svc.eventAs(&c, g, rec, kind)
+		if err != nil {
+			return nil, domain.HistoryError(&c, err)
+		}
 		if !ok {
 			return nil, nil
 		}

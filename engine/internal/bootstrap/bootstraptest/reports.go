@@ -1,7 +1,9 @@
 package bootstraptest
 
 import (
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,4 +15,14 @@ func (w *World) Liability() (*wire.Liability, error) {
 // DiscountCosts returns the discount cost report. Empty dates select the default period.
 func (w *World) DiscountCosts(from, to string) (*wire.DiscountCosts, error) {
 	return w.Reports.DiscountCosts(w.Context(), w.Call, reports.ReportQuery{From: from, To: to})
+}
+
+// EventOf returns the first event of a record, if it has one.
+func (w *World) EventOf(g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
+	w.Helper()
+
+	event, ok, err := w.Reports.EventOf(&w.Call, g, rec, 0)
+	w.OK(err)
+
+	return event, ok
 }
