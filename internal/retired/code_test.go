@@ -23,8 +23,12 @@ func TestEncodingIsFrozen(t *testing.T) {
 	decoded, ok := DecodeBatch(encoded)
 	codes := slices.Collect(List(decoded.Content).All())
 
-	if !ok || decoded.Previous != batch.Previous || !reflect.DeepEqual(codes, []Code{sample}) || codes[0].Slot() != 3 || codes[0].Ordinal() != 9 {
+	if !ok || decoded.Previous != batch.Previous || !reflect.DeepEqual(codes, []Code{sample}) {
 		t.Errorf("decoded %+v with %+v", decoded, codes)
+	}
+
+	if slot, ordinal := sample.Slot(), sample.Ordinal(); slot != 3 || ordinal != 9 {
+		t.Errorf("place = %d/%d, want 3/9", slot, ordinal)
 	}
 }
 

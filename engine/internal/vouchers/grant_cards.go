@@ -50,13 +50,18 @@ func cardGrant(v *shard.CodeView, q *shard.Update) *domain.Grant {
 	return g
 }
 
-// HasBalance reports whether a code is a card with a balance. Since that guards a change, it also does so
-// for one that cannot be read.
+// HasBalance reports whether a code is a card with a balance.
 func (svc *Service) HasBalance(p *catalog.Project, code string) bool {
-	var l shard.Look
 	r := svc.domain.ResolveText(p, code, nil)
 
-	return r.Lookup(&l) != nil || l.View.Found && !l.View.Deleted && l.View.IsGift && l.View.Balance > 0
+	var l shard.Look
+	if err := r.Lookup(&l); err != nil {
+		return true // the result guards a change
+	}
+
+	exists := l.View.Found && !l.View.Deleted
+
+	return exists && l.View.IsGift && l.View.Balance > 0
 }
 
 // authorizeTermsChange guards removing a rule or schedule from a card with a balance.
