@@ -3,6 +3,7 @@ package views
 import (
 	"encoding/binary"
 	"fmt"
+	"iter"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
@@ -272,14 +273,33 @@ func (p *projector) issueOf(rec *shard.Record) (seq uint64, offset int64, err er
 	if issue.Kind != shard.KindImport {
 		return issue.Seq, 0, nil
 	}
-	for i := range issue.Uses {
+
+	// A job deletes codes roughly in order, so the search starts at the previous result.
+	for i := range outwardFrom(p.lastOffset, issue.Uses) {
 		slot, ordinal, ok := p.src.Place(issue.Ordinal + uint32(i))
 		if !ok {
 			return 0, 0, unreadable("the position of an imported code")
 		}
 		if (Place{slot, ordinal}) == place {
+			p.lastOffset = i
 			return issue.Seq, i, nil
 		}
 	}
 	return 0, 0, fmt.Errorf("views: record %d is about a code that its record did not issue", rec.Seq)
+}
+
+// outwardFrom yields each number below n once, in order of its distance from start. It wraps around.
+func outwardFrom(start, n int64) iter.Seq[int64] {
+	return func(yield func(int64) bool) {
+		for step := range n {
+			distance := (step + 1) / 2
+			if step%2 == 0 {
+				distance = n - distance
+			}
+
+			if !yield((start + distance) % n) {
+				return
+			}
+		}
+	}
 }

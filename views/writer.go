@@ -71,6 +71,8 @@ type projector struct {
 	recent                 *recentOrders // nil with several shards, since an order can span them
 	all                    []anyCache
 
+	lastOffset int64 // the last result of issueOf; only a hint
+
 	key    []byte // scratch
 	scopes []scope
 	orders orderScopeCache
