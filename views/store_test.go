@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -366,6 +367,36 @@ func TestViewWaitsForAShardThatReplays(t *testing.T) {
 	v.Notify(0)
 	if err := v.WaitFor(context.Background(), 0, last); err != nil || v.rebuilds.Load() != 0 {
 		t.Fatalf("after the replay: %v, %d rebuilds", err, v.rebuilds.Load())
+	}
+}
+
+func TestViewAheadOfAReplayedShardIsRebuilt(t *testing.T) {
+	w := newWorld(t, 1, seeded(t))
+	defer w.close()
+
+	for range 200 {
+		w.act()
+	}
+
+	fs := vfs.NewMem()
+	v := open(t, fs, w)
+	last := catchUp(t, v, w)[0]
+	closeViews(t, v)
+
+	restored := &replaying{Source: w.shards[0]}
+	restored.last.Store(last / 2)
+
+	v, err := Open(Config{FS: fs, Dir: "views", Sources: []Source{restored}, Replayed: true})
+	must(t, err)
+	defer closeViews(t, v)
+
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+
+	must(t, v.WaitFor(ctx, 0, last/2))
+
+	if seq, _ := v.Watermark(0); seq != last/2 || v.rebuilds.Load() != 1 {
+		t.Errorf("watermark = %d after %d rebuilds, want %d after one", seq, v.rebuilds.Load(), last/2)
 	}
 }
 

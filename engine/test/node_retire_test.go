@@ -3,6 +3,7 @@ package test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -93,6 +94,19 @@ func (m *endedMailing) reads() map[string]func() (any, error) {
 		},
 		"duplicate": func() (any, error) {
 			return m.CreateVoucher(ctx, m.c, "OLD-00006", bootstraptest.Decode[wire.VoucherCreate](m.t, singleUseCode))
+		},
+		"events": func() (any, error) {
+			events, err := m.Events(ctx, m.c, "", 100)
+			if err != nil {
+				return nil, err
+			}
+
+			var codes []string
+			for _, event := range events.Data {
+				codes = append(codes, event.Data.Code)
+			}
+
+			return slices.DeleteFunc(codes, func(code string) bool { return !strings.HasPrefix(code, "OLD-") }), nil
 		},
 		"export": func() (any, error) {
 			var file strings.Builder
@@ -387,6 +401,39 @@ func TestBulkDeleteOfRetiredCodesLeavesRoomForCheckouts(t *testing.T) {
 	if pressure := w.core.Shards[0].State.Pressure(); pressure.PermanentFull {
 		t.Errorf("the reinstatement filled the memory: %+v", pressure)
 	}
+}
+
+func TestBulkDeleteContinuesInTheRoomOfItsDeletedCodes(t *testing.T) {
+	const codes = 4000
+
+	w := newWorld(t, 1)
+	w.shop().TenPercent("Live", "", "")
+	_, err := w.Generate(t.Context(), w.c, "Live", 10*codes, new(wire.GenerateRequest))
+	w.ok(err)
+
+	w.shop().TenPercent("Leaked", "", "")
+	w.imported("Leaked", FormatCSV, mailingFile("LEAK", codes))
+	w.awaitJobs()
+
+	// Codes take the 7/8 that bulk operations may use. The deletions then reach their allowance long before
+	// their records would be archived early.
+	budget := w.core.Shards[0].State.Memory().Logical * 8 / 7
+	w.ok(w.Close())
+	w = w.openDir("data", func(c *Config) { c.MemoryBudgetBytes = budget })
+
+	accepted, err := w.ChangeMatching(t.Context(), w.c, &wire.MatchingChange{CampaignID: "Leaked", Delete: true})
+	w.ok(err)
+
+	await.Until(t, "the deletion ends", func() bool {
+		job, err := w.bulk.AsyncAction(t.Context(), w.c, accepted.AsyncActionID)
+		w.ok(err)
+
+		if job.WaitsFor != "" {
+			t.Fatalf("the job waits: %s", job.WaitsFor)
+		}
+
+		return job.Status == wire.AsyncDone && job.Result.DoneCount == codes
+	})
 }
 
 func TestNothingIsRetiredBeforeFormat8OrWithSeveralLogs(t *testing.T) {

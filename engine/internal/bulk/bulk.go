@@ -45,6 +45,7 @@ type Bulk struct {
 
 	exportKick chan struct{} // wakes the export writer
 	exporting  sync.Mutex    // held while writing or removing export files
+	makingRoom sync.RWMutex  // held while a job has its deleted codes retired
 
 	reconciled reconciledRows
 }

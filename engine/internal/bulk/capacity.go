@@ -112,6 +112,30 @@ func (b *Bulk) isFullForDeletions() bool {
 	return slices.ContainsFunc(b.core.Shards, func(g *core.ShardGroup) bool { return g.State.IsFullForDeletions() })
 }
 
+// makeRoomForDeletions reports whether a job can delete another code, after retiring those that it has
+// deleted if necessary. Otherwise the job waits for the archiver.
+func (b *Bulk) makeRoomForDeletions(ctx context.Context) bool {
+	if !b.isFullForDeletions() {
+		return true
+	}
+
+	// The rows of a job run concurrently. The first makes room, and the others wait for it.
+	if b.makingRoom.TryLock() {
+		for _, g := range b.core.Shards {
+			if err := b.node.MakeRoom(ctx, g); err != nil {
+				b.core.Log.Debug("no room was made for deletions", "error", err) // the job reports that it waits
+			}
+		}
+
+		b.makingRoom.Unlock()
+	}
+
+	b.makingRoom.RLock()
+	defer b.makingRoom.RUnlock()
+
+	return !b.isFullForDeletions()
+}
+
 // memoryFullError fails a job permanently, since a retry would not fit either.
 func memoryFullError() error {
 	return jobs.Failed(wire.KeyCapacity, "the memory is full")

@@ -93,7 +93,7 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 		}
 		switch {
 		case k.isProduct(): // not in the memory budget
-		case deletes && j.e.isFullForDeletions():
+		case deletes && !j.e.makeRoomForDeletions(ctx):
 			return deletionStalledError(&c, job)
 		case !deletes && j.e.isMemoryExhausted(), k.persons && j.e.isFullForBulk():
 			return memoryFullError()

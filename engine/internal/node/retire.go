@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"errors"
-	"runtime"
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -105,8 +104,6 @@ func (n *Node) measureDead(g *core.ShardGroup) (sum shard.DeadCodes) {
 		dead := g.State.FindDead(slot, isDead)
 		sum.Bytes += dead.Bytes
 		sum.RecordedBytes += dead.RecordedBytes
-
-		runtime.Gosched() // yield to checkouts
 	}
 
 	return sum
@@ -149,6 +146,10 @@ func (n *Node) MakeRoom(ctx context.Context, g *core.ShardGroup) error {
 
 // archiveJournal archives all current records, or fails.
 func (n *Node) archiveJournal(ctx context.Context, g *core.ShardGroup) error {
+	if g.State.Pressure().Records <= n.ArchiveAboveBytes { // which is 0 outside tests
+		return nil
+	}
+
 	if !n.mayArchiveEarly() {
 		return errArchivingWaits
 	}
