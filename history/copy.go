@@ -97,40 +97,46 @@ func copyFile(from vfs.FS, dir string, to vfs.FS, target, name string) (err erro
 func verifySegment(fsys vfs.FS, dir, name string) (g *segment, err error) {
 	all := newFileCache(fsys, dir)
 	defer func() { err = errors.Join(err, all.close()) }()
-	if g, err = openSegment(all, name); err != nil {
+
+	return openVerified(all, name)
+}
+
+// openVerified opens a segment and reads every byte of it.
+func openVerified(files *fileCache, name string) (*segment, error) {
+	g, err := openSegment(files, name)
+	if err != nil {
 		return nil, err
 	}
 	if err := g.verifyRecords(); err != nil {
 		return nil, fmt.Errorf("segment %s: %w", name, err)
 	}
-	var buf [pageBytes]byte
 	for i := range g.index {
-		t := &g.index[i]
-		for n := range t.firstKeys {
-			if _, err := t.page(n, &buf); err != nil {
-				return nil, fmt.Errorf("segment %s: %w", name, err)
-			}
+		if err := g.index[i].visitAll(func(entry) {}); err != nil {
+			return nil, fmt.Errorf("segment %s: %w", name, err)
 		}
 	}
 	return g, g.loadFilter()
 }
 
 func (g *segment) verifyRecords() error {
-	end := uint64(headerBytes)
-
-	err := g.scan(g.first, g.last, func(record []byte) error {
-		end += frameBytes + uint64(len(record))
-		return nil
-	})
-
-	switch {
-	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF):
-		return damaged("missing records")
-	case err != nil:
+	in, err := readSection(g.file, headerBytes, g.dataEnd, scanBufferBytes)
+	if err != nil {
 		return err
-	case end != g.dataEnd:
+	}
+
+	cursor := newCursor(g.format, in, g.first)
+	err = visitRecords(cursor, g.first, g.last, func(uint64, []byte) error { return nil })
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+		return damaged("missing records")
+	}
+	if err != nil {
+		return err
+	}
+
+	bytes, err := cursor.consumed()
+	if err == nil && headerBytes+bytes != g.dataEnd {
 		return damaged("trailing bytes after the records")
 	}
 
-	return nil
+	return err
 }

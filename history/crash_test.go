@@ -41,7 +41,9 @@ func (p *photographer) MaybeError(op errorfs.Op) error {
 
 // Whatever is on the disk after a power loss opens, has everything that was promised,
 // and goes on from there (H1, H2).
-func TestPowerLossAtAnyPoint(t *testing.T) {
+func TestPowerLossAtAnyPoint(t *testing.T) { inEachLayout(t, testPowerLossAtAnyPoint) }
+
+func testPowerLossAtAnyPoint(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 900)
 	p := &photographer{mem: vfs.NewCrashableMem(), rng: rng}
@@ -52,7 +54,7 @@ func TestPowerLossAtAnyPoint(t *testing.T) {
 		}
 		return s.Durable()
 	}
-	s = mustOpen(t, config(errorfs.Wrap(p.mem, p)))
+	s = mustOpen(t, l.config(errorfs.Wrap(p.mem, p)))
 	for upTo := uint64(300); upTo <= 900; upTo += 300 {
 		if err := s.Write(upTo, j.next); err != nil {
 			t.Fatal(err)
@@ -62,7 +64,7 @@ func TestPowerLossAtAnyPoint(t *testing.T) {
 		t.Fatalf("%d points", len(p.taken))
 	}
 	for i, photo := range p.taken {
-		again, err := Open(config(photo.fs))
+		again, err := Open(l.config(photo.fs))
 		if err != nil {
 			t.Fatalf("point %d: %v", i, err)
 		}

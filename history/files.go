@@ -18,6 +18,8 @@ type fileCache struct {
 	fs  vfs.FS
 	dir string
 
+	firstBlocks, blocks blockCache // of compressed segments
+
 	mu   sync.Mutex // guards the fields below
 	idle sync.Cond  // signaled when a file has no readers
 	open []*openFile

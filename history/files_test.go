@@ -41,11 +41,13 @@ func (f *counted) Close() error {
 
 // Without it: every segment takes a descriptor for ever, and after some months the
 // process may open no more files, or not start.
-func TestOpenSegmentsAreLimited(t *testing.T) {
+func TestOpenSegmentsAreLimited(t *testing.T) { inEachLayout(t, testOpenSegmentsAreLimited) }
+
+func testOpenSegmentsAreLimited(t *testing.T, l layout) {
 	const segments, each = 5 * openFilesMax, 3
 	j := newJournal(suite.Rand(t), segments*each)
 	disk := &counting{FS: vfs.NewMem()}
-	s, err := Open(config(disk))
+	s, err := Open(l.config(disk))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +64,7 @@ func TestOpenSegmentsAreLimited(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	j.check(t, mustOpen(t, config(disk)))
+	j.check(t, mustOpen(t, l.config(disk)))
 	// The directory itself is opened beside the segments, to be listed.
 	if most := disk.most.Load(); most > openFilesMax+1 {
 		t.Errorf("%d files of %d segments were open", most, segments)

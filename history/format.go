@@ -11,7 +11,8 @@ import (
 // A segment is little-endian and uses CRC-32C:
 //
 //	header   "SCHS" | version u16 | 0 u16 | first u64 | digest before u64 | CRC u32
-//	records  each: length u32 | CRC of sequence and record u32 | record
+//	records  plain: frames of length u32 | CRC of sequence and record u32 | record
+//	         compressed: blocks; see block.go
 //	indexes  by sequence, by ID, by trace; see table.go
 //	groups   highest number so far in each group u32 ×4096 | CRC u32
 //	filter   words u64 … | CRC u32
@@ -20,18 +21,34 @@ import (
 // The file name holds the first and last sequence.
 const (
 	magic       = "SCHS"
-	version     = 1
 	headerBytes = 28
 	frameBytes  = 8
 	footerBytes = 4 + 8*(6+3*tableFields+4) + 4
 	tableFields = 3
 )
 
+// format is the version in a segment's header.
+type format uint16
+
+const (
+	plain      format = 1
+	compressed format = 2 // unknown to v1.6.0 and earlier
+)
+
+// footerBytes returns the size of the footer, to which the compressed format adds plainEnd.
+func (f format) footerBytes() int {
+	if f == compressed {
+		return footerBytes + 8
+	}
+
+	return footerBytes
+}
+
 // Bounds of a segment.
 const (
 	// SegmentRecordsMax limits the writer's index memory to 36 MiB.
 	SegmentRecordsMax = 1 << 20
-	// SegmentBytesMax bounds a segment's record data, so that it is quick to copy.
+	// SegmentBytesMax bounds a segment's record data before compression, so that it is quick to copy.
 	SegmentBytesMax = 512 << 20
 	// RecordBytesMax bounds one record, far above what a journal writes.
 	RecordBytesMax = 1 << 20
@@ -50,21 +67,37 @@ var (
 
 func damaged(detail string) error { return fmt.Errorf("%w: %s", ErrDamaged, detail) }
 
-func appendHeader(dst []byte, first, chain uint64) []byte {
+// header starts a segment.
+type header struct {
+	format      format
+	first       uint64
+	chainBefore uint64
+}
+
+func (h header) append(dst []byte) []byte {
 	le := binary.LittleEndian
 	at := len(dst)
-	dst = le.AppendUint16(le.AppendUint16(append(dst, magic...), version), 0)
-	dst = le.AppendUint64(le.AppendUint64(dst, first), chain)
+	dst = le.AppendUint16(le.AppendUint16(append(dst, magic...), uint16(h.format)), 0)
+	dst = le.AppendUint64(le.AppendUint64(dst, h.first), h.chainBefore)
+
 	return le.AppendUint32(dst, crc32c.Sum(dst[at:]))
 }
 
-func decodeHeader(b []byte) (first, chain uint64, err error) {
+func decodeHeader(b []byte) (header, error) {
 	le := binary.LittleEndian
-	if len(b) != headerBytes || string(b[:4]) != magic || le.Uint16(b[4:]) != version || le.Uint16(b[6:]) != 0 ||
-		le.Uint32(b[headerBytes-4:]) != crc32c.Sum(b[:headerBytes-4]) {
-		return 0, 0, damaged("header")
+	if len(b) != headerBytes || string(b[:4]) != magic || le.Uint16(b[6:]) != 0 {
+		return header{}, damaged("header")
 	}
-	return le.Uint64(b[8:]), le.Uint64(b[16:]), nil
+	if err := checkSection("header", b); err != nil {
+		return header{}, err
+	}
+
+	h := header{format: format(le.Uint16(b[4:])), first: le.Uint64(b[8:]), chainBefore: le.Uint64(b[16:])}
+	if h.format != plain && h.format != compressed {
+		return header{}, damaged(fmt.Sprintf("unknown segment format %d", h.format))
+	}
+
+	return h, nil
 }
 
 func appendFrame(dst []byte, seq uint64, record []byte) []byte {
@@ -100,6 +133,10 @@ func decodeFrame(b []byte, seq uint64) ([]byte, error) {
 
 // footer locates the sections of a segment.
 type footer struct {
+	format format // from the header
+	// plainEnd is where the records would end in a plain segment.
+	plainEnd uint64
+
 	last, chain           uint64 // last sequence and the journal digest up to it
 	firstStamp, lastStamp int64
 	first, dataEnd        uint64
@@ -111,6 +148,8 @@ type footer struct {
 
 // tableExtent locates a table's pages and first keys.
 type tableExtent struct{ at, entries, firstKeys uint64 }
+
+func (t tableExtent) pages() uint64 { return (t.firstKeys - t.at) / pageBytes }
 
 // Tables of a segment, in the order of the file.
 const (
@@ -125,7 +164,13 @@ func (f *footer) fields() []*uint64 {
 		t := &f.tables[i]
 		all = append(all, &t.at, &t.entries, &t.firstKeys)
 	}
-	return append(all, &f.groupsAt, &f.filterAt, &f.filterWords, &f.filterHashes)
+	all = append(all, &f.groupsAt, &f.filterAt, &f.filterWords, &f.filterHashes)
+
+	if f.format == compressed {
+		all = append(all, &f.plainEnd)
+	}
+
+	return all
 }
 
 func (f *footer) append(dst []byte) []byte {
@@ -139,32 +184,74 @@ func (f *footer) append(dst []byte) []byte {
 	return le.AppendUint32(dst, crc32c.Sum(dst[at:]))
 }
 
-func (f *footer) decode(b []byte) error {
-	le := binary.LittleEndian
-	if len(b) != footerBytes || string(b[:4]) != "SCHF" || le.Uint32(b[footerBytes-4:]) != crc32c.Sum(b[:footerBytes-4]) {
-		return damaged("footer")
+func decodeFooter(b []byte, of format) (footer, error) {
+	f := footer{format: of}
+	if len(b) != of.footerBytes() || string(b[:4]) != "SCHF" {
+		return f, damaged("footer")
 	}
+	if err := checkSection("footer", b); err != nil {
+		return f, err
+	}
+
+	le := binary.LittleEndian
 	f.firstStamp, f.lastStamp = int64(le.Uint64(b[4:])), int64(le.Uint64(b[12:]))
 	for i, v := range f.fields() {
 		*v = le.Uint64(b[20+8*i:])
 	}
-	return nil
+
+	if of == plain {
+		f.plainEnd = f.dataEnd
+	}
+
+	return f, nil
 }
+
+// plainEndMax allows for the record that fills a segment.
+const plainEndMax = SegmentBytesMax + headerBytes + RecordBytesMax + frameBytes
 
 // valid checks the section layout against the file size, which thereby bounds all allocations.
 func (f *footer) valid(size uint64) bool {
-	n := f.last - f.first + 1
-	if f.first == 0 || f.last < f.first || n > SegmentRecordsMax || f.dataEnd > SegmentBytesMax+headerBytes+RecordBytesMax+frameBytes {
+	hasRange := f.first != 0 && f.last >= f.first && f.last-f.first < SegmentRecordsMax
+	if !hasRange || f.plainEnd > plainEndMax || f.dataEnd > size {
 		return false
 	}
+
 	at := f.dataEnd
 	for i, t := range f.tables {
-		limit := uint64(tracesMax * SegmentRecordsMax)
-		if t.at != at || t.entries > limit || i != byTrace && t.entries != n || t.firstKeys != at+pagesOf(t.entries)*pageBytes {
+		if t.at != at || !f.hasValidEntries(i) || !f.hasValidPages(t) {
 			return false
 		}
-		at = t.firstKeys + pagesOf(t.entries)*8 + 4
+		at = t.firstKeys + t.pages()*8 + checksumBytes
 	}
-	return f.groupsAt == at && f.filterAt == at+groupsBytes && f.filterWords <= size/8 && f.filterHashes <= 64 &&
-		f.filterAt+f.filterWords*8+4+footerBytes == size
+
+	hasGroups := f.groupsAt == at && f.filterAt == at+groupsBytes
+	hasFilter := f.filterWords <= size/8 && f.filterHashes <= 64
+	end := f.filterAt + f.filterWords*8 + checksumBytes + uint64(f.format.footerBytes())
+
+	return hasGroups && hasFilter && end == size
+}
+
+func (f *footer) hasValidEntries(table int) bool {
+	entries, records := f.tables[table].entries, f.last-f.first+1
+
+	switch {
+	case table == byTrace:
+		return entries <= tracesMax*SegmentRecordsMax
+	case table == bySeq && f.format == compressed:
+		return entries >= 1 && entries <= records
+	default:
+		return entries == records
+	}
+}
+
+func (f *footer) hasValidPages(t tableExtent) bool {
+	if t.firstKeys != t.at+t.pages()*pageBytes {
+		return false
+	}
+
+	if f.format == plain {
+		return t.pages() == pagesOf(t.entries)
+	}
+
+	return t.pages() <= t.entries && t.entries <= t.pages()*pageBytes
 }

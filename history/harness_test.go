@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
+	"sync/atomic"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -57,6 +58,40 @@ func seqOf(rec []byte) uint64 {
 }
 
 func config(fsys vfs.FS) Config { return Config{FS: fsys, Dir: "data/history", Seq: seqOf} }
+
+// layout selects the formats of the segments that a test writes.
+type layout string
+
+const (
+	allPlain      layout = "plain"
+	allCompressed layout = "compressed"
+	alternating   layout = "mixed"
+)
+
+func (l layout) config(fsys vfs.FS) Config {
+	cfg := config(fsys)
+
+	switch l {
+	case allCompressed:
+		cfg.Compress = func() bool { return true }
+	case alternating:
+		var segments atomic.Int64
+		cfg.Compress = func() bool { return segments.Add(1)%2 == 1 }
+	}
+
+	return cfg
+}
+
+func inEachLayout(t *testing.T, test func(*testing.T, layout)) {
+	t.Parallel()
+
+	for _, l := range []layout{allPlain, allCompressed, alternating} {
+		t.Run(string(l), func(t *testing.T) {
+			t.Parallel()
+			test(t, l)
+		})
+	}
+}
 
 func mustOpen(t testing.TB, cfg Config) *Store {
 	t.Helper()

@@ -35,6 +35,7 @@ type gap struct {
 	previous *segment // the intact segment before it
 	last     uint64
 	digest   uint64 // of the journal up to last
+	format   format // of the rebuilt segments
 }
 
 // origin stands in for the predecessor of the first segment.
@@ -119,7 +120,8 @@ func (r *Repairer) write(staged *staging, missing gap) error {
 
 	for end < missing.last {
 		upTo := min(missing.last, end+SegmentRecordsMax)
-		last, err := writeSegment(staged.fs, staged.path(len(staged.names)), end+1, upTo, chain, groups, next)
+		head := header{format: missing.format, first: end + 1, chainBefore: chain}
+		last, err := writeSegment(staged.fs, staged.path(len(staged.names)), head, upTo, groups, next)
 		if err != nil {
 			return err
 		}

@@ -20,7 +20,7 @@ type Directory struct {
 
 // RepairDirectory rebuilds damaged and missing records up to d.Archived. After those, it ends the
 // history before the first damage. It returns the names of the segments that it wrote or gave up,
-// also after an error.
+// also after an error. It compresses them only if the directory has an intact compressed segment.
 func (r *Repairer) RepairDirectory(d Directory) (repaired []string, err error) {
 	faults, err := d.faults()
 	if err != nil {
@@ -75,6 +75,7 @@ func (d *Directory) faults() (all []fault, err error) {
 		}
 	}
 
+	newestFormat := plain
 	for i, name := range names {
 		g, err := d.inspect(name)
 		if isDamage(err) {
@@ -84,6 +85,8 @@ func (d *Directory) faults() (all []fault, err error) {
 		if err != nil {
 			return nil, err
 		}
+
+		newestFormat = max(newestFormat, g.format)
 
 		if g.first > max(current.previous.last, d.Archived)+1 {
 			current.stranded = names[i:]
@@ -95,6 +98,10 @@ func (d *Directory) faults() (all []fault, err error) {
 	}
 
 	endAt(d.Archived, d.Digest)
+
+	for i := range all {
+		all[i].format = newestFormat
+	}
 
 	return all, nil
 }

@@ -11,9 +11,10 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// RepairSegment replaces a damaged or missing segment of an open store. If its file is intact, as
-// after an operator has replaced it, it is only reopened. Reads and writes may run concurrently, but
-// not Close or other repairs. Reads of the segment itself fail while the files are swapped.
+// RepairSegment replaces a damaged or missing segment of an open store, in its format. If its file is
+// intact, as after an operator has replaced it, it is only reopened. Reads and writes may run
+// concurrently, but not Close or other repairs. Reads of the segment itself fail while the files are
+// swapped.
 func (r *Repairer) RepairSegment(s *Store, name string) error {
 	all := *s.segments.Load()
 	i := slices.IndexFunc(all, func(g *segment) bool { return g.name == name })
@@ -25,7 +26,7 @@ func (r *Repairer) RepairSegment(s *Store, name string) error {
 		return s.reopen(i, func() error { return nil })
 	}
 
-	missing := gap{previous: origin(), last: all[i].last, digest: all[i].chain}
+	missing := gap{previous: origin(), last: all[i].last, digest: all[i].chain, format: all[i].format}
 	if i > 0 {
 		missing.previous = all[i-1]
 	}

@@ -39,7 +39,7 @@ func (f *archiveFixture) directory(archived uint64) Directory {
 	return Directory{FS: f.cfg.FS, Dir: f.cfg.Dir, Archived: archived, Digest: f.entries[archived-1].Chain, Thorough: true}
 }
 
-// flipBit damages the first record of a segment, and returns the file's new content.
+// flipBit damages the first record or block of a segment, and returns the file's new content.
 func (f *archiveFixture) flipBit(name string) []byte {
 	content := f.content(name)
 	content[headerBytes+frameBytes] ^= 1
@@ -57,9 +57,11 @@ func (f *archiveFixture) listing() []string {
 }
 
 func TestRepairCombinesDamagedSources(t *testing.T) {
-	t.Parallel()
+	inEachLayout(t, testRepairCombinesDamagedSources)
+}
 
-	f, name := newArchiveFixture(t, 20, 40, 60), segmentName(21, 40)
+func testRepairCombinesDamagedSources(t *testing.T, l layout) {
+	f, name := newArchiveFixture(t, l, 20, 40, 60), segmentName(21, 40)
 	intact, flipped := f.content(name), f.flipBit(name)
 
 	f.ok(f.repairer(f.source(25), f.source(33)).RepairSegment(f.store, name))
@@ -73,11 +75,11 @@ func TestRepairCombinesDamagedSources(t *testing.T) {
 	}
 }
 
-func TestFailedRepairChangesNothing(t *testing.T) {
-	t.Parallel()
+func TestFailedRepairChangesNothing(t *testing.T) { inEachLayout(t, testFailedRepairChangesNothing) }
 
-	f, name := newArchiveFixture(t, 20, 40), segmentName(21, 40)
-	other := newArchiveFixture(t, 40)
+func testFailedRepairChangesNothing(t *testing.T, l layout) {
+	f, name := newArchiveFixture(t, l, 20, 40), segmentName(21, 40)
+	other := newArchiveFixture(t, l, 40)
 	other.entries[39].Chain++
 	f.flipBit(name)
 	before := f.listing()
@@ -94,16 +96,19 @@ func TestFailedRepairChangesNothing(t *testing.T) {
 			if got := f.listing(); !slices.Equal(got, before) {
 				t.Errorf("files = %v, want %v", got, before)
 			}
-			if _, err := f.store.Record(nil, 22); err != nil {
+
+			// In a compressed segment, the record shares the damaged block.
+			isReadable := !f.store.Segments()[1].Compressed
+			if _, err := f.store.Record(nil, 22); isReadable && err != nil {
 				t.Errorf("an intact record of the segment: %v", err)
 			}
 		})
 	}
 }
 
-func TestRepairDirectory(t *testing.T) {
-	t.Parallel()
+func TestRepairDirectory(t *testing.T) { inEachLayout(t, testRepairDirectory) }
 
+func testRepairDirectory(t *testing.T, l layout) {
 	first, second, third := segmentName(1, 20), segmentName(21, 40), segmentName(41, 60)
 	for name, c := range map[string]struct {
 		flipped, removed  []string
@@ -117,7 +122,7 @@ func TestRepairDirectory(t *testing.T) {
 		"after the snapshot":  {nil, []string{second}, 20, 20},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newArchiveFixture(t, 20, 40, 60)
+			f := newArchiveFixture(t, l, 20, 40, 60)
 			for _, name := range c.flipped {
 				f.flipBit(name)
 			}
@@ -137,10 +142,10 @@ func TestRepairDirectory(t *testing.T) {
 	}
 }
 
-func TestRepairSurvivesPowerLoss(t *testing.T) {
-	t.Parallel()
+func TestRepairSurvivesPowerLoss(t *testing.T) { inEachLayout(t, testRepairSurvivesPowerLoss) }
 
-	f := newArchiveFixture(t, 20, 40, 60)
+func testRepairSurvivesPowerLoss(t *testing.T, l layout) {
+	f := newArchiveFixture(t, l, 20, 40, 60)
 	f.flipBit(segmentName(21, 40))
 	repairer, d := f.repairer(f.source(0)), f.directory(60)
 
@@ -164,9 +169,11 @@ func TestRepairSurvivesPowerLoss(t *testing.T) {
 }
 
 func TestConcurrentRepairReadsAndWrites(t *testing.T) {
-	t.Parallel()
+	inEachLayout(t, testConcurrentRepairReadsAndWrites)
+}
 
-	f, name := newArchiveFixture(t, 20, 60), segmentName(1, 20)
+func testConcurrentRepairReadsAndWrites(t *testing.T, l layout) {
+	f, name := newArchiveFixture(t, l, 20, 60), segmentName(1, 20)
 	f.ok(f.store.Truncate(20, f.indexer))
 
 	var work sync.WaitGroup

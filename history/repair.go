@@ -2,6 +2,7 @@ package history
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -49,42 +50,37 @@ func dropPrefixes(fsys vfs.FS, dir string, names []string) ([]string, error) {
 	return names, nil
 }
 
-// checkPrefix verifies both segments and compares their record bytes (H3).
-func checkPrefix(fsys vfs.FS, dir, short, long string) error {
-	a, err := verifySegment(fsys, dir, short)
+// checkPrefix verifies both segments and compares their records. Their formats may differ.
+func checkPrefix(fsys vfs.FS, dir, short, long string) (err error) {
+	files := newFileCache(fsys, dir)
+	defer func() { err = errors.Join(err, files.close()) }()
+
+	a, err := openVerified(files, short)
 	if err != nil {
 		return err
 	}
-	b, err := verifySegment(fsys, dir, long)
+
+	b, err := openVerified(files, long)
 	if err != nil {
 		return err
 	}
+
 	differ := fmt.Errorf("%w: %s and %s differ", ErrDamaged, short, long)
-	if b.dataEnd < a.dataEnd {
+	if a.chainBefore != b.chainBefore {
 		return differ
 	}
-	f, err := fsys.Open(fsys.PathJoin(dir, short))
+
+	longer, _, err := b.records.from(b.first)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = f.Close() }()
-	g, err := fsys.Open(fsys.PathJoin(dir, long))
-	if err != nil {
-		return err
-	}
-	defer func() { _ = g.Close() }()
-	x, y := make([]byte, writeBytes), make([]byte, writeBytes)
-	for at := uint64(0); at < a.dataEnd; at += writeBytes {
-		n := min(writeBytes, a.dataEnd-at)
-		if err := readFull(f, x[:n], int64(at)); err != nil {
-			return err
-		}
-		if err := readFull(g, y[:n], int64(at)); err != nil {
-			return err
-		}
-		if !bytes.Equal(x[:n], y[:n]) {
+
+	return a.scan(a.first, a.last, func(record []byte) error {
+		other, err := longer.next()
+		if err == nil && !bytes.Equal(record, other) {
 			return differ
 		}
-	}
-	return nil
+
+		return err
+	})
 }

@@ -33,6 +33,10 @@ func (r *refusing) MaybeError(op errorfs.Op) error {
 // A segment that got its name and could not be taken in must not stand beside the one
 // of the next attempt, or no start and no backup succeeds any more (H2).
 func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
+	inEachLayout(t, testSegmentIsRetriedWithMoreRecords)
+}
+
+func testSegmentIsRetriedWithMoreRecords(t *testing.T, l layout) {
 	for name, r := range map[string]refusing{
 		"directory not synced": {"history", []errorfs.OpKind{errorfs.OpOpenDir}},
 		"not opened":           {segmentSuffix, []errorfs.OpKind{errorfs.OpOpen}},
@@ -43,7 +47,7 @@ func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
 			j := newJournal(suite.Rand(t), 300)
 			off := &refusing{}
 			fsys := errorfs.Wrap(vfs.NewMem(), off)
-			s := mustOpen(t, config(fsys))
+			s := mustOpen(t, l.config(fsys))
 			*off = r
 			if err := s.Write(100, j.next); err == nil || len(off.kinds) > 0 {
 				t.Fatalf("error %v, %d to come", err, len(off.kinds))
@@ -55,7 +59,7 @@ func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
 			if _, end, err := Copy(fsys, "data/history", vfs.NewMem(), "backup", 200); err != nil || end != 200 {
 				t.Fatalf("backup up to %d: %v", end, err)
 			}
-			if again := mustOpen(t, config(fsys)); again.Durable() != 200 {
+			if again := mustOpen(t, l.config(fsys)); again.Durable() != 200 {
 				t.Fatalf("up to %d", again.Durable())
 			}
 		})
@@ -65,11 +69,15 @@ func TestSegmentIsRetriedWithMoreRecords(t *testing.T) {
 // What a crash left of two attempts opens when the shorter says the same, and is
 // damage when it says something else.
 func TestLongerOverlappingSegmentWins(t *testing.T) {
+	inEachLayout(t, testLongerOverlappingSegmentWins)
+}
+
+func testLongerOverlappingSegmentWins(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j, other := newJournal(rng, 300), newJournal(rng, 300)
 	fsys := vfs.NewMem()
 	cut := func(dir string, j *journal, upTo uint64) (name string, b []byte) {
-		cfg := config(fsys)
+		cfg := l.config(fsys)
 		cfg.Dir = dir
 		if err := mustOpen(t, cfg).Write(upTo, j.next); err != nil {
 			t.Fatal(err)
@@ -81,11 +89,11 @@ func TestLongerOverlappingSegmentWins(t *testing.T) {
 	_, wrong := cut("wrong", other, 100)
 	cut("data/history", j, 200)
 	put(t, fsys, "data/history/"+short, wrong)
-	if _, err := Open(config(fsys)); !errors.Is(err, ErrDamaged) {
+	if _, err := Open(l.config(fsys)); !errors.Is(err, ErrDamaged) {
 		t.Fatalf("another journal's records: %v", err)
 	}
 	put(t, fsys, "data/history/"+short, b)
-	s := mustOpen(t, config(fsys))
+	s := mustOpen(t, l.config(fsys))
 	if s.Durable() != 200 || s.Stats().Segments != 1 {
 		t.Fatalf("up to %d in %d segments", s.Durable(), s.Stats().Segments)
 	}
@@ -96,11 +104,13 @@ func TestLongerOverlappingSegmentWins(t *testing.T) {
 }
 
 // What was begun and failed takes no place on a disk that is full.
-func TestAFailedSegmentLeavesNothing(t *testing.T) {
+func TestAFailedSegmentLeavesNothing(t *testing.T) { inEachLayout(t, testAFailedSegmentLeavesNothing) }
+
+func testAFailedSegmentLeavesNothing(t *testing.T, l layout) {
 	j := newJournal(suite.Rand(t), 300)
 	off := &refusing{}
 	fsys := errorfs.Wrap(vfs.NewMem(), off)
-	s := mustOpen(t, config(fsys))
+	s := mustOpen(t, l.config(fsys))
 	*off = refusing{unfinishedName, []errorfs.OpKind{errorfs.OpFileWrite}}
 	if err := s.Write(100, j.next); err == nil {
 		t.Fatal("no error")
@@ -113,6 +123,10 @@ func TestAFailedSegmentLeavesNothing(t *testing.T) {
 
 // The log's syncs wait behind what a segment has not synced yet.
 func TestSegmentIsSyncedIncrementally(t *testing.T) {
+	inEachLayout(t, testSegmentIsSyncedIncrementally)
+}
+
+func testSegmentIsSyncedIncrementally(t *testing.T, l layout) {
 	j := newJournal(suite.Rand(t), 30_000)
 	syncs := 0
 	fsys := errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {
@@ -121,7 +135,7 @@ func TestSegmentIsSyncedIncrementally(t *testing.T) {
 		}
 		return nil
 	}))
-	s := mustOpen(t, config(fsys))
+	s := mustOpen(t, l.config(fsys))
 	if err := s.Write(30_000, j.next); err != nil {
 		t.Fatal(err)
 	}

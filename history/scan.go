@@ -1,10 +1,7 @@
 package history
 
 import (
-	"bufio"
-	"errors"
 	"fmt"
-	"io"
 	"sort"
 )
 
@@ -46,22 +43,10 @@ func (s *Store) Scan(after, upTo uint64, visit func(record []byte) error) error 
 }
 
 func (g *segment) scan(first, last uint64, visit func(record []byte) error) error {
-	at, err := g.offsetOf(first)
+	cursor, _, err := g.records.from(first)
 	if err != nil {
 		return err
 	}
-	in := bufio.NewReaderSize(io.NewSectionReader(g.file, int64(at), int64(g.dataEnd-at)), scanBufferBytes)
-	return readRecords(in, first, last, func(_ uint64, record []byte) error { return visit(record) })
-}
 
-// offsetOf returns the file offset of a record of the segment.
-func (g *segment) offsetOf(seq uint64) (uint64, error) {
-	if seq <= g.first {
-		return headerBytes, nil
-	}
-	offsets, err := g.index[bySeq].find(seq, nil)
-	if err != nil || len(offsets) != 1 {
-		return 0, errors.Join(err, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, g.name, seq))
-	}
-	return uint64(offsets[0]), nil
+	return visitRecords(cursor, first, last, func(_ uint64, record []byte) error { return visit(record) })
 }

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"bufio"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -17,8 +18,6 @@ const (
 	segmentSuffix = ".segment"
 	// unfinishedName is the temporary file of Write.
 	unfinishedName = "next.new"
-	// initialReadBytes covers most records in a single read.
-	initialReadBytes = 512
 )
 
 func segmentName(first, last uint64) string {
@@ -42,6 +41,7 @@ type segment struct {
 	file        file
 	chainBefore uint64
 	index       [3]table
+	records     recordSection
 	groups      []uint32           // newest number of each, up to this segment
 	filter      *bloom.BloomFilter // nil: it is on disk only
 }
@@ -60,27 +60,59 @@ func openSegment(all *fileCache, name string) (_ *segment, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if g.size = info.Size(); g.size < headerBytes+footerBytes {
-		return nil, damaged("shorter than its header and footer")
-	}
-	var head [headerBytes]byte
-	var foot [footerBytes]byte
-	if err := errors.Join(readFull(f, head[:], 0), readFull(f, foot[:], g.size-footerBytes)); err != nil {
+	g.size = info.Size()
+
+	if err := g.readHeaderAndFooter(); err != nil {
 		return nil, err
 	}
-	first, chain, err := decodeHeader(head[:])
-	if err := errors.Join(err, g.footer.decode(foot[:])); err != nil {
-		return nil, err
-	}
-	if g.chainBefore = chain; first != g.first || segmentName(g.first, g.last) != name || !g.valid(uint64(g.size)) {
-		return nil, damaged("inconsistent sections")
-	}
+
 	for i, p := range g.tables {
-		if g.index[i], err = openTable(f, p); err != nil {
+		if g.index[i], err = openTable(f, g.format, p); err != nil {
 			return nil, err
 		}
 	}
+
+	if g.format == compressed {
+		g.records = &compressedRecords{
+			file: f, index: g.index[bySeq], first: g.first, end: g.dataEnd,
+			firstBlocks: &all.firstBlocks, blocks: &all.blocks,
+		}
+	} else {
+		g.records = &plainRecords{file: f, index: g.index[bySeq], first: g.first, last: g.last, end: g.dataEnd}
+	}
+
 	return g, g.readGroups()
+}
+
+func (g *segment) readHeaderAndFooter() error {
+	if g.size < headerBytes+footerBytes {
+		return damaged("shorter than its header and footer")
+	}
+
+	b := make([]byte, headerBytes)
+	if err := readFull(g.file, b, 0); err != nil {
+		return err
+	}
+
+	head, err := decodeHeader(b)
+	if err != nil {
+		return err
+	}
+	g.chainBefore = head.chainBefore
+
+	b = make([]byte, head.format.footerBytes())
+	if err := readFull(g.file, b, g.size-int64(len(b))); err != nil {
+		return err
+	}
+	if g.footer, err = decodeFooter(b, head.format); err != nil {
+		return err
+	}
+
+	if head.first != g.first || segmentName(g.first, g.last) != g.name || !g.valid(uint64(g.size)) {
+		return damaged("inconsistent sections")
+	}
+
+	return nil
 }
 
 func (g *segment) readGroups() error {
@@ -104,6 +136,18 @@ func readFull(f io.ReaderAt, b []byte, at int64) error {
 		return errors.Join(err, damaged("short read"))
 	}
 	return nil
+}
+
+// readSection returns a buffered reader of the records between two offsets of a file.
+func readSection(f io.ReaderAt, from, to uint64, bufferBytes int) (*bufio.Reader, error) {
+	if from < headerBytes || from >= to {
+		return nil, damaged("record offset")
+	}
+
+	size := int64(to - from)
+	bufferBytes = int(min(int64(bufferBytes), size+blockHeaderBytes)) // a header must fit
+
+	return bufio.NewReaderSize(io.NewSectionReader(f, int64(from), size), bufferBytes), nil
 }
 
 func (g *segment) filterBytes() int64 { return int64(g.filterWords) * 8 }
@@ -152,12 +196,12 @@ func (g *segment) memory() (n int64) {
 // lookup appends the newest record under key that satisfies match, which may be nil. seqOf extracts
 // the sequence needed to verify the checksum.
 func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) uint64, match func([]byte) bool) ([]byte, error) {
-	offsets, err := g.index[index].find(key, make([]uint32, 0, 8))
+	references, err := g.index[index].find(key, make([]uint32, 0, 8))
 	if err != nil {
 		return dst, fmt.Errorf("segment %s: %w", g.name, err)
 	}
-	for i := len(offsets) - 1; i >= 0; i-- {
-		out, err := g.read(dst, offsets[i], seqOf)
+	for i := len(references) - 1; i >= 0; i-- {
+		out, err := g.records.byReference(dst, references[i], seqOf)
 		if err != nil {
 			return dst, fmt.Errorf("segment %s: %w", g.name, err)
 		}
@@ -166,34 +210,4 @@ func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) u
 		}
 	}
 	return dst, ErrNotFound
-}
-
-// read appends the record at an offset.
-func (g *segment) read(dst []byte, at uint32, seqOf func([]byte) uint64) ([]byte, error) {
-	if uint64(at) < headerBytes || uint64(at) >= g.dataEnd {
-		return dst, damaged("record offset")
-	}
-	n := int(min(initialReadBytes, g.dataEnd-uint64(at)))
-	start := len(dst)
-	dst = append(dst, make([]byte, n)...)
-	if err := readFull(g.file, dst[start:], int64(at)); err != nil {
-		return dst[:start], err
-	}
-	size, err := frameSize(dst[start:])
-	if err != nil || uint64(at)+uint64(size) > g.dataEnd {
-		return dst[:start], errors.Join(err, damaged("end of a record"))
-	}
-	if size > n {
-		dst = append(dst, make([]byte, size-n)...)
-		if err := readFull(g.file, dst[start+n:], int64(at)+int64(n)); err != nil {
-			return dst[:start], err
-		}
-	}
-	frame := dst[start : start+size]
-	seq := seqOf(frame[frameBytes:])
-	if _, err := decodeFrame(frame, seq); err != nil || seq < g.first || seq > g.last {
-		return dst[:start], errors.Join(err, damaged("sequence of a record"))
-	}
-	copy(dst[start:], frame[frameBytes:])
-	return dst[:start+size-frameBytes], nil
 }

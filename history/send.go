@@ -3,6 +3,7 @@ package history
 import (
 	"bufio"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"sort"
@@ -13,14 +14,16 @@ import (
 // A lagging node fetches missing segments from a peer and rewrites them, verifying each record. An
 // interrupted transfer resumes after the last complete segment.
 //
-//	last u64 | digest up to last u64 | bytes u64 | CRC u32 | records, framed as in a segment
+//	last u64 | digest up to last u64 | bytes u64 | CRC u32 | records, framed as in a plain segment
+//
+// The transfer does not depend on the format of either segment, so a peer may run any release.
 
 // Offer is the header written by Send.
 type Offer struct {
 	// Last is the last record. It is at most the requested position if there is nothing to send.
 	Last  uint64
 	Chain uint64 // digest of the journal up to Last
-	Bytes int64  // of the records
+	Bytes int64  // of the records, without compression
 }
 
 const offerBytes = 28
@@ -45,16 +48,25 @@ func (s *Store) Send(w io.Writer, after uint64) error {
 }
 
 func (g *segment) send(w io.Writer, after uint64) error {
-	at, err := g.offsetOf(after + 1)
+	cursor, plainOffset, err := g.records.from(after + 1)
 	if err != nil {
 		return err
 	}
-	o := Offer{Last: g.last, Chain: g.chain, Bytes: int64(g.dataEnd - at)}
+
+	o := Offer{Last: g.last, Chain: g.chain, Bytes: int64(g.plainEnd - plainOffset)}
 	if _, err := w.Write(o.encode()); err != nil {
 		return err
 	}
-	_, err = io.CopyBuffer(struct{ io.Writer }{w}, io.NewSectionReader(g.file, int64(at), o.Bytes), make([]byte, writeBytes))
-	return err
+
+	out := bufio.NewWriterSize(w, writeBytes)
+	err = visitRecords(cursor, after+1, g.last, func(seq uint64, record []byte) error {
+		_, err := out.Write(appendFrame(out.AvailableBuffer(), seq, record))
+
+		return err
+	})
+
+	// A repair can use the records before a damaged one.
+	return errors.Join(err, out.Flush())
 }
 
 func (o *Offer) encode() []byte {
@@ -79,19 +91,16 @@ func ReadOffer(r io.Reader) (o Offer, err error) {
 
 // Records verifies and visits the records that follow an offer for those after a sequence.
 func (o *Offer) Records(r io.Reader, after uint64, visit func(seq uint64, record []byte) error) error {
-	return readRecords(bufio.NewReaderSize(r, writeBytes), after+1, o.Last, visit)
+	return visitRecords(newCursor(plain, bufio.NewReaderSize(r, writeBytes), after+1), after+1, o.Last, visit)
 }
 
 // Receive writes the next segment from an offer's records, which must start right after Durable.
 // The callback fills every Entry field except Record. On error the store is unchanged.
 func (s *Store) Receive(r io.Reader, o Offer, fillKeys func(record []byte, e *Entry) error) error {
-	in := bufio.NewReaderSize(r, writeBytes)
-	var frame []byte
-	return s.Write(o.Last, func(seq uint64, e *Entry) (err error) {
-		if frame, err = readFrame(in, frame); err != nil {
-			return err
-		}
-		record, err := decodeFrame(frame, seq)
+	cursor := newCursor(plain, bufio.NewReaderSize(r, writeBytes), s.Durable()+1)
+
+	return s.Write(o.Last, func(seq uint64, e *Entry) error {
+		record, err := cursor.next()
 		if err != nil {
 			return err
 		}
@@ -103,22 +112,4 @@ func (s *Store) Receive(r io.Reader, o Offer, fillKeys func(record []byte, e *En
 		}
 		return nil
 	})
-}
-
-// readFrame reads the next frame into buf.
-func readFrame(in *bufio.Reader, buf []byte) ([]byte, error) {
-	head, err := in.Peek(frameBytes)
-	if err != nil {
-		return buf, fmt.Errorf("read a record: %w", err)
-	}
-	size, err := frameSize(head)
-	if err != nil {
-		return buf, err
-	}
-	if cap(buf) < size {
-		buf = make([]byte, size)
-	}
-	buf = buf[:size]
-	_, err = io.ReadFull(in, buf)
-	return buf, err
 }

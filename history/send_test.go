@@ -36,10 +36,12 @@ func whole(b []byte) []byte { return b }
 
 // Without it a node that was away while records were archived would never read them. What it
 // has written itself may end in the middle of a segment of the other one.
-func TestAnotherStoreCatchesUp(t *testing.T) {
+func TestAnotherStoreCatchesUp(t *testing.T) { inEachLayout(t, testAnotherStoreCatchesUp) }
+
+func testAnotherStoreCatchesUp(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 900)
-	from := mustOpen(t, config(vfs.NewMem()))
+	from := mustOpen(t, l.config(vfs.NewMem()))
 	for _, upTo := range []uint64{300, 700, 900} {
 		if err := from.Write(upTo, j.next); err != nil {
 			t.Fatal(err)
@@ -47,7 +49,7 @@ func TestAnotherStoreCatchesUp(t *testing.T) {
 	}
 	for _, has := range []uint64{0, 1, 300, 450, 899, 900} {
 		fsys := vfs.NewMem()
-		to := mustOpen(t, config(fsys))
+		to := mustOpen(t, l.config(fsys))
 		if has > 0 {
 			if err := to.Write(has, j.next); err != nil {
 				t.Fatal(err)
@@ -80,9 +82,11 @@ func TestAnotherStoreCatchesUp(t *testing.T) {
 }
 
 // What is damaged on the way, or ends early, must not get a name: it would be read for ever.
-func TestDamagedCopyIsRejected(t *testing.T) {
+func TestDamagedCopyIsRejected(t *testing.T) { inEachLayout(t, testDamagedCopyIsRejected) }
+
+func testDamagedCopyIsRejected(t *testing.T, l layout) {
 	j := newJournal(suite.Rand(t), 40)
-	from, to := mustOpen(t, config(vfs.NewMem())), mustOpen(t, config(vfs.NewMem()))
+	from, to := mustOpen(t, l.config(vfs.NewMem())), mustOpen(t, l.config(vfs.NewMem()))
 	if err := errors.Join(from.Write(40, j.next), to.Write(10, j.next)); err != nil {
 		t.Fatal(err)
 	}

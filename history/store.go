@@ -28,6 +28,9 @@ type Config struct {
 	SummaryMillis int64
 	// OnDamage, if set, receives the name of a segment that failed a read. It must not block.
 	OnDamage func(name string)
+	// Compress, if set, reports whether the next segment is compressed. Every Store reads both formats,
+	// but v1.6.0 and earlier cannot open a directory with a compressed segment.
+	Compress func() bool
 }
 
 // DefaultFilterBytes is enough for 500 million traces.
@@ -184,11 +187,14 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 	if i == len(all) || seq < all[i].first {
 		return dst, ErrNotFound
 	}
-	out, err := s.lookup(all[i], dst, bySeq, seq, nil)
-	if errors.Is(err, ErrNotFound) {
-		return dst, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, all[i].name, seq)
+
+	g := all[i]
+	out, err := g.records.bySequence(dst, seq, s.cfg.Seq)
+	if err != nil {
+		return dst, s.observe(g, fmt.Errorf("segment %s: %w", g.name, err))
 	}
-	return out, err
+
+	return out, nil
 }
 
 // ByID appends the record with the given group and number to dst.

@@ -13,18 +13,20 @@ import (
 
 // A record that is not found again, or another in its place, is a redemption that
 // can be given back twice, or never.
-func TestEveryRecordIsFoundAgain(t *testing.T) {
+func TestEveryRecordIsFoundAgain(t *testing.T) { inEachLayout(t, testEveryRecordIsFoundAgain) }
+
+func testEveryRecordIsFoundAgain(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	fsys := vfs.NewMem()
 	j := newJournal(rng, 3000)
-	s := mustOpen(t, config(fsys))
+	s := mustOpen(t, l.config(fsys))
 	j.check(t, s)
 	for _, upTo := range []uint64{1, 2, 343, 1500, 2999} {
 		if err := s.Write(upTo, j.next); err != nil {
 			t.Fatal(err)
 		}
 		j.check(t, s)
-		j.check(t, mustOpen(t, config(fsys)))
+		j.check(t, mustOpen(t, l.config(fsys)))
 	}
 	seq, chain := s.End()
 	if seq != 2999 || chain != j.entries[2998].Chain {
@@ -38,11 +40,15 @@ func TestEveryRecordIsFoundAgain(t *testing.T) {
 
 // With most filters on disk the answers are the same, and memory is bounded (P10).
 func TestFiltersAboveTheirBudgetStayOnDisk(t *testing.T) {
+	inEachLayout(t, testFiltersAboveTheirBudgetStayOnDisk)
+}
+
+func testFiltersAboveTheirBudgetStayOnDisk(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	fsys := vfs.NewMem()
 	j := newJournal(rng, 2000)
-	all := mustOpen(t, config(fsys))
-	cfg := config(fsys)
+	all := mustOpen(t, l.config(fsys))
+	cfg := l.config(fsys)
 	cfg.Dir, cfg.FilterBytes = "data/small", 500
 	small := mustOpen(t, cfg)
 	for upTo := uint64(100); upTo <= 2000; upTo += 100 {
@@ -64,10 +70,12 @@ func TestFiltersAboveTheirBudgetStayOnDisk(t *testing.T) {
 
 // The newest records come first, and a question about a young redemption reads no old
 // segment.
-func TestNewestRespectsLowerBound(t *testing.T) {
+func TestNewestRespectsLowerBound(t *testing.T) { inEachLayout(t, testNewestRespectsLowerBound) }
+
+func testNewestRespectsLowerBound(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 300)
-	s := mustOpen(t, config(vfs.NewMem()))
+	s := mustOpen(t, l.config(vfs.NewMem()))
 	for i := range j.entries {
 		j.entries[i].Traces[0] = 0
 	}
@@ -95,11 +103,13 @@ func TestNewestRespectsLowerBound(t *testing.T) {
 
 // A segment with the wrong records must not come into being, and an error must leave
 // the store as it was.
-func TestWriteRejects(t *testing.T) {
+func TestWriteRejects(t *testing.T) { inEachLayout(t, testWriteRejects) }
+
+func testWriteRejects(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 100)
 	fsys := vfs.NewMem()
-	s := mustOpen(t, config(fsys))
+	s := mustOpen(t, l.config(fsys))
 	if err := s.Write(50, j.next); err != nil {
 		t.Fatal(err)
 	}
@@ -125,7 +135,7 @@ func TestWriteRejects(t *testing.T) {
 	}
 	j.check(t, s)
 	put(t, fsys, "data/history/"+unfinishedName, []byte("torn"))
-	j.check(t, mustOpen(t, config(fsys)))
+	j.check(t, mustOpen(t, l.config(fsys)))
 	if names, err := fsys.List("data/history"); err != nil || len(names) != 2 {
 		t.Fatalf("%v %v", names, err)
 	}
@@ -133,11 +143,13 @@ func TestWriteRejects(t *testing.T) {
 
 // A byte that the disk has changed is an error, never another answer and never a
 // record that is not there (H4).
-func TestCorruptionIsDetected(t *testing.T) {
+func TestCorruptionIsDetected(t *testing.T) { inEachLayout(t, testCorruptionIsDetected) }
+
+func testCorruptionIsDetected(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 400)
 	fsys := vfs.NewMem()
-	if err := mustOpen(t, config(fsys)).Write(400, j.next); err != nil {
+	if err := mustOpen(t, l.config(fsys)).Write(400, j.next); err != nil {
 		t.Fatal(err)
 	}
 	name := "data/history/" + segmentName(1, 400)
@@ -187,12 +199,14 @@ func damage(t *testing.T, j *journal, b []byte, how string, at int) {
 }
 
 // A gap, or a segment of another journal, is noticed at the start.
-func TestOpenRejectsGap(t *testing.T) {
+func TestOpenRejectsGap(t *testing.T) { inEachLayout(t, testOpenRejectsGap) }
+
+func testOpenRejectsGap(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j, other := newJournal(rng, 300), newJournal(rng, 300)
 	f := func(from *journal, cut uint64, drop uint64) error {
 		fsys := vfs.NewMem()
-		s := mustOpen(t, config(fsys))
+		s := mustOpen(t, l.config(fsys))
 		for upTo := uint64(100); upTo <= 300; upTo += 100 {
 			if err := s.Write(upTo, j.next); err != nil {
 				t.Fatal(err)
@@ -212,7 +226,7 @@ func TestOpenRejectsGap(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		again, err := Open(config(fsys))
+		again, err := Open(l.config(fsys))
 		if err == nil {
 			_ = again.Close()
 		}
@@ -229,11 +243,13 @@ func TestOpenRejectsGap(t *testing.T) {
 }
 
 // A backup holds what its snapshot needs, whole and verified, and nothing else.
-func TestCopy(t *testing.T) {
+func TestCopy(t *testing.T) { inEachLayout(t, testCopy) }
+
+func testCopy(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 300)
 	fsys, to := vfs.NewMem(), vfs.NewMem()
-	s := mustOpen(t, config(fsys))
+	s := mustOpen(t, l.config(fsys))
 	if _, end, err := Copy(fsys, "nowhere", to, "copy", 0); err != nil || end != 0 {
 		t.Fatal(end, err)
 	}
@@ -260,10 +276,12 @@ func TestCopy(t *testing.T) {
 }
 
 // Readers meet a writer at any moment.
-func TestConcurrentReadsAndWrite(t *testing.T) {
+func TestConcurrentReadsAndWrite(t *testing.T) { inEachLayout(t, testConcurrentReadsAndWrite) }
+
+func testConcurrentReadsAndWrite(t *testing.T, l layout) {
 	rng := suite.Rand(t)
 	j := newJournal(rng, 2000)
-	cfg := config(vfs.NewMem())
+	cfg := l.config(vfs.NewMem())
 	cfg.FilterBytes = 800
 	s := mustOpen(t, cfg)
 	done := make(chan error, 1)

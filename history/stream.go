@@ -13,7 +13,7 @@ import (
 const (
 	checksumBytes = 4
 	// tracePagesMax and filterBytesMax bound what ReadSegment reads before it reaches the footer.
-	tracePagesMax  = (tracesMax*SegmentRecordsMax + pageEntries - 1) / pageEntries
+	tracePagesMax  = (tracesMax*SegmentRecordsMax + pageEntriesMin - 1) / pageEntriesMin
 	filterBytesMax = tracesMax * SegmentRecordsMax * filterBitsPerTrace / 8
 )
 
@@ -61,6 +61,7 @@ type segmentStream struct {
 	in          *bufio.Reader
 	first, last uint64
 	offset      uint64
+	format      format // once the header is read
 }
 
 func (s *segmentStream) read(visit func(seq uint64, record []byte) error) (digest uint64, err error) {
@@ -68,15 +69,7 @@ func (s *segmentStream) read(visit func(seq uint64, record []byte) error) (diges
 		return 0, err
 	}
 
-	err = readRecords(s.in, s.first, s.last, func(seq uint64, record []byte) error {
-		s.offset += frameBytes + uint64(len(record))
-		if visit == nil {
-			return nil
-		}
-
-		return visit(seq, record)
-	})
-	if err != nil {
+	if err := s.readRecords(visit); err != nil {
 		return 0, err
 	}
 
@@ -107,10 +100,27 @@ func (s *segmentStream) readHeader() error {
 		return err
 	}
 
-	first, _, err := decodeHeader(b)
-	if err == nil && first != s.first {
+	head, err := decodeHeader(b)
+	if err == nil && head.first != s.first {
 		return damaged("header of another segment")
 	}
+	s.format = head.format
+
+	return err
+}
+
+func (s *segmentStream) readRecords(visit func(seq uint64, record []byte) error) error {
+	if visit == nil {
+		visit = func(uint64, []byte) error { return nil }
+	}
+
+	cursor := newCursor(s.format, s.in, s.first)
+	if err := visitRecords(cursor, s.first, s.last, visit); err != nil {
+		return err
+	}
+
+	bytes, err := cursor.consumed()
+	s.offset += bytes
 
 	return err
 }
@@ -147,17 +157,19 @@ func (s *segmentStream) readSection(name string, bytes uint64) error {
 }
 
 func (s *segmentStream) readFilterAndFooter() (digest uint64, err error) {
-	rest, err := io.ReadAll(io.LimitReader(s.in, filterBytesMax+checksumBytes+footerBytes+1))
+	footerSize := s.format.footerBytes()
+
+	rest, err := io.ReadAll(io.LimitReader(s.in, int64(filterBytesMax+checksumBytes+footerSize+1)))
 	if err != nil {
 		return 0, err
 	}
-	if len(rest) < checksumBytes+footerBytes {
+	if len(rest) < checksumBytes+footerSize {
 		return 0, io.ErrUnexpectedEOF
 	}
 
-	var foot footer
-	footerAt := len(rest) - footerBytes
-	if err := foot.decode(rest[footerAt:]); err != nil {
+	footerAt := len(rest) - footerSize
+	foot, err := decodeFooter(rest[footerAt:], s.format)
+	if err != nil {
 		return 0, err
 	}
 
@@ -175,27 +187,6 @@ func checkSection(name string, b []byte) error {
 	body := b[:len(b)-checksumBytes]
 	if binary.LittleEndian.Uint32(b[len(body):]) != crc32c.Sum(body) {
 		return damaged(name)
-	}
-
-	return nil
-}
-
-// readRecords verifies and visits the framed records from first to last.
-func readRecords(in *bufio.Reader, first, last uint64, visit func(seq uint64, record []byte) error) (err error) {
-	var frame []byte
-	for seq := first; seq <= last; seq++ {
-		if frame, err = readFrame(in, frame); err != nil {
-			return err
-		}
-
-		record, err := decodeFrame(frame, seq)
-		if err != nil {
-			return err
-		}
-
-		if err := visit(seq, record); err != nil {
-			return err
-		}
 	}
 
 	return nil

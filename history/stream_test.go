@@ -22,10 +22,10 @@ type archiveFixture struct {
 }
 
 // newArchiveFixture writes one segment up to each of the ends.
-func newArchiveFixture(t *testing.T, ends ...uint64) *archiveFixture {
+func newArchiveFixture(t *testing.T, l layout, ends ...uint64) *archiveFixture {
 	t.Helper()
 
-	f := &archiveFixture{t: t, journal: newJournal(suite.Rand(t), int(ends[len(ends)-1])), cfg: config(vfs.NewCrashableMem())}
+	f := &archiveFixture{t: t, journal: newJournal(suite.Rand(t), int(ends[len(ends)-1])), cfg: l.config(vfs.NewCrashableMem())}
 	f.cfg.SummaryMillis = 1000
 	f.store = mustOpen(t, f.cfg)
 	for _, end := range ends {
@@ -59,9 +59,11 @@ func (f *archiveFixture) indexer(_ uint64, record []byte, e *Entry) error {
 }
 
 func TestReadSegmentVisitsEveryRecord(t *testing.T) {
-	t.Parallel()
+	inEachLayout(t, testReadSegmentVisitsEveryRecord)
+}
 
-	f, name := newArchiveFixture(t, 10, 1000), segmentName(11, 1000)
+func testReadSegmentVisitsEveryRecord(t *testing.T, l layout) {
+	f, name := newArchiveFixture(t, l, 10, 1000), segmentName(11, 1000)
 
 	matching := 0
 	digest, err := ReadSegment(name, bytes.NewReader(f.content(name)), func(seq uint64, record []byte) error {
@@ -78,11 +80,11 @@ func TestReadSegmentVisitsEveryRecord(t *testing.T) {
 	}
 }
 
-func TestReadSegmentDetectsDamage(t *testing.T) {
-	t.Parallel()
+func TestReadSegmentDetectsDamage(t *testing.T) { inEachLayout(t, testReadSegmentDetectsDamage) }
 
+func testReadSegmentDetectsDamage(t *testing.T, l layout) {
 	name := segmentName(1, 5)
-	intact := newArchiveFixture(t, 5).content(name)
+	intact := newArchiveFixture(t, l, 5).content(name)
 
 	// The step is below the size of the smallest section.
 	for at := 0; at < len(intact); at += 11 {
@@ -98,10 +100,12 @@ func TestReadSegmentDetectsDamage(t *testing.T) {
 }
 
 func TestInterruptedDownloadIsNoDamage(t *testing.T) {
-	t.Parallel()
+	inEachLayout(t, testInterruptedDownloadIsNoDamage)
+}
 
+func testInterruptedDownloadIsNoDamage(t *testing.T, l layout) {
 	name := segmentName(1, 5)
-	start := bytes.NewReader(newArchiveFixture(t, 5).content(name)[:100])
+	start := bytes.NewReader(newArchiveFixture(t, l, 5).content(name)[:100])
 
 	_, err := ReadSegment(name, io.MultiReader(start, iotest.ErrReader(io.ErrUnexpectedEOF)), nil)
 	if !errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, ErrDamaged) {

@@ -1,7 +1,6 @@
 package history
 
 import (
-	"encoding/binary"
 	"math/bits"
 	"slices"
 	"sync/atomic"
@@ -37,17 +36,14 @@ func (m *summary) mayContain(trace uint64) bool {
 
 // extend adds the segment with index m.to. After an error the summary does not cover it.
 func (m *summary) extend(traces *table) error {
-	var buf [pageBytes]byte
-	for n := range traces.firstKeys {
-		page, err := traces.page(n, &buf)
-		if err != nil {
-			return err
-		}
-		for ; len(page) > 0; page = page[entryBytes:] {
-			word, mask := m.probe(binary.LittleEndian.Uint64(page))
-			word.Or(mask)
-		}
+	err := traces.visitAll(func(e entry) {
+		word, mask := m.probe(e.key)
+		word.Or(mask)
+	})
+	if err != nil {
+		return err
 	}
+
 	m.to++
 	m.traces += traces.entries
 	return nil

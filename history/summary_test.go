@@ -13,8 +13,8 @@ import (
 func traceOf(seq uint64) uint64 { return rand.NewPCG(seq, seq).Uint64() | 1 }
 
 // summarized returns a store whose records are stamped with their sequence.
-func summarized(t testing.TB, segments, records uint64, window int64) *Store {
-	cfg := config(vfs.NewMem())
+func summarized(t testing.TB, l layout, segments, records uint64, window int64) *Store {
+	cfg := l.config(vfs.NewMem())
 	cfg.SummaryMillis = window
 	s := mustOpen(t, cfg)
 	for i := range segments {
@@ -29,10 +29,11 @@ func summarized(t testing.TB, segments, records uint64, window int64) *Store {
 	return s
 }
 
-func TestSummariesHideNoRecord(t *testing.T) {
-	t.Parallel()
+func TestSummariesHideNoRecord(t *testing.T) { inEachLayout(t, testSummariesHideNoRecord) }
+
+func testSummariesHideNoRecord(t *testing.T, l layout) {
 	const segments, records = 9, 50_000 // more than the first summary holds
-	written := summarized(t, segments, records, 3*records)
+	written := summarized(t, l, segments, records, 3*records)
 	for _, s := range []*Store{written, mustOpen(t, written.cfg)} {
 		probed := 0
 		for seq := uint64(1); seq <= segments*records; seq += 499 {
@@ -49,9 +50,10 @@ func TestSummariesHideNoRecord(t *testing.T) {
 	}
 }
 
-func TestScanCrossesSegments(t *testing.T) {
-	t.Parallel()
-	s := summarized(t, 3, 2, 0)
+func TestScanCrossesSegments(t *testing.T) { inEachLayout(t, testScanCrossesSegments) }
+
+func testScanCrossesSegments(t *testing.T, l layout) {
+	s := summarized(t, l, 3, 2, 0)
 	var got []uint64
 	collect := func(b []byte) error {
 		got = append(got, seqOf(b))
@@ -71,7 +73,7 @@ func TestScanCrossesSegments(t *testing.T) {
 func BenchmarkUnknownTrace(b *testing.B) {
 	for _, segments := range []uint64{6, 60} {
 		b.Run(fmt.Sprint("segments=", segments), func(b *testing.B) {
-			s := summarized(b, segments, 85_000, 1<<40)
+			s := summarized(b, allCompressed, segments, 85_000, 1<<40)
 			for n := uint64(1 << 32); b.Loop(); n++ {
 				if _, err := s.Newest(nil, traceOf(n), 0, nil); !errors.Is(err, ErrNotFound) {
 					b.Fatal(err)

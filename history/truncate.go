@@ -1,10 +1,8 @@
 package history
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"slices"
 
@@ -61,23 +59,31 @@ func (s *Store) truncateNewest(last uint64, index Indexer) error {
 	return s.publish(kept)
 }
 
-// writePrefix copies the records of g up to last into a new segment. Until g is gone, Open would
-// drop the copy.
+// writePrefix copies the records of g up to last into a new segment of the same format. Until g is
+// gone, Open would drop the copy.
 func (s *Store) writePrefix(g *segment, last uint64, groups []uint32, index Indexer) (*segment, error) {
-	in := bufio.NewReaderSize(io.NewSectionReader(g.file, headerBytes, g.size), scanBufferBytes)
-	chain := g.chainBefore
-	next := func(seq uint64, e *Entry) error {
-		return readRecords(in, seq, seq, func(_ uint64, record []byte) error {
-			err := index(chain, record, e)
-			e.Record, chain = record, e.Chain
+	cursor, _, err := g.records.from(g.first)
+	if err != nil {
+		return nil, err
+	}
 
+	chain := g.chainBefore
+	next := func(_ uint64, e *Entry) error {
+		record, err := cursor.next()
+		if err != nil {
 			return err
-		})
+		}
+
+		err = index(chain, record, e)
+		e.Record, chain = record, e.Chain
+
+		return err
 	}
 
 	fsys, dir := s.cfg.FS, s.cfg.Dir
 	unfinished, name := fsys.PathJoin(dir, unfinishedName), segmentName(g.first, last)
-	if _, err := writeSegment(fsys, unfinished, g.first, last, g.chainBefore, groups, next); err != nil {
+	head := header{format: g.format, first: g.first, chainBefore: g.chainBefore}
+	if _, err := writeSegment(fsys, unfinished, head, last, groups, next); err != nil {
 		return nil, err
 	}
 

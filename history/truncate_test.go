@@ -5,12 +5,12 @@ import (
 	"testing"
 )
 
-func TestTruncate(t *testing.T) {
-	t.Parallel()
+func TestTruncate(t *testing.T) { inEachLayout(t, testTruncate) }
 
+func testTruncate(t *testing.T, l layout) {
 	for name, last := range map[string]uint64{"everything": 0, "at a boundary": 20, "after a boundary": 21, "one record": 59} {
 		t.Run(name, func(t *testing.T) {
-			f := newArchiveFixture(t, 20, 40, 60)
+			f := newArchiveFixture(t, l, 20, 40, 60)
 			newest := f.content(segmentName(41, 60))
 
 			f.ok(f.store.Truncate(last, f.indexer))

@@ -48,7 +48,8 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 	if err := s.removeUnpublished(first); err != nil {
 		return fmt.Errorf("history: %w", err)
 	}
-	last, err := writeSegment(fsys, unfinished, first+1, min(upTo, first+SegmentRecordsMax), chain, groupsAfter(*s.segments.Load()), next)
+	head := header{format: s.nextFormat(), first: first + 1, chainBefore: chain}
+	last, err := writeSegment(fsys, unfinished, head, min(upTo, first+SegmentRecordsMax), groupsAfter(*s.segments.Load()), next)
 	if err != nil {
 		// Free the space, in case the disk is full.
 		if gone := fsys.Remove(unfinished); !errors.Is(gone, fs.ErrNotExist) {
@@ -67,6 +68,14 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 	return nil
 }
 
+func (s *Store) nextFormat() format {
+	if s.cfg.Compress != nil && s.cfg.Compress() {
+		return compressed
+	}
+
+	return plain
+}
+
 // install syncs the directory and publishes a renamed segment.
 func (s *Store) install(name string) error {
 	if err := durable.SyncDir(s.cfg.FS, s.cfg.Dir); err != nil {
@@ -79,25 +88,51 @@ func (s *Store) install(name string) error {
 	return s.add(g)
 }
 
-type writer struct {
-	f       vfs.File
+// output buffers the bytes of a new segment.
+type output struct {
+	file    vfs.File
 	buf     []byte
-	at      uint64 // of the next byte
+	written uint64
+}
+
+// offset returns the offset of the next byte.
+func (o *output) offset() uint64 { return o.written + uint64(len(o.buf)) }
+
+// flush writes the buffer. The file may modify it but does not retain it.
+func (o *output) flush() error {
+	o.written += uint64(len(o.buf))
+	_, err := o.file.Write(o.buf)
+	o.buf = o.buf[:0]
+
+	return err
+}
+
+type writer struct {
+	out     output
+	records recordEncoder
 	foot    footer
 	entries [3][]entry
 	groups  []uint32
 }
 
-func writeSegment(fsys vfs.FS, path string, first, last, chain uint64, groups []uint32, next func(uint64, *Entry) error) (end uint64, err error) {
+// writeSegment writes the records from head.first up to last, or until the segment is full. Both
+// formats are full at the same record, so a repair or a peer can rewrite a segment in either.
+func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []uint32, next func(uint64, *Entry) error) (end uint64, err error) {
 	f, err := fsys.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return 0, err
 	}
 	f = vfs.NewSyncingFile(f, vfs.SyncingFileOptions{BytesPerSync: bytesPerSync, NoSyncOnClose: true})
 	defer func() { err = errors.Join(err, f.Close()) }()
-	w := &writer{f: f, groups: groups, foot: footer{first: first, last: last, filterHashes: filterHashes}}
-	w.buf = appendHeader(make([]byte, 0, writeBytes+RecordBytesMax), first, chain)
-	for seq := first; seq <= w.foot.last; seq++ {
+
+	w := &writer{
+		out:     output{file: f, buf: head.append(make([]byte, 0, writeBytes+RecordBytesMax))},
+		records: newRecordEncoder(head.format, head.first),
+		foot:    footer{format: head.format, first: head.first, plainEnd: headerBytes, filterHashes: filterHashes},
+		groups:  groups,
+	}
+
+	for seq := head.first; seq <= last && w.foot.plainEnd <= SegmentBytesMax; seq++ {
 		var e Entry
 		if err := next(seq, &e); err != nil {
 			return 0, err
@@ -105,79 +140,97 @@ func writeSegment(fsys vfs.FS, path string, first, last, chain uint64, groups []
 		if err := w.record(seq, &e); err != nil {
 			return 0, err
 		}
-		if w.at+uint64(len(w.buf)) > SegmentBytesMax {
-			w.foot.last = seq
-		}
 	}
-	w.foot.dataEnd = w.at + uint64(len(w.buf))
+
 	if err := w.finish(); err != nil {
 		return 0, err
 	}
+
 	return w.foot.last, f.Sync()
 }
 
 func (w *writer) record(seq uint64, e *Entry) error {
-	place := w.at + uint64(len(w.buf))
 	if len(e.Record) == 0 || len(e.Record) > RecordBytesMax {
 		return fmt.Errorf("record %d of %d bytes", seq, len(e.Record))
 	}
 	if e.Group >= Groups || e.Number <= w.groups[e.Group] {
 		return fmt.Errorf("record %d is number %d of group %d", seq, e.Number, e.Group)
 	}
+
+	reference, err := w.records.add(&w.out, seq, w.foot.plainEnd, e.Record)
+	if err != nil {
+		return err
+	}
+
 	w.groups[e.Group] = e.Number
-	w.entries[bySeq] = append(w.entries[bySeq], entry{seq, uint32(place)})
-	w.entries[byID] = append(w.entries[byID], entry{idKey(e.Group, e.Number), uint32(place)})
+	w.entries[byID] = append(w.entries[byID], entry{idKey(e.Group, e.Number), reference})
 	for _, t := range e.Traces {
 		if t != 0 {
-			w.entries[byTrace] = append(w.entries[byTrace], entry{t, uint32(place)})
+			w.entries[byTrace] = append(w.entries[byTrace], entry{t, reference})
 		}
 	}
+
 	if seq == w.foot.first {
 		w.foot.firstStamp = e.Stamp
 	}
-	w.foot.lastStamp, w.foot.chain = e.Stamp, e.Chain
-	w.buf = appendFrame(w.buf, seq, e.Record)
-	return w.flush(false)
-}
+	w.foot.last, w.foot.lastStamp, w.foot.chain = seq, e.Stamp, e.Chain
+	w.foot.plainEnd += frameBytes + uint64(len(e.Record))
 
-// flush writes the buffer. The file may modify it but does not retain it.
-func (w *writer) flush(all bool) error {
-	if len(w.buf) == 0 || !all && len(w.buf) < writeBytes {
+	if len(w.out.buf) < writeBytes {
 		return nil
 	}
-	w.at += uint64(len(w.buf))
-	_, err := w.f.Write(w.buf)
-	w.buf = w.buf[:0]
-	return err
+
+	return w.out.flush()
 }
 
-// finish writes the indexes, the filter and the footer.
-func (w *writer) finish() error {
+// finish ends the records, and writes the indexes, the filter and the footer.
+func (w *writer) finish() (err error) {
+	if w.entries[bySeq], err = w.records.finish(&w.out); err != nil {
+		return err
+	}
+	w.foot.dataEnd = w.out.offset()
+
 	filter := w.makeFilter()
-	for i, entries := range w.entries {
-		t := &w.foot.tables[i]
-		t.at, t.entries = w.at+uint64(len(w.buf)), uint64(len(entries))
-		t.firstKeys = t.at + pagesOf(t.entries)*pageBytes
-		w.buf = appendTable(w.buf, entries)
-		w.entries[i] = nil
-		if err := w.flush(true); err != nil {
+	for i := range w.entries {
+		if err := w.writeTable(i); err != nil {
 			return err
 		}
 	}
-	w.foot.groupsAt = w.at
+
+	w.foot.groupsAt = w.out.offset()
 	groups := make([]byte, 0, groupsBytes)
 	for _, n := range w.groups {
 		groups = binary.LittleEndian.AppendUint32(groups, n)
 	}
-	w.buf = binary.LittleEndian.AppendUint32(append(w.buf, groups...), crc32c.Sum(groups))
-	w.foot.filterAt, w.foot.filterWords = w.at+groupsBytes, uint64(len(filter))
-	body := make([]byte, 0, 8*len(filter)+4)
+	w.appendSection(groups)
+
+	w.foot.filterAt, w.foot.filterWords = w.out.offset(), uint64(len(filter))
+	words := make([]byte, 0, 8*len(filter))
 	for _, word := range filter {
-		body = binary.LittleEndian.AppendUint64(body, word)
+		words = binary.LittleEndian.AppendUint64(words, word)
 	}
-	w.buf = binary.LittleEndian.AppendUint32(append(w.buf, body...), crc32c.Sum(body))
-	w.buf = w.foot.append(w.buf)
-	return w.flush(true)
+	w.appendSection(words)
+
+	w.out.buf = w.foot.append(w.out.buf)
+
+	return w.out.flush()
+}
+
+func (w *writer) writeTable(i int) error {
+	at, entries := w.out.offset(), w.entries[i]
+	w.entries[i] = nil
+
+	var pages uint64
+	w.out.buf, pages = appendTable(w.out.buf, w.foot.format, entries)
+	w.foot.tables[i] = tableExtent{at: at, entries: uint64(len(entries)), firstKeys: at + pages*pageBytes}
+
+	return w.out.flush()
+}
+
+// appendSection appends a section and its checksum.
+func (w *writer) appendSection(body []byte) {
+	w.out.buf = append(w.out.buf, body...)
+	w.out.buf = binary.LittleEndian.AppendUint32(w.out.buf, crc32c.Sum(body))
 }
 
 func idKey(group uint16, number uint32) uint64 { return uint64(group)<<32 | uint64(number) }
