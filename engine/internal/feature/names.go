@@ -152,6 +152,7 @@ const (
 	StoredApprovalProducts
 	RetiredCodes
 	ViewCopies
+	CompressedArchive
 
 	count
 )

@@ -626,4 +626,9 @@ var table = [count]Row{
 		Title:  "Views in backups and snapshot transfers",
 		Before: "A restored or new node builds them from the whole journal",
 	},
+	CompressedArchive: {
+		Format: 8,
+		Title:  "Compressing the archive",
+		Before: "Segments are written as in v1.6.0, and stay so",
+	},
 }

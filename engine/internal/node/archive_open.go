@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
@@ -38,11 +39,12 @@ func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (history.Dir
 }
 
 // OpenArchive sets g.History, after repairing what would keep the shard from starting. Call it for
-// the shards in order. It supplies the location in cfg.
+// the shards in order. It supplies the location and the format in cfg.
 func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	stored, snapshotErr := storedArchive(n.FS, n.Settings.Dir, g)
 	cfg.FS, cfg.Dir = stored.FS, stored.Dir
 	cfg.OnDamage = func(name string) { n.archiveHealth.suspect(archiveSegment{g, name}) }
+	cfg.Compress = func() bool { return n.ActiveFeatures().Has(feature.CompressedArchive) }
 
 	if snapshotErr != nil && !errors.Is(snapshotErr, fs.ErrNotExist) {
 		// The needed records are unknown. Opening the log handles the unreadable snapshots.

@@ -2,6 +2,7 @@ package node
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -59,4 +60,15 @@ func restoreHistory(fsys vfs.FS, backup, dir string, info *BackupInfo) error {
 		}
 	}
 	return nil
+}
+
+// segmentObject names a segment in a continuous backup. Nodes can write the same records in different
+// formats. Their objects differ, so that an upload never puts a compressed segment into a restore point
+// of an older release, and listed sizes hold.
+func segmentObject(folder string, s history.Info) string {
+	if s.Compressed {
+		folder += "/compressed"
+	}
+
+	return fmt.Sprintf("%s/%s-%016x", folder, s.Name, s.Digest)
 }

@@ -34,7 +34,7 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 	}
 	_, bytes := g.State.Archivable(n.Clock.UnixMilli())
 	if _, err := n.Disk.Space.Ask(min(bytes+bytes/4, history.SegmentBytesMax)); err != nil {
-		return err // the extra quarter is for indexes
+		return err // the extra quarter is for indexes, and records may not compress
 	}
 	var b []byte
 	indexer := HistoryIndexer(n.Core, g.History)
