@@ -114,7 +114,7 @@ func readStoredBlock(in *bufio.Reader, buf []byte) ([]byte, error) {
 }
 
 // decode verifies and decompresses a stored block into b, reusing its memory.
-func (b *block) decode(stored, dictionary []byte) error {
+func (b *block) decode(stored, dictionary []byte, decoders *decoderPool) error {
 	le := binary.LittleEndian
 	if len(stored) < blockHeaderBytes || le.Uint32(stored) != crc32c.Sum(stored[checksumBytes:]) {
 		return damaged("checksum of a block")
@@ -128,7 +128,7 @@ func (b *block) decode(stored, dictionary []byte) error {
 	b.plainOffset = uint64(le.Uint32(stored[12:]))
 	b.first = le.Uint64(stored[16:])
 
-	content, err := decompress(b.content, stored[blockHeaderBytes:], dictionary, int(contentBytes))
+	content, err := decoders.decompress(b.content, stored[blockHeaderBytes:], dictionary, int(contentBytes))
 	if err != nil {
 		return err
 	}
@@ -154,17 +154,18 @@ func (b *block) splitRecords() error {
 	return nil
 }
 
-// decoders holds idle *zstd.Decoder values. They run no goroutines, so they need not be closed.
-var decoders sync.Pool
+// decoderPool holds idle decoders. They run no goroutines, so they need not be closed. The zero value
+// is ready.
+type decoderPool struct{ idle sync.Pool }
 
 // decompress returns exactly size bytes in buf, or a larger buffer. It stops at that buffer's
 // capacity, whatever the frame claims.
-func decompress(buf, frame, dictionary []byte, size int) ([]byte, error) {
-	decoder, err := acquireDecoder(dictionary)
+func (p *decoderPool) decompress(buf, frame, dictionary []byte, size int) ([]byte, error) {
+	decoder, err := p.acquire(dictionary)
 	if err != nil {
 		return nil, err
 	}
-	defer decoders.Put(decoder)
+	defer p.idle.Put(decoder)
 
 	content, err := decoder.DecodeAll(frame, slices.Grow(buf[:0], size+decoderSlackBytes))
 	if err != nil {
@@ -177,8 +178,8 @@ func decompress(buf, frame, dictionary []byte, size int) ([]byte, error) {
 	return content, nil
 }
 
-func acquireDecoder(dictionary []byte) (decoder *zstd.Decoder, err error) {
-	decoder, isIdle := decoders.Get().(*zstd.Decoder)
+func (p *decoderPool) acquire(dictionary []byte) (decoder *zstd.Decoder, err error) {
+	decoder, isIdle := p.idle.Get().(*zstd.Decoder)
 	if !isIdle {
 		decoder, err = zstd.NewReader(nil,
 			zstd.WithDecoderConcurrency(1), zstd.WithDecodeAllCapLimit(true), zstd.WithDecoderMaxMemory(contentBytesMax))

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"bufio"
 	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
@@ -275,6 +276,23 @@ func TestDamagedBlockSparesTheOthers(t *testing.T) {
 	}
 }
 
+// A misdirected write leaves a block with a valid checksum in the wrong place.
+func TestMisplacedBlockIsDamage(t *testing.T) {
+	t.Parallel()
+
+	encoder, err := newEncoder(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	stored := appendBlock(nil, &block{first: 7, content: []byte{1, 'a'}}, encoder)
+	cursor := newCursor(compressed, bufio.NewReader(bytes.NewReader(stored)), 6)
+
+	if record, err := cursor.next(); !errors.Is(err, ErrDamaged) {
+		t.Errorf("record = %q, %v; want ErrDamaged", record, err)
+	}
+}
+
 func TestDecompressionIsBounded(t *testing.T) {
 	t.Parallel()
 
@@ -288,7 +306,7 @@ func TestDecompressionIsBounded(t *testing.T) {
 		binary.LittleEndian.PutUint32(stored[8:], claimed)
 		crc32c.Put(stored, stored[checksumBytes:])
 
-		if err := new(block).decode(stored, nil); !errors.Is(err, ErrDamaged) {
+		if err := new(block).decode(stored, nil, new(decoderPool)); !errors.Is(err, ErrDamaged) {
 			t.Errorf("claiming %d bytes: error = %v, want ErrDamaged", claimed, err)
 		}
 	}

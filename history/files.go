@@ -18,7 +18,9 @@ type fileCache struct {
 	fs  vfs.FS
 	dir string
 
-	firstBlocks, blocks blockCache // of compressed segments
+	// These serve the compressed segments.
+	firstBlocks, blocks blockCache
+	decoders            decoderPool
 
 	mu   sync.Mutex // guards the fields below
 	idle sync.Cond  // signaled when a file has no readers

@@ -75,7 +75,7 @@ func FuzzBlock(f *testing.F) {
 		}
 
 		var b block
-		err := b.decode(stored, dictionary)
+		err := b.decode(stored, dictionary, new(decoderPool))
 		if err != nil && !errors.Is(err, ErrDamaged) {
 			t.Fatalf("error = %v, want ErrDamaged", err)
 		}

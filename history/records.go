@@ -23,7 +23,7 @@ type recordCursor interface {
 // newCursor returns a cursor over a whole record section, whose first record is first.
 func newCursor(f format, in *bufio.Reader, first uint64) recordCursor {
 	if f == compressed {
-		return &blockCursor{in: in, seq: first}
+		return &blockCursor{in: in, seq: first, decoders: new(decoderPool)}
 	}
 
 	return &frameCursor{in: in, seq: first}

@@ -24,6 +24,7 @@ type compressedRecords struct {
 
 	// First blocks have their own cache, so that other reads do not evict the dictionaries.
 	firstBlocks, blocks *blockCache
+	decoders            *decoderPool
 }
 
 func (c *compressedRecords) byReference(dst []byte, position uint32, seqOf func([]byte) uint64) ([]byte, error) {
@@ -104,7 +105,7 @@ func (c *compressedRecords) seek(seq uint64, dictionary []byte, bufferBytes int)
 		return nil, err
 	}
 
-	cursor := &blockCursor{in: in, seq: start.key, dictionary: dictionary}
+	cursor := &blockCursor{in: in, seq: start.key, dictionary: dictionary, decoders: c.decoders}
 	if err := cursor.loadBlock(); err != nil {
 		return nil, err
 	}
@@ -130,6 +131,7 @@ type blockCursor struct {
 	in         *bufio.Reader
 	seq        uint64 // of the next record
 	dictionary []byte // nil before the first block of a segment
+	decoders   *decoderPool
 	bytes      uint64
 
 	block  *block // reused for the next one
@@ -163,7 +165,7 @@ func (c *blockCursor) loadBlock() (err error) {
 	}
 	c.bytes += uint64(len(c.stored))
 
-	if err := c.block.decode(c.stored, c.dictionary); err != nil {
+	if err := c.block.decode(c.stored, c.dictionary, c.decoders); err != nil {
 		return fmt.Errorf("record %d: %w", c.seq, err)
 	}
 	if c.block.first != c.seq {

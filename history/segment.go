@@ -75,7 +75,7 @@ func openSegment(all *fileCache, name string) (_ *segment, err error) {
 	if g.format == compressed {
 		g.records = &compressedRecords{
 			file: f, index: g.index[bySeq], first: g.first, end: g.dataEnd,
-			firstBlocks: &all.firstBlocks, blocks: &all.blocks,
+			firstBlocks: &all.firstBlocks, blocks: &all.blocks, decoders: &all.decoders,
 		}
 	} else {
 		g.records = &plainRecords{file: f, index: g.index[bySeq], first: g.first, last: g.last, end: g.dataEnd}
