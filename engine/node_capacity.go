@@ -60,11 +60,9 @@ type CapacityAnswer struct {
 }
 
 const (
-	// historyRecordOverhead is a record's disk overhead: its frame and two index entries. historyLookupBytes is an
-	// index entry plus filter, needed once for the key and once for the order.
-	historyRecordOverhead, historyLookupBytes = 8 + 2*12, 12 + historyFilter
-	historyFilter                             = 2
-	secondsPerDay                             = 86400
+	// historyFilter is the memory of a filter entry, needed once for the key and once for the order.
+	historyFilter = 2
+	secondsPerDay = 86400
 	// journalBytesMin holds several seconds of checkouts at full load while a segment is written.
 	journalBytesMin = 64 << 20
 	// lineBytes is the size of a line item with an ID, quantity and price.
@@ -101,7 +99,7 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.Budget = max((permanent+2*need.Records)/63*64, permanent/3*4)
 	a.MinBudget = min(a.Budget, max(permanent+journalBytesMin, permanent/3*4))
 	a.Shards = 1 + (a.MinBudget-1)/shard.BudgetBytesMax
-	a.HistoryDay = int64(q.Rate * secondsPerDay * float64(record+historyRecordOverhead+2*historyLookupBytes))
+	a.HistoryDay = int64(q.Rate * secondsPerDay * archivedBytes(&q))
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
 	a.Catalog = catalogBytes(&q).heap

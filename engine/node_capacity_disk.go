@@ -25,6 +25,27 @@ const (
 // retiredDiskBytes is what a retired code takes in the archive, in its index and in the lists.
 const retiredDiskBytes = 85
 
+const (
+	// archiveIndexBytes is a redemption's entry in the ID index, and the entries and filter bits of its key and order.
+	archiveIndexBytes = 4 + 2*(10+historyFilter)
+	// Compression leaves these shares of a record's plain fields, and of those that are dense already: long
+	// lines, which the record compresses, and the hashes and IDs of promotions.
+	plainFieldsShare, denseFieldsShare = 0.3, 0.5
+)
+
+// archivedBytes estimates what a checkout adds to a compressed archive.
+func archivedBytes(q *CapacityQuestion) float64 {
+	plain, dense := float64(shard.AverageRecordBytes), q.MatchingPromotions*promotionBytes
+
+	if lines := linesBytes(q.Lines, q.LineBytes); lines >= compressThreshold {
+		dense += float64(lines)
+	} else {
+		plain += float64(max(lines, discountBytes))
+	}
+
+	return plain*plainFieldsShare + dense*denseFieldsShare + archiveIndexBytes
+}
+
 // estimateDisk sets the disk figures of an answer that has its budgets and HistoryDay.
 func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need shard.Need) {
 	a.ViewsDay = int64(q.Rate * secondsPerDay * (viewsRecordBytes + q.MatchingPromotions*viewsPromotionBytes))

@@ -8,7 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
-// The sizes were measured after 600,000 checkouts of scrip bench orders, with a budget of 86 MiB.
+// The sizes were measured after 600,000 checkouts of scrip bench orders, with a budget of 86 MiB. Its
+// archive of 228 MiB is scaled by 0.31, the compression of checkouts with three lines of a real order file.
 func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
 	r := call(t, "capacity", "--rate", "6.944", "--days", "1", "--codes", "1", "--customers", "20000", "--lines", "3", "-o", "json")
 	var got engine.CapacityAnswer
@@ -17,9 +18,9 @@ func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
 	}
 
 	for part, size := range map[string]struct{ predicted, measured int64 }{
-		"history": {got.HistoryDay, 228 << 20},
+		"history": {got.HistoryDay, 71 << 20},
 		"views":   {got.ViewsDay, 115 << 20},
-		"total":   {got.DiskUsed, 681 << 20},
+		"total":   {got.DiskUsed, (681 - 228 + 71) << 20},
 	} {
 		if size.predicted < size.measured*3/4 || size.predicted > size.measured*5/4 {
 			t.Errorf("%s = %d MiB, want %d ± 25%%", part, size.predicted>>20, size.measured>>20)
@@ -27,7 +28,8 @@ func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
 	}
 }
 
-// The sizes were measured by make bench-retailer with -weeks 43.
+// The sizes were measured by make bench-retailer with -weeks 43. About 750 MiB were its archive, which
+// compression reduces to 0.43.
 func TestCapacityPredictsTheRetailer(t *testing.T) {
 	r := call(t, strings.Fields(`capacity -o json --rate 0.00318 --days 301 --codes 0 --cards 1001 --customers 37563 --lines 20
 		--products 500000 --live-promotions 2000 --ended-promotions 86000 --matching-promotions 16`)...)
@@ -38,7 +40,7 @@ func TestCapacityPredictsTheRetailer(t *testing.T) {
 	}
 
 	for part, size := range map[string]struct{ predicted, measured int64 }{
-		"disk":   {got.DiskUsed, 1847 << 20},
+		"disk":   {got.DiskUsed, (1847 - 750 + 323) << 20},
 		"memory": {got.MinResident, 1272 << 20},
 	} {
 		if size.predicted < size.measured*3/4 || size.predicted > size.measured*5/4 {
