@@ -43,7 +43,8 @@ type Store struct {
 	durable   atomic.Uint64
 	summaries atomic.Pointer[[]summary] // in order; replaced whole by the writer
 
-	files *fileCache
+	files  *fileCache
+	probes atomic.Uint64 // see Stats
 
 	// publishing serializes changes to segments and summaries by the writer and by repairs.
 	publishing sync.Mutex
@@ -228,6 +229,7 @@ func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte)
 		if g.last < from {
 			break
 		}
+		s.probes.Add(1)
 		if g.mayContain(trace) {
 			if out, err := s.lookup(g, dst, byTrace, trace, match); !errors.Is(err, ErrNotFound) {
 				return out, err
@@ -241,12 +243,14 @@ func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte)
 type Stats struct {
 	Segments int
 	Records  uint64
-	Bytes    int64 // on disk
-	Memory   int64 // of first keys and filters
+	Bytes    int64  // on disk
+	Memory   int64  // of first keys and filters
+	Probes   uint64 // segments that Newest has checked since Open
 }
 
 // Stats returns the sizes as of the last Write.
 func (s *Store) Stats() (st Stats) {
+	st.Probes = s.probes.Load()
 	for _, g := range *s.segments.Load() {
 		st.Segments++
 		st.Records += g.last - g.first + 1

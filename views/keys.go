@@ -12,7 +12,8 @@ import (
 //
 //	01                                    version of the reports, number of shards
 //	02 shard                              watermark
-//	03 shard                              version of the index
+//	03 shard                              version of the index, up to indexOfDuplicates
+//	03 shard 01                           version of the index, from indexOfReversals
 //	10 shard list 00                      list head: length, marked count, newest runs
 //	10 shard list 01 position48           chunk of runs starting at position
 //	10 shard list 02 block48              mark bits for 512 positions
@@ -31,6 +32,7 @@ import (
 //	29 shard scope                        active requests of an unsettled order that has had several
 //	2a shard scope                        duplicates in a customer's counts
 //	2b shard scope order128               unsettled order on which a customer followed another
+//	2c shard record64 kind8               newest rollback or return of a record
 //
 // A list is a scope followed by a class byte. Scopes:
 //
@@ -60,6 +62,7 @@ const (
 	keyRepeated   = 0x29
 	keyDuplicates = 0x2a
 	keyShared     = 0x2b
+	keyReversal   = 0x2c
 
 	partHead  = 0x00
 	partEntry = 0x01
@@ -216,6 +219,8 @@ func appendShard(dst []byte, kind byte, shard int) []byte {
 func watermarkKey(shard int) []byte { return appendShard(nil, keyWatermark, shard) }
 
 func indexStampKey(shard int) []byte { return appendShard(nil, keyStamp, shard) }
+
+func laterIndexStampKey(shard int) []byte { return append(indexStampKey(shard), 0x01) }
 
 // appendList appends a list's key prefix.
 func appendList(dst []byte, shard int, s scope, c class) []byte {

@@ -29,10 +29,11 @@ const (
 const (
 	indexOfLists      = 1 // lists, counts and code states
 	indexOfDuplicates = 2 // exact order totals of customers
+	indexOfReversals  = 3 // newest rollbacks and returns
 
 	// indexVersion must rise with any change to the index. If existing keys change, raise
 	// reportsVersion too, because v1.5.0 checks only that.
-	indexVersion = indexOfDuplicates
+	indexVersion = indexOfReversals
 )
 
 var errIncompatibleStore = errors.New("views: format or shard mismatch")
@@ -76,6 +77,16 @@ func (s *indexStamp) decode(b []byte) error {
 	return finishDecode(&in)
 }
 
+// eachIndexStamp visits the keys and stamps that record the version of a shard's index. v1.6.0 discards a
+// store of a version that it does not know, so later ones have a second key, which it leaves behind.
+func eachIndexStamp(shard int, stamp indexStamp, visit func(key []byte, stamp value)) {
+	visit(indexStampKey(shard), &indexStamp{version: min(stamp.version, indexOfDuplicates), seq: stamp.seq})
+
+	if stamp.version > indexOfDuplicates {
+		visit(laterIndexStampKey(shard), &stamp)
+	}
+}
+
 // readLayout returns the layout of a store, or errIncompatibleStore if its index cannot serve. A new
 // store has the layout initial.
 func readLayout(db *pebble.DB, shards int, initial layout) (layout, error) {
@@ -107,10 +118,16 @@ func readLayout(db *pebble.DB, shards int, initial layout) (layout, error) {
 
 func readIndexVersion(db *pebble.DB, shard int, meta storeMeta) (uint64, error) {
 	var mark watermark
-	var stamp indexStamp
+	var stamp, later indexStamp
 
-	if err := errors.Join(get(db, watermarkKey(shard), &mark), get(db, indexStampKey(shard), &stamp)); err != nil {
+	err := errors.Join(
+		get(db, watermarkKey(shard), &mark), get(db, indexStampKey(shard), &stamp), get(db, laterIndexStampKey(shard), &later))
+	if err != nil {
 		return 0, fmt.Errorf("read version of the index: %w", err)
+	}
+
+	if later.seq == mark.seq && later.version > stamp.version {
+		stamp = later
 	}
 
 	switch {
@@ -145,8 +162,9 @@ func writeLayout(db *pebble.DB, shards int, l layout) error {
 		var mark watermark
 		errs = append(errs, get(db, watermarkKey(shard), &mark))
 
-		stamp := indexStamp{version: l.index, seq: mark.seq}
-		errs = append(errs, batch.Set(indexStampKey(shard), stamp.appendTo(nil), nil))
+		eachIndexStamp(shard, indexStamp{version: l.index, seq: mark.seq}, func(key []byte, stamp value) {
+			errs = append(errs, batch.Set(key, stamp.appendTo(nil), nil))
+		})
 	}
 
 	err := errors.Join(errs...)

@@ -10,6 +10,8 @@ import (
 // apply projects one record. whole is false when the record needs another batch:
 // the caller commits and applies it again (V2).
 func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
+	p.indexReversal(rec)
+
 	switch rec.Kind {
 	case shard.KindRedeem:
 		return true, errors.Join(p.redeem(rec), p.addRedemptionResults(rec))

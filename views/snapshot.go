@@ -42,6 +42,12 @@ func (v *Views) readWith(exposed exposure, open, query func(*snapshot) error) er
 
 	v.mu.RLock()
 	defer v.mu.RUnlock()
+
+	return v.readLocked(open, query)
+}
+
+// readLocked runs a query. The caller holds v.mu.
+func (v *Views) readLocked(open, query func(*snapshot) error) error {
 	if v.closed {
 		return ErrClosed
 	}

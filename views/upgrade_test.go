@@ -74,6 +74,16 @@ func (u upgradeTest) asV150() {
 	})
 }
 
+// asV160 removes the keys that v1.6.0 does not write.
+func (u upgradeTest) asV160() {
+	u.edit(func(db *pebble.DB) {
+		for shard := range u.shards {
+			must(u.t, db.Delete(laterIndexStampKey(shard), nil))
+		}
+		must(u.t, db.DeleteRange([]byte{keyReversal}, []byte{0xff}, nil))
+	})
+}
+
 func (u upgradeTest) asV140() {
 	u.asV150()
 	u.setReports(reportsOfV140)
@@ -168,6 +178,7 @@ func TestIndexServesThroughoutAnUpgrade(t *testing.T) {
 		"v1.4.0":               {1, upgradeTest.asV140, ErrNotReady},
 		"v1.4.0, three shards": {3, upgradeTest.asV140, ErrNotReady},
 		"v1.5.0":               {1, upgradeTest.asV150, nil},
+		"v1.6.0":               {1, upgradeTest.asV160, nil},
 		"other reports":        {1, func(u upgradeTest) { u.setReports(reportsVersion + 1) }, ErrNotReady},
 	} {
 		t.Run(name, func(t *testing.T) {

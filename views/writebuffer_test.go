@@ -22,7 +22,7 @@ func TestWriteBufferWritesTheLatestOfEachKey(t *testing.T) {
 	db, err := v.openStore()
 	must(t, err)
 	defer func() { must(t, v.closeStore(db)) }()
-	want := map[string][]byte{string(metaKey()): nil, string(indexStampKey(0)): {indexVersion, 0}}
+	want := map[string][]byte{string(metaKey()): nil, string(indexStampKey(0)): {indexOfDuplicates, 0}, string(laterIndexStampKey(0)): {indexVersion, 0}}
 	var d writeBuffer
 	for _, size := range []int{0, 1, 10, 1000, 2 * ingestKeysMin, 10} {
 		for range size {

@@ -153,7 +153,7 @@ func (p *projector) commit() error {
 	}
 	if p.mark.seq > 0 {
 		p.buffer.add(watermarkKey(p.shard), &p.mark)
-		p.buffer.add(indexStampKey(p.shard), &indexStamp{version: p.indexVersion, seq: p.mark.seq})
+		eachIndexStamp(p.shard, indexStamp{version: p.indexVersion, seq: p.mark.seq}, func(key []byte, stamp value) { p.buffer.add(key, stamp) })
 	}
 	p.records, p.written = 0, p.mark
 	p.nursery.committed()

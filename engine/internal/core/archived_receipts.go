@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -62,10 +61,11 @@ func (g *ShardGroup) ArchivedReceipt(k shard.KeyRef, rec *shard.Record) (bool, e
 	var receipt shard.Record
 	expired := g.History.Before(g.State.Now() - coupon.KeyMemoryMillis)
 	var checkErr error
-	found, err := g.newestArchived(k.Trace(), expired+1, &receipt, func(b []byte) (endsSearch bool) {
+	isReceipt := func(b []byte) (endsSearch bool) {
 		endsSearch, checkErr = g.State.CheckReceipt(&k, b)
 		return endsSearch || checkErr != nil
-	})
+	}
+	found, err := g.NewestArchived(&ArchiveSearch{Trace: k.Trace(), From: expired + 1, Match: isReceipt}, &receipt)
 	if !found || checkErr != nil {
 		return false, errors.Join(err, checkErr)
 	}
@@ -99,24 +99,20 @@ func (g *ShardGroup) NewestReversal(kind shard.Kind, redemptionID coupon.ID, fro
 	if from > g.Evicted() {
 		return false, nil
 	}
-	return g.newestArchived(shard.ReversalTrace(kind, redemptionID), from, rec, func(b []byte) bool {
-		var reversal shard.Record
-		return shard.DecodeRecord(b, &reversal) == nil && reversal.ReversalKind() == kind && reversal.Ref == redemptionID
-	})
+
+	return g.archivedReversal(kind, redemptionID, from, rec)
 }
 
-func (g *ShardGroup) newestArchived(trace, from uint64, rec *shard.Record, match func([]byte) bool) (bool, error) {
-	if err := g.CompleteHistory(); err != nil {
-		return false, err
+func (g *ShardGroup) archivedReversal(kind shard.Kind, of coupon.ID, from uint64, rec *shard.Record) (bool, error) {
+	search := ArchiveSearch{Trace: shard.ReversalTrace(kind, of), From: from, Match: func(b []byte) bool {
+		var reversal shard.Record
+		return shard.DecodeRecord(b, &reversal) == nil && reversal.ReversalKind() == kind && reversal.Ref == of
+	}}
+	if g.LocateReversal != nil {
+		search.Candidates = g.LocateReversal(kind, of)
 	}
-	b, err := g.History.Newest(nil, trace, from, match)
-	if errors.Is(err, history.ErrNotFound) {
-		return false, nil
-	}
-	if err == nil {
-		err = shard.DecodeRecord(b, rec)
-	}
-	return err == nil, historyError(err)
+
+	return g.NewestArchived(&search, rec)
 }
 
 // checkKey returns cmd with the result of searching the archive for its key, and the last record

@@ -31,6 +31,9 @@ type ShardGroup struct {
 	CatchUp      func() error        // writes all archived records to the history
 	Show         func(*shard.Record) // see decryptOrRedact
 
+	// LocateReversal, if set, narrows the search for a record's newest rollback or return.
+	LocateReversal func(kind shard.Kind, of coupon.ID) Candidates
+
 	// HistoryFull is set if the last attempt to catch up the history failed for lack of disk space.
 	HistoryFull atomic.Bool
 

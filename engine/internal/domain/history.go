@@ -31,6 +31,7 @@ func (svc *Service) OpenHistory(g *core.ShardGroup) error {
 	}
 	g.CatchUp = func() error { return svc.node.CatchUpHistory(svc.core.Running, g) }
 	g.Show = svc.decryptOrRedact
+	g.LocateReversal = func(kind shard.Kind, of coupon.ID) core.Candidates { return svc.reversalCandidates(g, kind, of) }
 	return nil
 }
 
@@ -65,7 +66,7 @@ func CheckHistory(g *core.ShardGroup) error {
 	return nil
 }
 
-func DecodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
+func decodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
 	switch {
 	case errors.Is(err, history.ErrNotFound):
 		return false, nil
@@ -132,7 +133,7 @@ func StoredRecord(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, erro
 		return false, err
 	}
 	b, err := past.Record(nil, seq)
-	return DecodeArchived(b, err, rec)
+	return decodeArchived(b, err, rec)
 }
 
 func storedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
@@ -151,7 +152,7 @@ func ArchivedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, e
 		return false, err
 	}
 	b, err := past.ByID(nil, id.Slot, uint32(id.Seq))
-	found, err := DecodeArchived(b, err, rec)
+	found, err := decodeArchived(b, err, rec)
 	return found && rec.ID == id, err
 }
 

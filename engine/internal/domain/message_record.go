@@ -28,7 +28,7 @@ func (svc *Service) FindMessage(c *core.Call, m *core.Message, rec *shard.Record
 			var record shard.Record
 			return shard.DecodeRecord(b, &record) == nil && record.Kind == shard.KindMessage && record.Key == m.Key
 		})
-		if found, err := DecodeArchived(b, err, rec); found || err != nil {
+		if found, err := decodeArchived(b, err, rec); found || err != nil {
 			return found, WireError(c, err)
 		}
 	}

@@ -115,6 +115,16 @@ func (v *Views) Notify(shard int) {
 }
 
 //go:noinline
+func (v *Views) locateRedemptions(shardAt int, project uint32, name []byte) (views.Located, error) {
+	return unwrap(v).LocateRedemptions(shardAt, project, name)
+}
+
+//go:noinline
+func (v *Views) locateReversal(shardAt int, kind shard.Kind, of coupon.ID) (views.Located, error) {
+	return unwrap(v).LocateReversal(shardAt, kind, of)
+}
+
+//go:noinline
 func (v *Views) Order(project uint32, name []byte) (o views.OrderRecords, err error) {
 	return unwrap(v).Order(project, name)
 }

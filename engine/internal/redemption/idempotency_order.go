@@ -153,7 +153,7 @@ func (ld *loader) loadArchivedReceipt(ref *domain.CodeRef, l *shard.Look) error 
 	if archived < v.IssueSeq || archived == 0 {
 		return nil
 	}
-	found, err := archivedOrderRedemption(ref.Group, v, ld.Service.core.OrderKey(v.Project, ld.req.Order.SourceID), []byte(ld.req.Order.SourceID), ld.req.Past, &l.Receipt)
+	found, err := ld.Service.archivedOrderRedemption(ref.Group, v, ld.req.Order.SourceID, ld.req.Past, &l.Receipt)
 	if err != nil {
 		return domain.HistoryError(ld.Call, err)
 	}
@@ -163,20 +163,29 @@ func (ld *loader) loadArchivedReceipt(ref *domain.CodeRef, l *shard.Look) error 
 
 // archivedOrderRedemption reads a code's active archived redemption for an order. For an import, an imported
 // redemption matches even if it was rolled back.
-func archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, key coupon.Hash, source []byte, past bool, rec *shard.Record) (bool, error) {
-	trace := shard.ReceiptTrace(shard.KindRedeem, v.Slot, uint64(v.Ordinal), key)
-	rolledBack := map[uint64]bool{} // rolled back
-	history, err := node.CaughtUpHistory(g)
-	if err != nil {
-		return false, err
-	}
-	for {
-		b, err := history.Newest(nil, trace, v.IssueSeq, func(b []byte) bool {
+func (svc *Service) archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, sourceID string, past bool, rec *shard.Record) (bool, error) {
+	source := []byte(sourceID)
+	rolledBack := map[uint64]bool{}
+
+	// The shard has already judged the redemptions that are still in memory.
+	archived := max(g.Evicted(), g.History.Durable())
+
+	search := core.ArchiveSearch{
+		Trace:      shard.ReceiptTrace(shard.KindRedeem, v.Slot, uint64(v.Ordinal), svc.core.OrderKey(v.Project, sourceID)),
+		From:       v.IssueSeq,
+		Candidates: svc.domain.RedemptionCandidates(g, v.Project, source),
+		Match: func(b []byte) bool {
 			var record shard.Record
-			return shard.DecodeRecord(b, &record) == nil && record.ID.Slot == v.Slot && record.Ordinal == v.Ordinal &&
-				bytes.Equal(record.OrderNumber(), source) && !rolledBack[record.Seq]
-		})
-		if found, err := domain.DecodeArchived(b, err, rec); !found {
+			if shard.DecodeRecord(b, &record) != nil || record.Seq > archived || rolledBack[record.Seq] {
+				return false
+			}
+
+			return record.ID.Slot == v.Slot && record.Ordinal == v.Ordinal && bytes.Equal(record.OrderNumber(), source)
+		},
+	}
+
+	for {
+		if found, err := g.NewestArchived(&search, rec); !found {
 			return false, err
 		}
 		if past && rec.IsPast() {
