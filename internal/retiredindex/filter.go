@@ -3,6 +3,7 @@ package retiredindex
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/bits-and-blooms/bloom/v3"
 
@@ -81,4 +82,29 @@ func decodeFilter(b []byte) (*filter, error) {
 	}
 
 	return f, nil
+}
+
+const hashBytes = 4
+
+func appendHashes(dst []byte, entries []hashEntry) []byte {
+	for _, e := range entries {
+		dst = binary.LittleEndian.AppendUint32(dst, e.hash)
+	}
+
+	return dst
+}
+
+// addEncoded adds the result of appendHashes.
+func (f *filter) addEncoded(hashes []byte) error {
+	if len(hashes)%hashBytes != 0 {
+		return fmt.Errorf("hashes of %d bytes", len(hashes))
+	}
+
+	for key := range slices.Chunk(hashes, hashBytes) {
+		f.bloom.Add(key)
+	}
+
+	f.hashes += len(hashes) / hashBytes
+
+	return nil
 }

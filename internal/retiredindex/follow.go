@@ -1,6 +1,7 @@
 package retiredindex
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -60,8 +61,12 @@ func (x *Index) Run(ctx context.Context) {
 	}
 }
 
-// CatchUpAll is CatchUp for every chain. It continues after an error, and returns the first.
+// CatchUpAll is CatchUp for every chain. It continues after an error, and returns the first. It paces itself
+// until a reader needs a chain that is behind.
 func (x *Index) CatchUpAll(ctx context.Context) (first error) {
+	pace := newPacer()
+	x.isAwaited.Store(false)
+
 	for chain := range uint16(retired.Chains) {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -71,8 +76,12 @@ func (x *Index) CatchUpAll(ctx context.Context) (first error) {
 			continue
 		}
 
-		if err := x.CatchUp(chain); first == nil {
-			first = err
+		release := x.takeTurn()
+		first = cmp.Or(first, x.catchUp(chain))
+		release()
+
+		if !x.isAwaited.Load() {
+			pace.restIfDue()
 		}
 	}
 
@@ -96,12 +105,15 @@ func (x *Index) Behind() (slots int) {
 
 // CatchUp implements retired.Index.
 func (x *Index) CatchUp(chain uint16) error {
+	x.isAwaited.Store(true)
 	defer x.takeTurn()()
+
 	return x.catchUp(chain)
 }
 
 // TryCatchUp implements retired.Index.
 func (x *Index) TryCatchUp(chain uint16) error {
+	x.isAwaited.Store(true)
 	defer x.waiting.Add(-1)
 
 	if x.waiting.Add(1) > waitersMax {

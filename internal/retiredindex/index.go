@@ -51,6 +51,9 @@ type Index struct {
 	wake     chan struct{}
 	notified uint64 // LastRetirement at the last Notify; belongs to its caller
 
+	isAwaited atomic.Bool // a reader has needed a chain during this round of CatchUpAll
+	isClosing atomic.Bool // Pebble is waiting for its compaction, in order to close
+
 	damage atomic.Pointer[error] // the first since the store was opened
 
 	// mu is read-locked to use db. Changing the fields takes both mu and the turn.

@@ -143,6 +143,9 @@ func TestIndexFindsTheNewestStateThroughCrashes(t *testing.T) {
 		case 1:
 			fs = fs.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: 50, RNG: rng})
 			x = open(t, fs, j)
+		case 2:
+			must(t, x.Close())
+			x = open(t, fs, j)
 		}
 
 		must(t, x.CatchUpAll(t.Context()))
@@ -150,6 +153,34 @@ func TestIndexFindsTheNewestStateThroughCrashes(t *testing.T) {
 		for ordinal, want := range versions {
 			wantVersion(t, x, uint32(ordinal), want)
 		}
+	}
+}
+
+func TestFilterIncludesTheHashesThatWereAddedAfterItWasStored(t *testing.T) {
+	t.Parallel()
+
+	const stored, step = 1200, 10
+
+	fs, j := vfs.NewMem(), new(journal)
+	j.retire(0, stored, 1)
+
+	// The steps pass the share of unsaved hashes, and the capacity of the filter.
+	for end := uint32(stored); end < 2*stored; end += step {
+		x := open(t, fs, j)
+		must(t, x.CatchUpAll(t.Context()))
+
+		for ordinal := range end {
+			if !x.MayContain(slot, hashOf(ordinal), j.LastRetirement()) {
+				t.Fatalf("with %d codes, the filter rejects code %d", end, ordinal)
+			}
+		}
+
+		if got := x.chains[slot].filter.hashes; got != int(end) {
+			t.Fatalf("the filter counts %d hashes, want %d", got, end)
+		}
+
+		must(t, x.Close())
+		j.retire(end, end+step, 1)
 	}
 }
 

@@ -5,11 +5,13 @@ import "encoding/binary"
 // Keys begin with their chain, so that a pass over the slots writes them in order. Numbers are big-endian.
 //
 //	chain u16 | 'f'                        the slot's filter
+//	chain u16 | 'g'                        the hashes that were added to it since it was stored, each a u32
 //	chain u16 | 'h' | bucket u8 | seq u64  the hash entries that one commit has added to a bucket
 //	chain u16 | 'p' | page u32             a retired.List of 32 ordinals, or a retired.CreationPage
 //	chain u16 | 's'                        the retired.Link of the last indexed batch
 const (
 	kindFilter   = 'f'
+	kindUnsaved  = 'g'
 	kindHashes   = 'h'
 	kindPage     = 'p'
 	kindPosition = 's'

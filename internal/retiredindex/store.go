@@ -102,8 +102,18 @@ func (x *Index) loadFilter(slot uint16) (*filter, error) {
 	}
 
 	f, err := decodeFilter(encoded)
+	if err := errors.Join(err, closer.Close()); err != nil {
+		f.free()
+		return nil, err
+	}
 
-	return f, errors.Join(err, closer.Close())
+	unsaved, err := get(x.db, keyOf(slot, kindUnsaved))
+	if err := errors.Join(err, f.addEncoded(unsaved)); err != nil {
+		f.free()
+		return nil, err
+	}
+
+	return f, nil
 }
 
 func encodePosition(l retired.Link) []byte {
@@ -117,6 +127,9 @@ func (x *Index) unload() (err error) {
 	}
 
 	if x.db != nil {
+		x.isClosing.Store(true)
+		defer x.isClosing.Store(false)
+
 		err = x.db.Close()
 		x.db = nil
 	}
@@ -168,7 +181,7 @@ func (x *Index) openStore() (err error) {
 	}
 
 	options := &pebble.Options{
-		FS:                         durable.WriteBackFS(x.cfg.FS),
+		FS:                         pacedFS{durable.WriteBackFS(x.cfg.FS), &x.isClosing},
 		Logger:                     pebbleLog{&x.cfg},
 		FormatMajorVersion:         pebble.FormatNewest,
 		MemTableSize:               memTableBytes,

@@ -13,6 +13,10 @@ import (
 // commitBytes bounds the batches that a rebuild holds in memory and writes at once.
 const commitBytes = 1 << 20
 
+// A filter is stored again once 1/unsavedShare of its hashes are new. Storing it with every batch would make
+// the writes of a pass grow with all codes that were ever retired.
+const unsavedShare = 12
+
 // The methods in this file need the turn.
 
 func (x *Index) clearChain(number uint16) error {
@@ -175,6 +179,15 @@ func (x *Index) putFilter(write *pebble.Batch, slot uint16, hashes []hashEntry) 
 		c.mu.Lock()
 		c.filter.add(hashes)
 		c.mu.Unlock()
+
+		unsaved, err := get(x.db, keyOf(slot, kindUnsaved))
+		if err != nil {
+			return err
+		}
+
+		if len(unsaved)/hashBytes+len(hashes) <= c.filter.hashes/unsavedShare {
+			return write.Set(keyOf(slot, kindUnsaved), appendHashes(unsaved, hashes), nil)
+		}
 	default:
 		err := eachHash(x.db, slot, 0, buckets, func(e hashEntry) { hashes = append(hashes, e) })
 		if err != nil {
@@ -184,6 +197,10 @@ func (x *Index) putFilter(write *pebble.Batch, slot uint16, hashes []hashEntry) 
 		larger := newFilter(len(hashes))
 		larger.add(hashes)
 		c.publish(c.stored.Seq, larger)
+	}
+
+	if err := write.Delete(keyOf(slot, kindUnsaved), nil); err != nil {
+		return err
 	}
 
 	return write.Set(keyOf(slot, kindFilter), c.filter.encode(), nil)

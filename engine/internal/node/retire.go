@@ -16,7 +16,7 @@ import (
 const (
 	// retireDelay spares a campaign that is extended soon after its end the cost of reviving its codes.
 	retireDelay = 24 * time.Hour
-	// retireInterval separates regular passes, each of which may rewrite all filters of retired codes.
+	// retireInterval separates regular passes, each of which adds a sublevel to the index of retired codes.
 	retireInterval = 6 * time.Hour
 	// firstRetireWait keeps the first pass out of a node's start and an election's aftermath.
 	firstRetireWait = 10 * time.Minute
