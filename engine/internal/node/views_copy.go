@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/checkpoint"
 )
 
-// Backups and snapshot transfers carry a checkpoint of the views (docs/adr/0087). It only saves work, so
-// its failure fails nothing else: the receiver then builds the views from the journal.
+// Backups and snapshot transfers carry a checkpoint of the views (docs/adr/0087). It only saves work: if
+// it cannot be taken or installed, the receiver builds the views from the journal.
 
 const (
 	// ViewsDir holds the stores that are derived from the journal, in a data directory.
