@@ -83,6 +83,29 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		return d, err
 	}
 	d.Past = rec.IsPast()
+
+	err = svc.eventDetails(v, g, rec, &d)
+	if errors.Is(err, shard.ErrUndecided) {
+		return d, err
+	}
+
+	switch rec.Kind {
+	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
+		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
+	}
+	if err := errors.Join(err, moneyOfOrder(g, rec, &d)); err != nil {
+		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+	}
+	if rec.Flags&shard.RecordIsGift != 0 {
+		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
+		d.Debt, d.DebtChange = domain.RenderDebt(rec)
+	}
+
+	return d, nil
+}
+
+// eventDetails adds the fields that depend on the kind of record.
+func (svc *Service) eventDetails(v catalog.View, g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder:
 		d.RedemptionID, d.OrderID = svc.domain.PublicID(rec), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
@@ -91,14 +114,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		d.RollbackID, d.RedemptionID = svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), svc.domain.ReversedID(rec)
 		d.Amount = amountOfEvent(rec, rec.Discount)
 	case shard.KindCustomer:
-		customerID := rec.Customer
-		if rec.Flags&shard.RecordCreated != 0 {
-			customerID = rec.ID
-		}
-		d.CustomerID, d.SourceID = svc.domain.CustomerID(customerID), svc.render.SimpleCustomer(rec.Project, customerID).SourceID
-		for _, id := range shard.MergedInto(nil, rec) {
-			d.MergedIDs = append(d.MergedIDs, svc.domain.CustomerID(id))
-		}
+		svc.eventCustomer(rec, d)
 	case shard.KindSale:
 		d.OrderID, d.Amount = svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()), wire.Some(rec.Order)
 	case shard.KindHappening:
@@ -106,8 +122,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		d.Metadata = eventMetadata(g, *rec)
 	case shard.KindMessage:
 		if deed, ok := rec.Deed(); ok {
-			err = svc.actionEventData(rec, &deed, &d)
-			break
+			return svc.actionEventData(rec, &deed, d)
 		}
 		d.MessageID, d.Command = string(shard.DetailOf(rec.Details, shard.TagMessage)), string(shard.DetailOf(rec.Details, shard.TagCommand))
 		d.Error, d.OrderID = string(shard.DetailOf(rec.Details, shard.TagReason)), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
@@ -123,21 +138,21 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 			}
 		}
 	}
-	if errors.Is(err, shard.ErrUndecided) {
-		return d, err
+
+	return nil
+}
+
+// eventCustomer adds the customer that a record creates or updates, and those merged into them.
+func (svc *Service) eventCustomer(rec *shard.Record, d *wire.EventData) {
+	customerID := rec.Customer
+	if rec.Flags&shard.RecordCreated != 0 {
+		customerID = rec.ID
 	}
-	switch rec.Kind {
-	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
-		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
+
+	d.CustomerID, d.SourceID = svc.domain.CustomerID(customerID), svc.render.SimpleCustomer(rec.Project, customerID).SourceID
+	for _, id := range shard.MergedInto(nil, rec) {
+		d.MergedIDs = append(d.MergedIDs, svc.domain.CustomerID(id))
 	}
-	if err := errors.Join(err, moneyOfOrder(g, rec, &d)); err != nil {
-		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
-	}
-	if rec.Flags&shard.RecordIsGift != 0 {
-		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
-		d.Debt, d.DebtChange = domain.RenderDebt(rec)
-	}
-	return d, nil
 }
 
 // moneyOfOrder adds the order and its refund or amount due, for queue clients, which get no
