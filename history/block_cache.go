@@ -24,13 +24,13 @@ type blockCache struct {
 type cachedBlock struct {
 	*block
 	// owner is not a name, because a repair puts another file under the same one.
-	owner *compressedRecords
+	owner recordSection
 }
 
 func (b *block) memory() int { return cap(b.content) + cap(b.records)*int(unsafe.Sizeof([]byte(nil))) }
 
 // find returns the block with a record, or nil.
-func (c *blockCache) find(owner *compressedRecords, seq uint64) *block {
+func (c *blockCache) find(owner recordSection, seq uint64) *block {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
@@ -45,7 +45,7 @@ func (c *blockCache) find(owner *compressedRecords, seq uint64) *block {
 	return nil
 }
 
-func (c *blockCache) add(owner *compressedRecords, b *block) {
+func (c *blockCache) add(owner recordSection, b *block) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 

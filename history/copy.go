@@ -110,16 +110,22 @@ func openVerified(files *fileCache, name string) (*segment, error) {
 	if err := g.verifyRecords(); err != nil {
 		return nil, fmt.Errorf("segment %s: %w", name, err)
 	}
+	return g, g.verifyIndex()
+}
+
+// verifyIndex reads the pages and the filter.
+func (g *segment) verifyIndex() error {
 	for i := range g.index {
 		if err := g.index[i].visitAll(func(entry) {}); err != nil {
-			return nil, fmt.Errorf("segment %s: %w", name, err)
+			return fmt.Errorf("segment %s: %w", g.name, err)
 		}
 	}
-	return g, g.loadFilter()
+
+	return g.loadFilter()
 }
 
 func (g *segment) verifyRecords() error {
-	in, err := readSection(g.file, headerBytes, g.dataEnd, scanBufferBytes)
+	in, err := readSection(g.content, headerBytes, g.dataEnd, scanBufferBytes)
 	if err != nil {
 		return err
 	}

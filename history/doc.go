@@ -10,6 +10,9 @@
 //
 // A segment is plain or, with Config.Compress, compressed. A directory may hold both.
 //
+// A segment is local or remote. The directory has only the index of a remote one, and Config.Remote
+// reads its records (docs/adr/0088).
+//
 // # Invariants
 //
 //	H1 When Write returns, its records and all earlier ones are durable. Durable
@@ -23,6 +26,8 @@
 //	   an error, never "not found".
 //	H5 Filters, first keys and cached blocks are optimizations and never affect
 //	   results.
+//	H6 ErrNotFound is decided without a remote read. A remote record that cannot
+//	   be read is ErrUnavailable.
 //
 // # Costs
 //

@@ -18,6 +18,8 @@ type fileCache struct {
 	fs  vfs.FS
 	dir string
 
+	remote Remote
+
 	// These serve the compressed segments.
 	firstBlocks, blocks blockCache
 	decoders            decoderPool
@@ -46,25 +48,36 @@ type file struct {
 	// replaced is set before another file takes the name. Its indexes may differ from those that a
 	// reader of this one has cached.
 	replaced *atomic.Bool
+	// moved is set before the file is removed, once its segment has another.
+	moved *atomic.Bool
 }
 
 func (f file) ReadAt(b []byte, at int64) (int, error) {
-	o, err := f.files.acquire(f.name)
+	o, err := f.files.acquire(f)
 	if err != nil {
 		return 0, err
 	}
 	defer f.files.release(o)
+
 	if f.replaced.Load() {
 		return 0, damaged("the segment is being replaced")
 	}
+
 	return o.ReadAt(b, at)
 }
 
 // acquire pins a file for one read, blocking while all cached files are in use.
-func (f *fileCache) acquire(name string) (*openFile, error) {
+func (f *fileCache) acquire(wanted file) (*openFile, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
+	name := wanted.name
 	for {
+		// Under the lock, so that a file is not opened again between its eviction and its removal.
+		if wanted.moved.Load() {
+			return nil, errMoved
+		}
+
 		if i := slices.IndexFunc(f.open, func(o *openFile) bool { return o.name == name }); i >= 0 {
 			o := f.open[i]
 			f.open = append(slices.Delete(f.open, i, i+1), o) // most recently used

@@ -48,7 +48,9 @@ type staging struct {
 	names []string // final names, in order
 }
 
-func (s *staging) path(i int) string { return s.fs.PathJoin(s.dir, fmt.Sprint(i, stagedSuffix)) }
+func stagedName(i int) string { return fmt.Sprint(i, stagedSuffix) }
+
+func (s *staging) path(i int) string { return s.fs.PathJoin(s.dir, stagedName(i)) }
 
 // commit moves the damaged files aside and gives the rebuilt ones their names. A crash in between
 // leaves a gap, which is repaired again.

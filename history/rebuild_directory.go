@@ -2,6 +2,7 @@ package history
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -14,7 +15,8 @@ type Directory struct {
 	// Archived is the last record that exists only in the history, and Digest covers the journal up
 	// to it. The caller can write later records again.
 	Archived, Digest uint64
-	// Thorough verifies every byte, instead of only what Open reads.
+	// Thorough verifies every byte, instead of only what Open reads. A remote segment without an object
+	// then counts as missing.
 	Thorough bool
 }
 
@@ -108,12 +110,6 @@ func (d *Directory) faults() (all []fault, err error) {
 
 // inspect verifies a segment and returns it closed.
 func (d *Directory) inspect(name string) (g *segment, err error) {
-	if d.Thorough {
-		if _, err := verifyFile(d.FS, d.Dir, name); err != nil {
-			return nil, err
-		}
-	}
-
 	files := newFileCache(d.FS, d.Dir)
 	defer func() { err = errors.Join(err, files.close()) }()
 
@@ -121,5 +117,16 @@ func (d *Directory) inspect(name string) (g *segment, err error) {
 		return nil, err
 	}
 
-	return g, g.loadFilter()
+	switch {
+	case !d.Thorough:
+		return g, g.loadFilter()
+	case g.isLocal():
+		_, err := verifyFile(d.FS, d.Dir, name)
+
+		return g, err
+	case g.object != "":
+		return g, g.verifyIndex()
+	default:
+		return nil, fmt.Errorf("the records of segment %s: %w", name, fs.ErrNotExist)
+	}
 }

@@ -14,15 +14,15 @@ import (
 // RepairSegment replaces a damaged or missing segment of an open store, in its format. If its file is
 // intact, as after an operator has replaced it, it is only reopened. Reads and writes may run
 // concurrently, but not Close or other repairs. Reads of the segment itself fail while the files are
-// swapped.
+// swapped. A remote segment becomes local, and stays readable.
 func (r *Repairer) RepairSegment(s *Store, name string) error {
 	all := *s.segments.Load()
-	i := slices.IndexFunc(all, func(g *segment) bool { return g.name == name })
+	i := indexOf(all, name)
 	if i < 0 {
 		return fmt.Errorf("segment %s: %w", name, ErrNotFound)
 	}
 
-	if digest, err := verifyFile(s.cfg.FS, s.cfg.Dir, name); err == nil && digest == all[i].chain {
+	if digest, err := verifyFile(s.cfg.FS, s.cfg.Dir, name); err == nil && digest == all[i].chain && all[i].isLocal() {
 		return s.reopen(i, func() error { return nil })
 	}
 
@@ -34,6 +34,10 @@ func (r *Repairer) RepairSegment(s *Store, name string) error {
 	staged, err := r.stage(s.cfg.FS, s.cfg.Dir, missing)
 	if err != nil {
 		return err
+	}
+
+	if !all[i].isLocal() {
+		return s.move(all[i], stagedName(0), name)
 	}
 
 	return s.reopen(i, func() error { return staged.commit(name) })
@@ -62,7 +66,12 @@ func (s *Store) reopen(i int, swap func() error) error {
 }
 
 func verifyFile(fsys vfs.FS, dir, name string) (digest uint64, err error) {
-	f, err := fsys.Open(fsys.PathJoin(dir, name), vfs.SequentialReadsOption)
+	return verifyFileAs(fsys, fsys.PathJoin(dir, name), name)
+}
+
+// verifyFileAs verifies that the file at a path is the segment with a name.
+func verifyFileAs(fsys vfs.FS, path, name string) (digest uint64, err error) {
+	f, err := fsys.Open(path, vfs.SequentialReadsOption)
 	if err != nil {
 		return 0, err
 	}
@@ -87,7 +96,7 @@ func isDamage(err error) bool {
 // observe passes a read error on. If the segment caused it, it is ErrDamaged and is reported to
 // Config.OnDamage.
 func (s *Store) observe(g *segment, err error) error {
-	if err == nil || !isDamage(err) {
+	if err == nil || !isDamage(err) || errors.Is(err, errMoved) || errors.Is(err, ErrUnavailable) {
 		return err
 	}
 

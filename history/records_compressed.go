@@ -22,6 +22,8 @@ type compressedRecords struct {
 	first uint64
 	end   uint64 // offset
 
+	scanBytes int // the size of each read of a scan
+
 	// First blocks have their own cache, so that other reads do not evict the dictionaries.
 	firstBlocks, blocks *blockCache
 	decoders            *decoderPool
@@ -84,7 +86,7 @@ func (c *compressedRecords) from(seq uint64) (recordCursor, uint64, error) {
 		dictionary = firstBlock.dictionary()
 	}
 
-	cursor, err := c.seek(seq, dictionary, scanBufferBytes)
+	cursor, err := c.seek(seq, dictionary, c.scanBytes)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -17,6 +17,7 @@ type plainRecords struct {
 	index       table
 	first, last uint64
 	end         uint64 // offset
+	scanBytes   int    // the size of each read of a scan
 }
 
 func (p *plainRecords) bySequence(dst []byte, seq uint64, seqOf func([]byte) uint64) ([]byte, error) {
@@ -88,7 +89,7 @@ func (p *plainRecords) from(seq uint64) (recordCursor, uint64, error) {
 		return nil, 0, err
 	}
 
-	in, err := readSection(p.file, uint64(offset), p.end, scanBufferBytes)
+	in, err := readSection(p.file, uint64(offset), p.end, p.scanBytes)
 
 	return &frameCursor{in: in, seq: seq}, uint64(offset), err
 }

@@ -22,7 +22,7 @@ func (s *Store) removeUnpublished(last uint64) error {
 	}
 	for _, name := range names {
 		if first, _, _ := parseName(name); first > last {
-			if err := durable.Remove(s.cfg.FS, s.cfg.Dir, name); err != nil {
+			if err := durable.Remove(s.cfg.FS, s.cfg.Dir, storedName(s.cfg.FS, s.cfg.Dir, name)); err != nil {
 				return err
 			}
 		}
@@ -58,6 +58,10 @@ func checkPrefix(fsys vfs.FS, dir, short, long string) (err error) {
 	a, err := openVerified(files, short)
 	if err != nil {
 		return err
+	}
+
+	if storedName(fsys, dir, long) != long {
+		return nil // only Truncate copies the start of a remote segment
 	}
 
 	b, err := openVerified(files, long)

@@ -24,22 +24,26 @@ func firstAfter(all []*segment, stamp int64) int {
 
 // Scan reads the records in (after, upTo] sequentially. A record is valid until visit returns.
 func (s *Store) Scan(after, upTo uint64, visit func(record []byte) error) error {
-	all, done, err := s.beginRead()
-	if err != nil {
-		return err
+	advance := func(record []byte) error {
+		after++
+
+		return visit(record)
 	}
-	defer done()
-	for i := sort.Search(len(all), func(i int) bool { return all[i].last > after }); after < upTo; i++ {
-		if i == len(all) {
-			return ErrNotFound
+
+	return s.read(func(all []*segment) error {
+		for after < upTo {
+			g := segmentWith(all, after+1)
+			if g == nil {
+				return ErrNotFound
+			}
+
+			if err := g.scan(after+1, min(upTo, g.last), advance); err != nil {
+				return fmt.Errorf("segment %s: %w", g.name, s.observe(g, err))
+			}
 		}
-		g := all[i]
-		if err := g.scan(after+1, min(upTo, g.last), visit); err != nil {
-			return fmt.Errorf("segment %s: %w", g.name, s.observe(g, err))
-		}
-		after = g.last
-	}
-	return nil
+
+		return nil
+	})
 }
 
 func (g *segment) scan(first, last uint64, visit func(record []byte) error) error {

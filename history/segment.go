@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"strings"
 	"sync/atomic"
 
 	"github.com/bits-and-blooms/bloom/v3"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/crc32c"
 )
@@ -33,12 +35,30 @@ func parseName(name string) (first, last uint64, ok bool) {
 	return first, last, err == nil && n == 2 && segmentName(first, last) == name
 }
 
+// segmentOf returns the segment that a file holds, whole or as an index.
+func segmentOf(file string) (name string, ok bool) {
+	name = file
+	if base, isIndex := strings.CutSuffix(file, indexSuffix); isIndex {
+		name = base + segmentSuffix
+	}
+
+	_, _, ok = parseName(name)
+	if !ok {
+		return "", false
+	}
+
+	return name, true
+}
+
 // segment is an opened segment. All fields except filter are immutable.
 type segment struct {
 	footer
 	name        string
-	size        int64
-	file        file
+	size        int64       // with its records, wherever they are
+	content     io.ReaderAt // reads those bytes
+	file        file        // its own, or its index file
+	fileBytes   int64
+	object      string // holds a copy of a remote segment's file, or is empty
 	chainBefore uint64
 	index       [3]table
 	records     recordSection
@@ -46,78 +66,141 @@ type segment struct {
 	filter      *bloom.BloomFilter // nil: it is on disk only
 }
 
-// openSegment opens a file and verifies everything but records and pages, which are
-// verified when they are read.
-func openSegment(all *fileCache, name string) (_ *segment, err error) {
-	f := file{all, name, new(atomic.Bool)}
-	g := &segment{name: name, file: f}
+// isLocal reports whether the segment's records are in the directory.
+func (g *segment) isLocal() bool { return g.file.name == g.name }
+
+// openSegment opens a segment's file, or else its index file. It verifies everything but records and
+// pages, which are verified when they are read.
+func openSegment(all *fileCache, name string) (*segment, error) {
+	stored := storedName(all.fs, all.dir, name)
+
+	return openStored(all, name, stored, stored != name)
+}
+
+// storedName returns the name of a segment's index file if it has only that, and otherwise its own.
+func storedName(fsys vfs.FS, dir, name string) string {
+	if _, err := fsys.Stat(fsys.PathJoin(dir, name)); !errors.Is(err, fs.ErrNotExist) {
+		return name
+	}
+
+	if _, err := fsys.Stat(fsys.PathJoin(dir, indexName(name))); errors.Is(err, fs.ErrNotExist) {
+		return name
+	}
+
+	return indexName(name)
+}
+
+// openStored opens a segment from a file with any name.
+func openStored(all *fileCache, name, stored string, isIndex bool) (_ *segment, err error) {
+	g := &segment{name: name, file: file{all, stored, new(atomic.Bool), new(atomic.Bool)}}
 	defer func() {
 		if err != nil {
-			err = errors.Join(fmt.Errorf("segment %s: %w", name, err), all.evict(name))
+			err = errors.Join(fmt.Errorf("segment %s: %w", name, err), all.evict(stored))
 		}
 	}()
-	info, err := all.fs.Stat(all.fs.PathJoin(all.dir, name))
+
+	if err := g.openContent(isIndex); err != nil {
+		return nil, err
+	}
+
+	head, foot, err := readHeaderAndFooter(g.content, g.size)
 	if err != nil {
 		return nil, err
 	}
-	g.size = info.Size()
 
-	if err := g.readHeaderAndFooter(); err != nil {
-		return nil, err
+	g.footer, g.chainBefore = foot, head.chainBefore
+	if head.first != g.first || segmentName(g.first, g.last) != g.name || !g.valid(uint64(g.size)) {
+		return nil, damaged("inconsistent sections")
 	}
 
 	for i, p := range g.tables {
-		if g.index[i], err = openTable(f, g.format, p); err != nil {
+		if g.index[i], err = openTable(g.content, g.format, p); err != nil {
 			return nil, err
 		}
 	}
 
-	if g.format == compressed {
-		g.records = &compressedRecords{
-			file: f, index: g.index[bySeq], first: g.first, end: g.dataEnd,
-			firstBlocks: &all.firstBlocks, blocks: &all.blocks, decoders: &all.decoders,
-		}
-	} else {
-		g.records = &plainRecords{file: f, index: g.index[bySeq], first: g.first, last: g.last, end: g.dataEnd}
-	}
+	g.records = g.openRecords(isIndex)
 
 	return g, g.readGroups()
 }
 
-func (g *segment) readHeaderAndFooter() error {
-	if g.size < headerBytes+footerBytes {
-		return damaged("shorter than its header and footer")
-	}
+func (g *segment) openContent(isIndex bool) error {
+	all := g.file.files
 
-	b := make([]byte, headerBytes)
-	if err := readFull(g.file, b, 0); err != nil {
-		return err
-	}
-
-	head, err := decodeHeader(b)
+	info, err := all.fs.Stat(all.fs.PathJoin(all.dir, g.file.name))
 	if err != nil {
 		return err
 	}
-	g.chainBefore = head.chainBefore
 
-	b = make([]byte, head.format.footerBytes())
-	if err := readFull(g.file, b, g.size-int64(len(b))); err != nil {
-		return err
-	}
-	if g.footer, err = decodeFooter(b, head.format); err != nil {
-		return err
+	g.content, g.size, g.fileBytes = g.file, info.Size(), info.Size()
+	if !isIndex {
+		return nil
 	}
 
-	if head.first != g.first || segmentName(g.first, g.last) != g.name || !g.valid(uint64(g.size)) {
-		return damaged("inconsistent sections")
+	remote, size, err := openIndexFile(g.file, g.fileBytes)
+	if err != nil {
+		return err
 	}
+
+	g.content, g.size, g.object = remote, size, remote.object
 
 	return nil
 }
 
+func (g *segment) openRecords(isRemote bool) recordSection {
+	all, index := g.file.files, g.index[bySeq]
+
+	scanBytes := scanBufferBytes
+	if isRemote {
+		scanBytes = remoteScanBytes
+	}
+
+	hasObject := g.object != "" && all.remote.ReadObject != nil
+
+	switch {
+	case isRemote && !hasObject:
+		return &remoteRecords{
+			fetch: all.remote.Records, format: g.format, index: index, first: g.first, last: g.last,
+			blocks: &all.blocks, moved: g.file.moved,
+		}
+	case g.format == compressed:
+		return &compressedRecords{
+			file: g.content, index: index, first: g.first, end: g.dataEnd, scanBytes: scanBytes,
+			firstBlocks: &all.firstBlocks, blocks: &all.blocks, decoders: &all.decoders,
+		}
+	default:
+		return &plainRecords{file: g.content, index: index, first: g.first, last: g.last, end: g.dataEnd, scanBytes: scanBytes}
+	}
+}
+
+// readHeaderAndFooter reads the two ends of a file.
+func readHeaderAndFooter(f io.ReaderAt, size int64) (head header, foot footer, err error) {
+	if size < headerBytes+footerBytes {
+		return head, foot, damaged("shorter than its header and footer")
+	}
+
+	b := make([]byte, headerBytes)
+	if err := readFull(f, b, 0); err != nil {
+		return head, foot, err
+	}
+
+	if head, err = decodeHeader(b); err != nil {
+		return head, foot, err
+	}
+
+	b = make([]byte, head.format.footerBytes())
+	if err := readFull(f, b, size-int64(len(b))); err != nil {
+		return head, foot, err
+	}
+
+	foot, err = decodeFooter(b, head.format)
+
+	return head, foot, err
+}
+
 func (g *segment) readGroups() error {
 	b := make([]byte, groupsBytes)
-	if err := readFull(g.file, b, int64(g.groupsAt)); err != nil {
+	if err := readFull(g.content, b, int64(g.groupsAt)); err != nil {
 		return err
 	}
 	body := b[:Groups*4]
@@ -132,10 +215,16 @@ func (g *segment) readGroups() error {
 }
 
 func readFull(f io.ReaderAt, b []byte, at int64) error {
-	if n, err := f.ReadAt(b, at); n != len(b) {
-		return errors.Join(err, damaged("short read"))
+	n, err := f.ReadAt(b, at)
+	if n == len(b) {
+		return nil
 	}
-	return nil
+
+	if errors.Is(err, ErrUnavailable) || errors.Is(err, errMoved) {
+		return err
+	}
+
+	return errors.Join(err, damaged("short read"))
 }
 
 // readSection returns a buffered reader of the records between two offsets of a file.
@@ -157,7 +246,7 @@ func (g *segment) loadFilter() error {
 		return nil
 	}
 	b := make([]byte, g.filterBytes()+4)
-	if err := readFull(g.file, b, int64(g.filterAt)); err != nil {
+	if err := readFull(g.content, b, int64(g.filterAt)); err != nil {
 		return err
 	}
 	body := b[:len(b)-4]

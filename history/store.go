@@ -3,9 +3,9 @@ package history
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"sort"
+	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -31,6 +31,8 @@ type Config struct {
 	// Compress, if set, reports whether the next segment is compressed. Every Store reads both formats,
 	// but v1.6.0 and earlier cannot open a directory with a compressed segment.
 	Compress func() bool
+	// Remote reads the records of remote segments.
+	Remote Remote
 }
 
 // DefaultFilterBytes is enough for 500 million traces.
@@ -61,6 +63,7 @@ func Open(cfg Config) (*Store, error) {
 		cfg.FilterBytes = DefaultFilterBytes
 	}
 	s := &Store{cfg: cfg, files: newFileCache(cfg.FS, cfg.Dir)}
+	s.files.remote = cfg.Remote
 	s.segments.Store(new([]*segment))
 	s.summaries.Store(new([]summary))
 	if err := s.load(); err != nil {
@@ -77,7 +80,7 @@ func (s *Store) load() error {
 	if err != nil {
 		return err
 	}
-	if err := s.cfg.FS.Remove(s.cfg.FS.PathJoin(s.cfg.Dir, unfinishedName)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := s.removeLeftovers(); err != nil {
 		return err
 	}
 	if names, err = dropPrefixes(s.cfg.FS, s.cfg.Dir, names); err != nil {
@@ -98,17 +101,52 @@ func (s *Store) load() error {
 	return s.publish(all)
 }
 
-// segmentNames lists the segments of a directory in order.
-func segmentNames(fsys vfs.FS, dir string) ([]string, error) {
-	names, err := fsys.List(dir)
+// segmentNames lists the segments of a directory in order, whether they are local or remote.
+func segmentNames(fsys vfs.FS, dir string) (names []string, err error) {
+	files, err := fsys.List(dir)
 	if err != nil {
 		return nil, err
 	}
+
+	for _, file := range files {
+		if name, ok := segmentOf(file); ok {
+			names = append(names, name)
+		}
+	}
+
 	slices.Sort(names)
-	return slices.DeleteFunc(names, func(name string) bool {
-		_, _, ok := parseName(name)
-		return !ok
-	}), nil
+
+	return slices.Compact(names), nil
+}
+
+// segmentWith returns the segment that has a record, or nil.
+func segmentWith(all []*segment, seq uint64) *segment {
+	i := sort.Search(len(all), func(i int) bool { return all[i].last >= seq })
+	if i == len(all) || seq < all[i].first {
+		return nil
+	}
+
+	return all[i]
+}
+
+// indexOf returns the position of a segment, or -1.
+func indexOf(all []*segment, name string) int {
+	i, found := slices.BinarySearchFunc(all, name, func(g *segment, name string) int { return strings.Compare(g.name, name) })
+	if !found {
+		return -1
+	}
+
+	return i
+}
+
+// segmentNamed returns nil if there is no such segment.
+func (s *Store) segmentNamed(name string) *segment {
+	all := *s.segments.Load()
+	if i := indexOf(all, name); i >= 0 {
+		return all[i]
+	}
+
+	return nil
 }
 
 // checkContiguous checks that the last segment continues the one before it.
@@ -134,7 +172,7 @@ func (s *Store) add(g *segment) error {
 		err = s.publish(all)
 	}
 	if err != nil {
-		return errors.Join(err, s.files.evict(g.name))
+		return errors.Join(err, s.files.evict(g.file.name))
 	}
 	return nil
 }
@@ -179,64 +217,91 @@ func (s *Store) end() (seq, chain uint64) {
 
 // Record appends the record with a sequence to dst.
 func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
-	all, done, err := s.beginRead()
+	return s.find(dst, func(all []*segment) ([]byte, error) {
+		g := segmentWith(all, seq)
+		if g == nil {
+			return nil, ErrNotFound
+		}
+
+		out, err := g.records.bySequence(dst, seq, s.cfg.Seq)
+		if err != nil {
+			return nil, s.observe(g, fmt.Errorf("segment %s: %w", g.name, err))
+		}
+
+		return out, nil
+	})
+}
+
+// ByID appends the record with the given group and number to dst.
+func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
+	return s.find(dst, func(all []*segment) ([]byte, error) {
+		if group >= Groups {
+			return nil, ErrNotFound
+		}
+
+		i := sort.Search(len(all), func(i int) bool { return all[i].groups[group] >= number })
+		if i == len(all) {
+			return nil, ErrNotFound
+		}
+
+		return s.lookup(all[i], dst, byID, idKey(group, number), nil)
+	})
+}
+
+// Newest appends the newest record with the trace that satisfies match. It skips segments that end
+// before from. match may see a record twice.
+func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte) bool) ([]byte, error) {
+	return s.find(dst, func(all []*segment) ([]byte, error) {
+		summaries := *s.summaries.Load()
+
+		for i := candidate(summaries, len(all)-1, trace); i >= 0; i = candidate(summaries, i-1, trace) {
+			g := all[i]
+			if g.last < from {
+				break
+			}
+
+			s.probes.Add(1)
+			if !g.mayContain(trace) {
+				continue
+			}
+
+			if out, err := s.lookup(g, dst, byTrace, trace, match); !errors.Is(err, ErrNotFound) {
+				return out, err
+			}
+		}
+
+		return nil, ErrNotFound
+	})
+}
+
+// find is read for a function that appends a record to dst. It returns dst after an error.
+func (s *Store) find(dst []byte, appendRecord func(all []*segment) ([]byte, error)) (out []byte, err error) {
+	err = s.read(func(all []*segment) (err error) {
+		out, err = appendRecord(all)
+
+		return err
+	})
 	if err != nil {
 		return dst, err
-	}
-	defer done()
-	i := sort.Search(len(all), func(i int) bool { return all[i].last >= seq })
-	if i == len(all) || seq < all[i].first {
-		return dst, ErrNotFound
-	}
-
-	g := all[i]
-	out, err := g.records.bySequence(dst, seq, s.cfg.Seq)
-	if err != nil {
-		return dst, s.observe(g, fmt.Errorf("segment %s: %w", g.name, err))
 	}
 
 	return out, nil
 }
 
-// ByID appends the record with the given group and number to dst.
-func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
-	all, done, err := s.beginRead()
-	if err != nil {
-		return dst, err
-	}
-	defer done()
-	if group >= Groups {
-		return dst, ErrNotFound
-	}
-	i := sort.Search(len(all), func(i int) bool { return all[i].groups[group] >= number })
-	if i == len(all) {
-		return dst, ErrNotFound
-	}
-	return s.lookup(all[i], dst, byID, idKey(group, number), nil)
-}
+// read calls f with the segments, and again if one of them moves meanwhile.
+func (s *Store) read(f func(all []*segment) error) error {
+	s.open.RLock()
+	defer s.open.RUnlock()
 
-// Newest appends the newest record with the trace that satisfies match. It skips segments that end
-// before from.
-func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte) bool) ([]byte, error) {
-	all, done, err := s.beginRead()
-	if err != nil {
-		return dst, err
+	if s.closed {
+		return ErrClosed
 	}
-	defer done()
-	summaries := *s.summaries.Load()
-	for i := candidate(summaries, len(all)-1, trace); i >= 0; i = candidate(summaries, i-1, trace) {
-		g := all[i]
-		if g.last < from {
-			break
-		}
-		s.probes.Add(1)
-		if g.mayContain(trace) {
-			if out, err := s.lookup(g, dst, byTrace, trace, match); !errors.Is(err, ErrNotFound) {
-				return out, err
-			}
+
+	for {
+		if err := f(*s.segments.Load()); !errors.Is(err, errMoved) {
+			return err
 		}
 	}
-	return dst, ErrNotFound
 }
 
 // Stats describes the size of a Store.
@@ -246,6 +311,9 @@ type Stats struct {
 	Bytes    int64  // on disk
 	Memory   int64  // of first keys and filters
 	Probes   uint64 // segments that Newest has checked since Open
+
+	// RemoteBytes is the size of the records of remote segments, which Bytes does not include.
+	RemoteBytes int64
 }
 
 // Stats returns the sizes as of the last Write.
@@ -254,7 +322,8 @@ func (s *Store) Stats() (st Stats) {
 	for _, g := range *s.segments.Load() {
 		st.Segments++
 		st.Records += g.last - g.first + 1
-		st.Bytes += g.size
+		st.Bytes += g.fileBytes
+		st.RemoteBytes += g.remoteBytes()
 		st.Memory += g.memory()
 	}
 	for _, m := range *s.summaries.Load() {

@@ -47,7 +47,7 @@ func (s *Store) truncateNewest(last uint64, index Indexer) error {
 		kept = append(kept, prefix)
 	}
 
-	if err := s.files.evict(newest.name); err != nil {
+	if err := s.files.evict(newest.file.name); err != nil {
 		return err
 	}
 	if err := setAside(s.cfg.FS, s.cfg.Dir, newest.name, discardedSuffix); err != nil {
@@ -108,7 +108,7 @@ func groupsAfter(all []*segment) []uint32 {
 
 // setAside durably renames a segment, if it exists, so that the history ignores it.
 func setAside(fsys vfs.FS, dir, name, suffix string) error {
-	path := fsys.PathJoin(dir, name)
+	path := fsys.PathJoin(dir, storedName(fsys, dir, name))
 
 	target := path + suffix
 	for version := 2; version <= keptVersionsMax; version++ {
