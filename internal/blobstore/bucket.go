@@ -34,7 +34,7 @@ const (
 	amazon = "https://s3.amazonaws.com"
 )
 
-func openBucket(address string, o Options) (Store, error) {
+func openBucket(address string, o Options) (*bucket, error) {
 	name, prefix, err := bucketOf(address)
 	if err != nil {
 		return nil, fmt.Errorf("%q: %w", address, err)

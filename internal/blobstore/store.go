@@ -58,7 +58,11 @@ func IsBucket(address string) bool { return strings.HasPrefix(address, scheme) }
 // on first use.
 func Open(fsys vfs.FS, address string, o Options) (Store, error) {
 	if IsBucket(address) {
-		return openBucket(address, o)
+		b, err := openBucket(address, o)
+		if err != nil {
+			return nil, err
+		}
+		return b, nil
 	}
 	if name, _, ok := strings.Cut(address, "://"); ok {
 		return nil, fmt.Errorf("%q: %s is not a supported backup destination; use a directory or s3://BUCKET/PREFIX", address, name)

@@ -104,8 +104,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	case q.Has("uploadId"):
 		s.upload(w, r.Method, name, q.Get("uploadId"), q.Get("partNumber"), body)
 	case r.Method == http.MethodPut:
-		s.objects[name] = object{body, time.Now()}
-		w.Header().Set("ETag", etag(body))
+		s.put(w, r, name, body)
 	case r.Method == http.MethodDelete:
 		delete(s.objects, name)
 		w.WriteHeader(http.StatusNoContent)
@@ -118,6 +117,17 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("ETag", etag(o.body))
 		http.ServeContent(w, r, "", o.at, strings.NewReader(string(o.body)))
 	}
+}
+
+func (s *Server) put(w http.ResponseWriter, r *http.Request, name string, body []byte) {
+	if _, exists := s.objects[name]; exists && r.Header.Get("If-None-Match") == "*" {
+		writeError(w, http.StatusPreconditionFailed, "PreconditionFailed")
+
+		return
+	}
+
+	s.objects[name] = object{body, time.Now()}
+	w.Header().Set("ETag", etag(body))
 }
 
 func (s *Server) upload(w http.ResponseWriter, method, name, id, part string, body []byte) {
