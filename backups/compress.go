@@ -19,15 +19,27 @@ func newEncoder(w io.Writer) (*zstd.Encoder, error) {
 		zstd.WithWindowSize(windowBytes), zstd.WithLowerEncoderMem(true), zstd.WithEncoderCRC(true))
 }
 
+// writeFrame compresses the output of write.
+func writeFrame(w io.Writer, write func(io.Writer) error) error {
+	z, err := newEncoder(w)
+	if err != nil {
+		return err
+	}
+
+	return errors.Join(write(z), z.Close())
+}
+
 // putCompressed compresses and uploads write's output, buffering a few MB at most.
 func putCompressed(ctx context.Context, store blobstore.Store, name string, write func(w io.Writer) error) error {
+	return putStream(ctx, store, name, func(w io.Writer) error { return writeFrame(w, write) })
+}
+
+// putStream uploads the output of write.
+func putStream(ctx context.Context, store blobstore.Store, name string, write func(w io.Writer) error) error {
 	r, w := io.Pipe()
 	done := make(chan error, 1)
 	go func() {
-		z, err := newEncoder(w)
-		if err == nil {
-			err = errors.Join(write(z), z.Close())
-		}
+		err := write(w)
 		w.CloseWithError(err) // an error aborts the upload
 		done <- err
 	}()

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
@@ -46,14 +47,14 @@ func (k *Keeper) changed(stored []Folder) (changed []Folder) {
 }
 
 // putFolder uploads a folder's new files, skipping those that a finished job has deleted. It also
-// skips damaged archive segments and sets archiveErr, so that the log is still uploaded.
+// skips unreadable archive segments and sets archiveErr, so that the log is still uploaded.
 func (k *Keeper) putFolder(ctx context.Context, f Folder) (Folder, error) {
 	stored := Folder{Name: f.Name}
 	for _, file := range f.Files {
 		name := filesFolder + file.Object + suffix
 		if !k.objects[name] {
 			err := k.putFile(ctx, name, &file)
-			if isArchive(f.Name) && isBroken(err) {
+			if isArchive(f.Name) && (isBroken(err) || errors.Is(err, history.ErrUnavailable)) {
 				k.archiveErr = fmt.Errorf("the archive cannot be backed up: %w", err)
 				continue
 			}
@@ -75,9 +76,12 @@ func (k *Keeper) putFile(ctx context.Context, name string, file *File) error {
 	if err != nil {
 		return err
 	}
-	err = putCompressed(ctx, k.cfg.Store, name, func(w io.Writer) error {
-		_, err := io.Copy(w, struct{ io.Reader }{f})
-		return err
+	err = putStream(ctx, k.cfg.Store, name, func(w io.Writer) error {
+		if file.IndexAt > 0 {
+			return writeSegmentFrames(w, f, file.IndexAt)
+		}
+
+		return writeFrame(w, copyFrom(f))
 	})
 	if err = errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("%s: %w", file.Name, err)

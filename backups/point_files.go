@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"strings"
 	"sync"
 
 	"github.com/scrip-engine/scrip/internal/blobstore"
@@ -55,16 +56,65 @@ const parallelFiles = 4
 // the snapshots need. A damaged segment is a BrokenError, after which you can try Without. The second
 // argument is ignored, since segments are selected by sequence and not by age.
 func (p *Point) Files(ctx context.Context, _ int64, visit func(folder, name string, r io.Reader) error) error {
-	return p.visitFiles(ctx, 1, visit)
+	return p.visitFiles(ctx, 1, p.wholeFiles(visit))
 }
 
 // FilesInParallel is like Files, but calls visit concurrently. It returns the first error once all calls
 // have ended.
 func (p *Point) FilesInParallel(ctx context.Context, visit func(folder, name string, r io.Reader) error) error {
-	return p.visitFiles(ctx, parallelFiles, visit)
+	return p.visitFiles(ctx, parallelFiles, p.wholeFiles(visit))
 }
 
-func (p *Point) visitFiles(ctx context.Context, atOnce int, visit func(folder, name string, r io.Reader) error) error {
+// FilesOrIndexes is like FilesInParallel, but passes only the index of an archive segment to indexVisit,
+// as for history.Directory.AddIndex. It still visits the whole of a group's newest segment, and of those
+// whose index cannot be read separately. If the newest is not compressed, it visits all, since the
+// releases that write such segments cannot read index files.
+func (p *Point) FilesOrIndexes(ctx context.Context, visit, indexVisit func(folder, name string, r io.Reader) error) error {
+	return p.visitFiles(ctx, parallelFiles, func(ctx context.Context, folder string, file File) error {
+		if !p.mayStayRemote(folder, file) {
+			return p.restoreFile(ctx, folder, file, visit)
+		}
+
+		err := visitIndex(ctx, p.store, file.objectName(), func(r io.Reader) error { return indexVisit(folder, file.Name, r) })
+		if errors.Is(err, errNoIndexFrame) {
+			return p.restoreFile(ctx, folder, file, visit)
+		}
+
+		return brokenOr(file.objectName(), err)
+	})
+}
+
+func (p *Point) mayStayRemote(folder string, file File) bool {
+	files := p.folders[folder]
+	newest := files[len(files)-1]
+
+	return isArchive(folder) && file.Name != newest.Name && strings.HasPrefix(newest.Object, folder+compressedFolder)
+}
+
+// OmittableBytes returns the size of the segments of which FilesOrIndexes may visit only the index. It is
+// an estimate until Restore has selected them.
+func (p *Point) OmittableBytes() (total int64) {
+	for folder, files := range p.folders {
+		for _, file := range files {
+			if p.mayStayRemote(folder, file) {
+				total += file.Bytes
+			}
+		}
+	}
+
+	return total
+}
+
+// fileRestorer restores one auxiliary file.
+type fileRestorer func(ctx context.Context, folder string, file File) error
+
+func (p *Point) wholeFiles(visit func(folder, name string, r io.Reader) error) fileRestorer {
+	return func(ctx context.Context, folder string, file File) error {
+		return p.restoreFile(ctx, folder, file, visit)
+	}
+}
+
+func (p *Point) visitFiles(ctx context.Context, atOnce int, restore fileRestorer) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 
@@ -83,7 +133,7 @@ func (p *Point) visitFiles(ctx context.Context, atOnce int, visit func(folder, n
 			downloads.Go(func() {
 				defer func() { <-slots }()
 
-				if err := p.restoreFile(ctx, folder, file, visit); err != nil {
+				if err := restore(ctx, folder, file); err != nil {
 					fail(err)
 				}
 			})

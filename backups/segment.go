@@ -56,6 +56,8 @@ type File struct {
 	Stamp int64 `json:"stamp,omitempty"`
 
 	Open func() (io.ReadCloser, error) `json:"-"`
+	// IndexAt is history.Info.IndexAt for an archive segment, or else 0.
+	IndexAt int64 `json:"-"`
 }
 
 // segment is a part of the log, stored as a header length, a JSON header and little-endian entries:
