@@ -156,6 +156,10 @@ test-medusa: build ## test a Medusa shop against a real server
 test-chart: ## lint the Helm chart, and install it on a real Kubernetes API server; needs Linux and root
 	@scripts/test-chart.sh
 
+.PHONY: test-s3
+test-s3: build system-deps ## test the archive location and restores against SeaweedFS; needs Linux and root
+	@scripts/test-s3.sh
+
 .PHONY: test-system
 test-system: test-host test-browser ## run test-host and test-browser
 

@@ -3110,7 +3110,7 @@ type Bucket = node.Bucket
 // ClockStatus reports the health of the node's clock.
 type ClockStatus = node.ClockStatus
 
-// Cluster configures clustering. Every node has all data and accepts any request.
+// Cluster configures clustering. Every node has all live data and accepts any request.
 type Cluster = node.Cluster
 
 // ClusterBudget sets every node's memory budget to Bytes.
@@ -3205,6 +3205,15 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error)
 
 // WaitingNode is a node whose join request was rejected.
 type WaitingNode = node.WaitingNode
+
+// ArchiveCacheDefault is the size of the local archive of a node with an archive location.
+const ArchiveCacheDefault = node.ArchiveCacheDefault
+
+// ArchiveConfig bounds the disk space of a node's archive. The zero value keeps all of it on that disk.
+type ArchiveConfig = node.ArchiveConfig
+
+// ArchiveStatus describes where a node reads its archive. The four sizes add up to that of the archive.
+type ArchiveStatus = node.ArchiveStatus
 
 // RepairArchive verifies the archive in cfg.Dir, whose server must be stopped, and rebuilds damaged
 // and missing segments from the backup at cfg.From. No write is lost, and damaged files are kept. It

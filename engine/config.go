@@ -62,6 +62,8 @@ type Config struct {
 
 	// Backup configures continuous backup, which lags by a few seconds.
 	Backup BackupConfig
+	// Archive bounds the disk space of the archive.
+	Archive ArchiveConfig
 
 	// PublicURL is the API's base URL for browsers, used in image links.
 	PublicURL string
@@ -170,7 +172,8 @@ func (c *Config) withDefaults() error {
 	n.MemoryBudgetBytes, n.DiskLowBytes = c.MemoryBudgetBytes, c.DiskLowBytes
 	n.PurgeInterval = c.PurgeInterval
 	n.EndRecovery, n.Reconcile, n.AcceptDataLoss = c.EndRecovery, c.Reconcile, c.AcceptDataLoss
-	return errors.Join(errs...)
+	n.Archive = c.Archive
+	return errors.Join(append(errs, c.Archive.Validate(c.Dir, c.Backup, c.Cluster))...)
 }
 
 // ShopperSentences returns the English decline messages shown to shoppers, for translation in

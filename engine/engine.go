@@ -85,7 +85,7 @@ func Open(cfg Config) (_ *Engine, err error) {
 			return nil, fmt.Errorf("register metrics: %w", err)
 		}
 	}
-	if err := e.node.OpenBackup(); err != nil {
+	if err := errors.Join(e.node.OpenBackup(), e.node.OpenArchiveLocation()); err != nil {
 		return nil, err
 	}
 	if err := e.node.MayBegin(e.core.Running); err != nil {

@@ -119,6 +119,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	for _, g := range c.e.core.Shards {
 		c.shard(gauge, g)
 	}
+	c.history.collectRemote(gauge, c.e.node.ArchiveStatus())
 	free := math.NaN() // so that unknown does not alert as full
 	if c.e.node.Disk.Known.Load() {
 		free = float64(c.e.node.Disk.Free.Load())

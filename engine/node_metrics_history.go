@@ -7,7 +7,11 @@ import (
 )
 
 // historyDescs are the sizes of a shard's journal in memory and in the history.
-type historyDescs struct{ archived, early, permanent, journal, segments, records, disk, memory *prometheus.Desc }
+type historyDescs struct {
+	archived, early, permanent, journal, segments, records, disk, memory *prometheus.Desc
+
+	remote, missing, failing *prometheus.Desc
+}
 
 func describeHistory(desc func(subsystem, name, help string, labels ...string) *prometheus.Desc) historyDescs {
 	return historyDescs{
@@ -19,11 +23,15 @@ func describeHistory(desc func(subsystem, name, help string, labels ...string) *
 		records:   desc("history", "records", "Records in the history.", "shard"),
 		disk:      desc("history", "bytes", "Bytes of the history on disk.", "shard"),
 		memory:    desc("history", "memory_bytes", "Bytes of memory for the filters and indexes of the history.", "shard"),
+
+		remote:  desc("history", "remote_bytes", "Bytes of the history that are not on this node's disk.", "shard"),
+		missing: desc("history", "missing_bytes", "Bytes of the history that this node still has to copy from a peer or a backup."),
+		failing: desc("history", "remote_failing", "1 while reads, copies or uploads of remote history segments are failing on this node."),
 	}
 }
 
 func (d *historyDescs) describe(ch chan<- *prometheus.Desc) {
-	for _, desc := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory} {
+	for _, desc := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory, d.remote, d.missing, d.failing} {
 		ch <- desc
 	}
 }
@@ -41,4 +49,15 @@ func (d *historyDescs) collect(gauge gaugeFunc, g *core.ShardGroup, shard string
 	gauge(d.records, float64(s.Records), shard)
 	gauge(d.disk, float64(s.Bytes), shard)
 	gauge(d.memory, float64(s.Memory), shard)
+	gauge(d.remote, float64(s.RemoteBytes), shard)
+}
+
+func (d *historyDescs) collectRemote(gauge gaugeFunc, status ArchiveStatus) {
+	failing := 0.0
+	if status.Error != "" {
+		failing = 1
+	}
+
+	gauge(d.missing, float64(status.MissingBytes))
+	gauge(d.failing, failing)
 }

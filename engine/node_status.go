@@ -23,7 +23,7 @@ func (e *Engine) Status() Status {
 		Campaigns: e.countCampaigns(v), Recovery: e.node.Recovery, ReservedCodes: e.reservedCodes(v),
 	}
 	out.Refuses = e.RefusesChanges()
-	out.ArchiveDamage = e.node.ArchiveDamage()
+	out.Archive, out.ArchiveDamage = e.node.ArchiveStatus(), e.node.ArchiveDamage()
 	if backup, runs := e.node.BackupState.Status(); runs {
 		out.Backup = &backup
 		warnings := e.node.BackupState.Warnings()
@@ -109,6 +109,8 @@ type Status struct {
 	ReservedCodes []string      `json:"reserved_codes,omitempty"`
 	Groups        []GroupStatus `json:"groups"`
 	Shards        []ShardStatus `json:"shards"`
+	// Archive describes how much of the archive is on this node.
+	Archive ArchiveStatus `json:"archive"`
 }
 
 // GroupStatus is one replicated group.

@@ -82,6 +82,14 @@ groups:
           summary: An archive segment is damaged and could not be repaired
           action: Start a node with an intact copy, or run scrip archive repair
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivedamaged
+      - alert: ScripArchiveUnreachable
+        expr: scrip_history_remote_failing > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: Old archive segments cannot be read, copied or uploaded
+          action: Restore access to the archive location, the backup or a peer
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchiveunreachable
       - alert: ScripArchivingFails
         expr: increase(scrip_engine_seal_failures_total[5m]) > 0
         for: 10m

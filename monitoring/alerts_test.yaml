@@ -596,6 +596,19 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchivedamaged
   - interval: 1m
     input_series:
+      - {series: 'scrip_history_remote_failing{instance="a"}', values: '0x2 1x30'}
+      - {series: 'scrip_history_remote_failing{instance="transient"}', values: '0x16 1x2 0x10'}
+    alert_rule_test:
+      - alertname: ScripArchiveUnreachable
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page}
+            exp_annotations:
+              summary: Old archive segments cannot be read, copied or uploaded
+              action: Restore access to the archive location, the backup or a peer
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchiveunreachable
+  - interval: 1m
+    input_series:
       - {series: 'scrip_engine_seal_failures_total{instance="a"}', values: '0+6x30'}
       - {series: 'scrip_engine_seal_failures_total{instance="transient"}', values: '0x17 1x10'}
     alert_rule_test:

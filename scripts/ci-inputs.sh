@@ -30,7 +30,7 @@ test-connectors) inputs '^connectors/' "$not_server" ;;
 test-medusa) inputs '^connectors/(medusa|node|testing)/' "$not_server" ;;
 test-measure) inputs '^bench/|^docs/images/throughput\.svg$' "$not_program" ;;
 test-chart) inputs '^packaging/|^monitoring/alerts\.yaml$' ;;
-nemesis-short) inputs '^test/' "$not_program" ;;
+nemesis-short | test-s3) inputs '^test/' "$not_program" ;;
 sim) inputs '^engine/test/' "$not_program" ;;
 bench-check) inputs '\.go$|/testdata/' "$not_program" ;;
 *) cat ;;

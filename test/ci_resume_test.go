@@ -67,7 +67,7 @@ func TestReleaseGateResumesByInputs(t *testing.T) {
 		setup    = "test-binaries ci-deps previous-release race-packages "
 		anyFile  = setup + "compat check mutants test-norace test-race "
 		goFile   = anyFile + "bench-check "
-		server   = goFile + "test-host test-browser test-medusa test-connectors test-measure sim nemesis-short "
+		server   = goFile + "test-host test-browser test-medusa test-connectors test-measure test-s3 sim nemesis-short "
 		complete = server + "test-chart"
 	)
 

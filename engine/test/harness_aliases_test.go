@@ -40,6 +40,7 @@ type (
 	RefusalQuery      = engine.RefusalQuery
 	Repeat            = engine.Repeat
 	ReportQuery       = engine.ReportQuery
+	ArchiveConfig     = engine.ArchiveConfig
 	RestoreConfig     = engine.RestoreConfig
 	Shopper           = engine.Shopper
 	Visitor           = engine.Visitor

@@ -31,15 +31,7 @@ func (w *world) segmentPath(index int) string {
 func (w *world) flipSegmentBit(index int, at int64) {
 	w.t.Helper()
 
-	f, err := w.fs.OpenReadWrite(w.segmentPath(index), vfs.WriteCategoryUnspecified)
-	w.ok(err)
-
-	var b [1]byte
-	_, err = f.ReadAt(b[:], at)
-	w.ok(err)
-
-	_, err = f.WriteAt([]byte{b[0] ^ 1}, at)
-	w.ok(errors.Join(err, f.Close()))
+	w.ok(flipBit(w.fs, w.segmentPath(index), at))
 }
 
 func (w *world) verifyArchiveFiles() error {

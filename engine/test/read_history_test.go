@@ -45,7 +45,11 @@ type past struct {
 	codes                  []string
 	// strange: restored from a backup, and so with cursors of its own.
 	strange bool
+	// onError, if set, receives the errors of answers, which otherwise end the test.
+	onError func(what string, err error)
 }
+
+var asOf = regexp.MustCompile(`"as_of":"[^"]*"`)
 
 var cursors = regexp.MustCompile(`"(next_)?cursor":"[^"]*"`)
 
@@ -131,12 +135,16 @@ func (p *past) answers() string {
 	ctx := context.Background()
 	say := func(what string, v any, err error) {
 		p.t.Helper()
+		if err != nil && p.onError != nil {
+			p.onError(what, err)
+			return
+		}
 		if err != nil {
 			p.t.Fatalf("%s: %v", what, err)
 		}
 		text, err := json.Marshal(v)
 		p.ok(err)
-		fmt.Fprintf(&b, "%s %s\n", what, text)
+		fmt.Fprintf(&b, "%s %s\n", what, asOf.ReplaceAll(text, nil))
 	}
 	for _, id := range append(append([]string(nil), p.redemptions...), p.rollbacks...) {
 		r, err := p.orders.Redemption(ctx, p.c, id)
@@ -145,10 +153,8 @@ func (p *past) answers() string {
 	for _, code := range p.codes {
 		page := Page{Limit: 100, Number: 1}
 		reds, err := p.reports.VoucherRedemptions(ctx, p.c, code, page)
-		reds.AsOf = 0
 		say(code+" redemptions", reds, err)
 		line, err := p.reports.Timeline(ctx, p.c, code, page)
-		line.AsOf = 0
 		say(code+" timeline", line, err)
 		v, err := p.vouchers.Voucher(ctx, p.c, code)
 		say(code, v, err)
@@ -156,10 +162,8 @@ func (p *past) answers() string {
 		say(code+" explained", ex, err)
 	}
 	ledger, err := p.vouchers.Transactions(ctx, p.c, "CARD", Page{Limit: 100, Number: 1})
-	ledger.AsOf = 0
 	say("ledger", ledger, err)
 	owed, err := p.reports.Liability(ctx, p.c, LiabilityQuery{To: wire.Time(epoch) + 1})
-	owed.AsOf = 0
 	say("owed", owed, err)
 	events, err := p.events.Events(ctx, p.c, "", 1000)
 	say("events", events, err)

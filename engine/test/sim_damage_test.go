@@ -3,6 +3,8 @@ package test
 import (
 	"errors"
 	"math/rand/v2"
+	"slices"
+	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -13,17 +15,33 @@ import (
 // to repair it from a peer: at startup, when a request needs it, or at the latest in its next scan.
 func (s *simulation) damageSegment(victim *simNode, rng *rand.Rand) func() {
 	whileDown, deleted := rng.IntN(2) == 0, rng.IntN(3) == 0
-	path := s.chooseSegment(victim, rng)
+
+	s.archiveEarly()
+	s.eventually(func() error {
+		if len(s.processOf(victim).core.Shards[0].History.Segments()) == 0 {
+			return errors.New("the victim has no segment")
+		}
+
+		return nil
+	})
 
 	if whileDown {
 		victim.crash(rng, 100)
 	}
 
-	if deleted {
-		s.must(victim.files.Remove(path))
-	} else {
-		s.must(flipRandomBit(victim.files, path, rng))
-	}
+	// A running node may move the chosen segment.
+	s.eventually(func() error {
+		path, err := chooseSegment(victim.files, rng)
+
+		switch {
+		case err != nil:
+			return err
+		case deleted:
+			return victim.files.Remove(path)
+		default:
+			return flipRandomBit(victim.files, path, rng)
+		}
+	})
 
 	if whileDown {
 		victim.start()
@@ -34,25 +52,21 @@ func (s *simulation) damageSegment(victim *simNode, rng *rand.Rand) func() {
 	}
 }
 
-// chooseSegment returns the path of one of a node's segments. It archives first, so that there is one.
-func (s *simulation) chooseSegment(n *simNode, rng *rand.Rand) (path string) {
-	s.archiveEarly()
+// chooseSegment returns the path of one of a node's segments, or of the index of a remote one.
+func chooseSegment(files vfs.FS, rng *rand.Rand) (string, error) {
+	dir := files.PathJoin(simDataDir, node.HistoryDir, "shard-0")
 
-	s.eventually(func() error {
-		g := s.processOf(n).core.Shards[0]
-
-		segments := g.History.Segments()
-		if len(segments) == 0 {
-			return errors.New("the victim has no segment")
-		}
-
-		name := segments[rng.IntN(len(segments))].Name
-		path = n.files.PathJoin(simDataDir, node.HistoryDir, node.HistoryName(g), name)
-
-		return nil
+	names, err := files.List(dir)
+	names = slices.DeleteFunc(names, func(name string) bool {
+		return !strings.HasSuffix(name, ".segment") && !strings.HasSuffix(name, ".index")
 	})
+	if len(names) == 0 {
+		return "", errors.Join(errors.New("the directory has no segment"), err)
+	}
 
-	return path
+	slices.Sort(names)
+
+	return files.PathJoin(dir, names[rng.IntN(len(names))]), nil
 }
 
 // flipRandomBit changes the file in place, so that open handles see the damage too.
@@ -66,6 +80,10 @@ func flipRandomBit(files vfs.FS, path string, rng *rand.Rand) (err error) {
 	info, err := f.Stat()
 	if err != nil {
 		return err
+	}
+
+	if info.Size() == 0 {
+		return errors.Join(errors.New("the segment has moved"), files.Remove(path)) // opening has created it
 	}
 
 	offset, b := rng.Int64N(info.Size()), make([]byte, 1)

@@ -101,6 +101,10 @@ func (s *simulation) startMember(clusterID string) *simNode {
 		n.config.Backup.Keep = simRetention
 	}
 
+	if s.plan.has(simArchiveLocation) {
+		s.useArchiveLocation(&n.config)
+	}
+
 	// A budget that holds the shop is too large for one run to fill, so the threshold is lowered too.
 	if s.plan.has(simTinyMemory) {
 		n.config.MemoryBudgetBytes = 2 << 20

@@ -18,6 +18,7 @@ const (
 	simContinuousBackup = "continuous backup"
 	simRetiredCodes     = "retired codes"
 	simCopiedViews      = "copied views"
+	simArchiveLocation  = "archive location"
 
 	simLostResponse = "lost response"
 )
@@ -53,19 +54,7 @@ func newSimPlan(seed uint64, steps int) simPlan {
 	rng := rand.New(rand.NewPCG(seed, 1))
 	plan := simPlan{seed: seed, workload: shopsim.Generate(seed, steps)}
 
-	for _, condition := range []string{simTinyMemory, simContinuousBackup} {
-		if rng.IntN(2) == 0 {
-			plan.conditions = append(plan.conditions, condition)
-		}
-	}
-
-	if seed%2 == 0 {
-		plan.conditions = append(plan.conditions, simRetiredCodes)
-	}
-
-	if seed%3 != 0 {
-		plan.conditions = append(plan.conditions, simCopiedViews)
-	}
+	plan.conditions = newSimConditions(seed, rng)
 
 	if hasTwoCalls(seed) {
 		plan.useTwoCalls()
@@ -100,6 +89,28 @@ func newSimPlan(seed uint64, steps int) simPlan {
 	}
 
 	return plan
+}
+
+func newSimConditions(seed uint64, rng *rand.Rand) (conditions []string) {
+	for _, condition := range []string{simTinyMemory, simContinuousBackup} {
+		if rng.IntN(2) == 0 {
+			conditions = append(conditions, condition)
+		}
+	}
+
+	if seed%2 == 0 {
+		conditions = append(conditions, simRetiredCodes)
+	}
+
+	if seed%3 != 0 {
+		conditions = append(conditions, simCopiedViews)
+	}
+
+	if seed%4 < 2 && slices.Contains(conditions, simContinuousBackup) {
+		conditions = append(conditions, simArchiveLocation)
+	}
+
+	return conditions
 }
 
 func newSimEpisode(rng *rand.Rand) *simEpisode {
@@ -168,6 +179,7 @@ func (s simStep) String() string {
 
 func simFaultNames() []string {
 	names := []string{simTinyMemory, simRetiredCodes, simCopiedViews, simTwoCalls, simLostResponse, simRestored, simOutdatedReports}
+	names = append(names, simArchiveLocation, simLocationOutage, simRestoredOnDemand)
 	for _, lag := range simLags {
 		names = append(names, string(lag))
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 const (
@@ -116,6 +117,11 @@ func (s *simulation) restoreContinuous(name string, baseSince int64) *simDeploym
 // restore verifies a backup in a bucket or on source, and returns a new disk with its data.
 func (s *simulation) restore(source vfs.FS, address string) (*vfs.MemFS, error) {
 	config := RestoreConfig{FS: source, From: address, Bucket: s.bucket, Dir: "restored"}
+
+	// The new disk cannot reach a directory on source.
+	if config.OnDemand = s.plan.seed%5 < 3 && blobstore.IsBucket(address); config.OnDemand {
+		s.coverage.CountFault(simRestoredOnDemand)
+	}
 
 	report, err := VerifyBackup(s.t.Context(), config)
 	if err != nil {

@@ -25,7 +25,8 @@ type simulation struct {
 	clock    *clock.Fake // shared by all nodes
 	network  *faultnet.Net
 	bucket   Bucket
-	machines []*simNode // every node of the run
+	location *buckettest.Server // nil without simArchiveLocation
+	machines []*simNode         // every node of the run
 	twin     *simDeployment
 	cluster  *simDeployment
 
@@ -56,6 +57,9 @@ func (s *simulation) run(t *testing.T) {
 	s.checkRecovered()
 	s.replayWorkers()
 	s.compareOrderEvents(s.cluster)
+	if s.plan.has(simArchiveLocation) {
+		s.checkArchiveBounded()
+	}
 	s.checkReplicas()
 	s.checkBackups()
 	s.closeBooks()
@@ -116,6 +120,9 @@ func (s *simulation) runStep(step simStep) {
 	}
 
 	s.activity = step.String()
+	if s.plan.has(simArchiveLocation) {
+		s.disturbArchive(step)
+	}
 	if step.lostResponse {
 		s.loseResponse(step.node, step.op)
 	}
@@ -173,6 +180,7 @@ func (s *simulation) beginEpisode(step simStep) {
 	defer inFlight.Wait()
 
 	inFlight.Go(func() { s.sendAndForget(receiver, step.op) })
+	s.startMoves()
 	time.Sleep(episode.headStart) // sleep: varies how far the request gets; any point is valid
 
 	s.episode = episode

@@ -219,6 +219,14 @@ func (c *clusterStatusCmd) Run(a *app) error {
 // certificateWarn is how early to warn of certificate expiry.
 const certificateWarn = 30 * 24 * time.Hour
 
+func leftToCopy(n *engine.ClusterNode) string {
+	if n.MissingBytes <= 0 {
+		return ""
+	}
+
+	return server.FormatBytes(uint64(n.MissingBytes)) + " of the archive left to copy"
+}
+
 func showCluster(t *table, s *engine.ClusterStatus) {
 	t.field("Cluster", s.ClusterID)
 	for _, reason := range writeRejections(s) {
@@ -235,7 +243,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 		if state == engine.NodeNoVote {
 			state = "non-voting"
 		}
-		more := slices.DeleteFunc([]string{n.Trouble, reasons, n.NoVote}, func(text string) bool { return text == "" })
+		more := slices.DeleteFunc([]string{n.Trouble, reasons, n.NoVote, leftToCopy(&n)}, func(text string) bool { return text == "" })
 		if n.DiskLow {
 			more = append(more, "its disk is almost full")
 		}

@@ -24,6 +24,8 @@ type restoreCmd struct {
 	Project   string `help:"Name or ID of the project to reconcile." default:"default" placeholder:"PROJECT"`
 	Yes       bool   `help:"Apply missing entries without confirmation."`
 
+	OnDemand bool `help:"Leave old orders in the backup, so that the server can start sooner. It copies them while it sells, and needs access to --from until then."`
+
 	KeepLogs bool `help:"Keep the separate logs of a directory created by v1.0 or v1.1 with --shards. By default they are merged, which needs as much memory as a server."`
 
 	DiskLow server.ByteSize `help:"Minimum free disk space, as for scrip serve. Below it, restore warns and reconciliation applies nothing." default:"512MiB" env:"SCRIP_DISK_LOW"`
@@ -108,6 +110,7 @@ func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 func (c *restoreCmd) restore(a *app) error {
 	info, err := engine.RestoreTo(a.ctx, engine.RestoreConfig{
 		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.Bucket(), KeepLogs: c.KeepLogs,
+		OnDemand: c.OnDemand,
 		OnBackup: func(found *engine.BackupInfo) {
 			if found.Cluster != "" {
 				a.notef("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
@@ -140,6 +143,9 @@ func (c *restoreCmd) restore(a *app) error {
 		if info.ViewsError != "" {
 			t.field("Views", "not restored, so the first start builds them: "+info.ViewsError)
 		}
+		if c.OnDemand {
+			t.field("Archive", describeOnDemand(&info))
+		}
 		t.field("Erasures", fmt.Sprintf("%d on the list; those in the backup are erased again at the first start", info.Erasures))
 		t.field("Next", "scrip serve is read-only until it is started once with --end-recovery")
 		t.blank()
@@ -148,6 +154,14 @@ func (c *restoreCmd) restore(a *app) error {
 			t.row(g.Name, g.Index, g.Time)
 		}
 	})
+}
+
+func describeOnDemand(info *engine.BackupInfo) string {
+	if info.OnDemandBytes == 0 {
+		return "complete; this backup has nothing that can be read on demand"
+	}
+
+	return server.FormatBytes(uint64(info.OnDemandBytes)) + " stay in the backup; keep it readable until scrip status shows that nothing is left to copy"
 }
 
 // restorePoint is a point in time, or latest, which is 0.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
@@ -44,6 +45,7 @@ func showStatus(t *table, s *engine.Status) {
 	if s.ArchiveDamage != "" {
 		t.field("Archive", s.ArchiveDamage)
 	}
+	showArchiveStatus(t, &s.Archive)
 	if s.Recovery != nil {
 		t.field("Recovery", "restored to "+s.Recovery.At.String()+"; see serve --end-recovery")
 	}
@@ -66,6 +68,34 @@ func showStatus(t *table, s *engine.Status) {
 	for _, shard := range s.Shards {
 		t.row(shard.Name, shard.Codes, shard.Records, server.FormatBytes(uint64(max(shard.LogicalBytes, 0))), server.FormatBytes(uint64(max(shard.BudgetBytes, 0))),
 			shard.Codes-shard.RetiredCodes, shard.RetiredCodes)
+	}
+}
+
+func showArchiveStatus(t *table, a *engine.ArchiveStatus) {
+	size := func(bytes int64) string { return server.FormatBytes(uint64(max(bytes, 0))) }
+
+	total := a.LocalBytes + a.LocationBytes + a.PeerBytes + a.MissingBytes
+	if total == 0 && a.Location == "" {
+		return
+	}
+
+	text := size(a.LocalBytes) + " of " + size(total)
+	if a.LimitBytes > 0 {
+		text += " (--archive-cache " + server.ByteSize(a.LimitBytes).String() + ")"
+	}
+	if a.Location != "" {
+		text += "; " + size(a.LocationBytes) + " read from " + a.Location
+	}
+	if a.PeerBytes > 0 {
+		text += "; " + size(a.PeerBytes) + " read from other nodes"
+	}
+	if a.MissingBytes > 0 {
+		text += "; " + size(a.MissingBytes) + " left to copy from " + cmp.Or(a.Origin, "other nodes or the backup")
+	}
+
+	t.field("Local archive", text)
+	if a.Error != "" {
+		t.field("Archive error", a.Error)
 	}
 }
 

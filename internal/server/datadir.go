@@ -14,7 +14,7 @@ import (
 )
 
 // dataNames lists the entries that identify a data directory.
-var dataNames = []string{"replica", "cluster.secret", "recovery.json", "restored.json", "history", "views", "refusals", "reserve", "spool", "exports", "backtests", "erasures"}
+var dataNames = []string{"replica", "cluster.secret", "recovery.json", "restored.json", "archive-origin.json", "history", "views", "refusals", "reserve", "spool", "exports", "backtests", "erasures"}
 
 // foreignShown limits the file names listed in an error.
 const foreignShown = 3

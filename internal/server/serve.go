@@ -196,6 +196,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow), PurgeInterval: s.PurgeInterval,
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: s.Version,
 		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: exitHandler(log),
+		Archive: s.archive(),
 	})
 	if errors.Is(err, raftstore.ErrLocked) {
 		return nil, key, fmt.Errorf("another process is using the data directory %s", s.Data)

@@ -55,6 +55,7 @@ type Settings struct {
 	EndRecovery     bool          `help:"Leave recovery mode, so that a restored data directory accepts writes. Use for one start only." env:"SCRIP_END_RECOVERY"`
 	AcceptDataLoss  bool          `help:"Start in recovery mode even though the disk has lost acknowledged writes. Use for one start only, if there is no newer backup." env:"SCRIP_ACCEPT_DATA_LOSS"`
 	backupSettings
+	archiveSettings
 	mailSettings
 	signInSettings
 	Demo bool `help:"Seed a new data directory with three weeks of demo data, and print a curl command that redeems a code." env:"SCRIP_DEMO"`
@@ -93,7 +94,7 @@ func (s *Settings) Check() error {
 	if given := s.OpsCert != ""; given != (s.OpsKey != "") || !given && s.OpsClientCA != "" {
 		errs = append(errs, errors.New("--ops-cert and --ops-key must be set together, and --ops-client-ca requires both"))
 	}
-	errs = append(errs, s.checkCluster(), s.checkPurgeInterval())
+	errs = append(errs, s.checkCluster(), s.checkPurgeInterval(), s.checkArchive())
 	errs = append(errs, s.backupSettings.check(), s.mailSettings.check(s.PublicURL), s.signInSettings.check(s.PublicURL))
 	return Usage(errors.Join(errs...))
 }

@@ -45,10 +45,21 @@ func (co *Core) AdmitOrderWrite(ctx context.Context, c *Call) error {
 
 const archiveDamagedDetails = "A part of this node's archive awaits repair. Retry with the same idempotency key, on another node if possible"
 
-// ArchiveBlockedError returns the API error for a read that found the archive blocked or damaged,
-// or nil for any other error. The outcome is unknown, because responses are rendered from the
-// archive too.
+const archiveRemoteDetails = "The request needs old records that are not on this node, and their storage is unreachable. " +
+	"Retry with the same idempotency key"
+
+// ArchiveBlockedError returns the API error for a read that found the archive blocked, damaged or
+// unreachable, or nil for any other error. The outcome can be unknown, because responses are rendered
+// from the archive too.
 func ArchiveBlockedError(c *Call, err error) *wire.Error {
+	if errors.Is(err, history.ErrUnavailable) {
+		if c.Caller.state.HasCommand {
+			return Fail(c, wire.KeyOutcomeUnknown, archiveRemoteDetails)
+		}
+
+		return Fail(c, wire.KeyUnavailable, archiveRemoteDetails)
+	}
+
 	if errors.Is(err, ErrHistory) && diskspace.IsFull(err) {
 		return Fail(c, wire.KeyOutcomeUnknown, archiveBlockedDetails)
 	}

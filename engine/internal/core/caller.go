@@ -86,6 +86,8 @@ type callerState struct {
 	Reconciled *Reconciled
 	// Approval is the approval for this call, or nil.
 	Approval *Approval
+	// HasCommand is set once the call has built a command, and so may have taken effect.
+	HasCommand bool
 }
 
 // DiskPolicy selects the free disk space that a change requires.

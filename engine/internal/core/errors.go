@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
@@ -93,6 +94,8 @@ func Replication(c *Call, err error) *wire.Error {
 		return Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
 	case errors.Is(err, shard.ErrUndecided):
 		return Fail(c, wire.KeyUnavailable, undecidedDetails)
+	case errors.Is(err, history.ErrUnavailable): // while checking the command's key
+		return Fail(c, wire.KeyUnavailable, archiveRemoteDetails)
 	case errors.Is(err, raftstore.ErrRemoved):
 		return Fail(c, wire.KeyUnavailable, "This node was removed from the cluster: use another node")
 	case errors.Is(err, raftstore.ErrNoLeader):

@@ -132,6 +132,8 @@ func (co *Core) Command(c *Call, kind shard.Kind, slot uint16, id Identity, cata
 
 // Header returns a command header without a validity interval or basis.
 func (co *Core) Header(c *Call, kind shard.Kind, slot uint16, id Identity, catalogIndex uint64) shard.Header {
+	c.Caller.state.HasCommand = true
+
 	flags := id.Flags
 	var at shard.Spot
 	switch kind {

@@ -67,10 +67,10 @@ func (g *ShardGroup) RecentStart() uint64 {
 }
 
 // ReindexRecent restores early-archived records to the shard's tables of recent orders at startup.
-// Redemptions rely on those until the views have caught up.
+// Redemptions rely on those until the views have caught up. A start does not wait for remote segments.
 func (g *ShardGroup) ReindexRecent() error {
 	archived, _ := g.State.Archived()
-	g.Untracked = max(g.RecentStart(), archived-min(archived, reindexMax))
+	g.Untracked = max(g.RecentStart(), archived-min(archived, reindexMax), min(archived, g.History.LastRemote()))
 
 	return g.scanArchive(g.Untracked, archived, g.State.Reindex)
 }

@@ -19,6 +19,9 @@ const (
 	RPCExportPart    = 27 // Fetch: bytes of a piece of an export
 	RPCApplied       = 28 // Ask: a shard's applied index
 	RPCViews         = 29 // Fetch: a checkpoint of the views
+	RPCSegmentIndex  = 30 // Fetch: the index of the archive segment after a record
+	RPCSegmentFile   = 31 // Fetch: the file of an archive segment
+	RPCRecords       = 32 // Ask: a few archived records
 	RPCDeclines      = 40 // Ask: recent declines, in JSON
 	RPCDeclineCounts = 41 // Ask: decline counts, in JSON
 	RPCLatency       = 42 // Ask: redemption latency, in JSON

@@ -153,6 +153,7 @@ const (
 	RetiredCodes
 	ViewCopies
 	CompressedArchive
+	RemoteArchive
 
 	count
 )

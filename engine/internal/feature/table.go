@@ -631,4 +631,9 @@ var table = [count]Row{
 		Title:  "Compressing the archive",
 		Before: "Segments are written as in v1.6.0, and stay so",
 	},
+	RemoteArchive: {
+		Format: 8,
+		Title:  "Remote archive segments: `--archive-to` and `--archive-cache`",
+		Before: "A node with these settings does not start, and a new node copies the whole archive first",
+	},
 }

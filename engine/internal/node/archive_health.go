@@ -8,6 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/history"
 )
 
 // archiveSegment identifies a segment of this node's archive.
@@ -16,12 +17,20 @@ type archiveSegment struct {
 	name  string
 }
 
+// info returns the segment's current description.
+func (s archiveSegment) info() history.Info {
+	first, _, _ := history.SegmentRange(s.name)
+	info, _ := s.shard.History.SegmentWith(first)
+
+	return info
+}
+
 // archiveHealth tracks the segments that need attention. It is safe for concurrent use.
 type archiveHealth struct {
 	changed chan struct{} // signals a new suspect or new damage
 	scanNow chan struct{} // ends the pause between scans
 
-	repairing sync.Mutex // serializes repairs
+	repairing sync.Mutex // serializes repairs and moves
 
 	mu       sync.Mutex              // guards the maps
 	suspects map[archiveSegment]bool // failed a read, and are not verified yet

@@ -41,10 +41,17 @@ func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (history.Dir
 // OpenArchive sets g.History, after repairing what would keep the shard from starting. Call it for
 // the shards in order. It supplies the location and the format in cfg.
 func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
+	if g.Index == 0 {
+		if err := errors.Join(n.checkArchiveSettings(), n.remote.loadOrigin()); err != nil {
+			return err
+		}
+	}
+
 	stored, snapshotErr := storedArchive(n.FS, n.Settings.Dir, g)
 	cfg.FS, cfg.Dir = stored.FS, stored.Dir
 	cfg.OnDamage = func(name string) { n.archiveHealth.suspect(archiveSegment{g, name}) }
 	cfg.Compress = func() bool { return n.ActiveFeatures().Has(feature.CompressedArchive) }
+	cfg.Remote = n.remote.readsOf(g)
 
 	if snapshotErr != nil && !errors.Is(snapshotErr, fs.ErrNotExist) {
 		// The needed records are unknown. Opening the log handles the unreadable snapshots.

@@ -31,7 +31,7 @@ func (n *Node) runArchiveRepairs(ctx context.Context) {
 		}
 
 		for _, s := range due {
-			if err := n.ensureIntact(ctx, s, unthrottled); err != nil && ctx.Err() == nil {
+			if err := n.ensureReadable(ctx, s); err != nil && ctx.Err() == nil {
 				n.Log.Error("an archive segment is not repaired yet; retrying", "shard", s.shard.Index, "segment", s.name, "error", err)
 			}
 		}
@@ -41,6 +41,25 @@ func (n *Node) runArchiveRepairs(ctx context.Context) {
 		} else if retry == nil {
 			retry = time.After(pause)
 		}
+	}
+}
+
+// ensureReadable is ensureIntact, but also verifies the object of a remote segment. A scan leaves that
+// out, since storage services charge for every byte that is read.
+func (n *Node) ensureReadable(ctx context.Context, s archiveSegment) error {
+	if err := n.ensureIntact(ctx, s, unthrottled); err != nil {
+		return err
+	}
+
+	info := s.info()
+
+	switch {
+	case !info.Remote:
+		return nil
+	case n.remote.isInLocation(&info):
+		return n.remote.verifyObject(ctx, s.shard, &info)
+	default:
+		return fmt.Errorf("%w: this node has no copy of segment %s", history.ErrUnavailable, s.name)
 	}
 }
 
@@ -71,11 +90,7 @@ func (n *Node) repairSegment(ctx context.Context, s archiveSegment) error {
 	defer cancel()
 	defer context.AfterFunc(n.Running, cancel)()
 
-	// Peers may still have the records only in memory. They write them in time for a retry.
-	_, last, _ := history.SegmentRange(s.name)
-	n.writtenByAll(ctx, s.shard, last)
-
-	if err := n.peerRepairer(ctx, s.shard).RepairSegment(s.shard.History, s.name); err != nil {
+	if err := n.replaceSegment(ctx, s); err != nil {
 		return n.withArchiveRemedy(err)
 	}
 
@@ -84,6 +99,19 @@ func (n *Node) repairSegment(ctx context.Context, s archiveSegment) error {
 	n.WakeReaders(s.shard.Index)
 
 	return nil
+}
+
+// replaceSegment makes a remote segment local, which replaces its index.
+func (n *Node) replaceSegment(ctx context.Context, s archiveSegment) error {
+	info := s.info()
+	if info.Remote {
+		return n.remote.fill(ctx, s.shard, &info)
+	}
+
+	// Peers may still have the records only in memory. They write them in time for a retry.
+	n.writtenByAll(ctx, s.shard, info.Last)
+
+	return n.peerRepairer(ctx, s.shard).RepairSegment(s.shard.History, s.name)
 }
 
 func (n *Node) reportRepair(s archiveSegment) {
@@ -99,11 +127,11 @@ func (n *Node) openForBackup(s archiveSegment) (io.ReadCloser, error) {
 	}
 
 	// The last round runs during shutdown, which cancels a repair but not the verification.
-	if err := n.ensureIntact(context.Background(), s, unthrottled); err != nil {
+	if err := n.ensureReadable(context.Background(), s); err != nil {
 		return nil, err
 	}
 
-	return n.openSegment(s)
+	return s.shard.History.OpenSegment(s.name)
 }
 
 // ArchiveDamage describes unrepaired damage and its remedy, or returns "".

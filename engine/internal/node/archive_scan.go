@@ -27,8 +27,9 @@ const (
 	scanPauseMax    = 24 * time.Hour
 )
 
-// WatchArchive starts the background scan and the repair of damaged segments.
+// WatchArchive starts the background scan, the repair of damaged segments, and the placement.
 func (n *Node) WatchArchive() {
+	n.GoWork(n.remote.runPlacement)
 	n.GoWork(n.runArchiveScans)
 	n.GoWork(n.runArchiveRepairs)
 }
@@ -74,16 +75,12 @@ func (n *Node) ScanArchive(ctx context.Context) (remaining error) {
 	return remaining
 }
 
-func (n *Node) openSegment(s archiveSegment) (io.ReadCloser, error) {
-	return n.FS.Open(n.FS.PathJoin(archiveDir(n.FS, n.Settings.Dir, s.shard), s.name), vfs.SequentialReadsOption)
-}
-
-// verifySegment reads a whole segment file. One that cannot be read counts as damaged.
-func (n *Node) verifySegment(ctx context.Context, s archiveSegment, timePerByte time.Duration) error {
-	f, err := n.openSegment(s)
-	if err == nil {
-		_, err = history.ReadSegment(s.name, &pacedReader{ctx, f, timePerByte}, nil)
-		err = errors.Join(err, f.Close())
+// verifySegment reads all of a segment that is on this node. A file that cannot be read counts as damaged.
+func (n *Node) verifySegment(ctx context.Context, s archiveSegment, timePerByte time.Duration) (err error) {
+	if s.info().Remote {
+		err = s.shard.History.VerifyIndex(s.name)
+	} else {
+		err = n.verifyFile(ctx, s, timePerByte)
 	}
 
 	if err != nil && !errors.Is(err, history.ErrDamaged) {
@@ -91,6 +88,17 @@ func (n *Node) verifySegment(ctx context.Context, s archiveSegment, timePerByte 
 	}
 
 	return err
+}
+
+func (n *Node) verifyFile(ctx context.Context, s archiveSegment, timePerByte time.Duration) error {
+	f, err := n.FS.Open(n.FS.PathJoin(archiveDir(n.FS, n.Settings.Dir, s.shard), s.name), vfs.SequentialReadsOption)
+	if err != nil {
+		return err
+	}
+
+	_, err = history.ReadSegment(s.name, &pacedReader{ctx, f, timePerByte}, nil)
+
+	return errors.Join(err, f.Close())
 }
 
 // pacedReader pauses after each read in proportion to its size.

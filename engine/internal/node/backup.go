@@ -42,6 +42,8 @@ type BackupInfo struct {
 	ViewsBytes int64 `json:"views_bytes,omitempty"`
 	// ViewsError explains why a restore could not use that copy. The first start then builds the views.
 	ViewsError string `json:"views_error,omitempty"`
+	// OnDemandBytes is the part of Bytes that a restore with RestoreConfig.OnDemand has left in the backup.
+	OnDemandBytes int64 `json:"on_demand_bytes,omitempty"`
 	// Erasures is the number of customers on the erasure list.
 	Erasures int `json:"erasures,omitempty"`
 	// Joined is the number of logs that a restore merged into one, or 0. NotJoined explains why
@@ -189,7 +191,7 @@ func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info Backu
 		}
 	}()
 	cfg.notify(&info)
-	if err := cfg.checkSpace(info.Bytes); err != nil {
+	if err := cfg.checkSpace(info.Bytes - cfg.omittableBytes(&info)); err != nil {
 		return info, err
 	}
 	// Write the marker first, so that a partial restore cannot serve.
@@ -206,7 +208,7 @@ func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info Backu
 	if err := jobs.RestoreSpool(fsys, fsys.PathJoin(backup, SpoolDir), fsys.PathJoin(dir, SpoolDir), info.Spool); err != nil {
 		return info, err
 	}
-	if err := restoreHistory(fsys, backup, dir, &info); err != nil {
+	if err := restoreHistory(cfg, &info); err != nil {
 		return info, err
 	}
 	if err := restoreSavedViews(ctx, cfg, &info); err != nil {

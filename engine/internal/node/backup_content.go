@@ -75,7 +75,7 @@ func (n *Node) backupFolders() (all []backups.Folder, release func() error, err 
 		f := backups.Folder{Name: HistoryDir + "/" + HistoryName(g)}
 		for _, s := range g.History.Segments() {
 			f.Files = append(f.Files, backups.File{
-				Name: s.Name, Object: segmentObject(f.Name, s), Stamp: s.LastStamp, Bytes: s.Bytes,
+				Name: s.Name, Object: backups.SegmentObject(HistoryName(g), s), Stamp: s.LastStamp, Bytes: s.Bytes, IndexAt: s.IndexAt,
 				Open: func() (io.ReadCloser, error) { return n.openForBackup(archiveSegment{g, s.Name}) },
 			})
 		}

@@ -2,7 +2,6 @@ package node
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -52,23 +51,29 @@ func (n *Node) copyHistory(info *BackupInfo, to vfs.FS, dir string, archived []B
 }
 
 // restoreHistory copies and verifies what the manifest names.
-func restoreHistory(fsys vfs.FS, backup, dir string, info *BackupInfo) error {
+func restoreHistory(cfg *RestoreConfig, info *BackupInfo) (err error) {
 	for _, h := range info.History {
-		_, _, err := history.Copy(fsys, fsys.PathJoin(backup, HistoryDir, h.Name), fsys, fsys.PathJoin(dir, HistoryDir, h.Name), h.Sealed)
+		from := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.From, HistoryDir, h.Name)}
+		to := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.Dir, HistoryDir, h.Name)}
+
+		if cfg.leavesOldSegments(len(info.Groups)) {
+			info.OnDemandBytes, err = from.CopyIndexes(&to, h.Sealed)
+		} else {
+			_, _, err = history.Copy(from.FS, from.Dir, to.FS, to.Dir, h.Sealed)
+		}
 		if err != nil {
 			return err
 		}
 	}
-	return nil
+
+	return cfg.recordOrigin(info)
 }
 
-// segmentObject names a segment in a continuous backup. Nodes can write the same records in different
-// formats. Their objects differ, so that an upload never puts a compressed segment into a restore point
-// of an older release, and listed sizes hold.
-func segmentObject(folder string, s history.Info) string {
-	if s.Compressed {
-		folder += "/compressed"
+// omittableBytes estimates what a restore of a snapshot backup leaves in it.
+func (cfg *RestoreConfig) omittableBytes(info *BackupInfo) int64 {
+	if len(info.History) == 0 || !cfg.leavesOldSegments(len(info.Groups)) {
+		return 0
 	}
 
-	return fmt.Sprintf("%s/%s-%016x", folder, s.Name, s.Digest)
+	return max(0, info.History[0].Bytes-history.SegmentBytesMax)
 }

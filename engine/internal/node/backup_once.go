@@ -3,14 +3,16 @@ package node
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A one-time backup of a cluster, or to a bucket, uses the continuous format and stops at its first
-// restore point. The log aligns all groups' snapshots, so writes need not pause.
+// A one-time backup of a cluster, of remote segments, or to a bucket, uses the continuous format and
+// stops at its first restore point. The log aligns all groups' snapshots, so writes need not pause.
 
 // backupOnce writes a one-time backup to an empty destination.
 func (n *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err error) {
@@ -54,5 +56,8 @@ func (n *Node) writeOnce(ctx context.Context, store blobstore.Store) (Keeper, er
 }
 
 func (n *Node) usesContinuousFormat(to string) bool {
-	return blobstore.IsBucket(to) || !n.IsStandalone()
+	mayHaveRemoteSegments := n.remote.location != nil ||
+		slices.ContainsFunc(n.Shards, func(g *core.ShardGroup) bool { return g.History.LastRemote() > 0 })
+
+	return blobstore.IsBucket(to) || !n.IsStandalone() || mayHaveRemoteSegments
 }

@@ -42,6 +42,9 @@ type RestoreConfig struct {
 	OnRoom func(free, takes uint64) error
 	// KeepLogs disables merging a multi-log backup into one log.
 	KeepLogs bool
+	// OnDemand leaves old archive segments in the backup, from which the server copies them while it
+	// sells. From must stay readable until then. It has no effect on backups of v1.6.0 and earlier.
+	OnDemand bool
 }
 
 // LastStep post-processes a fully restored directory before it is finalized.
@@ -198,7 +201,10 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, p
 		info.Until = wire.Time(point.Until)
 	}
 	cfg.notify(&info)
-	if err := cfg.checkSpace(info.Bytes); err != nil {
+	if cfg.leavesOldSegments(len(point.Groups)) {
+		info.OnDemandBytes = point.OmittableBytes()
+	}
+	if err := cfg.checkSpace(info.Bytes - info.OnDemandBytes); err != nil {
 		return info, err
 	}
 	// Write the marker first, so that a partial restore cannot serve.
@@ -229,7 +235,7 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 	cut := raftstore.Cut{Until: point.At, Root: CatalogGroup, From: catalogIndexOf}
 	groups, err := []raftstore.RestoredGroup(nil), point.Restore(ctx, into, cut)
 	if err == nil {
-		err = point.FilesInParallel(ctx, cfg.addFile)
+		err = restoreFiles(ctx, cfg, point, info)
 	}
 	if err == nil {
 		groups, err = into.End(cut)
@@ -244,6 +250,20 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 		err = into.Finish()
 	}
 	return errors.Join(err, into.Close())
+}
+
+func restoreFiles(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo) error {
+	if !cfg.leavesOldSegments(len(point.Groups)) {
+		return point.FilesInParallel(ctx, cfg.addFile)
+	}
+
+	if err := point.FilesOrIndexes(ctx, cfg.addFile, cfg.addIndex); err != nil {
+		return err
+	}
+
+	info.OnDemandBytes = point.OmittableBytes()
+
+	return cfg.recordOrigin(info)
 }
 
 // catalogIndexOf returns the catalog index at which a shard command was evaluated.

@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// Cluster configures clustering. Every node has all data and accepts any request.
+// Cluster configures clustering. Every node has all live data and accepts any request.
 type Cluster struct {
 	// Name is the node's human-readable name, unique in the cluster.
 	Name string

@@ -313,13 +313,17 @@ func isBeingReplaced(records []MemberRecord, node string) bool {
 	return slices.ContainsFunc(records, func(o MemberRecord) bool { return o.Replaces == node && o.Node != node && o.State != memberLeaving })
 }
 
-// checkCanVote checks that a learner may be promoted, retrying while it is still starting.
+// checkCanVote checks that a learner may be promoted, retrying while it is still starting or
+// copying the archive.
 func (n *Nodes) checkCanVote(ctx context.Context, g core.RaftGroup, o MemberRecord) error {
 	if o.NoVote {
 		return checkPromotion(o, "", nil)
 	}
 	for {
 		r, err := n.node.reportOf(ctx, o.Node)
+		if err == nil && r.CopiesArchive {
+			err = errArchiveIncomplete
+		}
 		if err == nil {
 			return checkPromotion(o, r.Lacks, g.Members().All)
 		}

@@ -29,6 +29,10 @@ type report struct {
 	CertificateEnds *time.Time `json:"certificate_ends,omitempty"`
 	// Lacks is the reason the node should not vote.
 	Lacks string `json:"lacks,omitempty"`
+	// CopiesArchive means that the node may not vote yet.
+	CopiesArchive bool `json:"copies_archive,omitempty"`
+	// MissingBytes is that of ArchiveStatus.
+	MissingBytes int64 `json:"missing_bytes,omitempty"`
 	// Copies lists outbound transfers, and Compared is the latest replica comparison.
 	Copies   []raftstore.Copying `json:"copies,omitempty"`
 	Compared *comparedNodes      `json:"compared,omitempty"`
@@ -57,7 +61,8 @@ const (
 func (n *Node) report(context.Context, string, []byte) ([]byte, error) {
 	r := report{Version: n.Settings.Version, Supports: n.Settings.Supports, DiskFreeBytes: n.Disk.Free.Load(), Lacks: n.memoryShortfall(n.MemoryBudget())}
 	r.Ready, r.Reasons = n.Ready()
-	r.DiskLow = n.Disk.Low.Load()
+	r.DiskLow, r.CopiesArchive = n.Disk.Low.Load(), !n.remote.isComplete()
+	r.MissingBytes = n.ArchiveStatus().MissingBytes
 	r.Refuses, r.BackupFails = n.capacityRejection(), n.BackupState.failing()
 	for _, g := range n.Groups() {
 		s := g.Status()
@@ -139,7 +144,8 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 		r := &reports[i]
 		n := ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(records, o.Replaces),
 			Reached: errs[i] == nil, Version: r.Version, Supports: r.Supports, Ready: r.Ready, Reasons: r.Reasons, DiskFreeBytes: r.DiskFreeBytes, CertificateEnds: r.CertificateEnds,
-			DiskLow: r.DiskLow || slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails}
+			DiskLow: r.DiskLow || slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails,
+			MissingBytes: r.MissingBytes}
 		if errs[i] != nil {
 			n.Reasons = []string{e.Nodes.unreachableReason(errs[i])}
 		}

@@ -15,6 +15,7 @@ type Config struct {
 	Version string
 	Cluster *Cluster
 	Backup  BackupConfig
+	Archive ArchiveConfig
 	Waits   func(reason string)
 
 	MemoryBudgetBytes int64

@@ -15,15 +15,16 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// Each node writes its own complete copy of the history:
+// Each node writes its own copy of the history:
 //
 //   - The leader and all reachable followers write a segment before an Archive command drops its
 //     records.
 //   - A node that applies an Archive without the segment keeps the records in memory until it has
 //     written them. Readers and snapshots wait for that.
-//   - A node that receives a snapshot first copies the sender's history.
+//   - A node that receives a snapshot first copies the sender's history, or the indexes of its old
+//     segments (archive_remote.go).
 //
-// So a snapshot's history is always on the same disk.
+// So at least the index of a snapshot's history is always on the same disk.
 
 // WriteHistory writes one segment of in-memory records up to upTo, unless they are already durable.
 func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
@@ -104,6 +105,7 @@ func (n *Node) ShareHistory() {
 	if !n.IsStandalone() {
 		n.Host.Handle(core.RPCWriteHistory, n.handleWriteHistory)
 		n.Host.Handle(core.RPCApplied, n.handleApplied)
+		n.remote.registerRPCs()
 		n.GoWork(n.runHistory)
 	}
 }

@@ -13,15 +13,23 @@ import (
 	"github.com/scrip-engine/scrip/history"
 )
 
-// FetchHistory copies segments until this node has all that the sender of a snapshot has. Other peers
-// supply those that the sender cannot. Completed segments survive an interruption.
+// FetchHistory copies segments, or their indexes, until this node has all that the sender of a snapshot
+// has. Other peers supply those that the sender cannot. Completed segments survive an interruption.
 func (n *Node) FetchHistory(ctx context.Context, g *core.ShardGroup, sender string) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(n.Running, cancel)()
 
 	for {
-		copied, err := n.fetchSegment(ctx, g, sender)
+		copied, err := n.remote.fetchIndex(ctx, g, sender)
+		if copied {
+			continue
+		}
+		if err != nil && ctx.Err() == nil {
+			n.Log.Warn("a peer could not supply the index of an archive segment, so its records are copied", "peer", sender, "error", err)
+		}
+
+		copied, err = n.fetchSegment(ctx, g, sender)
 		if err == nil && !copied {
 			return nil
 		}

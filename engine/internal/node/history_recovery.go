@@ -22,6 +22,13 @@ func (n *Node) DropLostHistory(g *core.ShardGroup) error {
 
 	archived, _ := g.State.Archived()
 
+	// Truncate rewrites the segment that ends after that record.
+	if s, _ := g.History.SegmentWith(archived); s.Last > archived {
+		if err := n.remote.ensureLocal(n.Running, g, archived); err != nil {
+			return err
+		}
+	}
+
 	return g.History.Truncate(archived, recordIndexer(n.Core))
 }
 

@@ -42,6 +42,7 @@ type Node struct {
 
 	viewsCopies   viewsCopies
 	archiveHealth *archiveHealth
+	remote        *remoteArchive
 	openArchives  atomic.Int32 // shards whose History is set
 
 	archiveKick    chan struct{} // wakes the archiver under memory pressure
@@ -63,6 +64,7 @@ func New(c *core.Core, cfg Config, reg prometheus.Registerer) *Node {
 	n.Settings.CopySmallViews = cfg.CopySmallViews || forcedArchiveThreshold() != 0
 	n.Nodes = newNodes(n)
 	n.archiveHealth = newArchiveHealth(reg)
+	n.remote = newRemoteArchive(n)
 	c.ArchiveAboveBytes = cmp.Or(cfg.ArchiveAboveBytes, forcedArchiveThreshold())
 	c.Condition, c.MaxLogVersion, c.Standalone = n, cfg.Supports, n.Settings.Membership.Network == nil
 	return n

@@ -69,6 +69,8 @@ type ClusterNode struct {
 	CertificateEnds *time.Time `json:"certificate_ends,omitempty"`
 	// BackupFails means that the node's last backup write or verification failed.
 	BackupFails bool `json:"backup_fails,omitempty"`
+	// MissingBytes is the part of the archive that the node still has to copy.
+	MissingBytes int64 `json:"archive_missing_bytes,omitempty"`
 }
 
 // ClusterGroup is a replicated group: the catalog or a shard.

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -71,7 +72,8 @@ func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 }
 
 // EventData returns the IDs and amounts of a record's event. The record need not be decrypted. It fails
-// if it needs a retired code that cannot be read yet, since a consumer would never get the event again.
+// if it needs a retired code or a remote record that cannot be read yet, since a consumer would never get
+// the event again.
 func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData, err error) {
 	if m := v.Campaign(rec.Campaign); m != nil {
 		d.CampaignID = m.ID
@@ -84,17 +86,17 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 	}
 	d.Past = rec.IsPast()
 
-	err = svc.eventDetails(v, g, rec, &d)
-	if errors.Is(err, shard.ErrUndecided) {
+	err = errors.Join(svc.eventDetails(v, g, rec, &d), moneyOfOrder(g, rec, &d))
+	if errors.Is(err, shard.ErrUndecided) || errors.Is(err, history.ErrUnavailable) {
 		return d, err
+	}
+	if err != nil {
+		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
 	}
 
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
 		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
-	}
-	if err := errors.Join(err, moneyOfOrder(g, rec, &d)); err != nil {
-		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()

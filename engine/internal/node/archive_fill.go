@@ -1,0 +1,118 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/history"
+)
+
+// ensureLocal copies the segment with a record to this node, unless it is there.
+func (r *remoteArchive) ensureLocal(ctx context.Context, g *core.ShardGroup, seq uint64) error {
+	r.node.archiveHealth.repairing.Lock()
+	defer r.node.archiveHealth.repairing.Unlock()
+
+	if s, _ := g.History.SegmentWith(seq); s.Remote {
+		return r.fill(ctx, g, &s)
+	}
+
+	return nil
+}
+
+// fill makes a remote segment local. The caller holds archiveHealth.repairing.
+func (r *remoteArchive) fill(ctx context.Context, g *core.ShardGroup, s *history.Info) error {
+	if _, err := r.node.Disk.Space.Ask(s.Bytes); err != nil {
+		return err
+	}
+
+	copies, failures := r.backupCopies(ctx, g)
+
+	// Copying a file is several times cheaper than rebuilding it from records.
+	err := r.fillFromFile(ctx, g, s, copies)
+	if err != nil && ctx.Err() == nil {
+		failures = errors.Join(failures, err)
+		err = r.fillFromRecords(ctx, g, s, copies)
+	}
+	if err != nil {
+		return fmt.Errorf("copy segment %s: %s", s.Name, errors.Join(failures, err).Error()) // not local damage
+	}
+
+	r.markIntact(s.Object)
+	r.node.WakeReaders(g.Index)
+
+	return nil
+}
+
+// backupCopies returns the origin and the continuous backup, as far as they can be opened.
+func (r *remoteArchive) backupCopies(ctx context.Context, g *core.ShardGroup) (all []backupCopy, err error) {
+	if origin := r.origin.Load(); origin != nil {
+		var restored backupCopy
+		if restored, err = origin.open(ctx, r.node.Settings.FS, g); err == nil {
+			all = append(all, restored)
+		}
+	}
+
+	if r.node.BackupState.Store != nil {
+		continuous := r.continuousCopy(ctx, g)
+		all = append(all, backupCopy{continuous.OpenSegment, continuous.Records})
+	}
+
+	return all, err
+}
+
+func (r *remoteArchive) continuousCopy(ctx context.Context, g *core.ShardGroup) *backups.ArchiveCopy {
+	return backups.OpenArchiveCopy(ctx, r.node.BackupState.Store, backups.Latest, r.node.Host.ClusterID(), HistoryName(g))
+}
+
+func (r *remoteArchive) fillFromFile(ctx context.Context, g *core.ShardGroup, s *history.Info, copies []backupCopy) error {
+	fillFrom := func(file io.ReadCloser, err error) error {
+		if err != nil {
+			return err
+		}
+
+		return errors.Join(g.History.Fill(s.Name, file), file.Close())
+	}
+
+	var sources []func() error
+
+	if r.isInLocation(s) {
+		sources = append(sources, func() error { return fillFrom(r.location.Get(ctx, s.Object)) })
+	}
+
+	sources = append(sources, func() error {
+		return r.fromAnyPeer(func(peer string) error { return r.fillFromPeer(ctx, g, s, peer) })
+	})
+
+	for _, backup := range copies {
+		sources = append(sources, func() error { return fillFrom(backup.openSegment(*s)) })
+	}
+
+	var failures error
+
+	for _, source := range sources {
+		err := source()
+		if now, _ := g.History.SegmentWith(s.First); err == nil || !now.Remote {
+			return nil
+		}
+
+		failures = errors.Join(failures, err)
+	}
+
+	return failures
+}
+
+// fillFromRecords rebuilds a segment from copies with other boundaries.
+func (r *remoteArchive) fillFromRecords(ctx context.Context, g *core.ShardGroup, s *history.Info, copies []backupCopy) error {
+	r.node.writtenByAll(ctx, g, s.Last)
+
+	repairer := r.node.peerRepairer(ctx, g)
+	for _, backup := range copies {
+		repairer.Sources = append(repairer.Sources, backup.records)
+	}
+
+	return repairer.RepairSegment(g.History, s.Name)
+}

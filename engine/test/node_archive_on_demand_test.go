@@ -1,0 +1,185 @@
+package test
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+// backUp writes a backup of either format into the directory "backup".
+func (w *world) backUp(format string) {
+	w.t.Helper()
+	w.settleArchive()
+
+	if format == "continuous" {
+		w.keepIn(w.place("backup")).round()
+
+		return
+	}
+
+	_, err := w.node.Backup(w.t.Context(), "backup")
+	w.ok(err)
+}
+
+func TestRestoreOnDemand(t *testing.T) {
+	for _, format := range []string{"one-off", "continuous"} {
+		t.Run(format, func(t *testing.T) {
+			suite.Parallel(t)
+
+			w := newWorld(t, 1, copyingViews)
+			o := newArchivedShop(w, func() {})
+			w.backUp(format)
+
+			restore := func(dir string) {
+				info, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: dir, OnDemand: true})
+				if err != nil || info.OnDemandBytes == 0 {
+					t.Fatalf("restore = %+v, %v; want segments left in the backup", info, err)
+				}
+			}
+
+			t.Log("reads wait for the copy of their segment")
+			restore("first")
+			first := w.openDir("first", endingRecovery)
+			o.wantReadable(first, "right after the start")
+
+			t.Log("the server starts and sells while the backup is unreachable")
+			restore("second")
+			w.ok(w.fs.Rename("backup", "unmounted"))
+
+			second := w.openDir("second", endingRecovery)
+			o.wantOutage(second)
+
+			if status := second.Status().Archive; status.MissingBytes == 0 || status.Origin != "backup" || status.Error == "" {
+				t.Errorf("status = %+v, want missing segments, their backup and an error", status)
+			}
+
+			if _, err := second.node.Backup(t.Context(), "incomplete"); err == nil {
+				t.Error("a backup without the old segments succeeded")
+			}
+
+			w.ok(w.fs.Rename("unmounted", "backup"))
+			second.awaitPlacement(0)
+			second.ok(second.fs.RemoveAll("backup"))
+			o.wantExactReturn(second, 0)
+
+			if _, err := w.fs.Stat("second/archive-origin.json"); !errors.Is(err, fs.ErrNotExist) {
+				t.Errorf("the complete archive still names its backup: %v", err)
+			}
+		})
+	}
+}
+
+func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {
+	for _, format := range []string{"one-off", "continuous"} {
+		t.Run(format, func(t *testing.T) {
+			w := newWorld(t, 1, func(c *Config) { nodeConfig(c).Supports = feature.RemoteArchive.Format() - 1 })
+			newArchivedSale(w, 3)
+			w.backUp(format)
+			w.ok(w.Close())
+			w.ok(w.fs.RemoveAll("data"))
+
+			info, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "data", OnDemand: true})
+			if err != nil || info.OnDemandBytes != 0 {
+				t.Fatalf("restore = %+v, %v; want nothing left in the backup", info, err)
+			}
+
+			w.ok(w.verifyArchiveFiles())
+		})
+	}
+}
+
+// newLeaderWithOldOrders returns a cluster of one node, whose log no longer has the orders.
+func newLeaderWithOldOrders(t *testing.T, ctx context.Context, address string) (*world, *archivedShop) {
+	w := newWorldOn(t, vfs.NewMem(), 0, clustered("a", address), copyingViews)
+	o := newArchivedShop(w, func() {})
+
+	for range 2 { // the log goes back to the older of two snapshots
+		w.advance(1)
+		w.settleArchive()
+	}
+
+	w.ok(ctx.Err())
+	o.want = cursors.ReplaceAllString(o.answers(), "")
+
+	return w, o
+}
+
+// segmentBlocker makes a disk reject copies of whole segments.
+type segmentBlocker struct{ isOpen atomic.Bool }
+
+func (*segmentBlocker) String() string { return "segment blocker" }
+
+func (b *segmentBlocker) MaybeError(op errorfs.Op) error {
+	isCopy := strings.HasSuffix(op.Path, "copy.new") || strings.HasSuffix(op.Path, ".staged")
+	if op.Kind == errorfs.OpCreate && isCopy && !b.isOpen.Load() {
+		return errorfs.ErrInjected
+	}
+
+	return nil
+}
+
+func TestNewNodeSellsBeforeItHasTheArchive(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+
+	at := addresses(t, 2)
+	a, o := newLeaderWithOldOrders(t, ctx, at[0])
+
+	var blocker segmentBlocker
+
+	b := newWorldOn(t, errorfs.Wrap(vfs.NewMem(), &blocker), 0, clustered("b", at[1], at[0]), copyingViews, sameClockAs(a))
+	b.wantRemote(2)
+	o.wantReadable(b, "from a peer")
+	o.wantExactReturn(b, 0)
+
+	report := func(s *ClusterStatus) bool { return nodeNamed(s, "b").Ready && nodeNamed(s, "b").MissingBytes > 0 }
+	a.until(ctx, "b reports its missing segments", report)
+
+	if a.node.Nodes.IsMember(b.core.Host.NodeID()) {
+		t.Error("a node votes without the old segments")
+	}
+
+	blocker.isOpen.Store(true)
+	b.awaitPlacement(0)
+	b.ok(b.verifyArchiveFiles())
+	a.until(ctx, "b votes", func(s *ClusterStatus) bool { return nodeNamed(s, "b").State == NodeMember })
+}
+
+func sameClockAs(w *world) func(*Config) { return func(c *Config) { c.Clock = w.clock } }
+
+func TestNonVoterKeepsOnlyACache(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+
+	at := addresses(t, 2)
+	a, o := newLeaderWithOldOrders(t, ctx, at[0])
+
+	withCache := func(c *Config) { c.Archive.CacheBytes = 1 }
+	b := newWorldOn(t, vfs.NewMem(), 0, withoutVote("b", at[1], at[0]), copyingViews, sameClockAs(a), withCache)
+
+	b.awaitPlacement(2)
+	o.wantReadable(b, "from a peer")
+	o.wantExactReturn(b, 0)
+
+	t.Log("it drops its own segments too")
+	a.archiveEarly()
+	b.catchUpWithLeader()
+	b.ok(b.core.Shards[0].CompleteHistory())
+	b.awaitPlacement(3)
+	o.wantExactReturn(b, 1)
+
+	if status := b.Status().Archive; status.PeerBytes == 0 || status.MissingBytes != 0 {
+		t.Errorf("status = %+v, want old segments on peers, and none to copy", status)
+	}
+
+	a.wantRemote(0)
+}
