@@ -19,7 +19,7 @@ storage:
   # Defaults to the cluster's default class.
   className: ""
 
-# For every node, since each holds all data. The chart calculates the request for ephemeral storage.
+# For every node, since each holds all live data. The chart calculates the request for ephemeral storage.
 resources:
   requests: {cpu: "2", memory: 4Gi}
   limits: {memory: 4Gi}
@@ -40,12 +40,23 @@ backup:
   # A secret with environment variables, such as AWS_ACCESS_KEY_ID. Defaults to NAME-backup.
   secret: ""
 
+# Bounds the archive on the voters' volumes. It needs a backup, and uses its credentials.
+archive:
+  # An s3:// URL, outside the backup. Without it, each voter keeps the whole archive.
+  to: ""
+  # The size of the archive on each volume, such as 20GiB. Defaults to 32GiB.
+  cache: ""
+
 # Non-voting nodes, named NAME-peak-N. Each needs a certificate.
 autoscaling:
   enabled: true
   minReplicas: 1
   maxReplicas: 6
   cpuUtilization: 60
+  # A size such as 4GiB makes these nodes read older orders from the voters, instead of copying them.
+  archiveCache: ""
+  # Their volume, such as 20Gi. Defaults to storage.size.
+  storageSize: ""
 
 prometheus:
   # The only namespace that can reach the ops port.

@@ -2,6 +2,10 @@
 {{- define "scrip.pod" -}}
 {{- $name := .root.Release.Name -}}
 {{- $values := .root.Values -}}
+{{- $archive := $values.archive | default dict -}}
+{{- $archiveCache := $archive.cache -}}
+{{- if and $archiveCache (not $archive.to) }}{{ fail "archive.cache needs archive.to" }}{{ end -}}
+{{- if not .isVoter }}{{ $archiveCache = $values.autoscaling.archiveCache | default $archiveCache }}{{ end -}}
 terminationGracePeriodSeconds: 60 # --stop-after, then --shutdown-timeout, then the end of a backup
 automountServiceAccountToken: false
 {{- with $values.image.pullSecrets }}
@@ -40,6 +44,12 @@ containers:
       - --cluster-ca=/certificates/ca.crt
       - --cluster-cert=/certificates/$(POD_NAME).crt
       - --cluster-key=/certificates/$(POD_NAME).key
+      {{- with $archive.to }}
+      - {{ print "--archive-to=" . | quote }}
+      {{- end }}
+      {{- with $archiveCache }}
+      - {{ print "--archive-cache=" . | quote }}
+      {{- end }}
       {{- with $values.backup.to }}
       - {{ print "--backup-to=" . | quote }}
       {{- end }}
@@ -90,7 +100,7 @@ containers:
 volumes:
   {{- if not .isVoter }}
   - name: data
-    emptyDir: {sizeLimit: "{{ $values.storage.size }}"}
+    emptyDir: {sizeLimit: "{{ include "scrip.peakStorage" .root }}"}
   {{- end }}
   - name: tmp
     emptyDir: {sizeLimit: 2Gi} # an import from standard input, and its rejected rows
@@ -98,9 +108,14 @@ volumes:
     secret: {secretName: {{ $name }}-nodes, defaultMode: 288} # 0440
 {{- end }}
 
+{{/* scrip.peakStorage is the size of a non-voter's data volume. */}}
+{{- define "scrip.peakStorage" -}}
+{{- .Values.autoscaling.storageSize | default .Values.storage.size -}}
+{{- end }}
+
 {{/* scrip.resources adds the size of a pod's emptyDir volumes to its requests. */}}
 {{- define "scrip.resources" -}}
-{{- $dataGi := ternary 0 (trimSuffix "Gi" .root.Values.storage.size | atoi) .isVoter -}}
+{{- $dataGi := ternary 0 (include "scrip.peakStorage" .root | trimSuffix "Gi" | atoi) .isVoter -}}
 {{- $requests := dict "ephemeral-storage" (printf "%dGi" (add $dataGi 2)) -}}
 {{- merge (dict "requests" $requests) (deepCopy .root.Values.resources) | toYaml -}}
 {{- end }}

@@ -17,5 +17,6 @@ pod:
     serviceAccountName: backups
     securityContext: {fsGroup: 2000}
 backup: {to: "s3://backups/shop", keep: 720h, secret: bucket}
-autoscaling: {minReplicas: 2, maxReplicas: 9, cpuUtilization: 50}
+archive: {to: "s3://archive/shop", cache: 100GiB}
+autoscaling: {minReplicas: 2, maxReplicas: 9, cpuUtilization: 50, archiveCache: 4GiB, storageSize: 40Gi}
 prometheus: {namespace: metrics, podMonitor: true, rules: true, labels: {team: checkout}}
