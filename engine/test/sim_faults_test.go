@@ -125,13 +125,12 @@ func (s *simulation) setFreeSpace(n *simNode, bytes uint64) {
 }
 
 // stallViews makes the victim's views lag without any other symptom, as on an overloaded machine.
-// Their notifications of new records go to the twin's views instead, where they have no effect.
 func (s *simulation) stallViews(victim *simNode, _ *rand.Rand) func() {
 	stalled := s.processOf(victim).domain
-	stalled.Follow.Store(s.processOf(s.twin.nodes[0]).domain.Views)
+	stalled.MutesViews.Store(true)
 
 	return func() {
-		stalled.Follow.Store(stalled.Views)
+		stalled.MutesViews.Store(false)
 		stalled.Views.Notify(0)
 	}
 }
@@ -140,7 +139,7 @@ func (s *simulation) stallViews(victim *simNode, _ *rand.Rand) func() {
 // the leader's views, and the stall cannot end while the simulation waits for those workers.
 func (s *simulation) unblockWorkers() {
 	leader, err := s.cluster.leader()
-	if err == nil && leader.domain.Follow.Load() != leader.domain.Views {
+	if err == nil && leader.domain.MutesViews.Load() {
 		s.makeLeader(s.cluster.healthy()[0])
 	}
 }

@@ -44,7 +44,7 @@ func (b *Base) hasRoomForViews(bytes uint64) bool {
 
 // notifyViews wakes journal consumers after a shard applies an entry.
 func (b *Base) notifyViews(shard int) {
-	if v := b.Domain.Follow.Load(); v != nil {
+	if v := b.Domain.Follow.Load(); v != nil && !b.Domain.MutesViews.Load() {
 		v.Notify(shard)
 	}
 	b.Core.Applied.Notify()
