@@ -325,6 +325,10 @@ bench-scale: build bin/measure ## Scrip with up to 50 million codes (quarter of 
 bench-mailings: build bin/measure ## 52 weekly mailings of a million codes, of which two are live (half an hour, 6 GB of disk)
 	bin/measure mailings $(BENCH_FLAGS)
 
+.PHONY: bench-recovery
+bench-recovery: build bin/measure ## restarts, joins and restores after up to 5 million orders; BENCH_FLAGS='-baseline BINARY' adds another build (at first it sells them)
+	bin/measure recovery $(BENCH_FLAGS)
+
 .PHONY: bench-cluster
 bench-cluster: build bin/scrip-wrongclock ## failover time, and the CPU cost of redemptions and joins (PARTS; twenty minutes)
 	scripts/bench-cluster.sh $(PARTS)

@@ -165,12 +165,17 @@ func (s *scrip) redeemOrders(ctx context.Context, first int64) error {
 		items[i] = fmt.Sprintf(item, first+int64(i))
 	}
 
+	return s.redeemBatch(ctx, items)
+}
+
+// redeemBatch fails unless every redemption succeeds.
+func (s *scrip) redeemBatch(ctx context.Context, items []string) error {
 	response, err := s.post(ctx, "/v1/redemptions/batch", `{"redemptions":[`+strings.Join(items, ",")+`]}`)
 	if err != nil {
 		return err
 	}
-	if n := strings.Count(response, `"status":200`); n != fillBatch {
-		return fmt.Errorf("only %d of %d redemptions succeeded", n, fillBatch)
+	if n := strings.Count(response, `"status":200`); n != len(items) {
+		return fmt.Errorf("only %d of %d redemptions succeeded", n, len(items))
 	}
 
 	return nil

@@ -8,6 +8,7 @@
 //	make bench-retailer    the full reference retailer in its third year, against its first week
 //	make bench-scale       Scrip with many codes
 //	make bench-mailings    a year of weekly mailings, whose expired codes are retired
+//	make bench-recovery    restarts, joins and restores after millions of orders
 //
 // It is a separate module, so that importing Scrip does not pull in its database drivers.
 //

@@ -42,6 +42,7 @@ func command(ctx context.Context, args []string) error {
 		partBacktest: backtestCommand,
 		partScale:    scaleCommand,
 		partMailings: mailingsCommand,
+		partRecovery: recoveryCommand,
 	}
 
 	switch {
@@ -53,7 +54,7 @@ func command(ctx context.Context, args []string) error {
 		return writeChart(args[1])
 	}
 
-	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|retailer|backtest|scale|mailings [flags]; -h after one lists its flags")
+	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|retailer|backtest|scale|mailings|recovery [flags]; -h after one lists its flags")
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.

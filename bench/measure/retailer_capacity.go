@@ -4,9 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io/fs"
 	"math"
-	"os"
 	"os/exec"
 	"strings"
 
@@ -60,21 +58,4 @@ func (r *retailerRun) compareCapacity(ctx context.Context) error {
 func (r *retailerReport) addEstimate(name string, predicted, measured int64) {
 	r.add(name+", and the estimate of `scrip capacity`", "%d MiB, %d MiB", measured>>20, predicted>>20)
 	r.addBounded("error of the estimate for "+name, 100*math.Abs(float64(predicted)/float64(measured)-1), goalEstimatePercent, "%")
-}
-
-func treeBytes(dir string) (total int64, err error) {
-	err = fs.WalkDir(os.DirFS(dir), ".", func(_ string, entry fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-
-		info, err := entry.Info()
-		if err == nil {
-			total += info.Size()
-		}
-
-		return err
-	})
-
-	return total, err
 }

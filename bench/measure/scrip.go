@@ -28,7 +28,21 @@ type scrip struct {
 }
 
 // startScrip starts a server with default settings and waits until it is ready.
-func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *scrip, err error) {
+func startScrip(ctx context.Context, binary, data string, flags ...string) (*scrip, error) {
+	s, err := launchScrip(binary, data, flags...)
+	if err != nil {
+		return nil, err
+	}
+
+	if err := s.await(ctx, startWait, s.ready); err != nil {
+		return nil, errors.Join(fmt.Errorf("scrip did not start: %w", err), s.stop())
+	}
+
+	return s, nil
+}
+
+// launchScrip returns once the server has announced its addresses. It may not be ready yet.
+func launchScrip(binary, data string, flags ...string) (*scrip, error) {
 	s := &scrip{data: data}
 	lines, write, err := os.Pipe()
 	if err != nil {
@@ -45,9 +59,6 @@ func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *s
 	first, err := bufio.NewReader(lines).ReadBytes('\n') // ends with the process
 	if err = errors.Join(err, lines.Close()); err == nil {
 		err = s.parseStartup(first)
-	}
-	if err == nil {
-		err = s.await(ctx, startWait, s.ready)
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("scrip did not start: %w", err), s.stop())
