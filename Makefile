@@ -326,8 +326,16 @@ bench-mailings: build bin/measure ## 52 weekly mailings of a million codes, of w
 	bin/measure mailings $(BENCH_FLAGS)
 
 .PHONY: bench-recovery
-bench-recovery: build bin/measure ## restarts, joins and restores after up to 5 million orders; BENCH_FLAGS='-baseline BINARY' adds another build (at first it sells them)
-	bin/measure recovery $(BENCH_FLAGS)
+bench-recovery: build bin/measure $(if $(BASELINE),bin/scrip-baseline) ## restarts, joins and restores after up to 5 million orders; BASELINE=COMMIT compares with that version
+	bin/measure recovery $(if $(BASELINE),-baseline bin/scrip-baseline) $(BENCH_FLAGS)
+
+# Another commit, compiled like bin/scrip. The build of previous-release is not optimized.
+.PHONY: bin/scrip-baseline
+bin/scrip-baseline: override VERSION = $(BASELINE)
+bin/scrip-baseline:
+	source=$$(mktemp -d); trap 'rm -rf "$$source"' EXIT; \
+		git archive '$(BASELINE)' | tar x -C "$$source"; \
+		go build -C "$$source" $(BUILD_FLAGS) -o '$(CURDIR)/$@' ./cmd/scrip
 
 .PHONY: bench-cluster
 bench-cluster: build bin/scrip-wrongclock ## failover time, and the CPU cost of redemptions and joins (PARTS; twenty minutes)

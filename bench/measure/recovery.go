@@ -71,7 +71,7 @@ func newRecoveryRun(args []string) (*recoveryRun, error) {
 	orders := f.String("orders", "500000,5000000", "the sizes of the history, separated by commas")
 	f.IntVar(&r.rounds, "rounds", 3, "repetitions of each restart, join and restore")
 	f.StringVar(&r.budget, "budget", "256MiB", "the memory budget; fewer than 500,000 orders need a smaller one to be archived")
-	f.StringVar(&r.baseline, "baseline", "", "another build to compare with, which sells its own orders")
+	f.StringVar(&r.baseline, "baseline", "", "another optimized build to compare with, which sells its own orders")
 	f.IntVar(&r.port, "port", 0, "the first of 12 loopback ports for the servers; 0 uses any free ones")
 	f.BoolVar(&r.fillOnly, "fill", false, "only sell the orders into -dir, where later runs reuse them")
 
