@@ -28,15 +28,19 @@ type CapacityQuestion struct {
 
 	// RetiredCodes have expired, or are used up or deleted, after Days. Codes and Cards count only the others.
 	RetiredCodes int64
+
+	// CopyRate is the cluster's copy rate, and RestoreRate the speed of reading a backup, in bytes per
+	// second. 0 means a cluster's default, and a link of 1 Gbit/s.
+	CopyRate, RestoreRate int64
 }
 
-// CapacityAnswer lists a workload's resource requirements, in bytes.
+// CapacityAnswer lists a workload's resource requirements in bytes, and its recovery times.
 type CapacityAnswer struct {
 	Codes     int64 `json:"codes_bytes"`
 	Customers int64 `json:"customers_bytes"`
 	Records   int64 `json:"records_bytes"` // of redemptions in memory
 	Limits    int64 `json:"limits_bytes"`  // including reservations
-	// Budget is the --memory-budget that keeps Hours of redemptions in memory; Resident what the process takes.
+	// Budget is the --memory-budget that keeps Hours of redemptions in memory; Resident the process's peak.
 	Budget   int64 `json:"memory_budget_bytes"`
 	Resident int64 `json:"resident_bytes"`
 	// MinBudget and MinResident suffice if redemptions are archived early instead of after Hours.
@@ -57,9 +61,24 @@ type CapacityAnswer struct {
 	Catalog int64 `json:"catalog_bytes,omitempty"`
 	// Retired is the memory of the retired codes' filters and index. It is outside the budget.
 	Retired int64 `json:"retired_codes_bytes,omitempty"`
+
+	// RestartSeconds is the time until a restarted node sells. All times are after Days, with MinBudget.
+	RestartSeconds int64 `json:"restart_seconds"`
+	// JoinSellsSeconds and JoinVotesSeconds are the times until an empty node sells, and until it votes.
+	JoinSellsSeconds int64 `json:"join_sells_seconds"`
+	JoinVotesSeconds int64 `json:"join_votes_seconds"`
+	// RestoreSeconds covers a restore of all data, and the first start.
+	RestoreSeconds int64 `json:"restore_seconds"`
+	// RestoreOnDemandSeconds covers a restore that leaves the archive's records in the backup.
+	RestoreOnDemandSeconds int64 `json:"restore_on_demand_seconds"`
+	// CopyRate and RestoreRate are the rates that these times assume, within what a node can do.
+	CopyRate    int64 `json:"copy_bytes_per_second"`
+	RestoreRate int64 `json:"restore_bytes_per_second"`
 }
 
 const (
+	// busyHeapBytes is the live heap of an empty server, plus the views' memtables and caches when full.
+	busyHeapBytes = 272 << 20
 	// historyFilter is the memory of a filter entry, needed once for the key and once for the order.
 	historyFilter = 2
 	secondsPerDay = 86400
@@ -83,7 +102,7 @@ func linesBytes(lines float64, bytesEach int) int {
 	return min(all, max(compressThreshold, all/compressRatio))
 }
 
-// Capacity estimates the memory and disk a workload needs. See docs/operations/capacity.md.
+// Capacity estimates the memory, disk and recovery times of a workload. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	record := shard.AverageRecordBytes + max(linesBytes(q.Lines, q.LineBytes), discountBytes) + int(q.MatchingPromotions*promotionBytes)
 	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,
@@ -101,14 +120,30 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.Shards = 1 + (a.MinBudget-1)/shard.BudgetBytesMax
 	a.HistoryDay = int64(q.Rate * secondsPerDay * archivedBytes(&q))
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
-	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
-	a.Catalog = catalogBytes(&q).heap
-	a.Resident += catalogResidentFactor * a.Catalog
+
+	a.estimateResident(&q)
+	a.estimateDisk(&q, need)
+	a.estimateRecovery(&q, need)
+
+	return a
+}
+
+// estimateResident applies the server's own heap limit to an answer that has its budgets. Of the
+// live heap, only the catalog has many pointers, so its garbage can take twice its size.
+func (a *CapacityAnswer) estimateResident(q *CapacityQuestion) {
+	a.Catalog = catalogBytes(q).heap
 	if q.RetiredCodes > 0 {
 		a.Retired = q.RetiredCodes*retiredCodeBytes + retiredIndexBytes
-		a.Resident += a.Retired
 	}
-	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
-	a.estimateDisk(&q, need)
-	return a
+
+	live := busyHeapBytes + a.filterBytes(q) + a.Retired + a.Catalog
+	summaries := a.HistoryMemoryDay // of the last day, if it is archived early
+
+	a.Resident = machine.PeakBytes(a.Budget, live, a.Catalog)
+	a.MinResident = machine.PeakBytes(a.MinBudget, live+summaries, a.Catalog)
+}
+
+// filterBytes returns the size of the archive's filters that are in memory after Days.
+func (a *CapacityAnswer) filterBytes(q *CapacityQuestion) int64 {
+	return min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
 }

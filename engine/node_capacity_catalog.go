@@ -6,9 +6,6 @@ type objectBytes struct {
 	snapshot int64
 }
 
-// catalogResidentFactor allows for garbage between collections; see machine.Memory.HeapLimit.
-const catalogResidentFactor = 2
-
 // catalogBytes uses the sizes of the reference retailer's objects; see docs/operations/capacity.md.
 func catalogBytes(q *CapacityQuestion) (total objectBytes) {
 	for _, kind := range []struct {

@@ -49,26 +49,46 @@ func archivedBytes(q *CapacityQuestion) float64 {
 // estimateDisk sets the disk figures of an answer that has its budgets and HistoryDay.
 func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need shard.Need) {
 	a.ViewsDay = int64(q.Rate * secondsPerDay * (viewsRecordBytes + q.MatchingPromotions*viewsPromotionBytes))
-	history := int64(float64(a.HistoryDay) * q.Days)
-	views := int64(float64(a.ViewsDay)*q.Days) + q.Customers*viewsRecordBytes
+	history, views := a.historyBytes(q), a.viewsBytes(q)
 
 	catalogSnapshot := catalogBytes(q).snapshot
 	catalog := snapshotsOnDisk*catalogSnapshot + min(logBytes(catalogSnapshot), catalogSnapshot)
 
-	permanent := need.Codes + need.Customers + need.Limits
-	usedWith := func(records int64) int64 {
-		snapshot := permanent + records
+	permanent := permanentBytes(need)
+	usedWith := func(snapshot int64) int64 {
 		log := min(logBytes(snapshot), permanent+history) + walBytes
 
 		return history + views + q.RetiredCodes*retiredDiskBytes + catalog + snapshotsOnDisk*snapshot + log + reserveBytes
 	}
 
-	// Records are archived once they fill half of the unused budget.
-	a.DiskUsed = usedWith(min(need.Records, (a.MinBudget-permanent)/2))
-	a.Disk = usedWith(need.Records) + jobs.RejectsBytesMax + freeBytesMin
+	a.DiskUsed = usedWith(a.minSnapshotBytes(need))
+	a.Disk = usedWith(permanent+need.Records) + jobs.RejectsBytesMax + freeBytesMin
+}
+
+// historyBytes returns the size of the archive after Days.
+func (a *CapacityAnswer) historyBytes(q *CapacityQuestion) int64 {
+	return int64(float64(a.HistoryDay) * q.Days)
+}
+
+// viewsBytes returns the size of the views after Days.
+func (a *CapacityAnswer) viewsBytes(q *CapacityQuestion) int64 {
+	return int64(float64(a.ViewsDay)*q.Days) + q.Customers*viewsRecordBytes
+}
+
+func permanentBytes(need shard.Need) int64 { return need.Codes + need.Customers + need.Limits }
+
+// minSnapshotBytes returns the size of a snapshot with MinBudget. Records are archived once they fill
+// half of the unused budget.
+func (a *CapacityAnswer) minSnapshotBytes(need shard.Need) int64 {
+	permanent := permanentBytes(need)
+
+	return permanent + min(need.Records, (a.MinBudget-permanent)/2)
 }
 
 // logBytes returns the length of a log, which reaches back to the older of two snapshots.
-func logBytes(snapshot int64) int64 {
-	return 2 * max(logIntervalMin, min(snapshot, logIntervalMax), snapshot/2)
+func logBytes(snapshot int64) int64 { return 2 * logInterval(snapshot) }
+
+// logInterval returns the length of the log between two snapshots.
+func logInterval(snapshot int64) int64 {
+	return max(logIntervalMin, min(snapshot, logIntervalMax), snapshot/2)
 }

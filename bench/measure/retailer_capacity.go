@@ -51,6 +51,7 @@ func (r *retailerRun) compareCapacity(ctx context.Context) error {
 
 	r.report.addEstimate("disk", predicted.DiskUsed, disk)
 	r.report.addEstimate("peak resident memory", predicted.MinResident, peak)
+	r.report.addBounded("peak resident memory ÷ its estimate", float64(peak)/float64(predicted.MinResident), 1, "")
 
 	return nil
 }

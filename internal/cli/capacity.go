@@ -31,9 +31,12 @@ type capacityCmd struct {
 	LivePromotions     int64   `help:"Running and scheduled promotions." placeholder:"N"`
 	EndedPromotions    int64   `help:"Promotions that have ended or been deleted after --days." placeholder:"N"`
 	MatchingPromotions float64 `help:"Average automatic promotions that match a checkout, whether or not they win. With these, --rate counts checkouts." placeholder:"N"`
+
+	CopyRate    server.ByteSize `help:"Bytes per second that a joining node receives, as set by scrip cluster copy-rate. Default: 64MiB." placeholder:"SIZE"`
+	RestoreRate server.ByteSize `help:"Bytes per second that a restore reads from its backup. Default: 100MiB, for a link of 1 Gbit/s." placeholder:"SIZE"`
 }
 
-// Run estimates memory and disk requirements offline.
+// Run estimates memory, disk and recovery times offline.
 func (c *capacityCmd) Run(a *app) error {
 	if c.hasNegative() || c.Hours < 24 {
 		return usage(errors.New("values must not be negative, and --hours must be at least 24, the retention of idempotency keys"))
@@ -47,7 +50,7 @@ func (c *capacityCmd) Run(a *app) error {
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
 		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes),
 		Products: c.Products, LivePromotions: c.LivePromotions, EndedPromotions: c.EndedPromotions, MatchingPromotions: c.MatchingPromotions,
-		RetiredCodes: c.RetiredCodes})
+		RetiredCodes: c.RetiredCodes, CopyRate: int64(c.CopyRate), RestoreRate: int64(c.RestoreRate)})
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
@@ -72,7 +75,34 @@ func (c *capacityCmd) Run(a *app) error {
 		t.field("Lists and counts per day", formatEstimate(need.ViewsDay))
 		t.field(c.diskLabel(), formatEstimate(need.DiskUsed))
 		t.field("Volume size", formatEstimate(need.Disk))
+		showRecovery(t, &need)
 	})
+}
+
+func showRecovery(t *table, need *engine.CapacityAnswer) {
+	atRate := func(seconds, rate int64) string {
+		return fmt.Sprintf("%s at %s/s", formatEstimatedTime(seconds), server.ByteSize(rate))
+	}
+
+	t.field("Restart", formatEstimatedTime(need.RestartSeconds))
+	t.field("Join, until the node sells", atRate(need.JoinSellsSeconds, need.CopyRate))
+	t.field("Join, until the node votes", atRate(need.JoinVotesSeconds, need.CopyRate))
+	t.field("Restore", atRate(need.RestoreSeconds, need.RestoreRate))
+	t.field("Restore on demand", atRate(need.RestoreOnDemandSeconds, need.RestoreRate))
+}
+
+// formatEstimatedTime rounds up to whole minutes from ten minutes, and to whole hours from ten hours.
+func formatEstimatedTime(seconds int64) string {
+	const minute, hour = 60, 3600
+
+	switch {
+	case seconds >= 10*hour:
+		return fmt.Sprintf("%dh", (seconds+hour-1)/hour)
+	case seconds >= 10*minute:
+		seconds = (seconds + minute - 1) / minute * minute
+	}
+
+	return bench.Spoken(time.Duration(seconds) * time.Second)
 }
 
 // warnOfLimits reports sizes that no amount of memory allows.

@@ -8,14 +8,22 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 )
 
+// estimate runs scrip capacity.
+func estimate(t *testing.T, flags string) (answer engine.CapacityAnswer) {
+	t.Helper()
+
+	r := call(t, strings.Fields("capacity -o json "+flags)...)
+	if err := json.Unmarshal([]byte(r.out), &answer); err != nil {
+		t.Fatal(err, r)
+	}
+
+	return answer
+}
+
 // The sizes were measured after 600,000 checkouts of scrip bench orders, with a budget of 86 MiB. Its
 // archive of 228 MiB is scaled by 0.31, the compression of checkouts with three lines of a real order file.
 func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
-	r := call(t, "capacity", "--rate", "6.944", "--days", "1", "--codes", "1", "--customers", "20000", "--lines", "3", "-o", "json")
-	var got engine.CapacityAnswer
-	if err := json.Unmarshal([]byte(r.out), &got); err != nil {
-		t.Fatal(err, r)
-	}
+	got := estimate(t, "--rate 6.944 --days 1 --codes 1 --customers 20000 --lines 3")
 
 	for part, size := range map[string]struct{ predicted, measured int64 }{
 		"history": {got.HistoryDay, 71 << 20},
@@ -28,23 +36,39 @@ func TestCapacityPredictsTheMeasuredRun(t *testing.T) {
 	}
 }
 
-// The sizes were measured by make bench-retailer with -weeks 43. About 750 MiB were its archive, which
-// compression reduces to 0.43.
-func TestCapacityPredictsTheRetailer(t *testing.T) {
-	r := call(t, strings.Fields(`capacity -o json --rate 0.00318 --days 301 --codes 0 --cards 1001 --customers 37563 --lines 20
-		--products 500000 --live-promotions 2000 --ended-promotions 86000 --matching-promotions 16`)...)
+// An order of scrip bench shop --production takes 4,098 bytes in a compressed archive.
+func TestCapacityPredictsAProductionOrder(t *testing.T) {
+	const orders, measured = 86400, 4098
 
-	var got engine.CapacityAnswer
-	if err := json.Unmarshal([]byte(r.out), &got); err != nil {
-		t.Fatal(err, r)
+	got := estimate(t, "--rate 1 --codes 0 --lines 20 --matching-promotions 16").HistoryDay / orders
+	if got < measured || got > measured*5/4 {
+		t.Errorf("archive per order = %d bytes, want %d to 25%% more", got, measured)
 	}
+}
 
-	for part, size := range map[string]struct{ predicted, measured int64 }{
-		"disk":   {got.DiskUsed, (1847 - 750 + 323) << 20},
-		"memory": {got.MinResident, 1272 << 20},
+// The size was measured by make bench-retailer with -weeks 43. About 750 MiB were its archive, which
+// compression reduces to 0.43.
+func TestCapacityPredictsTheRetailersDisk(t *testing.T) {
+	const measured = 1847 - 750 + 323
+
+	got := estimate(t, `--rate 0.00318 --days 301 --codes 0 --cards 1001 --customers 37563 --lines 20
+		--products 500000 --live-promotions 2000 --ended-promotions 86000 --matching-promotions 16`).DiskUsed >> 20
+	if got < measured*3/4 || got > measured*5/4 {
+		t.Errorf("disk = %d MiB, want %d ± 25%%", got, measured)
+	}
+}
+
+// The figures were measured by make bench-retailer.
+func TestCapacityPredictsTheRetailer(t *testing.T) {
+	got := estimate(t, `--rate 0.00318 --days 1092 --codes 0 --cards 1001 --customers 110000 --lines 20
+		--products 500000 --live-promotions 2000 --ended-promotions 312000 --matching-promotions 16`)
+
+	for part, c := range map[string]struct{ predicted, measured int64 }{
+		"peak memory in MiB": {got.MinResident >> 20, 2600},
+		"restart in seconds": {got.RestartSeconds, 20},
 	} {
-		if size.predicted < size.measured*3/4 || size.predicted > size.measured*5/4 {
-			t.Errorf("%s = %d MiB, want %d ± 25%%", part, size.predicted>>20, size.measured>>20)
+		if c.predicted < c.measured || c.predicted > c.measured*5/4 {
+			t.Errorf("%s = %d, want %d to 25%% more", part, c.predicted, c.measured)
 		}
 	}
 }

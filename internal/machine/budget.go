@@ -17,6 +17,18 @@ const (
 	otherBytes = 48 << 20
 )
 
+// GCPercent lets the heap reach four times its live size. Codes are off-heap, so the live heap is
+// about 10 MB and would otherwise be collected several times a second under load.
+const GCPercent = 300
+
+// PeakBytes returns the resident memory of a process whose budget is full, just before a collection.
+// It assumes that the machine has more; with less, the collector runs earlier.
+func PeakBytes(budget, live, scannable int64) int64 {
+	unlimited := live + live*GCPercent/100 + runtimeBytes
+
+	return budget + min(unlimited, Memory{}.HeapLimit(budget, live, scannable)) + otherBytes
+}
+
 // Budget returns the default record budget: three quarters of the memory after ProcessBytes, to
 // allow for fragmentation, or an eighth of the total in a small container.
 func (m Memory) Budget() int64 {

@@ -35,3 +35,17 @@ func TestLargeHeapBorrowsUnusedBudget(t *testing.T) {
 		}
 	}
 }
+
+func TestPeakBytes(t *testing.T) {
+	t.Parallel()
+
+	for name, c := range map[string]struct{ budget, live, scannable, want int64 }{ // in MiB
+		"the budget limits the heap":     {256, 200, 0, 256 + 480 + 48},
+		"GCPercent limits the heap":      {8192, 200, 0, 8192 + 832 + 48},
+		"pointers need room for garbage": {128, 1000, 800, 128 + 2632 + 48},
+	} {
+		if got := PeakBytes(c.budget<<20, c.live<<20, c.scannable<<20) >> 20; got != c.want {
+			t.Errorf("%s: peak = %d MiB, want %d", name, got, c.want)
+		}
+	}
+}

@@ -11,10 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/machine"
 )
 
-// gcPercent lets the heap reach four times its live size. Codes are off-heap, so the live heap is
-// about 10 MB and would otherwise be collected several times a second under load.
-const gcPercent = 300
-
 // spareThreads adds Ps on small machines, because a goroutine in fsync holds its P until the
 // runtime retakes it (docs/adr/0024). Containers with a CPU quota get none: they would be
 // throttled, and setting GOMAXPROCS stops Go from tracking quota changes.
@@ -31,7 +27,7 @@ func tuneRuntime(given BudgetSize, log *slog.Logger) machine.Memory {
 		limitHeap(memory, budget)
 	}
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcPercent)
+		debug.SetGCPercent(machine.GCPercent)
 	}
 	if n := runtime.GOMAXPROCS(0); os.Getenv("GOMAXPROCS") == "" && n <= fewCores && n == runtime.NumCPU() {
 		runtime.GOMAXPROCS(n + spareThreads)
