@@ -58,7 +58,7 @@ func command(ctx context.Context, args []string) error {
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.
-var publishedParts = []string{partHeadline, partFeatures, partZones, partRetailer}
+var publishedParts = []string{partHeadline, partFeatures, partZones, partRetailer, partRecovery}
 
 type commonFlags struct {
 	binary, dir, page, json string
