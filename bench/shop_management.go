@@ -21,7 +21,8 @@ type management struct {
 }
 
 func (m *management) addWebhook(ctx context.Context, targetURL string) error {
-	_, err := m.create(ctx, "/webhooks", &wire.WebhookPut{TargetURL: targetURL, Events: []string{wire.EventOrderPaid}})
+	webhook := wire.WebhookPut{TargetURL: targetURL, Events: []string{wire.EventOrderPaid}, MaxConcurrency: wire.Some[int64](webhookConcurrency)}
+	_, err := m.create(ctx, "/webhooks", &webhook)
 
 	return err
 }

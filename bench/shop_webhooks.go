@@ -9,11 +9,18 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"time"
 
 	"github.com/scrip-engine/scrip/wire"
 )
 
-const webhookBytesMax = 1 << 20
+const (
+	webhookBytesMax = 1 << 20
+	// webhookLatency is that of an endpoint that writes to a database.
+	webhookLatency = 100 * time.Millisecond
+	// webhookConcurrency is the highest max_concurrency.
+	webhookConcurrency = 256
+)
 
 // webhookReceiver counts the events that it receives. Delivery is at least once, so it ignores repeated IDs.
 type webhookReceiver struct {
@@ -52,6 +59,12 @@ func (r *webhookReceiver) receive(w http.ResponseWriter, req *http.Request) {
 	}
 	if err := json.NewDecoder(http.MaxBytesReader(w, req.Body, webhookBytesMax)).Decode(&event); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+
+	select {
+	case <-time.After(webhookLatency):
+	case <-req.Context().Done():
 		return
 	}
 

@@ -6401,7 +6401,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: webh_…, target_url: 'https://hooks.shop.example/scrip', events: [redemption.succeeded], active: true, secret: whsec_…,
-                created_at: '2026-12-29T09:00:00.000Z', object: webhook}
+                max_concurrency: 8, created_at: '2026-12-29T09:00:00.000Z', object: webhook}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/webhooks/{webhookId}:
     get:
@@ -6449,7 +6449,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
               example: {id: webh_…, target_url: 'https://hooks.shop.example/scrip', events: [redemption.succeeded], active: false,
-                created_at: '2026-12-29T09:00:00.000Z', object: webhook}
+                max_concurrency: 8, created_at: '2026-12-29T09:00:00.000Z', object: webhook}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteWebhook
@@ -13169,6 +13169,7 @@ components:
         events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
         active: {type: boolean}
         past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
+        max_concurrency: {type: integer, description: 'The most requests in flight. *Scrip extension.*'}
         redacted: {type: boolean, description: 'Events omit codes and personal data, because `target_url` was set by a key that cannot read them.'}
         secret: {type: string, description: 'The signing secret. Returned only by the request that generates it.'}
         old_secret_until: {type: string, format: date-time, description: 'When the previous secret stops being used for additional signatures.'}
@@ -13187,6 +13188,7 @@ components:
         events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
         active: {type: boolean, description: 'Whether the webhook is enabled. A re-enabled webhook receives only new events.'}
         past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
+        max_concurrency: {type: integer, minimum: 1, maximum: 256, description: 'The most requests in flight; 8 for a new webhook. Above 8, the number adapts to the endpoint''s latency. *Scrip extension.*'}
         new_secret: {type: boolean, description: 'Rotates the secret. Deliveries are signed with both secrets for `old_secret_hours`.'}
         old_secret_hours: {type: integer, minimum: 0, maximum: 720, description: 'How many more hours previous secrets remain in use. Defaults to 24 on rotation. 0 retires them immediately.'}
     WebhookDelivery:

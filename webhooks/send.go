@@ -21,8 +21,9 @@ const (
 	SendMax = 20 * time.Second
 	// responseBytesMax is how much of a response is drained so its connection can be reused.
 	responseBytesMax = 4 << 10
-	// connectionsMax limits connections per host.
-	connectionsMax = 8
+	// connectionsMax limits connections per host, and wideConnectionsMax those of the webhooks that allow more.
+	connectionsMax     = 8
+	wideConnectionsMax = 1024
 )
 
 // Message is an event to deliver.
@@ -34,6 +35,9 @@ type Message struct {
 	ID   string
 	Body []byte
 	At   time.Time
+	// MaxConcurrency is the most requests that the caller sends to URL at once. Messages with 8 or less
+	// share eight connections per host, and the others 1,024.
+	MaxConcurrency int
 }
 
 // Refusal is the error for a non-2xx response.
@@ -48,15 +52,18 @@ func (r *Refusal) Error() string { return "the endpoint returned " + r.text }
 
 // Sender delivers events. It is safe for concurrent use.
 type Sender struct {
-	allowed             atomic.Pointer[[]netip.Prefix]
-	secure, unencrypted *http.Client
+	allowed      atomic.Pointer[[]netip.Prefix]
+	narrow, wide pool
 }
+
+// pool has a client for each address policy.
+type pool struct{ secure, unencrypted *http.Client }
 
 // NewSender returns a Sender for public addresses and the given networks.
 func NewSender(allowed []netip.Prefix) *Sender {
 	s := new(Sender)
 	s.allowed.Store(&allowed)
-	s.secure, s.unencrypted = s.newClient(CheckAddress), s.newClient(checkUnencrypted)
+	s.narrow, s.wide = s.newPool(connectionsMax), s.newPool(wideConnectionsMax)
 	return s
 }
 
@@ -66,13 +73,30 @@ func (s *Sender) Allow(allowed []netip.Prefix) {
 	s.Close() // idle connections may lead to networks no longer allowed
 }
 
+func (s *Sender) newPool(connections int) pool {
+	return pool{secure: s.newClient(CheckAddress, connections), unencrypted: s.newClient(checkUnencrypted, connections)}
+}
+
+func (s *Sender) clientFor(m *Message, scheme string) *http.Client {
+	clients := s.narrow
+	if m.MaxConcurrency > connectionsMax {
+		clients = s.wide
+	}
+
+	if scheme == "https" {
+		return clients.secure
+	}
+
+	return clients.unencrypted
+}
+
 // newClient returns a client that dials only addresses that pass check.
-func (s *Sender) newClient(check func(netip.Addr, []netip.Prefix) error) *http.Client {
+func (s *Sender) newClient(check func(netip.Addr, []netip.Prefix) error, connections int) *http.Client {
 	dialer := s.dialer(check)
 	return &http.Client{
 		Timeout: SendMax,
 		Transport: &http.Transport{DialContext: dialer.DialContext, ForceAttemptHTTP2: true, DisableCompression: true,
-			MaxConnsPerHost: connectionsMax, MaxIdleConnsPerHost: connectionsMax, IdleConnTimeout: time.Minute, TLSHandshakeTimeout: SendMax},
+			MaxConnsPerHost: connections, MaxIdleConnsPerHost: connections, IdleConnTimeout: time.Minute, TLSHandshakeTimeout: SendMax},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }
@@ -156,11 +180,7 @@ func (s *Sender) send(ctx context.Context, m *Message, secret string, former []s
 		"Webhook-Signature":      {signatures},
 		"X-Voucherify-Signature": {signVoucherify(secret, m.Body)},
 	}
-	client := s.secure
-	if req.URL.Scheme != "https" {
-		client = s.unencrypted
-	}
-	resp, err := client.Do(req)
+	resp, err := s.clientFor(m, req.URL.Scheme).Do(req)
 	if err != nil {
 		var failed *url.Error // unwrap to omit the URL
 		if errors.As(err, &failed) {
@@ -190,6 +210,8 @@ func retryAfter(text string, now time.Time) time.Duration {
 
 // Close closes idle connections.
 func (s *Sender) Close() {
-	s.secure.CloseIdleConnections()
-	s.unencrypted.CloseIdleConnections()
+	for _, clients := range []pool{s.narrow, s.wide} {
+		clients.secure.CloseIdleConnections()
+		clients.unencrypted.CloseIdleConnections()
+	}
 }

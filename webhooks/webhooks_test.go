@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -176,6 +178,43 @@ func TestSendDuringSecretRotation(t *testing.T) {
 		return head.Get("X-Voucherify-Signature") == signVoucherify(before, body)
 	}, 3)
 	f("another secret", alone(NewSecret()), 3)
+}
+
+func TestMaxConcurrencyAllowsMoreConnections(t *testing.T) {
+	const requests = 4 * connectionsMax
+
+	var arrived atomic.Int32
+	var sending sync.WaitGroup
+	allArrived := make(chan struct{})
+
+	endpoint := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		if arrived.Add(1) == requests {
+			close(allArrived)
+		}
+
+		select {
+		case <-allArrived:
+		case <-r.Context().Done():
+		}
+	}))
+	defer endpoint.Close()
+
+	loopback := NewSender([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")})
+	defer loopback.Close()
+
+	m := &Message{URL: endpoint.URL, Secret: NewSecret(), ID: "ev_1", MaxConcurrency: requests}
+	for range requests {
+		sending.Go(func() {
+			if _, err := loopback.Send(t.Context(), m); err != nil {
+				t.Errorf("error = %v, want none", err)
+			}
+		})
+	}
+	sending.Wait()
+
+	if _, err := NewSender(nil).Send(t.Context(), m); err == nil || !strings.Contains(err.Error(), "--webhook-networks") {
+		t.Errorf("error = %v, want a blocked address", err)
+	}
 }
 
 // Without it receivers that parse the body and write it again refuse names with such characters. The right sides are

@@ -10,6 +10,8 @@ type Webhook struct {
 	// Redacted is set if events omit codes and personal data, because TargetURL was set by a key
 	// that cannot read them.
 	Redacted bool `json:"redacted,omitempty"`
+	// MaxConcurrency is the most requests in flight. Scrip extension.
+	MaxConcurrency int64 `json:"max_concurrency,omitempty"`
 	// Secret signs deliveries. It is returned only when generated. Scrip extension.
 	Secret string `json:"secret,omitempty"`
 	// OldSecretUntil is when the previous secret stops signing. Scrip extension.
@@ -35,6 +37,9 @@ type WebhookPut struct {
 	// own, OldSecretHours adjusts earlier rotations. Scrip extension.
 	NewSecret      bool       `json:"new_secret,omitempty"`
 	OldSecretHours Opt[int64] `json:"old_secret_hours,omitzero"`
+	// MaxConcurrency is the most requests in flight, from 1 to 256 (default 8). Above 8, the number
+	// adapts to the endpoint's latency. Scrip extension.
+	MaxConcurrency Opt[int64] `json:"max_concurrency,omitzero"`
 }
 
 // WebhookDelivery records a delivery attempt. Scrip extension.

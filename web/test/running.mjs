@@ -118,6 +118,15 @@ await test(async () => {
   expect(`the shop heard ${heard}`, heard.length === 3 && heard[2].startsWith('ev_test_'))
   await box.getByRole('button', { name: 'Close' }).click()
 
+  await olga.getByRole('button', { name: 'Concurrency' }).click()
+  await box.getByLabel('Maximum concurrent requests').fill('64')
+  await examine(olga, 'webhook concurrency')
+  const saved = olga.waitForResponse((response) => response.request().method() === 'PUT')
+  await box.getByRole('button', { name: 'Save' }).click()
+  const { max_concurrency: concurrency } = await (await saved).json()
+  expect(`max_concurrency is ${concurrency}, want 64`, concurrency === 64)
+  await box.waitFor({ state: 'hidden' })
+
   // The old secret goes on for as long as its receiver needs.
   await olga.getByRole('button', { name: 'Rotate secret' }).click()
   await box.getByRole('combobox', { name: 'Expire old secret' }).click()

@@ -1,6 +1,7 @@
 package events
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -26,6 +27,8 @@ type webhookBody struct {
 	Past bool `json:"past,omitempty"`
 	// Redacted is set if URL was chosen by a caller who cannot read the project's data. Format 4.
 	Redacted bool `json:"redacted,omitempty"`
+	// MaxConcurrency is 0 for the default. Format 8.
+	MaxConcurrency int `json:"max_concurrency,omitempty"`
 	// Former holds previous secrets that still sign, newest first.
 	Former []formerSecret `json:"former,omitempty"`
 	// From is the starting cursor. webhookBody.DisabledReason is set if the server disabled the webhook.
@@ -36,6 +39,8 @@ type webhookBody struct {
 func (b *webhookBody) wants(event *wire.Event) bool {
 	return matchesTypes(b.Events, b.Past, event)
 }
+
+func (b *webhookBody) maxConcurrency() int { return cmp.Or(b.MaxConcurrency, webhookConcurrency) }
 
 // webhooksMax is per project. Each webhook reads all events.
 const webhooksMax = 20
@@ -135,6 +140,9 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	if err := checkTypes(c, body.Events); err != nil {
 		return err
 	}
+	if err := e.changeConcurrency(ctx, c, body, req); err != nil {
+		return err
+	}
 	if body.Redacted { // an older leader would send whole events
 		if err := e.core.Require(ctx, feature.RedactedWebhooks); err != nil {
 			return core.Replication(c, err)
@@ -152,6 +160,28 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	from, err := e.reports.EventsNow(ctx, *c)
 	body.From = from
 	return err
+}
+
+func (e *Events) changeConcurrency(ctx context.Context, c *core.Call, body *webhookBody, req *wire.WebhookPut) error {
+	wanted, isSet := req.MaxConcurrency.Get()
+
+	switch {
+	case !isSet:
+		return nil
+	case wanted < 1 || wanted > webhookConcurrencyMax:
+		return core.Field(c, wire.KeyInvalidPayload, "max_concurrency", fmt.Sprintf("must be from 1 to %d", webhookConcurrencyMax))
+	case wanted == webhookConcurrency:
+		body.MaxConcurrency = 0
+		return nil
+	}
+
+	// An older node would ignore the field, and drop it with its next edit.
+	if err := e.core.RequireOrCheck(ctx, c, feature.WebhookConcurrency); err != nil {
+		return core.Replication(c, err)
+	}
+	body.MaxConcurrency = int(wanted)
+
+	return nil
 }
 
 // DeleteWebhook deletes a webhook.
@@ -172,7 +202,7 @@ func (e *Events) renderWebhook(d *catalog.Document, secret string) *wire.Webhook
 		return out
 	}
 	out.TargetURL, out.Events, out.Active, out.Past, out.Error = body.URL, body.Events, body.Active, body.Past, body.DisabledReason
-	out.Redacted = body.Redacted
+	out.Redacted, out.MaxConcurrency = body.Redacted, int64(body.maxConcurrency())
 	for _, old := range body.formerAt(e.core.Clock.UnixMilli()) {
 		out.OldSecretUntil = max(out.OldSecretUntil, wire.Time(old.Until))
 	}

@@ -64,7 +64,10 @@ func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.E
 		defer cancel()
 		defer context.AfterFunc(ctx, func() { time.AfterFunc(core.SendGrace, cancel) })()
 		began := time.Now()
-		sent.Status, err = e.webhookQueue.sender.Send(sendCtx, &webhooks.Message{URL: body.URL, Secret: body.Secret, Former: body.formerSecrets(sent.At), ID: event.ID, Body: text, At: time.UnixMilli(sent.At)})
+		sent.Status, err = e.webhookQueue.sender.Send(sendCtx, &webhooks.Message{
+			URL: body.URL, Secret: body.Secret, Former: body.formerSecrets(sent.At), MaxConcurrency: body.maxConcurrency(),
+			ID: event.ID, Body: text, At: time.UnixMilli(sent.At),
+		})
 		sent.Millis = time.Since(began).Milliseconds()
 	}
 	outcome := "sent"

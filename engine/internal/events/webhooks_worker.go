@@ -19,11 +19,8 @@ import (
 // all deliveries keep failing.
 
 const (
-	// webhookConcurrency bounds the events in flight. At most webhookRetryConcurrency are retries, so events
-	// that hang the receiver cannot starve new ones.
-	webhookConcurrency      = 8
-	webhookRetryConcurrency = 4
-	webhookReadAhead        = 4 * webhookConcurrency
+	// webhookReadAhead is how many events are read beyond the concurrency limit.
+	webhookReadAhead = 24
 	// webhookPendingMax bounds the pending events so that the state fits in RawBytesMax. The rest
 	// wait in the journal.
 	webhookPendingMax = 300
@@ -59,6 +56,7 @@ type webhookWorker struct {
 	// the retries among them.
 	pending            []*pendingEvent
 	inFlight, retrying int
+	limit              *concurrencyLimit
 	results            chan webhookResult
 	senders            workerpool.Pool
 
@@ -67,14 +65,17 @@ type webhookWorker struct {
 }
 
 type webhookResult struct {
-	to   *pendingEvent
-	sent webhookAttempt
-	err  error
+	to    *pendingEvent
+	round int // of the concurrency limit, when the request began
+	sent  webhookAttempt
+	err   error
 }
 
 // serveWebhook sends events until ctx ends or the webhook changes.
 func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *webhookBody) {
-	l := &webhookWorker{e: e, d: d, body: body, results: make(chan webhookResult, webhookConcurrency), written: time.Now()}
+	l := &webhookWorker{e: e, d: d, body: body, written: time.Now()}
+	l.limit, l.results = newConcurrencyLimit(body.maxConcurrency()), make(chan webhookResult, body.maxConcurrency())
+
 	if l.state = e.webhookState(d, body); !l.open(ctx) {
 		return
 	}
@@ -142,7 +143,7 @@ func (l *webhookWorker) read(ctx context.Context) {
 			first++
 		}
 	}
-	for first < webhookReadAhead && !scan.isExhausted() && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
+	for first < l.limit.current+webhookReadAhead && !scan.isExhausted() && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
 		event, place, err := l.e.nextEvent(&c, l.at, scan)
 		if err != nil || place.journal == noJournal {
 			return // read errors are retried later
@@ -185,20 +186,38 @@ func (l *webhookWorker) ensureCapacity(ctx context.Context) bool {
 // send starts due deliveries, first attempts before retries. An overloaded receiver gets one at a
 // time until one succeeds.
 func (l *webhookWorker) send(ctx context.Context) {
-	now, limit := l.e.core.Clock.UnixMilli(), webhookConcurrency
+	now, limit := l.e.core.Clock.UnixMilli(), l.limit.current
+	if l.state.Next > now {
+		return
+	}
 	if l.state.Tries > 0 {
 		limit = 1
 	}
+
 	for _, retry := range []bool{false, true} {
-		for _, w := range slices.Clone(l.pending) {
-			if l.inFlight >= limit || retry && l.retrying >= webhookRetryConcurrency || l.state.Next > now {
+		for _, w := range l.due(now, retry) {
+			if l.inFlight >= limit {
+				l.limit.isReached = true
 				return
 			}
-			if !w.inFlight && w.next <= now && (w.since != 0) == retry {
-				l.begin(ctx, w)
+			if retry && l.retrying >= l.limit.retries() {
+				return
 			}
+
+			l.begin(ctx, w)
 		}
 	}
+}
+
+// due returns the first attempts, or the retries, that can start at now.
+func (l *webhookWorker) due(now int64, retry bool) (due []*pendingEvent) {
+	for _, w := range l.pending {
+		if !w.inFlight && w.next <= now && (w.since != 0) == retry {
+			due = append(due, w)
+		}
+	}
+
+	return due
 }
 
 func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
@@ -214,12 +233,12 @@ func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
 		}
 		w.event, w.before = &event, before
 	}
-	event, before := w.event, w.before
+	event, before, round := w.event, w.before, l.limit.round
 	w.inFlight, w.event = true, nil
 	l.count(w, 1)
 	l.senders.Go(func() {
 		sent, err := l.e.sendEvent(ctx, l.body, event, before)
-		l.results <- webhookResult{w, sent, err} // buffered; never blocks
+		l.results <- webhookResult{w, round, sent, err} // buffered; never blocks
 	})
 }
 
@@ -242,18 +261,16 @@ func (l *webhookWorker) handleResult(ctx context.Context, a *webhookResult) (end
 	if a.err != nil && ctx.Err() != nil {
 		return false
 	}
+
 	s.addDelivery(a.sent)
+	l.limit.observe(a.round, &a.sent)
 	l.changed = true
+
 	if a.err == nil {
-		if s.Failing != 0 && now-s.Failing >= webhookOutageMin.Milliseconds() {
-			for _, other := range l.pending {
-				other.next = min(other.next, now)
-			}
-		}
-		s.Arrived, s.Failing, s.Tries, s.Next = now, 0, 0, 0
-		l.drop(w)
+		l.succeed(w, now)
 		return false
 	}
+
 	if s.Failing == 0 {
 		s.Failing = now
 	}
@@ -271,6 +288,25 @@ func (l *webhookWorker) handleResult(ctx context.Context, a *webhookResult) (end
 		l.abandon(ctx, w)
 	}
 	return false
+}
+
+// succeed removes a delivered event, and ends an outage.
+func (l *webhookWorker) succeed(w *pendingEvent, now int64) {
+	s := l.state
+
+	if s.Failing != 0 && now-s.Failing >= webhookOutageMin.Milliseconds() {
+		for _, other := range l.pending {
+			other.next = min(other.next, now)
+		}
+	}
+	s.Arrived, s.Failing = now, 0
+
+	// A request that ends during a pause began before it, and is no evidence of recovery.
+	if s.Next <= now {
+		s.Tries, s.Next = 0, 0
+	}
+
+	l.drop(w)
 }
 
 // backoff returns the delay that the receiver requested. On overload it pauses all events.

@@ -141,6 +141,7 @@ const (
 	LoyaltyVersions
 	SharedPendingEntries
 	CreatedPaidEvent
+	WebhookConcurrency
 	ProductCompatibility
 	PlanFileNotes
 	PlanMappingConstants

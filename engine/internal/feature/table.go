@@ -570,6 +570,11 @@ var table = [count]Row{
 		Title:  "`order.paid` for an order that is created as paid",
 		Before: "Only `order.created` is emitted",
 	},
+	WebhookConcurrency: {
+		Format: 8,
+		Title:  "A webhook's `max_concurrency` other than 8",
+		Before: unavailable,
+	},
 	ProductCompatibility: {
 		Format: 8,
 		Title:  "Changing `pricing_compatibility` or `import_compatibility`",

@@ -15,6 +15,7 @@ import { TestEvent } from './test-event'
 
 type Hook = components['schemas']['Webhook']
 const all = '*'
+const defaultConcurrency = 8
 
 /** Webhooks, their status and recent deliveries. */
 export function Webhooks() {
@@ -65,6 +66,7 @@ function Row({ hook: h, project, change, told }: Actions & { told: (secret: stri
         {change && (
           <div className="acts end">
             <TestEvent receiver={h.id} events={h.events} />
+            <Concurrency hook={h} project={project} />
             <NewSecret hook={h} project={project} told={told} />
             {h.active ? <ActionButton label={t.w.switchOff} question={t.w.switchOffSure} change={webhooks.setEnabled(project, h.id, false)} /> : <ActionButton label={t.w.switchOn} change={webhooks.setEnabled(project, h.id, true)} />}
             <ActionButton danger label={t.remove} question={t.w.removeSure(h.target_url)} change={webhooks.remove(project, h.id)} />
@@ -72,6 +74,42 @@ function Row({ hook: h, project, change, told }: Actions & { told: (secret: stri
         )}
       </td>
     </tr>
+  )
+}
+
+function ConcurrencyInput({ value, onChange }: { value: string; onChange: (value: string) => void }) {
+  const { t } = useText()
+  return <TextInput type="number" min={1} max={256} label={t.w.maxConcurrency} description={t.w.maxConcurrencyHelp} value={value} onChange={(e) => onChange(e.currentTarget.value)} required data-autofocus />
+}
+
+/** Edits the maximum number of requests in flight. */
+function Concurrency({ hook, project }: { hook: Hook; project: string }) {
+  const { t } = useText()
+  const [open, setOpen] = useState(false)
+  const [value, setValue] = useState('')
+  const save = useMutation({ ...webhooks.setConcurrency(project, hook.id), onSuccess: () => setOpen(false) })
+
+  const edit = () => {
+    save.reset()
+    setValue(String(hook.max_concurrency ?? defaultConcurrency))
+    setOpen(true)
+  }
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    save.mutate(Number(value))
+  }
+
+  return (
+    <>
+      <Button variant="default" onClick={edit}>{t.w.concurrency}</Button>
+      <Modal opened={open} onClose={() => setOpen(false)} title={t.w.concurrency} centered closeButtonProps={{ 'aria-label': t.close }}>
+        <form className="form" onSubmit={submit}>
+          <ConcurrencyInput value={value} onChange={setValue} />
+          {save.error && <Failed error={save.error} />}
+          <Button type="submit" loading={save.isPending}>{t.save}</Button>
+        </form>
+      </Modal>
+    </>
   )
 }
 
@@ -129,17 +167,19 @@ function NewHook({ open, close, made, project }: { open: boolean; close: () => v
   const { t } = useText()
   const [url, setURL] = useState('')
   const [events, setEvents] = useState([all])
+  const [concurrency, setConcurrency] = useState(String(defaultConcurrency))
   const create = useMutation({
     ...webhooks.create(project),
     onSuccess: (hook) => {
       setURL('')
       setEvents([all])
+      setConcurrency(String(defaultConcurrency))
       made(hook)
     },
   })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (events.length > 0) create.mutate({ target_url: url, events })
+    if (events.length > 0) create.mutate({ target_url: url, events, max_concurrency: Number(concurrency) })
   }
   // "All events" and specific types are mutually exclusive; the latest selection wins.
   const choose = (next: string[]) => setEvents(next.at(-1) === all ? [all] : next.filter((type) => type !== all))
@@ -149,6 +189,7 @@ function NewHook({ open, close, made, project }: { open: boolean; close: () => v
       <form className="form" onSubmit={submit}>
         <TextInput type="url" label={t.w.address} description={t.w.addressHelp} value={url} onChange={(e) => setURL(e.currentTarget.value)} autoComplete="off" required data-autofocus />
         <MultiSelect label={t.w.events} description={t.w.eventsHelp} data={data} value={events} onChange={choose} error={events.length === 0 && t.w.eventsMissing} searchable required nothingFoundMessage={t.nothingFound} />
+        <ConcurrencyInput value={concurrency} onChange={setConcurrency} />
         {create.error && <Failed error={create.error} />}
         <Button type="submit" loading={create.isPending}>{t.w.add}</Button>
       </form>
