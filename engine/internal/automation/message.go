@@ -65,13 +65,15 @@ func (p *project) notify(ctx context.Context, a *automations, kind string, cust 
 		}
 	}
 	if err := p.countMessage(ctx, a, nameFor(cust.id)); err != nil {
-		return err
+		return follower.Pause(err)
 	}
+
+	// A failure pauses the other messages, because only the latest can be retried without counting again.
 	action.Event, action.Channel, action.Customer = wire.EventOfAutomation+kind, on.Channel, cust.id
 	if on.Campaign == "" {
-		return p.recordAction(ctx, nameFor(cust.id), &action)
+		return follower.Pause(p.recordAction(ctx, nameFor(cust.id), &action))
 	}
-	return p.publishCode(ctx, kind, on.Campaign, nameFor(cust.id), &action)
+	return follower.Pause(p.publishCode(ctx, kind, on.Campaign, nameFor(cust.id), &action))
 }
 
 // publishCode publishes a code atomically with the message. If none is available, no message is sent and

@@ -77,15 +77,15 @@ func (o *outbox) collect(_ context.Context, rec *shard.Record) error {
 }
 
 // Advance implements follower.Cursor.
-func (o *outbox) Advance(ctx context.Context, pass func(views.Ref) bool) error {
+func (o *outbox) Advance(ctx context.Context, unfinished []views.Ref) error {
 	if len(o.letters) == 0 {
-		return o.JournalCursor.Advance(ctx, pass)
+		return o.JournalCursor.Advance(ctx, unfinished)
 	}
 
 	letters := o.letters
 	o.letters = nil
 
-	checkpoint, err := o.Stage(pass)
+	checkpoint, err := o.Stage(unfinished)
 	if err != nil {
 		return err
 	}

@@ -98,7 +98,10 @@ func (p *project) automate(ctx context.Context, paid *follower.Follower) (err er
 			return nil
 		}
 
-		p.roundSettings = a
+		if p.roundSettings != a { // the delay may have changed
+			p.roundSettings = a
+			paid.Rewind()
+		}
 
 		return paid.Round(ctx)
 	}

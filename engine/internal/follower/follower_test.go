@@ -39,7 +39,7 @@ func TestRecordsWaitOnlyForThoseThatShareAKey(t *testing.T) {
 	s.wantHandled("c-4", "c-5", "a-1", "aab-2", "b-3")
 
 	if got := syncs.Load(); got != 4 {
-		t.Errorf("syncs = %d, want 4: one for the batch, and one for each record that waited", got)
+		t.Errorf("syncs = %d, want 4: one for the new records, and one for each record that waited", got)
 	}
 }
 
@@ -55,7 +55,7 @@ func TestLanesAreBounded(t *testing.T) {
 
 	f := New(s.Core, s.cursor(), consumer)
 
-	for round, want := range []int32{3, 1} { // after a failure, only the oldest is tried
+	for round, want := range []int32{3, 1} { // after a pause, only the oldest is tried
 		s.OK(f.Round(t.Context()))
 
 		if got := attempts.Swap(0); got != want {
@@ -102,8 +102,8 @@ func TestCheckpointStaysBelowAnUnfinishedRecord(t *testing.T) {
 // unsavedCursor loses every staged checkpoint.
 type unsavedCursor struct{ *JournalCursor }
 
-func (c unsavedCursor) Advance(_ context.Context, pass func(views.Ref) bool) error {
-	_, err := c.Stage(pass)
+func (c unsavedCursor) Advance(_ context.Context, unfinished []views.Ref) error {
+	_, err := c.Stage(unfinished)
 
 	return err
 }

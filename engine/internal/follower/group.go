@@ -87,10 +87,6 @@ func (g *Group) workersFor(ctx context.Context, v catalog.View, workers *sync.Wa
 		}
 
 		worker := g.config.NewWorker(v, scope)
-		for _, f := range worker.Followers {
-			f.startLane = g.lanes.Go
-		}
-
 		ctx, stop := context.WithCancel(ctx)
 		wanted[scope] = runningWorker{worker.Followers, stop}
 
@@ -115,6 +111,13 @@ func (g *Group) replace(wanted map[uint32]runningWorker) {
 }
 
 func (g *Group) work(ctx context.Context, worker Worker) {
+	polls := time.NewTicker(pollInterval)
+	defer polls.Stop()
+
+	for _, f := range worker.Followers {
+		f.startLane, f.polls = g.lanes.Go, polls.C
+	}
+
 	round := func() {
 		if err := worker.Round(ctx); err != nil && ctx.Err() == nil {
 			g.core.WarnThrottled(g.config.Name, "journal consumer delayed", "consumer", g.config.Name, "id", worker.ID, "error", err)

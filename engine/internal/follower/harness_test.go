@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
@@ -29,17 +30,23 @@ type shop struct {
 	handled []string
 }
 
-func newShop(t *testing.T, orders ...string) *shop {
-	s := &shop{World: bootstraptest.New(t, 1)}
+func newShop(t *testing.T, orders ...string) *shop { return newShardedShop(t, 1, orders...) }
+
+func newShardedShop(t *testing.T, shards int, orders ...string) *shop {
+	s := &shop{World: bootstraptest.New(t, shards)}
 
 	cursor := s.cursor()
 	s.OK(s.Core.PutSystemDocument(t.Context(), cursor.Project, cursor.Document, cursor.Key, nil, JournalEnd(s.Core)))
 
+	s.put(orders...)
+
+	return s
+}
+
+func (s *shop) put(orders ...string) {
 	for _, order := range orders {
 		s.PutOrder(`{"source_id":"` + order + `","amount":100}`)
 	}
-
-	return s
 }
 
 func (s *shop) cursor() *JournalCursor {
@@ -73,6 +80,36 @@ func (s *shop) consumer(handle func(order string) error) Consumer {
 }
 
 func succeed(string) error { return nil }
+
+// failOn returns a handler that fails for one order while *failure is set.
+func failOn(failing string, failure *error) func(string) error {
+	return func(order string) error {
+		if order == failing {
+			return *failure
+		}
+
+		return nil
+	}
+}
+
+// wantRound runs a round and compares its error.
+func (s *shop) wantRound(f *Follower, want error) {
+	s.Helper()
+
+	if err := f.Round(s.Context()); !errors.Is(err, want) {
+		s.Fatalf("error = %v, want %v", err, want)
+	}
+}
+
+// startRound runs a round in the background. Each call of poll returns once the round has taken it.
+func (s *shop) startRound(f *Follower) (poll, wait func()) {
+	polls, result := make(chan time.Time), make(chan error, 1)
+	f.polls = polls
+
+	go func() { result <- f.Round(s.Context()) }()
+
+	return func() { polls <- time.Time{} }, func() { s.OK(<-result) }
+}
 
 func (s *shop) hasHandled(order string) bool {
 	s.mu.Lock()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -50,28 +51,65 @@ type JournalCursor struct {
 
 	stored   *catalog.Document
 	loadedAt time.Time
-	position Checkpoint
-	unsaved  uint64 // records passed since the checkpoint
-	scans    []scan // by shard, from the last call of Next
+
+	// By shard: the content of stored, that of the last call of Save, the sequence up to which every record
+	// is finished, and the one up to which Next has read.
+	loaded, written, finished, read []uint64
 }
 
-type scan struct {
-	found []uint64
-	upTo  uint64
-}
+// Load implements Cursor.
+func (c *JournalCursor) Load() (isReplaced bool, err error) {
+	d, exists := c.Core.Catalog.View().DocumentByRef(c.Project, c.Document, c.Key)
+	if !exists {
+		isReplaced = c.finished != nil
+		c.stored, c.loaded, c.finished = nil, nil, nil
 
-// Next implements Cursor.
-func (c *JournalCursor) Next() (refs []views.Ref, more bool, err error) {
-	c.scans = c.scans[:0]
-
-	if err := c.load(); err != nil || c.stored == nil {
-		return nil, false, err
+		return isReplaced, nil
 	}
 
+	isSameDocument := c.stored != nil && c.stored.Ordinal == d.Ordinal
+	if isSameDocument && c.stored.Version == d.Version {
+		return false, nil
+	}
+
+	var at Checkpoint
+	if err := json.Unmarshal(d.Body, &at); err != nil {
+		return false, fmt.Errorf("checkpoint %q: %w", c.Key, err)
+	}
+	if len(at.After) < len(c.Core.Shards) {
+		return false, fmt.Errorf("checkpoint %q covers %d of %d shards", c.Key, len(at.After), len(c.Core.Shards))
+	}
+
+	isReplaced = !isSameDocument || !slices.Equal(at.After, c.written)
+	if isReplaced {
+		c.finished = slices.Clone(at.After)
+	}
+
+	c.stored, c.loadedAt = d, time.Now()
+	c.loaded, c.written = at.After, nil
+
+	return isReplaced, nil
+}
+
+// Rewind implements Cursor.
+func (c *JournalCursor) Rewind() { c.read = slices.Clone(c.finished) }
+
+// Next implements Cursor.
+func (c *JournalCursor) Next(skip map[int]bool) (refs []views.Ref, more bool, err error) {
+	if c.stored == nil {
+		return nil, false, nil
+	}
+
+	read := slices.Clone(c.read) // an error must leave all shards unread
+
 	for _, g := range c.Core.Shards {
+		if skip[g.Index] {
+			continue
+		}
+
 		last := g.State.LastSeq()
 
-		found, upTo, err := g.RecordsOf(c.position.After[g.Index], c.Kinds...)
+		found, upTo, err := g.RecordsOf(read[g.Index], c.Kinds...)
 		if err != nil {
 			return nil, false, err
 		}
@@ -80,43 +118,20 @@ func (c *JournalCursor) Next() (refs []views.Ref, more bool, err error) {
 			refs = append(refs, views.Ref{Shard: g.Index, Seq: seq})
 		}
 
-		c.scans = append(c.scans, scan{found, upTo})
+		read[g.Index] = upTo
 		more = more || upTo < last
 	}
+
+	c.read = read
 
 	return refs, more, nil
 }
 
-func (c *JournalCursor) load() error {
-	d, exists := c.Core.Catalog.View().DocumentByRef(c.Project, c.Document, c.Key)
-	if !exists {
-		c.stored, c.unsaved = nil, 0
-		return nil
-	}
-
-	if c.stored != nil && c.stored.Ordinal == d.Ordinal && c.stored.Version == d.Version {
-		return nil
-	}
-
-	var at Checkpoint
-	if err := json.Unmarshal(d.Body, &at); err != nil {
-		return fmt.Errorf("checkpoint %q: %w", c.Key, err)
-	}
-	if len(at.After) < len(c.Core.Shards) {
-		return fmt.Errorf("checkpoint %q covers %d of %d shards", c.Key, len(at.After), len(c.Core.Shards))
-	}
-
-	c.stored, c.loadedAt = d, time.Now()
-	c.position, c.unsaved = at, 0
-
-	return nil
-}
-
 // Advance implements Cursor.
-func (c *JournalCursor) Advance(ctx context.Context, pass func(views.Ref) bool) error {
-	c.move(pass)
+func (c *JournalCursor) Advance(ctx context.Context, unfinished []views.Ref) error {
+	c.move(unfinished)
 
-	if c.unsaved < checkpointRecords && time.Since(c.loadedAt) < checkpointInterval {
+	if c.unsaved() < checkpointRecords && time.Since(c.loadedAt) < checkpointInterval {
 		return nil
 	}
 
@@ -125,38 +140,41 @@ func (c *JournalCursor) Advance(ctx context.Context, pass func(views.Ref) bool) 
 
 // Save stores the position if it has moved.
 func (c *JournalCursor) Save(ctx context.Context) error {
-	if c.unsaved == 0 {
+	if c.unsaved() == 0 {
 		return nil
 	}
 
-	return c.Core.PutSystemDocument(ctx, c.Project, c.Document, c.Key, c.stored, &c.position)
+	c.written = slices.Clone(c.finished) // it may commit even if the call fails
+
+	return c.Core.PutSystemDocument(ctx, c.Project, c.Document, c.Key, c.stored, &Checkpoint{After: c.written})
 }
 
 // Stage is Advance for effects that commit together with their checkpoint. It returns the conditional
 // write of that checkpoint. The cursor resumes from whatever is stored afterwards.
-func (c *JournalCursor) Stage(pass func(views.Ref) bool) (catalog.DocumentEntry, error) {
-	c.move(pass)
+func (c *JournalCursor) Stage(unfinished []views.Ref) (catalog.DocumentEntry, error) {
+	c.move(unfinished)
 
 	previous := c.stored
-	c.stored, c.unsaved = nil, 0
+	c.stored, c.loaded = nil, nil
 
-	body, err := json.Marshal(&c.position)
+	body, err := json.Marshal(&Checkpoint{After: c.finished})
 
 	return catalog.DocumentEntry{Kind: c.Document, Key: c.Key, Document: previous.Ordinal, Basis: previous.Version, Body: body}, err
 }
 
-func (c *JournalCursor) move(pass func(views.Ref) bool) {
-	for index, scanned := range c.scans {
-		after := scanned.upTo
+func (c *JournalCursor) move(unfinished []views.Ref) {
+	copy(c.finished, c.read)
 
-		for _, seq := range scanned.found {
-			if !pass(views.Ref{Shard: index, Seq: seq}) {
-				after = seq - 1
-				break
-			}
-		}
-
-		c.unsaved += after - c.position.After[index]
-		c.position.After[index] = after
+	for _, ref := range unfinished {
+		c.finished[ref.Shard] = min(c.finished[ref.Shard], ref.Seq-1)
 	}
+}
+
+// unsaved returns the number of records between the stored checkpoint and the position.
+func (c *JournalCursor) unsaved() (records uint64) {
+	for index, after := range c.loaded {
+		records += c.finished[index] - after
+	}
+
+	return records
 }

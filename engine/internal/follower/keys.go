@@ -1,6 +1,8 @@
 package follower
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
@@ -39,4 +41,17 @@ func CustomerKeys(co *core.Core, customer coupon.ID) (keys []Key) {
 	}
 
 	return keys
+}
+
+// mergedKeys returns the keys of the IDs that were merged with a customer in keys since they were computed.
+func (f *Follower) mergedKeys(keys []Key) (missing []Key) {
+	for _, key := range keys {
+		for _, merged := range CustomerKeys(f.core, key.customer) {
+			if !slices.Contains(keys, merged) && !slices.Contains(missing, merged) {
+				missing = append(missing, merged)
+			}
+		}
+	}
+
+	return missing
 }

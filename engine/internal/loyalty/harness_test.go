@@ -96,7 +96,10 @@ func drain(ctx context.Context, cursor follower.Cursor, f *follower.Follower) er
 			return err
 		}
 
-		if refs, more, err := cursor.Next(); err != nil || len(refs) == 0 && !more {
+		cursor.Rewind()
+		f.Rewind()
+
+		if refs, more, err := cursor.Next(nil); err != nil || len(refs) == 0 && !more {
 			return err
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-// referralBatchSize is the most records per checkpoint.
-const referralBatchSize = 500
+// referralPageSize is how many records are read from the views at a time.
+const referralPageSize = 500
 
 type referralCheckpoint struct {
 	After []byte `json:"after"` // views.Position up to which every redemption and rollback was settled
@@ -23,34 +23,51 @@ type referralCursor struct {
 	ly      *Loyalty
 	program *catalog.Campaign // only its identity is current
 
-	stored    *catalog.Document // nil before the first checkpoint
-	refs      []views.Ref
-	positions []views.Position // of refs
+	stored     *catalog.Document // nil before the first checkpoint
+	checkpoint views.Position    // as last loaded or stored
+	read       views.Position
+
+	// before has the position before each record that Next has returned, until Advance finds it finished.
+	before map[views.Ref]views.Position
 }
 
-func (c *referralCursor) Next() (refs []views.Ref, more bool, err error) {
+func (c *referralCursor) Load() (isReplaced bool, err error) {
 	var at referralCheckpoint
 
 	c.stored = nil
 	if d, exists := c.ly.core.Catalog.View().DocumentByRef(c.program.Project, catalog.DocumentReferral, c.program.ID); exists {
 		if err := json.Unmarshal(d.Body, &at); err != nil {
-			return nil, false, err
+			return false, err
 		}
 		c.stored = d
 	}
 
-	q := views.ListQuery{Kind: views.Referrals, Project: c.program.Project, Campaign: c.program.Ordinal, Limit: referralBatchSize}
-	q.After, _ = views.ParsePosition(at.After)
+	previous := c.checkpoint
+	c.checkpoint, _ = views.ParsePosition(at.After)
 
-	page, err := c.ly.domain.Views.List(q)
+	return c.checkpoint != previous, nil
+}
+
+func (c *referralCursor) Rewind() { c.read, c.before = c.checkpoint, map[views.Ref]views.Position{} }
+
+func (c *referralCursor) Next(map[int]bool) (refs []views.Ref, more bool, err error) {
+	page, err := c.ly.domain.Views.List(views.ListQuery{
+		Kind: views.Referrals, Project: c.program.Project, Campaign: c.program.Ordinal, After: c.read, Limit: referralPageSize,
+	})
 	if err != nil {
 		return nil, false, err
 	}
 
-	c.positions = page.At
-	c.refs, err = c.completePrefix(page.Refs, page.AsOf)
+	refs, err = c.completePrefix(page.Refs, page.AsOf)
+	if err != nil {
+		return nil, false, err
+	}
 
-	return c.refs, page.More && len(c.refs) > 0, err
+	for i, ref := range refs {
+		c.before[ref], c.read = c.read, page.At[i]
+	}
+
+	return refs, page.More && len(refs) > 0, nil
 }
 
 // completePrefix drops the records before which another shard may still insert some.
@@ -68,17 +85,28 @@ func (c *referralCursor) completePrefix(refs []views.Ref, asOf int64) ([]views.R
 	return refs, nil
 }
 
-func (c *referralCursor) Advance(ctx context.Context, pass func(views.Ref) bool) error {
-	settled := 0
-	for settled < len(c.refs) && pass(c.refs[settled]) {
-		settled++
-	}
+func (c *referralCursor) Advance(ctx context.Context, unfinished []views.Ref) error {
+	settled, before := c.read, make(map[views.Ref]views.Position, len(unfinished))
 
-	if settled == 0 {
+	for _, ref := range unfinished {
+		at := c.before[ref]
+		before[ref] = at
+
+		if at.Compare(settled) < 0 {
+			settled = at
+		}
+	}
+	c.before = before
+
+	if settled == c.checkpoint {
 		return nil
 	}
 
-	at := referralCheckpoint{After: c.positions[settled-1][:]}
+	return c.store(ctx, settled)
+}
+
+func (c *referralCursor) store(ctx context.Context, settled views.Position) error {
+	at := referralCheckpoint{After: settled[:]}
 
 	body, err := json.Marshal(&at)
 	if err != nil {
@@ -91,7 +119,11 @@ func (c *referralCursor) Advance(ctx context.Context, pass func(views.Ref) bool)
 	}
 
 	call := core.SystemCall(c.program.Project)
-	_, err = c.ly.core.PutDocument(ctx, &call, referralKind, at, put)
+	if _, err := c.ly.core.PutDocument(ctx, &call, referralKind, at, put); err != nil {
+		return err
+	}
 
-	return err
+	c.checkpoint = settled
+
+	return nil
 }
