@@ -23,7 +23,7 @@ var forTests = map[string]string{
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Keeper Listed MemberRecord MayVote MemberIn Named " +
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup RetireAll RetireDead " +
-		"ScanArchive WriteHistory",
+		"PlaceArchive ScanArchive WakePlacement WriteHistory",
 	"engine/internal/campaigns":  "AssignTierRule",
 	"engine/internal/domain":     "CustomerName FindCustomer ProjectCounts RefByText Slot WaitForReports",
 	"engine/internal/orders":     "Command FindPendingRollbacks FinishOrderWrite ItemReturn OrderToChange Redemption",
