@@ -17,8 +17,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// archiveCacheBytes holds the indexes and a few segments of a flash sale.
-const archiveCacheBytes = 1 << 20
+// The records of a flash sale compress so well that their indexes, which stay local, are two fifths of the
+// archive. The cache holds those and a few segments.
+const (
+	archiveCacheBytes = 4 << 20
+	archiveTotalBytes = 5 << 20
+)
 
 // archiveStorage is where a server keeps its archive location and its backup.
 type archiveStorage struct {
@@ -123,7 +127,7 @@ func (s *shift) testArchiveLocation(storage *archiveStorage) {
 	eventually(t, "an archive that exceeds the cache", func() bool {
 		sale.sellBatch(c)
 
-		return metric("scrip_history_bytes")+metric("scrip_history_remote_bytes") > 2*archiveCacheBytes
+		return metric("scrip_history_bytes")+metric("scrip_history_remote_bytes") > archiveTotalBytes
 	})
 	eventually(t, "the local archive to fit", isPlaced)
 
