@@ -15,7 +15,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/valyala/fasthttp"
 	"github.com/valyala/fasthttp/fasthttpadaptor"
-	"github.com/valyala/fasthttp/pprofhandler"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/certfiles"
@@ -33,6 +32,9 @@ type OpsConfig struct {
 	Logger *slog.Logger
 	// Gatherer supplies /metrics.
 	Gatherer prometheus.Gatherer
+	// SampleContention makes a request for /debug/pprof/mutex or /debug/pprof/block with the parameter
+	// seconds enable that profile for so long. Leave it unset if the program sets those rates itself.
+	SampleContention bool
 	// Engine, if set, is passed to Operate, which must then not be called again.
 	//
 	// Deprecated: Call Ops.Operate, which lets the server start before the engine is open.
@@ -59,6 +61,8 @@ type Ops struct {
 	http       *fasthttp.Server
 	conns      *conns
 
+	samplesContention bool
+
 	// base is the context for backups. stopping is canceled when Shutdown begins.
 	base     context.Context
 	cancel   context.CancelFunc
@@ -75,6 +79,7 @@ func NewOps(c OpsConfig) (*Ops, error) {
 		c.Gatherer = prometheus.NewRegistry()
 	}
 	o := &Ops{opened: make(chan struct{}), log: c.Logger, conns: newConns(opsConnectionsMax, opsConnectionsMax)}
+	o.samplesContention = c.SampleContention
 	o.base, o.cancel = context.WithCancel(context.Background())
 	o.stopping, o.stop = context.WithCancel(o.base)
 	o.metrics = fasthttpadaptor.NewFastHTTPHandler(promhttp.HandlerFor(c.Gatherer, promhttp.HandlerOpts{
@@ -226,7 +231,7 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 	case path == "/metrics":
 		o.metrics(ctx)
 	case path == "/debug/pprof" || strings.HasPrefix(path, "/debug/pprof/"):
-		pprofhandler.PprofHandler(ctx)
+		o.profile(ctx)
 	default:
 		o.text(ctx, fasthttp.StatusNotFound, "no such path\n")
 	}

@@ -20,7 +20,7 @@ func startOps(t *testing.T) (*testServer, *fake, *Ops) {
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(prometheus.NewGauge(prometheus.GaugeOpts{Name: "scrip_test_gauge", Help: "x"}))
 	engine := newFake()
-	ops, err := NewOps(OpsConfig{Gatherer: reg})
+	ops, err := NewOps(OpsConfig{Gatherer: reg, SampleContention: true})
 	if err != nil {
 		t.Fatal(err)
 	}

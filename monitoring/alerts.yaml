@@ -51,6 +51,14 @@ groups:
           summary: Requests are being rejected with 429
           action: Find the source of the load, or add capacity
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripoverloaded
+      - alert: ScripThroughputLimit
+        expr: max by (instance, goroutine) (rate(scrip_serial_busy_seconds_total[5m])) > 0.8
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: A goroutine through which every write passes is over 80% busy
+          action: Postpone bulk work or use faster cores; more nodes will not help
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripthroughputlimit
       - alert: ScripDiskEnds
         expr: scrip_engine_disk_free_bytes < 2 * scrip_engine_disk_low_bytes or (predict_linear(scrip_engine_disk_free_bytes[1h], 6 * 3600) < scrip_engine_disk_low_bytes and scrip_engine_disk_free_bytes offset 30m)
         for: 5m

@@ -79,6 +79,20 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripoverloaded
   - interval: 1m
     input_series:
+      - {series: 'scrip_serial_busy_seconds_total{goroutine="views", group="shard-0", instance="a"}', values: '0+54x30'}
+      - {series: 'scrip_serial_busy_seconds_total{goroutine="apply", group="shard-0", instance="a"}', values: '0+42x30'}
+      - {series: 'scrip_serial_busy_seconds_total{goroutine="apply", group="catalog", instance="a"}', values: '0+42x30'}
+    alert_rule_test:
+      - alertname: ScripThroughputLimit
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {goroutine: views, instance: a, severity: ticket}
+            exp_annotations:
+              summary: A goroutine through which every write passes is over 80% busy
+              action: Postpone bulk work or use faster cores; more nodes will not help
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripthroughputlimit
+  - interval: 1m
+    input_series:
       - {series: 'scrip_engine_disk_free_bytes{instance="a"}', values: '900x20'}
       - {series: 'scrip_engine_disk_low_bytes{instance="a"}', values: '512x20'}
     alert_rule_test:

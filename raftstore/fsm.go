@@ -38,6 +38,9 @@ var _ raft.BatchingFSM = (*fsm[int])(nil)
 // ApplyBatch applies committed entries in order. It returns nils; replies go directly to the
 // proposer's batch.
 func (f *fsm[R]) ApplyBatch(logs []*raft.Log) []any {
+	f.met.apply.Start()
+	defer f.met.apply.Stop()
+
 	if len(logs) > len(f.responses) {
 		f.responses = make([]any, len(logs))
 	}

@@ -176,13 +176,18 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	if len(logs) == 0 {
 		return nil
 	}
+
+	s.met.log.Start()
+	defer s.met.log.Stop()
+
 	s.mustFollow(logs)
 	start := time.Now()
 	b, file := s.newBatch()
 	for _, l := range logs {
 		s.put(b, l)
 	}
-	s.commit(b, file, "append")
+	syncTime := s.commit(b, file, "append")
+	s.met.log.Exclude(syncTime) // a longer sync only enlarges the next entry
 	s.met.fsyncSeconds.Observe(time.Since(start).Seconds())
 
 	last := logs[len(logs)-1].Index
@@ -209,8 +214,8 @@ func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 	return b, file
 }
 
-// commit syncs the batch or fail-stops.
-func (s *logStore) commit(b *pebble.Batch, file uint64, operation string) {
+// commit syncs the batch or fail-stops. It returns how long it waited for the sync.
+func (s *logStore) commit(b *pebble.Batch, file uint64, operation string) time.Duration {
 	s.files.filled.Add(int64(b.Len()))
 	s.watch.begin()
 	err := b.Commit(pebble.Sync)
@@ -220,9 +225,13 @@ func (s *logStore) commit(b *pebble.Batch, file uint64, operation string) {
 		s.failStop.halt("group %d: %s log: %v", s.group, operation, err)
 	}
 	s.notes.synced(b, file)
+
+	syncTime := b.CommitStats().CommitWaitDuration
 	if err := b.Close(); err != nil {
 		s.failStop.halt("group %d: %s log: close batch: %v", s.group, operation, err)
 	}
+
+	return syncTime
 }
 
 // mustFollow fail-stops unless logs extend the log contiguously.

@@ -4,6 +4,8 @@ import (
 	"errors"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/scrip-engine/scrip/internal/serial"
 )
 
 // metrics holds a host's collectors. groupMetrics resolves the group label once, to keep lookups
@@ -26,6 +28,8 @@ type metrics struct {
 	leaderChanges     *prometheus.CounterVec
 	oldestWrite       prometheus.Gauge
 	slowWrites        prometheus.Counter
+	logMeters         *serial.Meters
+	applyMeters       *serial.Meters
 }
 
 type groupMetrics struct {
@@ -35,6 +39,7 @@ type groupMetrics struct {
 	snapshotBytes                                   prometheus.Gauge
 	snapshotFailures, readIndexes, unknown, refused prometheus.Counter
 	leaderChanges, snapshotsRefused, installs       prometheus.Counter
+	log, apply                                      *serial.Meter
 }
 
 // Buckets. Seconds from 50 µs, a fast fsync, to 10 s, the stall limit.
@@ -76,6 +81,8 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 			Help: "Age in seconds of the oldest pending file operation at the last watchdog check. The process exits at the stall limit."}),
 		slowWrites: prometheus.NewCounter(prometheus.CounterOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "slow_writes_total",
 			Help: "Writes and other file operations that took more than half of the stall limit."}),
+		logMeters:   serial.NewMeters(serial.Log),
+		applyMeters: serial.NewMeters(serial.Apply),
 	}
 	if reg == nil {
 		return m, nil
@@ -84,6 +91,7 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 	for _, c := range []prometheus.Collector{
 		m.batchCommands, m.batchBytes, m.queueSeconds, m.fsyncSeconds, m.applySeconds, m.cutSeconds, m.snapshotSeconds,
 		m.snapshotBytes, m.snapshotFailures, m.snapshotsRejected, m.installs, m.readIndexes, m.unknown, m.rejected, m.leaderChanges, m.oldestWrite, m.slowWrites,
+		m.logMeters, m.applyMeters,
 	} {
 		errs = append(errs, reg.Register(c))
 	}
@@ -107,5 +115,7 @@ func (m *metrics) group(name string) *groupMetrics {
 		unknown:          m.unknown.WithLabelValues(name),
 		refused:          m.rejected.WithLabelValues(name),
 		leaderChanges:    m.leaderChanges.WithLabelValues(name),
+		log:              m.logMeters.For(name),
+		apply:            m.applyMeters.For(name),
 	}
 }

@@ -30,6 +30,9 @@ func TestMetricsAreCounted(t *testing.T) {
 	ofHost := idle[5:] // the others are each group's
 	seen := 0
 	for _, f := range families {
+		if f.GetName() == "scrip_serial_busy_seconds_total" {
+			continue // see TestSerialGoroutinesAreMeasured in engine/test
+		}
 		name := strings.TrimPrefix(f.GetName(), "scrip_raftstore_")
 		seen++
 		for _, m := range f.GetMetric() {

@@ -3,6 +3,7 @@ package raftstore
 import (
 	"sync"
 
+	"github.com/scrip-engine/scrip/internal/serial"
 	"github.com/scrip-engine/scrip/internal/workerpool"
 )
 
@@ -35,6 +36,8 @@ func (g *taskGroup) run(f func()) {
 	g.begin()
 	g.crew.Go(func() {
 		defer g.end()
+
+		serial.Unlabel()
 		f()
 	})
 }

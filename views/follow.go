@@ -5,12 +5,14 @@ import (
 	"errors"
 	"math"
 	"runtime"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/scrip-engine/scrip/internal/serial"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -39,6 +41,9 @@ type follower struct {
 	shard int
 	src   Source
 	wake  chan struct{}
+
+	meters *serial.Meters // has only meter
+	meter  *serial.Meter
 
 	waiting atomic.Int64  // callers of WaitFor
 	urgent  chan struct{} // interrupts a pause; capacity 1
@@ -74,7 +79,10 @@ type follower struct {
 }
 
 func newFollower(v *Views, shard int, src Source) *follower {
+	meters := serial.NewMeters(serial.Views)
+
 	return &follower{v: v, shard: shard, src: src, wake: make(chan struct{}, 1), generation: -1, wanted: endOfJournal,
+		meters: meters, meter: meters.For("shard-" + strconv.Itoa(shard)),
 		urgent: make(chan struct{}, 1), changed: make(chan struct{}), throttle: throttle{followers: len(v.cfg.Sources)}}
 }
 
@@ -184,6 +192,10 @@ func (f *follower) step() (more bool) {
 	if f.v.db == nil {
 		return false
 	}
+
+	f.meter.Start()
+	defer f.meter.Stop()
+
 	last, err := f.ready()
 	if err == nil && (last > f.p.mark.seq || last == f.p.mark.seq && f.p.records > 0) {
 		more, err = f.project(last)
@@ -307,7 +319,7 @@ func (f *follower) project(last uint64) (more bool, err error) {
 			if f.throttle.busy() && time.Now().After(until) {
 				break
 			}
-			runtime.Gosched()
+			f.meter.Yield()
 		}
 		seq := f.p.mark.seq + 1
 		if alone = seq == f.stall.seq.Load(); alone && f.p.records > 0 {

@@ -36,6 +36,9 @@ func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{c.lagRecords, c.lagSeconds, c.seq, c.bytes, c.n, c.upgrade, c.readErrors} {
 		ch <- d
 	}
+	for _, f := range c.v.followers {
+		f.meters.Describe(ch)
+	}
 }
 
 // Collect implements prometheus.Collector.
@@ -56,6 +59,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 		gauge(c.lagSeconds, float64(millis)/1000, label)
 		gauge(c.seq, float64(seq), label)
 		ch <- prometheus.MustNewConstMetric(c.readErrors, prometheus.CounterValue, float64(f.stall.failures.Load()), label)
+		f.meters.Collect(ch)
 	}
 	gauge(c.upgrade, float64(c.v.recordsToUpgrade()))
 	gauge(c.bytes, float64(c.v.db.Metrics().DiskSpaceUsage()))

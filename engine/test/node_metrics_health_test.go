@@ -5,6 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,4 +41,16 @@ func TestHealthMetrics(t *testing.T) {
 	w.node.Drain()
 	f("scrip_engine_state", "draining", 1)
 	f("scrip_engine_state", "ready", 0)
+}
+
+func TestSerialGoroutinesAreMeasured(t *testing.T) {
+	reg := prometheus.NewRegistry()
+	w := newWorld(t, 1, func(c *Config) { c.Registerer = reg })
+
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.shop().Redeem("TEN", "")
+
+	for _, labels := range []string{"log shard-0", "apply shard-0", "views shard-0", "log catalog", "apply catalog"} {
+		await.Until(t, "busy time of "+labels, func() bool { return gathered(t, reg, "scrip_serial_busy_seconds_total")[labels] > 0 })
+	}
 }

@@ -126,7 +126,7 @@ func Serve(ctx context.Context, c *Settings, p Process) (err error) {
 func (s *server) open(ctx context.Context) (err error) {
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
-	if s.ops, err = httpapi.NewOps(httpapi.OpsConfig{Logger: s.log, Gatherer: reg}); err != nil {
+	if s.ops, err = httpapi.NewOps(httpapi.OpsConfig{Logger: s.log, Gatherer: reg, SampleContention: true}); err != nil {
 		return err
 	}
 	s.guardOps(rand.Text()) // until the credentials are read

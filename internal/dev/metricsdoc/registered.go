@@ -110,16 +110,24 @@ func (r *recorder) MustRegister(all ...prometheus.Collector) {
 
 // descText parses Desc.String, because client_golang v1.23 has no accessors.
 // TestDescriptionsCanBeRead detects format changes.
-var descText = regexp.MustCompile(`^Desc\{fqName: "([^"]+)", .*variableLabels: \{([^}]*)\}\}$`)
+var descText = regexp.MustCompile(`^Desc\{fqName: "([^"]+)", .*constLabels: \{([^}]*)\}, variableLabels: \{([^}]*)\}\}$`)
+
+// labelText matches the name of a variable label, or a constant one with its value.
+var labelText = regexp.MustCompile(`(\w+)(="[^"]*")?`)
 
 func parseDesc(d *prometheus.Desc) (name, labels string) {
 	m := descText.FindStringSubmatch(d.String())
 	if m == nil {
 		return d.String(), "unreadable"
 	}
-	parts := strings.Split(m[2], ",")
-	slices.Sort(parts)
-	return m[1], strings.Join(parts, ",")
+
+	var names []string
+	for _, label := range labelText.FindAllStringSubmatch(m[2]+","+m[3], -1) {
+		names = append(names, label[1])
+	}
+	slices.Sort(names)
+
+	return m[1], strings.Join(names, ",")
 }
 
 // compare reports described families with missing series or different labels.
