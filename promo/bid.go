@@ -95,7 +95,7 @@ func (b *Bid) prepare(memory *Bids) {
 	}
 
 	if !b.use.Competes { // selection excludes the units of gifts itself
-		b.promised = s.promised(func(line int) int64 { return s.order.Items[line].Given }).Set()
+		b.promised = s.promised(s.givenByOthers()).Set()
 	}
 
 	for i := 0; b.use.Benefit != (Benefit{}) && i < len(s.steps); i++ {
@@ -260,16 +260,18 @@ func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
 func (b *Bid) available(pool units.Runs) units.Runs {
 	found := b.newRuns(len(b.involved))
 
+	unavailable := units.Uncounted | units.Given
+	if b.use.Competes {
+		unavailable |= b.discount.claimedState()
+	}
+
 	for i := range pool {
 		run := &pool[i]
-		if !b.Involves(run.Line) || run.Is(units.Uncounted|units.Given) {
+		if !b.Involves(run.Line) || run.Is(unavailable) {
 			continue
 		}
 
-		lost := b.use.Competes && run.Is(b.discount.claimedState())
-		used := b.discount.countsUnits() && run.RequiredBy.Intersects(b.sameBenefit)
-
-		if !lost && !used {
+		if isUsed := run.RequiredBy.Intersects(b.sameBenefit) && b.discount.countsUnits(); !isUsed {
 			found = pool[i:i+1].AppendNotIn(found, b.use.Excluded)
 		}
 	}
@@ -286,7 +288,7 @@ func (b *Bid) Lines() []int { return b.involved }
 
 // Involves reports whether the discount can discount or require the units of a line.
 func (b *Bid) Involves(line int) bool {
-	match := b.lines[line]
+	match := &b.lines[line]
 
 	return match.discountable || match.qualifies || match.hasSavings
 }

@@ -1,6 +1,10 @@
 package promo
 
-import "math/bits"
+import (
+	"math/bits"
+
+	"github.com/scrip-engine/scrip/internal/units"
+)
 
 // Purchase conditions count paid units only. A unit is free if a UNIT discount gave it away
 // (Line.DiscountQuantity), if its price is zero, or if earlier discounts took off its whole price.
@@ -90,14 +94,20 @@ func unitsCovered(off, cost, units, coin int64) int64 {
 // Purchase writes into g the order as the validation rules of d see it after the steps so far.
 // given holds the units of each line that codes give away, as for Goods.
 func (s *Stack) Purchase(g *Goods, given []int64, d *Discount) {
+	var omitted units.Runs // the free units that g leaves out
+
 	if s.byUnit() && d.mergesLines {
-		s.purchaseByUnit(g, given)
+		omitted = s.purchaseByUnit(g, given)
 	} else {
 		s.purchaseByLine(g, given, d)
+
+		if d.OfGoods && s.hasSale() {
+			omitted = s.freeRuns(given, 0)
+		}
 	}
 
 	if s.hasSale() {
-		s.deductSales(g, given, d)
+		s.deductSales(g, omitted, d)
 	}
 }
 

@@ -22,7 +22,9 @@ type Ref struct {
 }
 
 // Empty reports whether the reference is zero.
-func (f *Ref) Empty() bool { return *f == Ref{} }
+func (f *Ref) Empty() bool {
+	return f.ID == "" && f.SourceID == "" && f.Name == "" && f.Price == 0 && !f.HasPrice
+}
 
 // FreeUnits describes the free units of one product. Single-product discounts hold these fields
 // inline; AddManyItems uses Discount.Units.

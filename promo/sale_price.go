@@ -109,20 +109,11 @@ func (s *Stack) linesAtSalePrices() []Line {
 }
 
 // deductSales converts the purchase that the rules of d see from list prices to sale prices. A line
-// that is partly on sale gets its average price.
-func (s *Stack) deductSales(g *Goods, given []int64, d *Discount) {
-	var omitted units.Runs // the free units that g leaves out
-
-	switch {
-	case d.mergesLines:
-		omitted = s.freeRuns(given, units.Waived)
-	case d.OfGoods:
-		omitted = s.freeRuns(given, 0)
-	}
-
+// that is partly on sale gets its average price. omitted has the free units that g leaves out.
+func (s *Stack) deductSales(g *Goods, omitted units.Runs, d *Discount) {
 	for one := range s.saleShares {
 		item := &g.Items[one.Line]
-		saving := one.off * (one.Count - omitted.In(units.Set{one.Span}).Count())
+		saving := one.off * (one.Count - omitted.CountIn(one.Span))
 
 		listed, _, _ := item.amount()
 		if saving == 0 || item.Quantity == 0 {

@@ -40,7 +40,7 @@ func (s *Step) isOrderLevel() bool { return s.Items == 0 && len(s.Units) == 0 }
 // update replaces some of the current units. changes must be in order of position.
 func (s *Stack) update(changes units.Runs) {
 	state := &s.runs
-	state.current, state.next = state.current.AppendUpdated(state.next[:0], changes), state.current
+	state.current = state.current.Update(changes, &state.updatedLine)
 	state.changes = changes[:0]
 }
 

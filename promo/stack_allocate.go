@@ -120,15 +120,20 @@ func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 // goodsRuns returns the units that are neither shipping nor fees. The stack owns the result.
 func (s *Stack) goodsRuns() units.Runs {
 	runs := s.Runs()
+	isGoods := func(run *units.Run) bool { return s.order.Items[run.Line].IsGoods() }
 
-	for i := range s.order.Items {
-		if !s.order.Items[i].IsGoods() {
-			s.runs.scratch = append(s.runs.scratch[:0], runs...)
-			return slices.DeleteFunc(s.runs.scratch, func(run units.Run) bool { return !s.order.Items[run.Line].IsGoods() })
-		}
+	leading := 0
+	for leading < len(runs) && isGoods(&runs[leading]) {
+		leading++
 	}
 
-	return runs
+	if leading == len(runs) {
+		return runs
+	}
+
+	s.runs.scratch = runs[leading:].AppendWhere(append(s.runs.scratch[:0], runs[:leading]...), isGoods)
+
+	return s.runs.scratch
 }
 
 // giftByUnit is Gift for a stack that prices by unit.

@@ -20,9 +20,9 @@ type runState struct {
 	steps   int        // that current includes
 	valid   bool
 
-	next, changes, scratch units.Runs
-	grants                 slab.Slab[units.Run] // valid until the next discount is evaluated
-	divider                units.LineDivider
+	changes, updatedLine, scratch units.Runs
+	grants                        slab.Slab[units.Run] // valid until the next discount is evaluated
+	divider                       units.LineDivider
 
 	ranked   []int  // line indexes in canonical order
 	ranks    []rank // by line
@@ -207,16 +207,35 @@ func (s *Stack) appendLine(runs units.Runs, index int, position rank, coin int64
 	return append(runs, cheaper)
 }
 
-// promised returns the units that are still to become free, where given reports how many units of a
+// givenByOthers returns Item.Given of each line, or nil if no line has any.
+func (s *Stack) givenByOthers() (given []int64) {
+	items := s.order.Items
+
+	for line := range items {
+		if items[line].Given <= 0 {
+			continue
+		}
+
+		if given == nil {
+			given = make([]int64, len(items))
+		}
+
+		given[line] = items[line].Given
+	}
+
+	return given
+}
+
+// promised returns the units that are still to become free, where given has how many units of each
 // line all codes give away. The lines of an article are counted together.
-func (s *Stack) promised(given func(line int) int64) (promised units.Runs) {
+func (s *Stack) promised(given []int64) (promised units.Runs) {
 	var (
 		runs    units.Runs
 		pending []int64 // by article
 	)
 
-	for line := range s.order.Items {
-		if given(line) <= 0 {
+	for line, count := range given[:min(len(given), len(s.order.Items))] {
+		if count <= 0 {
 			continue
 		}
 
@@ -225,28 +244,23 @@ func (s *Stack) promised(given func(line int) int64) (promised units.Runs) {
 		}
 
 		article := s.runs.ranks[line].article
-		pending[article] = sumUnits(pending[article], given(line))
+		pending[article] = sumUnits(pending[article], count)
 	}
 
-	if pending == nil {
-		return nil
-	}
+	var candidates units.Runs
 
-	for _, run := range runs {
-		if run.Is(units.Given) {
+	for i := range runs {
+		switch run := &runs[i]; {
+		case run.Is(units.Given):
 			pending[run.Article] -= run.Count
+		case pending[run.Article] > 0 && !run.Is(units.Uncounted):
+			candidates = append(candidates, *run)
 		}
 	}
 
-	candidates := runs.Where(func(run *units.Run) bool {
-		return pending[run.Article] > 0 && !run.Is(units.Given|units.Uncounted)
-	})
-
 	for _, run := range candidates.Sort(giftOrder) {
-		run.Count = min(run.Count, pending[run.Article])
-		pending[run.Article] -= run.Count
-
-		if run.Count > 0 {
+		if run.Count = min(run.Count, pending[run.Article]); run.Count > 0 {
+			pending[run.Article] -= run.Count
 			promised = append(promised, run)
 		}
 	}
@@ -255,15 +269,17 @@ func (s *Stack) promised(given func(line int) int64) (promised units.Runs) {
 }
 
 // purchaseByUnit is Purchase at list prices for a stack that prices by unit. Units that offers have
-// made free, or will, count toward neither a quantity nor an amount.
-func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
+// made free, or will, count toward neither a quantity nor an amount. It returns those.
+func (s *Stack) purchaseByUnit(g *Goods, given []int64) (free units.Runs) {
 	s.Goods(g, nil)
 
 	if len(s.steps) == 0 && len(given) == 0 {
-		return
+		return nil
 	}
 
-	for line := range s.freeRuns(given, units.Waived).Groups(units.SameLine) {
+	free = s.freeRuns(given, units.Waived)
+
+	for line := range free.Groups(units.SameLine) {
 		item := &g.Items[line[0].Line]
 		if item.Quantity == 0 {
 			continue
@@ -278,16 +294,26 @@ func (s *Stack) purchaseByUnit(g *Goods, given []int64) {
 			g.Left = max(g.Left-line.Cost(), 0)
 		}
 	}
+
+	return free
 }
 
 // freeRuns returns, in order of position, the units that are or will be given away, and the merchandise
 // in one of the further states.
 func (s *Stack) freeRuns(given []int64, further units.State) units.Runs {
-	promised := s.promised(func(line int) int64 { return at(given, line) })
+	promised, runs := s.promised(given), s.Runs()
 
-	free := s.Runs().Where(func(run *units.Run) bool {
-		return run.Is(units.Given) || run.Is(further) && s.order.Items[run.Line].IsGoods()
-	})
+	var free units.Runs
+
+	for i := range runs {
+		if run := &runs[i]; run.Is(units.Given) || run.Is(further) && s.order.Items[run.Line].IsGoods() {
+			free = append(free, *run)
+		}
+	}
+
+	if len(free) == 0 {
+		return promised.Sort(units.ByPosition)
+	}
 
 	return append(free.NotIn(promised.Set()), promised...).Sort(units.ByPosition)
 }

@@ -47,25 +47,41 @@ func (s *Step) record(before, r *Result, lines []Line) {
 	s.Base = before.TotalAmount
 	s.Order = r.AppliedDiscountAmount - before.AppliedDiscountAmount
 	s.Items = r.ItemsAppliedDiscountAmount - before.ItemsAppliedDiscountAmount
-	s.Lines, s.Units = slices.Grow(s.Lines[:0], len(r.Lines)), s.Units[:0]
+
+	current := r.Lines
+	amounts := slices.Grow(s.Lines[:0], len(current))[:len(current)]
+	s.Lines, s.Units = amounts, s.Units[:0]
+
 	var absent Line
-	for i := range r.Lines {
-		line, previous := &r.Lines[i], &absent
+
+	for i := range current {
+		line, previous := &current[i], &absent
 		if i < len(lines) {
 			previous = &lines[i]
 		}
-		s.Lines = append(s.Lines, line.TotalDiscountAmount()-previous.TotalDiscountAmount())
-		if line.DiscountQuantity == previous.DiscountQuantity {
-			continue
+
+		amounts[i] = line.TotalDiscountAmount() - previous.TotalDiscountAmount()
+
+		if line.DiscountQuantity != previous.DiscountQuantity {
+			s.recordUnits(r, i, previous, i >= len(lines))
 		}
-		u := StepUnits{Line: i, Free: line.DiscountQuantity - previous.DiscountQuantity,
-			Added: line.Quantity - previous.Quantity, Cost: line.Amount - previous.Amount}
-		if i >= len(lines) {
-			u.New = r.Added[i-(len(r.Lines)-len(r.Added))]
-			u.New.Quantity = 0
-		}
-		s.Units = append(s.Units, u)
 	}
+}
+
+// recordUnits adds the units of a line that have become free since previous.
+func (s *Step) recordUnits(r *Result, index int, previous *Line, isNew bool) {
+	line := &r.Lines[index]
+	u := StepUnits{
+		Line: index, Free: line.DiscountQuantity - previous.DiscountQuantity,
+		Added: line.Quantity - previous.Quantity, Cost: line.Amount - previous.Amount,
+	}
+
+	if isNew {
+		u.New = r.Added[index-(len(r.Lines)-len(r.Added))]
+		u.New.Quantity = 0
+	}
+
+	s.Units = append(s.Units, u)
 }
 
 // Replay applies recorded steps to r without re-evaluating them, so results survive changes to the

@@ -61,12 +61,18 @@ const typicalLinesMax = 64
 // appendCandidates appends the indexes of the items that may match. Until reset, all calls must have
 // the same items.
 func (n *lineNames) appendCandidates(dst []int, items []Item, f *targetFilter) []int {
-	if !f.matchesOthers {
-		n.complete(items, f.hasCollections)
+	if f.matchesOthers {
+		for i := range items {
+			dst = append(dst, i)
+		}
+
+		return dst
 	}
 
-	for i := range items {
-		if f.matchesOthers || f.names.MayIntersect(&n.lines[i]) {
+	n.complete(items, f.hasCollections)
+
+	for i := range n.lines {
+		if f.names.MayIntersect(&n.lines[i]) {
 			dst = append(dst, i)
 		}
 	}

@@ -18,6 +18,17 @@ func (rs Runs) Count() (count int64) {
 	return count
 }
 
+// CountIn returns the number of units that are in a span.
+func (rs Runs) CountIn(span Span) (count int64) {
+	for i := range rs {
+		if run := &rs[i]; run.Line == span.Line {
+			count += max(min(run.End(), span.End())-max(run.First, span.First), 0)
+		}
+	}
+
+	return count
+}
+
 // Cost returns the remaining price of all units.
 func (rs Runs) Cost() (cost int64) {
 	for i := range rs {
@@ -199,26 +210,45 @@ func (rs Runs) groupEnd(start int, together func(a, b *Run) bool) int {
 	return end
 }
 
-// AppendUpdated appends rs to dst, with some of its units replaced by updated. Both lists must be in
-// order of position, and each updated run must lie within one run of rs. Identical neighbors merge.
-func (rs Runs) AppendUpdated(dst, updated Runs) Runs {
-	dst = slices.Grow(dst, len(rs)+len(updated))
+// Update replaces some of the units with updated, in place, and returns the list. Both must be in order
+// of position, and each updated run must lie within one run of rs. Identical neighbors merge. The memory
+// of scratch is reused.
+func (rs Runs) Update(updated Runs, scratch *Runs) Runs {
+	start := 0
 
-	for changes := range updated.Groups(SameLine) {
-		start := 0
-		for rs[start].Line < changes[0].Line {
+	for len(updated) > 0 {
+		line := updated[0].Line
+		for rs[start].Line < line {
 			start++
 		}
 
-		end := rs.groupEnd(start, SameLine)
-		dst = rs[start:end].appendUpdatedLine(append(dst, rs[:start]...), changes)
-		rs = rs[end:]
+		end, changes := rs.lineEnd(start), updated.lineEnd(0)
+
+		// Most lines are one run, which changes as a whole.
+		if end == start+1 && updated[0].Span == rs[start].Span && updated[0].Count > 0 {
+			rs[start] = updated[0]
+		} else {
+			*scratch = rs[start:end].appendUpdatedLine((*scratch)[:0], updated[:changes])
+			rs = slices.Replace(rs, start, end, *scratch...)
+		}
+
+		updated = updated[changes:]
 	}
 
-	return append(dst, rs...)
+	return rs
 }
 
-// appendUpdatedLine is AppendUpdated for the runs of one line.
+// lineEnd returns the index after the neighboring runs that are on the line of rs[start].
+func (rs Runs) lineEnd(start int) int {
+	end := start + 1
+	for end < len(rs) && rs[end].Line == rs[start].Line {
+		end++
+	}
+
+	return end
+}
+
+// appendUpdatedLine appends the runs of one line to dst, with some of their units replaced.
 func (rs Runs) appendUpdatedLine(dst, updated Runs) Runs {
 	for i := range rs {
 		run := &rs[i]
