@@ -92,16 +92,25 @@ type member struct{ key, value []byte }
 // appendMembers appends the members of the well-formed object raw, in order.
 func appendMembers(dst []member, raw []byte) []member {
 	for i := spaceEnd(raw, 1); raw[i] != '}'; {
-		end := stringEnd(raw, i) + 1
-		key := unquote(raw[i:end])
-		i = spaceEnd(raw, spaceEnd(raw, end)+1) // skip the colon
-		end = valueEnd(raw, i)
-		dst = append(dst, member{key, raw[i:end]})
-		if i = spaceEnd(raw, end); raw[i] == ',' {
-			i = spaceEnd(raw, i+1)
-		}
+		var m member
+		m, i = memberAt(raw, i)
+		dst = append(dst, m)
 	}
+
 	return dst
+}
+
+// memberAt returns the member that begins at i, and the index of the next one or of the closing brace.
+func memberAt(raw []byte, i int) (m member, next int) {
+	keyEnd := stringEnd(raw, i) + 1
+	start := spaceEnd(raw, spaceEnd(raw, keyEnd)+1) // skip the colon
+	end := valueEnd(raw, start)
+
+	if next = spaceEnd(raw, end); raw[next] == ',' {
+		next = spaceEnd(raw, next+1)
+	}
+
+	return member{unquote(raw[i:keyEnd]), raw[start:end]}, next
 }
 
 func canonicalObject(dst, raw []byte) ([]byte, *FieldError) {

@@ -49,12 +49,14 @@ func (v Raw) Field(name string) (value []byte, ok bool) {
 	if len(v) == 0 {
 		return nil, false
 	}
-	var few [16]member // avoids allocating for typical metadata
-	for _, m := range appendMembers(few[:0], v) {
-		if string(m.key) == name {
+
+	for i := spaceEnd(v, 1); v[i] != '}'; {
+		var m member
+		if m, i = memberAt(v, i); string(m.key) == name {
 			return m.value, true
 		}
 	}
+
 	return nil, false
 }
 

@@ -90,7 +90,10 @@ const PlaceholderKey = `"scrip_redacted":`
 
 // IsPlaceholder reports whether compacted metadata is such a replacement, or an edited one.
 func IsPlaceholder(metadata wire.Raw) bool {
-	return bytes.Contains(metadata, []byte(PlaceholderKey))
+	// A search is fast if its first byte is rare, which a quote is not.
+	const rarePart = "_redacted"
+
+	return bytes.Contains(metadata, []byte(rarePart)) && bytes.Contains(metadata, []byte(PlaceholderKey))
 }
 
 // HasStrings reports whether compacted metadata may contain a string.

@@ -22,6 +22,9 @@ const (
 // NameKey returns the key of an ID, a collection's name or a field's name.
 func NameKey(name string) Key { return Key(xxhash.Sum64String(name)) }
 
+// BytesKey is NameKey for a name in a buffer.
+func BytesKey(name []byte) Key { return Key(xxhash.Sum64(name)) }
+
 func keyOf(k promo.LineKey) Key {
 	const oddMultiplier = 0x9e3779b97f4a7c15
 

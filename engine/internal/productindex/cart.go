@@ -234,7 +234,7 @@ func (l *Line) overridesFilteredField() (overrides bool) {
 	}
 
 	compare := func(key, value []byte) {
-		overrides = overrides || !bytes.Equal(value, l.Item.Field(MetadataField+string(key)))
+		overrides = overrides || !bytes.Equal(value, l.metadataValue(key))
 	}
 
 	for _, metadata := range l.ownMetadata() {

@@ -16,6 +16,9 @@ import (
 // MetadataField starts the name of a filter field that is a member of the metadata.
 const MetadataField = "metadata."
 
+// typicalFieldBytes is the length of a field's name that needs no allocation.
+const typicalFieldBytes = 64
+
 // Field returns the JSON value that a filter sees, or nil. The item must exist.
 func (g *Item) Field(name string) []byte {
 	if g.Sku == nil {
@@ -27,6 +30,19 @@ func (g *Item) Field(name string) []byte {
 	}
 
 	return storedField(g.Product, g.Content, name)
+}
+
+// metadataValue is Field for a member of the metadata.
+func (g *Item) metadataValue(key []byte) (value []byte) {
+	if g.Sku != nil {
+		value, _ = g.SKU.Metadata.Field(string(key))
+	}
+
+	if len(value) == 0 && g.Product != nil {
+		value, _ = g.Content.Metadata.Field(string(key))
+	}
+
+	return value
 }
 
 func storedField(d *catalog.Document, content *Content, name string) []byte {
@@ -143,10 +159,12 @@ func (c *Cart) eachTestedMember(metadata wire.Raw, tested *postings.Table, visit
 		return // only objects have members
 	}
 
-	for members.Next() {
-		field := MetadataField + string(members.Key())
+	prefix := append(make([]byte, 0, typicalFieldBytes), MetadataField...)
 
-		if value, err := decoder.Raw(); err == nil && tested.Has(postings.NameKey(field)) {
+	for members.Next() {
+		field := append(prefix, members.Key()...)
+
+		if value, err := decoder.Raw(); err == nil && tested.Has(postings.BytesKey(field)) {
 			visit(members.Key(), bytes.TrimSpace(value))
 		}
 	}
