@@ -39,7 +39,7 @@ const (
 )
 
 // Is reports whether the run has any of the states.
-func (r *Run) Is(states State) bool { return r.State&states != 0 }
+func (r Run) Is(states State) bool { return r.State&states != 0 }
 
 // Steps is an immutable, comparable set of step indexes.
 type Steps string
