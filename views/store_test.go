@@ -425,7 +425,7 @@ func TestOpenAndClose(t *testing.T) {
 	}
 	catchUp(t, v, w)
 	got, err := reg.Gather()
-	if err != nil || len(got) != 7 {
+	if err != nil || len(got) != 8 {
 		t.Errorf("%d metrics, %v", len(got), err)
 	}
 	if n := testing.AllocsPerRun(100, func() { v.Notify(0) }); n != 0 {
