@@ -3,6 +3,7 @@ package test
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"strings"
 	"testing"
@@ -293,6 +294,29 @@ func TestLostArchiveLocationIsRefilledFromTheBackup(t *testing.T) {
 			w.restart(withLocation)
 			o.wantReadable(w, "after the loss")
 		})
+	}
+}
+
+func TestOneLostObjectRevealsTheOthers(t *testing.T) {
+	w, _ := newShopWithLocation(t)
+	w.awaitPlacement(2)
+
+	segments := w.segments()
+	w.ok(errors.Join(w.fs.RemoveAll(locationDir), w.fs.MkdirAll(locationDir, 0o700)))
+
+	// Unlike a record, a whole segment is never cached.
+	file, err := w.core.Shards[0].History.OpenSegment(segments[0].Name)
+	w.ok(err)
+
+	_, err = io.Copy(io.Discard, file)
+	if w.ok(file.Close()); err != nil && !errors.Is(err, history.ErrUnavailable) {
+		t.Errorf("error = %v, want %v", err, history.ErrUnavailable)
+	}
+
+	w.awaitPlacement(2)
+
+	if _, err := w.fs.Stat(w.fs.PathJoin(locationDir, segments[1].Object)); err != nil {
+		t.Errorf("the object that nothing has read is still lost: %v", err)
 	}
 }
 

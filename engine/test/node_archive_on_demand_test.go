@@ -62,6 +62,10 @@ func TestRestoreOnDemand(t *testing.T) {
 				t.Errorf("status = %+v, want missing segments, their backup and an error", status)
 			}
 
+			if text := second.Status().Archive.Error; !strings.Contains(text, "archive-origin.json") || strings.Contains(text, "damaged") {
+				t.Errorf("error = %q, want the remedy for a moved backup, and no damage", text)
+			}
+
 			if _, err := second.node.Backup(t.Context(), "incomplete"); err == nil {
 				t.Error("a backup without the old segments succeeded")
 			}
@@ -76,6 +80,25 @@ func TestRestoreOnDemand(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Each segment passes through the small cache into the new backup and the location.
+func TestRestoreOnDemandFillsANewLocation(t *testing.T) {
+	suite.Parallel(t)
+
+	w := newWorld(t, 1, copyingViews)
+	o := newArchivedShop(w, func() {})
+	w.backUp("continuous")
+
+	_, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "restored", OnDemand: true})
+	w.ok(errors.Join(err, w.fs.MkdirAll(locationDir, 0o700)))
+
+	restored := w.openDir("restored", endingRecovery, withLocation)
+	restored.awaitPlacement(2)
+	restored.ok(restored.fs.RemoveAll("backup"))
+
+	o.wantReadable(restored, "without the restored backup")
+	o.wantExactReturn(restored, 0)
 }
 
 func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {

@@ -161,7 +161,12 @@ func describeOnDemand(info *engine.BackupInfo) string {
 		return "complete; this backup has nothing that can be read on demand"
 	}
 
-	return server.FormatBytes(uint64(info.OnDemandBytes)) + " stay in the backup; keep it readable until scrip status shows that nothing is left to copy"
+	text := server.FormatBytes(uint64(info.OnDemandBytes)) + " stay in the backup; keep it readable until scrip status shows that nothing is left to copy"
+	if info.ViewsBytes == 0 || info.ViewsError != "" {
+		text += ". Without views, the first start reads all of it before it sells to customers"
+	}
+
+	return text
 }
 
 // restorePoint is a point in time, or latest, which is 0.

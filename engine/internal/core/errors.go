@@ -1,6 +1,7 @@
 package core
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -108,6 +109,8 @@ func Replication(c *Call, err error) *wire.Error {
 		return Fail(c, wire.KeyInvalidPayload, "A number or string in the request exceeds a storage limit")
 	case errors.Is(err, raftstore.ErrTooLarge):
 		return Fail(c, wire.KeyPayloadTooLarge, "")
+	case errors.Is(err, context.DeadlineExceeded):
+		return Fail(c, wire.KeyUnavailable, "The request timed out while this node was behind or busy. If that continues, run scrip status")
 	default:
 		return Fail(c, wire.KeyUnavailable, err.Error())
 	}

@@ -43,7 +43,7 @@ func (c ArchiveConfig) Validate(dir string, backup BackupConfig, cluster *Cluste
 	case c.CacheBytes < 0:
 		return errors.New("the size of the archive cache is negative")
 	case c.To == "" && c.CacheBytes > 0 && !isNonVoter:
-		return errors.New("--archive-cache needs --archive-to or --no-vote: a voting node must be able to read the whole archive")
+		return errors.New("--archive-cache needs --archive-to, or --no-vote in a cluster: a voting node must be able to read the whole archive")
 	case c.To == "":
 		return nil
 	case backup.To == "" && !isNonVoter:

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -33,18 +34,37 @@ func (r *remoteArchive) fill(ctx context.Context, g *core.ShardGroup, s *history
 
 	// Copying a file is several times cheaper than rebuilding it from records.
 	err := r.fillFromFile(ctx, g, s, copies)
-	if err != nil && ctx.Err() == nil {
-		failures = errors.Join(failures, err)
-		err = r.fillFromRecords(ctx, g, s, copies)
+	if err != nil && ctx.Err() != nil {
+		return ctx.Err()
 	}
+
 	if err != nil {
-		return fmt.Errorf("copy segment %s: %s", s.Name, errors.Join(failures, err).Error()) // not local damage
+		if rebuildErr := r.fillFromRecords(ctx, g, s, copies); rebuildErr != nil {
+			return r.fillError(s, errors.Join(failures, err), rebuildErr)
+		}
 	}
 
 	r.markIntact(s.Object)
 	r.node.WakeReaders(g.Index)
 
 	return nil
+}
+
+// fillError starts with the remedy. It wraps nothing and avoids the word "damaged", since the sources are
+// usually just unreachable.
+func (r *remoteArchive) fillError(s *history.Info, ofFiles, ofRecords error) error {
+	advice := "it needs a node or a backup that has it"
+
+	switch origin := r.origin.Load(); {
+	case s.Object != "" && r.location == nil:
+		advice = "it is in an archive location, so set --archive-to again, or --backup-to to the backup that has it"
+	case origin != nil:
+		advice = fmt.Sprintf("it needs the restored backup %s; if that has moved, edit %s and restart", origin.From, originFile)
+	}
+
+	rebuild := strings.TrimPrefix(ofRecords.Error(), history.ErrDamaged.Error()+": ")
+
+	return fmt.Errorf("segment %s cannot be copied: %s (%s; %s)", s.Name, advice, ofFiles.Error(), rebuild)
 }
 
 // backupCopies returns the origin and the continuous backup, as far as they can be opened.

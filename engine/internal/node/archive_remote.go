@@ -110,7 +110,7 @@ func (r *remoteArchive) lostError(object string) error {
 	return fmt.Errorf("%s is missing or damaged in %s", object, r.location)
 }
 
-// markLost makes the placement copy an object's segment from elsewhere.
+// markLost makes the placement copy an object's segment from elsewhere, and search for other lost ones.
 func (r *remoteArchive) markLost(object string, cause error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -119,12 +119,12 @@ func (r *remoteArchive) markLost(object string, cause error) {
 		return
 	}
 
-	r.lost[object] = true
+	r.lost[object], r.listedAt = true, time.Time{}
 	wake(r.changed)
 
 	if _, due := r.node.LogLimiter.Due("archive location", time.Now()); due {
 		r.node.Log.Error("the archive location has lost a segment; restoring it from a peer or the backup",
-			"location", r.location.String(), "object", object, "error", cause)
+			"location", r.location.String(), "object", object, "error", cause.Error())
 	}
 }
 

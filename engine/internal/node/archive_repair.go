@@ -58,6 +58,8 @@ func (n *Node) ensureReadable(ctx context.Context, s archiveSegment) error {
 		return nil
 	case n.remote.isInLocation(&info):
 		return n.remote.verifyObject(ctx, s.shard, &info)
+	case n.remote.reliesOnPeers():
+		return fmt.Errorf("%w: this node keeps only a cache, so back up a voter", history.ErrUnavailable)
 	default:
 		return fmt.Errorf("%w: this node has no copy of segment %s", history.ErrUnavailable, s.name)
 	}

@@ -51,6 +51,10 @@ func (n *Node) ArchiveStatus() ArchiveStatus {
 
 	if err := r.failure(); err != nil {
 		status.Error = strings.ReplaceAll(err.Error(), "\n", "; ")
+
+		if n.Views.ViewsStalled() {
+			status.Error += ". Indexing waits for an old record, so requests for recent orders can fail too"
+		}
 	}
 
 	return status
