@@ -171,3 +171,17 @@ func TestSystemRunbooksOfASlowDisk(t *testing.T) {
 	}
 	s.firesWhile(comes, "ScripDiskSlow", "ScripOverloaded")
 }
+
+func TestSystemRunbookOfTheThroughputLimit(t *testing.T) {
+	t.Parallel()
+
+	s := newShift(t)
+	s.run(fmt.Sprintf("scrip serve --data n1 --http-addr %s --ops-addr %s &\n", s.port("127.0.0.1:8101"), s.port("127.0.0.1:9101")))
+	eventually(t, "the server to be ready", func() bool { return s.get(s.ops("n1")+"/readyz", nil) })
+	s.watch("n1")
+
+	c := s.client("n1")
+	sale := newFlashSale(t, c)
+
+	s.firesWhile(func() { sale.sellBatch(c) }, "ScripThroughputLimit")
+}

@@ -77,6 +77,7 @@ func impatient(t *testing.T) string {
 		"unknown_codes_total[5m])) > 10":  "unknown_codes_total[5m])) > 0.1",
 		"unauthorized_total[5m]) > 10":    "unauthorized_total[5m]) > 0.1",
 		"too_many_requests\"}[5m])) > 1":  "too_many_requests\"}[5m])) > 0.01",
+		"busy_seconds_total[5m])) > 0.8":  "busy_seconds_total[5m])) > 0.001",
 		"jobs_retries_total[10m]) > 60":   "jobs_retries_total[10m]) > 0",
 	} {
 		if !strings.Contains(text, was) {
