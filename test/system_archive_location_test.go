@@ -104,6 +104,21 @@ func filerRequest(method, path string) error {
 	return errors.Join(err, response.Body.Close())
 }
 
+// highest waits for a node's metric, and returns the highest of its series.
+func (s *shift) highest(node, metric string) float64 {
+	s.t.Helper()
+
+	var values []float64
+
+	eventually(s.t, node+" to report "+metric, func() bool {
+		values = s.measured(node, metric)
+
+		return len(values) > 0
+	})
+
+	return slices.Max(values)
+}
+
 func (s *shift) testArchiveLocation(storage *archiveStorage) {
 	t := s.t
 
@@ -112,7 +127,7 @@ func (s *shift) testArchiveLocation(storage *archiveStorage) {
 			flashSaleBudget, s.port("127.0.0.1:8101"), s.port("127.0.0.1:9101"), storage.flags, flags))
 		eventually(t, "the server to be ready", func() bool { return s.get(s.ops("n1")+"/readyz", nil) })
 	}
-	metric := func(name string) float64 { return slices.Max(s.measured("n1", name)) }
+	metric := func(name string) float64 { return s.highest("n1", name) }
 	isPlaced := func() bool {
 		return metric("scrip_history_bytes") <= archiveCacheBytes && metric("scrip_history_missing_bytes")+metric("scrip_history_remote_failing") == 0
 	}
