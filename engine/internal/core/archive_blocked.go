@@ -53,11 +53,7 @@ const archiveRemoteDetails = "The request needs old records that are not on this
 // from the archive too.
 func ArchiveBlockedError(c *Call, err error) *wire.Error {
 	if errors.Is(err, history.ErrUnavailable) {
-		if c.Caller.state.HasCommand {
-			return Fail(c, wire.KeyOutcomeUnknown, archiveRemoteDetails)
-		}
-
-		return Fail(c, wire.KeyUnavailable, archiveRemoteDetails)
+		return temporaryFailure(c, archiveRemoteDetails)
 	}
 
 	if errors.Is(err, ErrHistory) && diskspace.IsFull(err) {

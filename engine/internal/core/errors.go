@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -137,7 +138,21 @@ func AsWire(c *Call, err error) *wire.Error {
 	if errors.Is(err, shard.ErrUndecided) {
 		return Fail(c, wire.KeyUnavailable, undecidedDetails)
 	}
+	if errors.Is(err, views.ErrNotReady) {
+		return temporaryFailure(c, viewsNotReadyDetails)
+	}
 	return Fail(c, wire.KeyInternalError, withoutPaths(err))
+}
+
+const viewsNotReadyDetails = "This node cannot read its views, or a record that they refer to. Retry with the same idempotency key"
+
+// temporaryFailure is the error for a failed read, which can precede or follow the request's command.
+func temporaryFailure(c *Call, details string) *wire.Error {
+	if c.Caller.state.HasCommand {
+		return Fail(c, wire.KeyOutcomeUnknown, details)
+	}
+
+	return Fail(c, wire.KeyUnavailable, details)
 }
 
 // AfterCommit converts the error of a step that follows a request's commit. The request has taken

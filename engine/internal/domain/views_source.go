@@ -83,7 +83,7 @@ func ViewError(c *core.Call, err error) *wire.Error {
 	case errors.Is(err, views.ErrClosed):
 		return core.Fail(c, wire.KeyDraining, "")
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
-		return core.Fail(c, wire.KeyUnavailable, err.Error())
+		return core.Replication(c, err)
 	}
 	return core.AsWire(c, err)
 }
