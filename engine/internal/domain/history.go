@@ -192,13 +192,8 @@ func HistoryError(c *core.Call, err error) *wire.Error {
 	if err == nil {
 		return core.Fail(c, wire.KeyInternalError, "a journal record is missing")
 	}
-	if blocked := core.ArchiveBlockedError(c, err); blocked != nil {
-		return blocked
-	}
-	if errors.Is(err, shard.ErrUndecided) {
-		return core.AsWire(c, err)
-	}
-	return core.Fail(c, wire.KeyInternalError, err.Error())
+
+	return core.AsWire(c, err)
 }
 
 // WholeJournal exposes a shard's journal, including archived records, to the views and the index of
