@@ -185,5 +185,25 @@ func (s *simulation) awaitBarrier(barrier shopsim.Barrier, deployments []*simDep
 
 			return fmt.Errorf("%s has not processed %s", d.name, barrier.Trigger)
 		})
+
+		s.awaitOvertaken(d, barrier)
 	}
+}
+
+// awaitOvertaken waits for the records that a barrier's trigger has overtaken.
+func (s *simulation) awaitOvertaken(d *simDeployment, barrier shopsim.Barrier) {
+	s.onLeader(d, func(_ context.Context, leader *simProcess) error {
+		workers := leader.loyalty.Earnings()
+		if barrier.IsOfReferrals {
+			workers = leader.loyalty.Referrals()
+		}
+
+		if workers.IsCaughtUp() {
+			return nil
+		}
+
+		s.unblockWorkers()
+
+		return fmt.Errorf("%s has unfinished records before %s", d.name, barrier.Trigger)
+	})
 }

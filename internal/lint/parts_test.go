@@ -37,6 +37,8 @@ var forTests = map[string]string{
 	"engine/internal/qualification": "ID MissingAmount Offers SelectTiers StoreCombination StoreStepsMax TryTogether",
 	"engine/internal/bootstrap":     "FinishProject",
 	"engine/internal/automation":    "Round",
+	"engine/internal/follower":      "IsCaughtUp",
+	"engine/internal/loyalty":       "Earnings Referrals",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

@@ -103,6 +103,8 @@ func (f *Follower) admit(ctx context.Context, limit int) error {
 }
 
 func (f *Follower) schedule(ctx context.Context, ref views.Ref, rec *shard.Record) error {
+	f.isCaughtUp.Store(false)
+
 	dueSince := max(rec.Stamp, f.consumer.NotBefore(rec))
 	if f.window.len() == 0 {
 		f.dueSince.Store(dueSince)

@@ -88,6 +88,9 @@ type Follower struct {
 	isStale  bool         // the backlog and the window must be read again from the checkpoint
 	isPaused bool         // no record has succeeded since a handler paused the consumer
 	dueSince atomic.Int64 // Unix milliseconds, of the oldest unfinished record; 0 if none is due
+
+	// isCaughtUp is set while every record that was due at the last read has finished.
+	isCaughtUp atomic.Bool
 }
 
 // New returns a follower that starts at the cursor's checkpoint.
@@ -159,6 +162,7 @@ func (f *Follower) advance(ctx context.Context) error {
 		f.dueSince.Store(oldest)
 	} else if f.backlog.isEmpty() {
 		f.Idle()
+		f.isCaughtUp.Store(true)
 	}
 
 	return f.cursor.Advance(ctx, f.backlog.appendRefs(f.window.refs()))

@@ -143,6 +143,23 @@ func (g *Group) repeat(ctx context.Context, do func()) {
 	}
 }
 
+// IsCaughtUp reports whether the group has workers, and they have finished every record that they have read.
+// The effect of a record does not show that, because it can overtake earlier ones.
+func (g *Group) IsCaughtUp() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+
+	for _, running := range g.running {
+		for _, f := range running.followers {
+			if !f.isCaughtUp.Load() {
+				return false
+			}
+		}
+	}
+
+	return len(g.running) > 0
+}
+
 // lag is computed on demand, so that it keeps growing while a handler is blocked.
 func (g *Group) lag() (longest time.Duration) {
 	g.mu.Lock()

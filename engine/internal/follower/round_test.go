@@ -54,9 +54,17 @@ func TestFailingRecordHoldsOnlyItsKeys(t *testing.T) {
 		t.Errorf("lag = %v, want 1m0s", got)
 	}
 
+	if f.isCaughtUp.Load() {
+		t.Error("caught up, although later records have overtaken a failing one")
+	}
+
 	failure = nil
 	s.wantRound(f, nil)
 	s.wantHandled("a-1", "ac-3", "c-4")
+
+	if !f.isCaughtUp.Load() {
+		t.Error("not caught up after the last record")
+	}
 }
 
 func TestSlowRecordDoesNotDelayNewOnes(t *testing.T) {

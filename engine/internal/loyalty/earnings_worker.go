@@ -76,6 +76,9 @@ func (ly *Loyalty) newEarningsGroup() *follower.Group {
 	})
 }
 
+// Earnings returns the workers that credit and revoke points.
+func (ly *Loyalty) Earnings() *follower.Group { return ly.earnings }
+
 func (ly *Loyalty) earningProjects(v catalog.View) (projects []uint32) {
 	for _, p := range v.Projects() {
 		if ly.HasEarnings(p.Ordinal) {

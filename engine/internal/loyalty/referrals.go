@@ -38,6 +38,9 @@ func (ly *Loyalty) newReferralsGroup() *follower.Group {
 	})
 }
 
+// Referrals returns the workers that issue referral rewards.
+func (ly *Loyalty) Referrals() *follower.Group { return ly.referrals }
+
 // referralPrograms returns the campaigns with referral rewards.
 func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 	for _, p := range v.Projects() {

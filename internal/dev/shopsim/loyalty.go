@@ -111,5 +111,5 @@ func referralBarrier() Barrier {
 		"order":       object{"amount": 1000},
 	}
 
-	return Barrier{Trigger: post("/v1/redemptions", referral), Card: get("/v1/vouchers/" + barrierWallet)}
+	return Barrier{Trigger: post("/v1/redemptions", referral), Card: get("/v1/vouchers/" + barrierWallet), IsOfReferrals: true}
 }

@@ -77,11 +77,14 @@ type Operation struct {
 	completes string // the part that it ends
 }
 
-// Barrier awaits a background worker through the API. Workers follow the journal in order, so once
-// one has credited a card for Trigger, it has also processed every earlier request.
+// Barrier awaits a background worker through the API. Workers read the journal in order, so once one has
+// credited a card for Trigger, it has read every earlier request. Those that are slow or have failed may
+// still be unfinished.
 type Barrier struct {
 	Trigger Request // needs a new idempotency key for each use
 	Card    Request
+
+	IsOfReferrals bool // otherwise the worker is that of earnings
 }
 
 // Kind classifies operations for coverage.
