@@ -48,10 +48,10 @@ const archiveDamagedDetails = "A part of this node's archive awaits repair. Retr
 const archiveRemoteDetails = "The request needs old records that are not on this node, and their storage is unreachable. " +
 	"Retry with the same idempotency key"
 
-// ArchiveBlockedError returns the API error for a read that found the archive blocked, damaged or
+// archiveBlockedError returns the API error for a read that found the archive blocked, damaged or
 // unreachable, or nil for any other error. The outcome can be unknown, because responses are rendered
 // from the archive too.
-func ArchiveBlockedError(c *Call, err error) *wire.Error {
+func archiveBlockedError(c *Call, err error) *wire.Error {
 	if errors.Is(err, history.ErrUnavailable) {
 		return temporaryFailure(c, archiveRemoteDetails)
 	}

@@ -132,7 +132,7 @@ func AsWire(c *Call, err error) *wire.Error {
 		e.RequestID = c.RequestID
 		return &e
 	}
-	if blocked := ArchiveBlockedError(c, err); blocked != nil {
+	if blocked := archiveBlockedError(c, err); blocked != nil {
 		return blocked
 	}
 	if errors.Is(err, shard.ErrUndecided) {
