@@ -206,6 +206,7 @@ export const forms: Record<string, string> = {
     'Noch nicht archivierte Einträge füllen das Speicherbudget. Prüfen Sie die Festplatte, schließen Sie ein offenes Upgrade ab oder erhöhen Sie --memory-budget',
   'This node is out of memory': 'Der Speicher dieses Servers ist voll',
   'The cluster has no leader: a majority of its nodes must be running and connected': 'Der Cluster hat keinen Leader: Die Mehrheit der Server muss laufen und verbunden sein',
+  'The request timed out while this node was behind or busy. If that continues, run scrip status': 'Die Anfrage ist abgelaufen, weil dieser Server im Rückstand oder ausgelastet war. Führen Sie scrip status aus, wenn das anhält',
   'The queue of this shard is full': 'Die Warteschlange ist voll',
   'The command waited too long in the queue': 'Der Auftrag hat zu lange gewartet',
   'The change is saved, but a shard has not confirmed it yet': 'Die Änderung ist gespeichert, aber noch nicht bestätigt',
