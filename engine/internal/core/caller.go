@@ -86,7 +86,8 @@ type callerState struct {
 	Reconciled *Reconciled
 	// Approval is the approval for this call, or nil.
 	Approval *Approval
-	// HasCommand is set once the call has built a command, and so may have taken effect.
+	// HasCommand is set once the call has built a command, and so may have taken effect. Goroutines
+	// that build commands must therefore not share a Call.
 	HasCommand bool
 }
 

@@ -67,7 +67,9 @@ func (svc *Service) Tick(ctx context.Context, c *core.Call, g *core.ShardGroup) 
 		return err
 	}
 	q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
-	cmd := shard.AppendFence(svc.core.Command(c, shard.KindFence, core.FirstSlot(g.Index, len(svc.core.Shards)), core.Identity{}, 0), &q)
+
+	own := *c // a no-op does not count as the call's command
+	cmd := shard.AppendFence(svc.core.Command(&own, shard.KindFence, core.FirstSlot(g.Index, len(svc.core.Shards)), core.Identity{}, 0), &q)
 	if _, err := svc.core.Propose(ctx, g, cmd); err != nil {
 		return core.Replication(c, err)
 	}
