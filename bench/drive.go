@@ -7,6 +7,13 @@ import (
 	"time"
 )
 
+// Observer receives the latency of each request as it ends, whatever its outcome, and also during the
+// warm-up. Lanes call it concurrently and wait for it.
+type Observer interface {
+	// Observe receives the time since the request's intended start (B1).
+	Observe(latency time.Duration)
+}
+
 // Job combines a load with its script and protocol.
 type Job struct {
 	Load Load
@@ -19,6 +26,8 @@ type Job struct {
 	Protocol func() Protocol
 	// Live may be nil.
 	Live *Live
+	// Observer may be nil.
+	Observer Observer
 	// Portable forces the goroutine-per-connection driver.
 	Portable bool
 }
@@ -52,6 +61,7 @@ func (j *Job) lanes(n int) []*lane {
 			protocol = j.Protocol()
 		}
 		out[i] = newLane(&part, n, j.Script(i), protocol, j.Live)
+		out[i].observer = j.Observer
 	}
 	return out
 }

@@ -9,6 +9,7 @@ type lane struct {
 	protocol    Protocol
 	tally       *Tally
 	live        *Live
+	observer    Observer // may be nil
 	unpublished liveCounters
 	pacer       *pacer // nil in a closed loop
 	waiting     arrivalQueue
@@ -103,6 +104,10 @@ func (a *lane) recordLost(op *Op, reason string, due, now int64) {
 func (a *lane) settle(op *Op, due, now int64) bool {
 	a.tally.record(op.Kind, &a.verdict, due, now)
 	a.unpublished.add(&a.verdict, now-due)
+	if a.observer != nil {
+		a.observer.Observe(time.Duration(now - due))
+	}
+
 	if !a.script.Done(op, &a.verdict) {
 		return false
 	}

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"slices"
 	"testing"
 	"time"
 )
@@ -58,6 +59,36 @@ func TestLatencyIsFromTheIntendedStart(t *testing.T) {
 	}
 	if p := time.Duration(k.Latency.ValueAtPercentile(45)); p > 10*time.Microsecond {
 		t.Errorf("p45 is %v", p)
+	}
+}
+
+type latencies []time.Duration
+
+func (l *latencies) Observe(latency time.Duration) { *l = append(*l, latency) }
+
+func TestObservedLatencyIncludesTheWaitForAConnection(t *testing.T) {
+	t.Parallel()
+
+	var observed latencies
+
+	job := Job{
+		Load:     Load{Connections: 1, Rate: 1000, Arrivals: Constant, Duration: time.Second, Requests: 2},
+		Script:   func(int) Script { return &endless{left: 2} },
+		Protocol: func() Protocol { return instant{} },
+		Observer: &observed,
+	}
+	a := job.lanes(1)[0]
+
+	const now = int64(10 * time.Millisecond)
+	a.arrive(now)
+
+	var op Op
+	for due, ok := a.begin(&op, now); ok; due, ok = a.begin(&op, now) {
+		a.finish(&op, &Reply{}, due, now)
+	}
+
+	if want := (latencies{10 * time.Millisecond, 9 * time.Millisecond}); !slices.Equal(observed, want) {
+		t.Errorf("latencies = %v, want %v", observed, want)
 	}
 }
 
