@@ -293,6 +293,10 @@ bench-check: ## compare allocations and instructions with the recorded values (B
 bench-headline: build bin/measure ## checkouts and cart pricing on Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (five minutes)
 	bin/measure headline $(BENCH_FLAGS)
 
+.PHONY: bench-sale
+bench-sale: build bin/measure ## latency in a long sale, into docs/concepts/benchmarks.md; BENCH_FLAGS='-workload production' sells checkouts (12 minutes)
+	bin/measure sale $(BENCH_FLAGS)
+
 .PHONY: bench-features
 bench-features: build bin/measure ## variations of a redemption, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' compares two builds (three minutes)
 	bin/measure features $(BENCH_FLAGS)

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +22,7 @@ type management struct {
 }
 
 func (m *management) addWebhook(ctx context.Context, targetURL string) error {
-	webhook := wire.WebhookPut{TargetURL: targetURL, Events: []string{wire.EventOrderPaid}, MaxConcurrency: wire.Some[int64](webhookConcurrency)}
+	webhook := wire.WebhookPut{TargetURL: targetURL, Events: []string{wire.EventOrderPaid}, MaxConcurrency: wire.Some[int64](shopload.WebhookConcurrency)}
 	_, err := m.create(ctx, "/webhooks", &webhook)
 
 	return err

@@ -11,16 +11,11 @@ import (
 	"sync"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-const (
-	webhookBytesMax = 1 << 20
-	// webhookLatency is that of an endpoint that writes to a database.
-	webhookLatency = 100 * time.Millisecond
-	// webhookConcurrency is the highest max_concurrency.
-	webhookConcurrency = 256
-)
+const webhookBytesMax = 1 << 20
 
 // webhookReceiver counts the events that it receives. Delivery is at least once, so it ignores repeated IDs.
 type webhookReceiver struct {
@@ -63,7 +58,7 @@ func (r *webhookReceiver) receive(w http.ResponseWriter, req *http.Request) {
 	}
 
 	select {
-	case <-time.After(webhookLatency):
+	case <-time.After(shopload.WebhookLatency):
 	case <-req.Context().Done():
 		return
 	}

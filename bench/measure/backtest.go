@@ -180,7 +180,7 @@ func (b *backtestRun) awaitReplay(ctx context.Context, id string) error {
 // p99At sends checkouts in an open loop.
 func (b *backtestRun) p99At(ctx context.Context, rate float64) (float64, error) {
 	b.loads++
-	result, _, err := bench.DrivePeer(ctx, b.checkout.peer(b.target.addr), &bench.PeerLoad{Seed: codeSeed, Keys: uint64(b.loads), Count: 1,
+	result, _, err := bench.DrivePeer(ctx, b.checkout.peer(b.target.addr, 0), &bench.PeerLoad{Seed: codeSeed, Keys: uint64(b.loads), Count: 1,
 		Load: bench.Load{Connections: b.checkout.connections, Threads: 1, Rate: rate, Arrivals: bench.Poisson, Seed: 1,
 			WarmUp: b.duration / 8, Duration: b.duration, Timeout: responseTimeout, Grace: responseTimeout}})
 	if err != nil {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strconv"
 	"time"
@@ -55,18 +54,9 @@ func (c *callsRun) newTarget() *target {
 
 // start starts an empty server with the hot code.
 func (c *callsRun) start(ctx context.Context, s system) (*target, error) {
-	dir, err := os.MkdirTemp(c.dir, "system-")
-	if err != nil {
-		return nil, err
-	}
-
 	t := c.newTarget()
-	t.closers = append(t.closers, func() error { return os.RemoveAll(dir) })
-	if err := s.start(ctx, t, new(workload), dir); err != nil {
-		return nil, fmt.Errorf("start %s: %w", s.name, err)
-	}
 
-	return t, nil
+	return t, t.startIn(ctx, c.dir, s, new(workload))
 }
 
 func (c *callsRun) close() (err error) {

@@ -31,9 +31,25 @@ type target struct {
 	stored  func(context.Context) (int64, error) // counts redemptions; nil if the system cannot
 	closers []func() error
 	acks    bench.Told // summed over all rounds
+	loads   uint64     // calls of send, each of which has its own keys
 
-	// checkBacklog, if set, returns an error until the orders so far have had their effects.
-	checkBacklog func(context.Context) error
+	receiver *webhookReceiver // nil without a webhook
+}
+
+// startIn starts a system in a new directory. The caller must close t, even after an error, which
+// also removes the directory.
+func (t *target) startIn(ctx context.Context, parent string, s system, w *workload) error {
+	dir, err := os.MkdirTemp(parent, "system-")
+	if err != nil {
+		return err
+	}
+	t.closers = append(t.closers, func() error { return os.RemoveAll(dir) })
+
+	if err := s.start(ctx, t, w, dir); err != nil {
+		return fmt.Errorf("start %s: %w", s.name, err)
+	}
+
+	return nil
 }
 
 func (t *target) close() (err error) {
@@ -45,6 +61,7 @@ func (t *target) close() (err error) {
 
 // round is one measured run. CPU time and heap are per request.
 type round struct {
+	Requests  int64   `json:"requests,omitempty"`
 	Rate      float64 `json:"requests_per_second"`
 	P50       float64 `json:"p50_ms,omitempty"`
 	P99       float64 `json:"p99_ms"`
@@ -54,6 +71,11 @@ type round struct {
 	Response  float64 `json:"response_bytes,omitempty"`
 	Shed      float64 `json:"shed_per_request,omitempty"`
 	Delay     float64 `json:"mean_delay_ms,omitempty"` // between nodes, one way
+
+	// Events is the rate at which the webhook's endpoint processed events under load.
+	Events float64 `json:"webhook_events_per_second,omitempty"`
+	// Background is the work that a sustained round of Scrip included.
+	Background background `json:"background,omitzero"`
 }
 
 // series holds the rounds of one system on one workload.
@@ -121,13 +143,9 @@ func (c *comparison) run(ctx context.Context, workloads []workload, systems func
 func (c *comparison) alternate(ctx context.Context, w *workload, systems []system) (err error) {
 	targets, results := make([]target, len(systems)), make([]series, len(systems))
 	for i, s := range systems {
-		var dir string
-		if dir, err = os.MkdirTemp(c.dir, "system-"); err != nil {
+		defer func() { err = errors.Join(err, targets[i].close()) }()
+		if err := targets[i].startIn(ctx, c.dir, s, w); err != nil {
 			return err
-		}
-		defer func() { err = errors.Join(err, targets[i].close(), os.RemoveAll(dir)) }()
-		if err := s.start(ctx, &targets[i], w, dir); err != nil {
-			return fmt.Errorf("start %s: %w", s.name, err)
 		}
 		results[i] = series{Workload: w.label(), System: s.name}
 	}
@@ -155,40 +173,18 @@ func (c *comparison) alternate(ctx context.Context, w *workload, systems []syste
 	return nil
 }
 
-// measure runs round n and waits for the background work that it caused.
+// measure runs round n.
 func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int) (round, error) {
-	load := &bench.PeerLoad{Seed: codeSeed, Keys: uint64(n + 1), Count: 1, Load: bench.Load{
-		Connections: w.connections, Threads: 1, Duration: c.duration, Requests: c.requests, Timeout: responseTimeout, Grace: responseTimeout}}
+	load := bench.PeerLoad{Load: bench.Load{Duration: c.duration, Requests: c.requests}}
 	if n == 0 {
 		load.Load.Duration /= 2
-	}
-	if w.shop != nil {
-		return t.measureVisits(ctx, visitLoad{
-			shop: w.shop, calls: w.calls, prefix: fmt.Sprintf("round-%d-", n),
-			connections: w.connections, visits: c.requests, duration: load.Load.Duration,
-		})
 	}
 	if w.unique {
 		load.Count = w.codes / uint64(c.rounds+1)
 		load.Unique, load.First = true, uint64(n)*load.Count
 	}
-	before, err := t.usage(ctx)
-	if err != nil {
-		return round{}, err
-	}
-	result, acks, err := bench.DrivePeer(ctx, w.peer(t.addr), load)
-	if err != nil {
-		return round{}, err
-	}
-	if err := w.check(result); err != nil {
-		return round{}, err
-	}
-	t.acks.Acknowledged += acks.Acknowledged
-	t.acks.Double += acks.Double
-	after, err := t.usageWhenIdle(ctx)
-	sent := float64(result.Sent)
-	return round{Rate: result.AnswerRate, P99: result.Kinds[0].At["p99"], Generator: result.GeneratorCPU,
-		CPU: float64((after.cpu - before.cpu).Microseconds()) / sent, Heap: (after.heap - before.heap) / sent}, err
+
+	return t.measure(ctx, w, load)
 }
 
 // audit compares the stored redemptions with the acknowledged ones.

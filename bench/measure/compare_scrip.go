@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -125,7 +126,7 @@ func (s *scrip) createCatalog(ctx context.Context, w *workload) error {
 		return err
 	}
 	defer cl.Close()
-	voucher := `{"type":"DISCOUNT_VOUCHER",` + discountJSON + `,"redemption":{"quantity":null,"per_customer":1}}`
+	voucher := `{"type":"DISCOUNT_VOUCHER",` + discountJSON + `,"redemption":{"quantity":null,"per_customer":` + strconv.Itoa(w.usesPerCustomer()) + `}}`
 	if w.soldOut || w.unique {
 		voucher = strings.Replace(voucher, "null", "1", 1)
 	}

@@ -48,7 +48,7 @@ func TestWorkloads(t *testing.T) {
 func smallHeadline(t *testing.T) []workload {
 	t.Helper()
 
-	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: retailer.ScaleMin, Production: true})
+	r, err := productionRetailer(retailer.ScaleMin)
 	if err != nil {
 		t.Fatal(err)
 	}

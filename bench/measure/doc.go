@@ -1,6 +1,7 @@
 // Command measure runs the benchmarks that are published in docs/concepts/benchmarks.md.
 //
 //	make bench-headline    a checkout on Scrip, a Redis service and the floor; also updates README.md
+//	make bench-sale        latency during ten minutes at 70% of the sustained rate
 //	make bench-features    variations of the checkout, optionally against a baseline binary
 //	make bench-calls       the cost of each call of a shop, and redemption latency during browsing
 //	make bench-archive     the calls of a checkout with millions of archived orders

@@ -29,8 +29,25 @@ func headlineWorkloads(shop *shopload.Shop, r *retailer.Retailer) []workload {
 		{name: "cart pricing", connections: 64, shop: shop, calls: []shopload.Call{shopload.Price}},
 		{name: "whole checkout", connections: 64, shop: shop, calls: shopload.Checkout()},
 		{name: "production cart pricing", connections: 64, retailer: r, shop: r.Shop(), calls: []shopload.Call{shopload.Price}},
-		{name: "production checkout", connections: 64, retailer: r, shop: r.Shop(), calls: []shopload.Call{shopload.ReserveForPayment, shopload.RedeemPaid}},
+		productionCheckout(r),
 	}
+}
+
+func sustainedRedemption() workload {
+	return workload{name: "redemption", connections: 64, returning: true, sustained: true}
+}
+
+func productionCheckout(r *retailer.Retailer) workload {
+	return workload{name: "production checkout", connections: 64, retailer: r, shop: r.Shop(), calls: twoCalls(), sustained: true}
+}
+
+// twoCalls returns the checkout of docs/guides/checkout.md.
+func twoCalls() []shopload.Call {
+	return []shopload.Call{shopload.ReserveForPayment, shopload.RedeemPaid}
+}
+
+func productionRetailer(scale float64) (*retailer.Retailer, error) {
+	return retailer.New(retailer.Config{Seed: cartSeed, Scale: scale, Production: true})
 }
 
 // headlineCommand compares Scrip with its peers, and updates the page, the README and the chart.
@@ -40,7 +57,7 @@ func headlineCommand(ctx context.Context, args []string) error {
 		return err
 	}
 
-	r, err := retailer.New(retailer.Config{Seed: cartSeed, Scale: headlineScale, Production: true})
+	r, err := productionRetailer(headlineScale)
 	if err != nil {
 		return err
 	}

@@ -34,6 +34,7 @@ func main() {
 func command(ctx context.Context, args []string) error {
 	benchmarks := map[string]func(context.Context, []string) error{
 		partHeadline: headlineCommand,
+		partSale:     saleCommand,
 		partFeatures: featuresCommand,
 		partCalls:    callsCommand,
 		partArchive:  archiveCommand,
@@ -54,11 +55,11 @@ func command(ctx context.Context, args []string) error {
 		return writeChart(args[1])
 	}
 
-	return errors.New("usage: measure chart PAGE, or measure headline|features|calls|archive|zones|retailer|backtest|scale|mailings|recovery [flags]; -h after one lists its flags")
+	return errors.New("usage: measure chart PAGE, or measure headline|sale|features|calls|archive|zones|retailer|backtest|scale|mailings|recovery [flags]; -h after one lists its flags")
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.
-var publishedParts = []string{partHeadline, partFeatures, partZones, partRetailer, partRecovery}
+var publishedParts = []string{partHeadline, partSale, partProductionSale, partFeatures, partZones, partRetailer, partRecovery}
 
 type commonFlags struct {
 	binary, dir, page, json string

@@ -10,54 +10,52 @@ import (
 	"path/filepath"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // productionSystem runs a binary with continuous backup, and with a webhook for paid orders. Its
 // workload must have a production retailer.
-func productionSystem(binary string) system {
+func productionSystem(binary string, flags ...string) system {
 	return system{systemScrip, func(ctx context.Context, t *target, w *workload, dir string) error {
-		server := scripSystem(systemScrip, binary, "--backup-to", filepath.Join(dir, "backup"), "--webhook-networks", "127.0.0.0/8")
-		if err := server.start(ctx, t, w, dir); err != nil {
+		own := []string{"--backup-to", filepath.Join(dir, "backup"), "--webhook-networks", "127.0.0.0/8"}
+		if err := scripSystem(systemScrip, binary, append(own, flags...)...).start(ctx, t, w, dir); err != nil {
 			return err
 		}
 
-		var webhooks atomic.Int64
-
-		receiver := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { webhooks.Add(1) }))
+		t.receiver = new(webhookReceiver)
+		server := httptest.NewServer(t.receiver)
 		t.closers = append(t.closers, func() error {
-			receiver.Close()
+			server.Close()
 			return nil
 		})
 
-		node := t.nodes[0]
-		t.checkBacklog = func(ctx context.Context) error {
-			if got, want := webhooks.Load(), t.acks.Acknowledged; got != want {
-				return fmt.Errorf("%d webhooks for %d paid orders", got, want)
-			}
-
-			return node.checkConsumers(ctx)
-		}
-
-		return node.addWebhook(ctx, receiver.URL)
+		return t.nodes[0].addWebhook(ctx, server.URL)
 	}}
 }
 
-// checkConsumers returns an error while points or other effects of orders are outstanding.
-func (s *scrip) checkConsumers(ctx context.Context) error {
-	text, err := s.ops(ctx, "/metrics")
-	if err != nil {
-		return err
+// webhookReceiver is an endpoint that takes shopload.WebhookLatency for each event.
+type webhookReceiver struct{ events atomic.Int64 }
+
+// ServeHTTP counts an event once it is processed.
+func (r *webhookReceiver) ServeHTTP(_ http.ResponseWriter, req *http.Request) {
+	select {
+	case <-time.After(shopload.WebhookLatency):
+		r.events.Add(1)
+	case <-req.Context().Done():
+	}
+}
+
+// webhookEvents returns the number of events so far, which is 0 without a webhook.
+func (t *target) webhookEvents() int64 {
+	if t.receiver == nil {
+		return 0
 	}
 
-	lag, err := sumMetric(text, "scrip_engine_consumer_lag_seconds")
-	if lag > 0 {
-		return fmt.Errorf("the journal's consumers are %.1f s behind", lag)
-	}
-
-	return err
+	return t.receiver.events.Load()
 }
 
 func (s *scrip) addWebhook(ctx context.Context, targetURL string) error {
@@ -72,7 +70,7 @@ func (s *scrip) addWebhook(ctx context.Context, targetURL string) error {
 		return err
 	}
 
-	body := fmt.Sprintf(`{"target_url":%q,"events":[%q]}`, targetURL, wire.EventOrderPaid)
+	body := fmt.Sprintf(`{"target_url":%q,"events":[%q],"max_concurrency":%d}`, targetURL, wire.EventOrderPaid, shopload.WebhookConcurrency)
 
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.url+"/management/v1/projects/"+project.ID+"/webhooks", strings.NewReader(body))
 	if err != nil {

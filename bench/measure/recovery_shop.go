@@ -25,9 +25,8 @@ const (
 	salePaid     = 6 * saleUnitPaid
 	saleDiscount = 6*2500 - salePaid
 
-	// A small shop has fewer customers, so that they still return.
-	returningCustomers = 100_000
-	ordersPerCustomer  = 5
+	// A small shop has fewer than returningCustomers, so that they still return.
+	ordersPerCustomer = 5
 )
 
 // soldShop is a stopped server with a history, and its results.

@@ -43,12 +43,6 @@ func (t *target) usage(ctx context.Context) (u usage, err error) {
 
 // usageWhenIdle waits until the views have caught up and compactions and snapshots have finished.
 func (t *target) usageWhenIdle(ctx context.Context) (usage, error) {
-	if t.checkBacklog != nil {
-		if err := t.nodes[0].awaitEvery(ctx, idleWait, idleWindow, t.checkBacklog); err != nil {
-			return usage{}, err
-		}
-	}
-
 	ctx, cancel := context.WithTimeout(ctx, idleWait)
 	defer cancel()
 	for previous := -time.Hour; ; {
@@ -71,21 +65,36 @@ func (t *target) usageWhenIdle(ctx context.Context) (usage, error) {
 	}
 }
 
+// metricSamples returns the values of the Prometheus samples that start with prefix, of which there
+// must be at least one.
+func metricSamples(text, prefix string) (samples []float64, err error) {
+	for line := range strings.SplitSeq(text, "\n") {
+		if !strings.HasPrefix(line, prefix) {
+			continue
+		}
+
+		v, err := strconv.ParseFloat(line[strings.LastIndexByte(line, ' ')+1:], 64)
+		if err != nil {
+			return nil, err
+		}
+		samples = append(samples, v)
+	}
+
+	if len(samples) == 0 {
+		return nil, fmt.Errorf("metric %s is missing", prefix)
+	}
+
+	return samples, nil
+}
+
 // sumMetric adds up the Prometheus samples that start with prefix.
 func sumMetric(text, prefix string) (sum float64, err error) {
-	if !strings.Contains(text, "\n"+prefix) {
-		return 0, fmt.Errorf("metric %s is missing", prefix)
+	samples, err := metricSamples(text, prefix)
+	for _, v := range samples {
+		sum += v
 	}
-	for line := range strings.SplitSeq(text, "\n") {
-		if strings.HasPrefix(line, prefix) {
-			v, err := strconv.ParseFloat(line[strings.LastIndexByte(line, ' ')+1:], 64)
-			if err != nil {
-				return 0, err
-			}
-			sum += v
-		}
-	}
-	return sum, nil
+
+	return sum, err
 }
 
 func (s *scrip) metric(ctx context.Context, name string) (float64, error) {

@@ -116,9 +116,7 @@ func (v *visitors) run(ctx context.Context) (round, error) {
 }
 
 func (v *visitors) serve(ctx context.Context, conn net.Conn, began time.Time) (latencies []time.Duration, err error) {
-	link := httpConn{conn: conn, reader: bufio.NewReaderSize(conn, 64<<10)}
-	encoder := v.shop.NewEncoder(v.target.addr, appID, appToken)
-	visit := shopload.Visit{Code: []byte(cmp.Or(v.target.code, hotCode))}
+	visitor := v.newVisitor(conn)
 
 	for ctx.Err() == nil {
 		number := v.started.Add(1) - 1
@@ -126,25 +124,52 @@ func (v *visitors) serve(ctx context.Context, conn net.Conn, began time.Time) (l
 			break
 		}
 
-		visit.Number = uint64(number)
-		visit.ID = strconv.AppendInt(append(visit.ID[:0], v.prefix...), number, 10)
-		visit.Customer = visit.ID
-		if len(v.shop.Promotions) > 0 { // releases without automatic promotions lack expected_total
-			visit.Quote = v.shop.Total(visit.Number)
-		}
-
 		start := v.awaitTurn(began, number)
-		for _, call := range v.calls {
-			link.request = encoder.Append(link.request[:0], call, &visit)
-			if err := v.send(&link, call, &visit); err != nil {
-				return nil, err
-			}
+		if err := visitor.visit(uint64(number)); err != nil {
+			return nil, err
 		}
 		latencies = append(latencies, time.Since(start))
-		v.finished.Add(1)
 	}
 
 	return latencies, nil
+}
+
+// visitor makes the visits of one connection.
+type visitor struct {
+	load    *visitors
+	link    httpConn
+	encoder *shopload.Encoder
+	current shopload.Visit
+}
+
+func (v *visitors) newVisitor(conn net.Conn) *visitor {
+	return &visitor{
+		load:    v,
+		link:    httpConn{conn: conn, reader: bufio.NewReaderSize(conn, 64<<10)},
+		encoder: v.shop.NewEncoder(v.target.addr, appID, appToken),
+		current: shopload.Visit{Code: []byte(cmp.Or(v.target.code, hotCode))},
+	}
+}
+
+func (v *visitor) visit(number uint64) error {
+	load, visit := v.load, &v.current
+
+	visit.Number = number
+	visit.ID = strconv.AppendUint(append(visit.ID[:0], load.prefix...), number, 10)
+	visit.Customer = visit.ID
+	if len(load.shop.Promotions) > 0 { // releases without automatic promotions lack expected_total
+		visit.Quote = load.shop.Total(number)
+	}
+
+	for _, call := range load.calls {
+		v.link.request = v.encoder.Append(v.link.request[:0], call, visit)
+		if err := load.send(&v.link, call, visit); err != nil {
+			return err
+		}
+	}
+	load.finished.Add(1)
+
+	return nil
 }
 
 // awaitTurn waits until a visit is due, and returns the time from which its latency counts.
@@ -204,12 +229,15 @@ func (c *httpConn) exchange() error {
 
 // drive runs a load and records its redemptions for the audit.
 func (t *target) drive(ctx context.Context, v *visitors) (round, error) {
-	r, err := v.run(ctx)
+	defer t.acknowledge(v)
+
+	return v.run(ctx)
+}
+
+func (t *target) acknowledge(v *visitors) {
 	if slices.ContainsFunc(v.calls, shopload.Call.Redeems) {
 		t.acks.Acknowledged += v.finished.Load()
 	}
-
-	return r, err
 }
 
 // measureVisits runs a load and waits for the background work that it caused.
