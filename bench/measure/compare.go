@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -33,6 +34,7 @@ type target struct {
 	acks    bench.Told // summed over all rounds
 	loads   uint64     // calls of send, each of which has its own keys
 
+	isFloor  bool
 	receiver *webhookReceiver // nil without a webhook
 }
 
@@ -94,12 +96,17 @@ type comparison struct {
 	requests int64 // if set, ends a round before duration does
 	results  []series
 	notes    []string // added to the description of the run
+
+	// For sustained workloads:
+	sustainedDuration time.Duration // of a round
+	budget            string        // Scrip's memory budget
 }
 
-// parse adds the shared flags to f, which is named for the command, and parses args.
+// parse adds the shared flags to f, which is named for the command, and parses args. The default
+// number of rounds is c.rounds, if set.
 func (c *comparison) parse(f *flag.FlagSet, args []string, duration time.Duration) error {
 	c.add(f, f.Name())
-	f.IntVar(&c.rounds, "rounds", 5, "number of measured rounds")
+	f.IntVar(&c.rounds, "rounds", cmp.Or(c.rounds, 5), "number of measured rounds")
 	f.DurationVar(&c.duration, "duration", duration, "duration of a round")
 	f.StringVar(&c.only, "only", "", "run only workloads whose name contains this text, and write no page")
 	if err := f.Parse(args); err != nil {
@@ -149,7 +156,13 @@ func (c *comparison) alternate(ctx context.Context, w *workload, systems []syste
 		}
 		results[i] = series{Workload: w.label(), System: s.name}
 	}
-	for n := range c.rounds + 1 { // round 0 is the warm-up
+
+	warmUp, err := c.warmUp(ctx, targets, w)
+	if err != nil {
+		return fmt.Errorf("warm-up: %w", err)
+	}
+
+	for n := 1; n <= c.rounds; n++ {
 		for i := range targets {
 			if n%2 == 1 {
 				i = len(targets) - 1 - i
@@ -158,24 +171,78 @@ func (c *comparison) alternate(ctx context.Context, w *workload, systems []syste
 			if err != nil {
 				return fmt.Errorf("%s: %w", systems[i].name, err)
 			}
-			if n > 0 {
-				results[i].Rounds = append(results[i].Rounds, r)
-				logf("%s, %s: %.0f/s, p99 %.1f ms, CPU %.1f µs, generator %.1f µs", w.label(), systems[i].name, r.Rate, r.P99, r.CPU, r.Generator)
-			}
+
+			results[i].Rounds = append(results[i].Rounds, r)
+			logf("%s, %s: %.0f/s, p99 %.1f ms, CPU %.1f µs, generator %.1f µs", w.label(), systems[i].name, r.Rate, r.P99, r.CPU, r.Generator)
 		}
 	}
+
 	for i := range targets {
 		if err := targets[i].audit(ctx, w); err != nil {
 			return fmt.Errorf("audit of %s: %w", systems[i].name, err)
 		}
 	}
 	c.results = append(c.results, results...)
+
+	if c.sustains(&targets[0], w) {
+		return c.noteBackground(results[0], warmUp)
+	}
+
 	return nil
 }
 
-// measure runs round n.
+// sustains reports whether a system gets a long warm-up and long rounds. The floor has no background
+// work for them to include.
+func (c *comparison) sustains(t *target, w *workload) bool {
+	return w.sustained && c.sustainedDuration > 0 && !t.isFloor
+}
+
+// warmUp returns the duration of the first system's sustained warm-up, if any. That must be Scrip,
+// and its peers get the same.
+func (c *comparison) warmUp(ctx context.Context, targets []target, w *workload) (first time.Duration, err error) {
+	for i := range targets {
+		switch t := &targets[i]; {
+		case !c.sustains(t, w):
+			_, err = c.measure(ctx, t, w, 0)
+		case i == 0:
+			first, err = t.warmUp(ctx, w, warmUpMax)
+		case len(t.nodes) > 0:
+			_, err = t.warmUp(ctx, w, warmUpMax)
+		default:
+			_, err = t.measure(ctx, w, closedLoop(first))
+		}
+
+		if err != nil {
+			return 0, err
+		}
+	}
+
+	return first, nil
+}
+
+// noteBackground describes the work in Scrip's rounds. Rounds without it are not published.
+func (c *comparison) noteBackground(s series, warmUp time.Duration) error {
+	var total background
+	for _, r := range s.Rounds {
+		total.Snapshots += r.Background.Snapshots
+		total.Segments += r.Background.Segments
+	}
+
+	if c.page != "" && !total.isSustained() {
+		return fmt.Errorf("the rounds included %s, but the page needs one of each; increase -sustained", total)
+	}
+
+	c.notes = append(c.notes, fmt.Sprintf("%s: after a warm-up of %s, Scrip's rounds included %s", s.Workload, warmUp, total))
+
+	return nil
+}
+
+// measure runs round n. Round 0 is a short warm-up.
 func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int) (round, error) {
 	load := bench.PeerLoad{Load: bench.Load{Duration: c.duration, Requests: c.requests}}
+	if c.sustains(t, w) {
+		load.Load.Duration = c.sustainedDuration
+	}
 	if n == 0 {
 		load.Load.Duration /= 2
 	}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"github.com/redis/rueidis"
@@ -38,7 +39,7 @@ func startService(ctx context.Context, t *target, w *workload, dir string) error
 		quantity = "1"
 	}
 	_, err = redisCommand(ctx, addr, "HSET", "v:"+hotCode, "active", "1", "from", "0", "until", "9999999999999",
-		"quantity", quantity, "used", "0", "each", "1", "percent", "1000")
+		"quantity", quantity, "used", "0", "each", strconv.Itoa(w.usesPerCustomer()), "percent", "1000")
 	if err != nil {
 		return err
 	}
@@ -64,6 +65,8 @@ func redisCommand(ctx context.Context, addr string, args ...string) (int64, erro
 }
 
 func startFloor(ctx context.Context, t *target, _ *workload, dir string) error {
+	t.isFloor = true
+
 	return t.spawnPeer(ctx, dir, systemFloor, dir)
 }
 

@@ -24,19 +24,45 @@ func (c *comparison) head(ctx context.Context, command, statistic string) string
 		line("- %s", note)
 	}
 
-	length := c.duration.String()
-	if c.requests > 0 {
-		length = thousands(float64(c.requests)) + " requests per call"
-	}
-	line("- %s of %d rounds of %s, after a warm-up%s\n", statistic, c.rounds, length, quickText(c.quick))
+	line("- %s of %s%s\n", statistic, c.roundsText(), quickText(c.quick))
 	return b.String()
 }
 
-func resultsTable(results []series) string {
-	text := "| workload | system | requests/s | CPU µs/request | p99 ms | heap bytes/request |\n| --- | --- | ---: | ---: | ---: | ---: |\n"
-	for _, s := range results {
-		text += fmt.Sprintf("| %s | %s |%s\n", s.Workload, s.System, cells(s.Rounds))
+// roundsText describes the number and length of the rounds.
+func (c *comparison) roundsText() string {
+	switch {
+	case c.requests > 0:
+		return fmt.Sprintf("%d rounds of %s requests per call, after a warm-up", c.rounds, thousands(float64(c.requests)))
+	case c.sustainedDuration > 0:
+		return fmt.Sprintf("%d rounds of %s for sales, with `--memory-budget %s`, and of %s for pricing, declines and the floor",
+			c.rounds, c.sustainedDuration, c.budget, c.duration)
 	}
+
+	return fmt.Sprintf("%d rounds of %s, after a warm-up", c.rounds, c.duration)
+}
+
+func resultsTable(results []series) string {
+	hasEvents := func(s series) bool { return s.Rounds[0].Events > 0 }
+	showsEvents := slices.ContainsFunc(results, hasEvents)
+
+	columns := []string{"requests/s", "CPU µs/request", "p99 ms", "heap bytes/request"}
+	if showsEvents {
+		columns = append(columns, "webhook events/s")
+	}
+
+	text := "| workload | system | " + strings.Join(columns, " | ") + " |\n| --- | --- |" + strings.Repeat(" ---: |", len(columns)) + "\n"
+	for _, s := range results {
+		text += fmt.Sprintf("| %s | %s |%s", s.Workload, s.System, cells(s.Rounds))
+
+		switch {
+		case hasEvents(s):
+			text += " " + figureText(s.Rounds, roundEvents) + " |"
+		case showsEvents:
+			text += " |"
+		}
+		text += "\n"
+	}
+
 	return text
 }
 
@@ -88,11 +114,12 @@ func spreadText(s bench.Spread) string {
 	return fmt.Sprintf("%s (%s–%s)", short(s.Median), short(s.Min), short(s.Max))
 }
 
-func roundCPU(r round) float64   { return r.CPU }
-func roundDelay(r round) float64 { return r.Delay }
-func roundP50(r round) float64   { return r.P50 }
-func roundP99(r round) float64   { return r.P99 }
-func roundRate(r round) float64  { return r.Rate }
+func roundCPU(r round) float64    { return r.CPU }
+func roundDelay(r round) float64  { return r.Delay }
+func roundEvents(r round) float64 { return r.Events }
+func roundP50(r round) float64    { return r.P50 }
+func roundP99(r round) float64    { return r.P99 }
+func roundRate(r round) float64   { return r.Rate }
 
 // figureText formats the median and range of a figure.
 func figureText(rounds []round, figure func(round) float64) string {

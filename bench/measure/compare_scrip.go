@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -28,7 +29,7 @@ const (
 // scripSystem runs a binary with the given flags. In a cluster, the leader gets the requests.
 func scripSystem(name, binary string, flags ...string) system {
 	return system{name, func(ctx context.Context, t *target, w *workload, dir string) error {
-		if err := t.startNodes(ctx, binary, dir, 1+w.followers, flags); err != nil {
+		if err := t.startNodes(ctx, binary, dir, 1+w.followers, slices.Concat(flags, w.serverFlags)); err != nil {
 			return err
 		}
 		if err := t.nodes[0].await(ctx, startWait, t.findLeader); err != nil {

@@ -16,7 +16,7 @@ func TestWorkloads(t *testing.T) {
 	run := func(w workload, peers bool) {
 		t.Run(w.name, func(t *testing.T) {
 			t.Parallel()
-			c := comparison{commonFlags: commonFlags{binary: built(t), dir: t.TempDir()}, rounds: 1, duration: time.Minute, requests: 50}
+			c := comparison{commonFlags: commonFlags{binary: built(t), dir: t.TempDir()}, rounds: 1, duration: time.Minute, requests: 50, budget: sustainedBudget}
 			systems := c.headlineSystems(&w)
 			if !peers {
 				systems = systems[:1]
@@ -36,9 +36,7 @@ func TestWorkloads(t *testing.T) {
 		})
 	}
 	for _, w := range smallHeadline(t) {
-		if w.name != "redemption" || w.connections == 64 { // the others differ only in connections
-			run(w, installedRedis(t))
-		}
+		run(w, installedRedis(t))
 	}
 	for _, w := range featureWorkloads[1:] {
 		run(w, false)
@@ -93,11 +91,44 @@ func TestReadmeSummary(t *testing.T) {
 		}
 	}
 
-	golden(t, "summary.md", readmeSummary(results))
+	golden(t, "summary.md", readmeRates(results, 2)+"\n"+readmeSummary(results))
 }
 
 func TestComparisonTables(t *testing.T) {
 	t.Parallel()
 	r := fixedResults()
 	golden(t, "headline.md", resultsTable(r)+ratiosTable(r, systemService))
+}
+
+func TestWebhookEventsAreListedBesideTheRate(t *testing.T) {
+	t.Parallel()
+
+	results := append(fixedResults(), series{workloadProduction, systemScrip, []round{{Rate: 900, P99: 90, CPU: 1800, Heap: 5000, Events: 905}}})
+	golden(t, "events.md", resultsTable(results))
+}
+
+func TestRoundsWithoutBackgroundWorkAreNotPublished(t *testing.T) {
+	t.Parallel()
+
+	snapshot, archiving := round{Background: background{Snapshots: 1}}, round{Background: background{Segments: 1}}
+
+	for name, test := range map[string]struct {
+		page   string
+		rounds []round
+		fails  bool
+	}{
+		"both":         {page: pageDefault, rounds: []round{snapshot, archiving}},
+		"no snapshot":  {page: pageDefault, rounds: []round{archiving}, fails: true},
+		"no archiving": {page: pageDefault, rounds: []round{snapshot}, fails: true},
+		"only printed": {rounds: []round{snapshot}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
+			c := comparison{commonFlags: commonFlags{page: test.page}}
+			if err := c.noteBackground(series{Rounds: test.rounds}, time.Second); (err != nil) != test.fails {
+				t.Errorf("error = %v, want one = %t", err, test.fails)
+			}
+		})
+	}
 }

@@ -1,8 +1,8 @@
 // Command measure runs the benchmarks that are published in docs/concepts/benchmarks.md.
 //
-//	make bench-headline    a checkout on Scrip, a Redis service and the floor; also updates README.md
+//	make bench-headline    sustained rates of Scrip, a Redis service and the floor; also updates README.md
 //	make bench-sale        latency during ten minutes at 70% of the sustained rate
-//	make bench-features    variations of the checkout, optionally against a baseline binary
+//	make bench-features    variations of a redemption, optionally against a baseline binary
 //	make bench-calls       the cost of each call of a shop, and redemption latency during browsing
 //	make bench-archive     the calls of a checkout with millions of archived orders
 //	make bench-zones       pricing, checkouts and failover on three nodes with a delay between them
@@ -20,4 +20,6 @@
 //   - M3 A run fails unless the stored redemptions match the acknowledged ones. The floor cannot be
 //     queried and is not audited.
 //   - M4 It installs nothing, and stops only the processes that it started.
+//   - M5 A sustained rate is measured once snapshots and archiving have begun, and includes the time
+//     until the views, points and webhook have caught up.
 package main

@@ -31,7 +31,7 @@ type floor struct {
 	log     *os.File
 	offset  int64
 	seed    maphash.Seed
-	seen    map[uint64]uint32 // hashes of keys, customers, email addresses and orders
+	seen    map[uint64]uint32 // uses by hash, of keys, customers, email addresses and orders
 	journal [][]byte
 	decoder jx.Decoder
 	sale    sale
@@ -134,12 +134,11 @@ func (f *floor) redeem(fd int, request []byte, now time.Time) error {
 	if !bytes.Contains(head, []byte(appToken)) || f.decoder.ObjBytes(f.field) != nil {
 		return errors.New("invalid request")
 	}
-	for i, name := range [...]string{s.key, s.customer, s.email, s.order.SourceID} {
-		hash := maphash.String(f.seed, name) + uint64(i)
-		if f.seen[hash] != 0 {
-			return errors.New("duplicate " + name)
-		}
-		f.seen[hash] = uint32(s.used)
+	if f.count('k', s.key) > 1 || f.count('o', s.order.SourceID) > 1 {
+		return errors.New("duplicate " + s.key)
+	}
+	if max(f.count('c', s.customer), f.count('e', s.email)) > returningUses {
+		return errors.New("too many uses by " + s.customer)
 	}
 	var secret [32]byte
 	rand.Read(secret[:])
@@ -158,6 +157,14 @@ func (f *floor) redeem(fd int, request []byte, now time.Time) error {
 	f.out = append(append(strconv.AppendInt(f.out, int64(len(f.body)), 10), "\r\n\r\n"...), f.body...)
 	f.replies = append(f.replies, floorReply{fd, from, len(f.out)})
 	return nil
+}
+
+// count records a use of a name of some kind, and returns its uses so far.
+func (f *floor) count(kind byte, name string) uint32 {
+	hash := maphash.String(f.seed, name) + uint64(kind)
+	f.seen[hash]++
+
+	return f.seen[hash]
 }
 
 func (f *floor) field(d *jx.Decoder, name []byte) (err error) {

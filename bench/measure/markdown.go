@@ -14,6 +14,7 @@ import (
 const (
 	partScale    = "scale"
 	partHeadline = "headline" // of README.md, too
+	partRates    = "rates"    // of README.md only
 	partFeatures = "features"
 )
 

@@ -57,7 +57,7 @@ func TestOnlyTheMarkedPartIsReplaced(t *testing.T) {
 			t.Errorf("%q was taken for a page", broken)
 		}
 	}
-	for path, parts := range map[string][]string{pageDefault: publishedParts, readme: {partHeadline}} {
+	for path, parts := range map[string][]string{pageDefault: publishedParts, readme: {partRates, partHeadline}} {
 		real, err := os.ReadFile("../../" + path)
 		if err != nil {
 			t.Fatal(err)

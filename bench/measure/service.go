@@ -29,7 +29,10 @@ local v = redis.call('HMGET', KEYS[1], 'active', 'from', 'until', 'quantity', 'u
 ` + checkActiveLua + `
 local used, quantity = tonumber(v[5]), tonumber(v[4])
 if quantity > 0 and used >= quantity then return 'quantity_exceeded' end
-if redis.call('HSETNX', KEYS[3], ARGV[1], 1) == 0 then return 'quantity_exceeded' end
+if redis.call('HINCRBY', KEYS[3], ARGV[1], 1) > tonumber(v[6]) then
+  redis.call('HINCRBY', KEYS[3], ARGV[1], -1)
+  return 'quantity_exceeded'
+end
 redis.call('HINCRBY', KEYS[1], 'used', 1)
 redis.call('SET', KEYS[4], ARGV[2], 'NX')
 local result = (used + 1) .. ' ' .. v[7]
@@ -58,6 +61,7 @@ type checkoutRequest struct {
 
 type checkoutOrder struct {
 	SourceID string      `json:"source_id"`
+	Status   string      `json:"status"`
 	Amount   int64       `json:"amount"`
 	Items    []orderLine `json:"items"`
 }

@@ -95,8 +95,8 @@ func (c *serviceCart) appendItems(b []byte) []byte {
 	return append(b, ']')
 }
 
-func (c *serviceCart) appendOrder(b []byte, code string) []byte {
-	b = c.appendItems(c.appendTotals(append(b, `,"order":`...), wire.OrderCreated))
+func (c *serviceCart) appendOrder(b []byte, code, status string) []byte {
+	b = c.appendItems(c.appendTotals(append(b, `,"order":`...), status))
 
 	b = append(b, `,"offers":[`...)
 	for _, offer := range c.offers {
@@ -121,7 +121,7 @@ func (c *serviceCart) appendValidation(b []byte, r *shopRequest) []byte {
 		b = appendTexts(c.appendTotals(b, wire.OrderCreated), `},"result":`, offer.discountJSON, `}`)
 	}
 
-	b = c.appendOrder(append(b, ']'), code)
+	b = c.appendOrder(append(b, ']'), code, wire.OrderCreated)
 	if r.Session.Key != "" {
 		b = appendTexts(b, `,"session":{"key":"`, r.Session.Key, `","type":"LOCK","ttl":900,"ttl_unit":"SECONDS","expires_at":"`,
 			now.Add(15*time.Minute).Format(time.RFC3339), `"}`)
@@ -137,7 +137,7 @@ func (c *serviceCart) appendRedemptions(b []byte, r *shopRequest, key string) []
 	begin := func(before string, part int, relatedType, relatedID string) {
 		b = appendTexts(b, before, `{"id":"r_`, id, strconv.Itoa(part), `","object":"redemption","date":"`, now, `","customer_id":"cust_`, id,
 			`","tracking_id":null,"metadata":{},"redemption":"r_`, id, `0","result":"SUCCESS","status":"SUCCEEDED","order":`)
-		b = appendTexts(c.appendTotals(b, wire.OrderCreated), `,"id":"ord_`, id, `"},"channel":{"channel_id":"app","channel_type":"API"},`,
+		b = appendTexts(c.appendTotals(b, wire.OrderPaid), `,"id":"ord_`, id, `"},"channel":{"channel_id":"app","channel_type":"API"},`,
 			`"customer":{"id":"cust_`, id, `","source_id":"`, r.Customer.SourceID, `","email":"`, r.Customer.Email,
 			`","metadata":{},"object":"customer"},"related_object_type":"`, relatedType, `","related_object_id":"`, relatedID, `",`)
 	}
@@ -156,7 +156,7 @@ func (c *serviceCart) appendRedemptions(b []byte, r *shopRequest, key string) []
 	}
 
 	begin(`],"parent_redemption":`, 0, "redemption", id)
-	b = appendTexts(b, `"idempotency_key":"`, key, `"}`)
+	b = appendTexts(b, `"idempotency_key":"`, key, `"},"paid":true`)
 
-	return append(c.appendOrder(b, code), '}')
+	return append(c.appendOrder(b, code, wire.OrderPaid), '}')
 }

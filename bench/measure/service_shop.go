@@ -6,13 +6,14 @@ import (
 	"errors"
 	"net/http"
 	"strconv"
-	"strings"
 
 	"github.com/redis/rueidis"
 	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
-// peerShop is the Redis service with automatic promotions, reservations and orders.
+// peerShop is the Redis service with automatic promotions, reservations and paid orders.
 const peerShop = "shop"
 
 // The scripts of a cart share these arguments. Any result that does not start with a digit is a decline.
@@ -50,18 +51,11 @@ redis.call('HINCRBY', KEYS[1], 'used', 1)
 for i = 7, #ARGV do redis.call('HINCRBY', 'promotion-uses', ARGV[i], 1) end
 redis.call('SET', KEYS[6], result, 'PX', 86400000)
 redis.call('SET', KEYS[7], ARGV[5], 'NX')
-redis.call('HSET', KEYS[8], 'status', 'CREATED', 'result', result, 'cart', ARGV[6])
+redis.call('HSET', KEYS[8], 'status', 'PAID', 'paid', total, 'paid_at', now, 'result', result, 'cart', ARGV[6])
 redis.call('XADD', 'redemptions', '*', 'code', KEYS[1], 'customer', ARGV[1], 'order', KEYS[8], 'total', total)
+redis.call('XADD', 'paid-orders', '*', 'order', KEYS[8], 'total', total)
 return result`
 )
-
-// updateOrderLua sets the status ARGV[1] of the order KEYS[1].
-const updateOrderLua = `
-local order = redis.call('HMGET', KEYS[1], 'result', 'cart')
-if not order[1] then return redis.error_reply('not_found') end
-redis.call('HSET', KEYS[1], 'status', ARGV[1])
-redis.call('XADD', 'order-updates', '*', 'order', KEYS[1], 'status', ARGV[1])
-return order`
 
 type shopRequest struct {
 	Redeemables []struct{ ID string }
@@ -76,9 +70,9 @@ type shopRequest struct {
 
 // shopService prices carts in memory, and makes one call to Redis per request.
 type shopService struct {
-	redis                               rueidis.Client
-	index                               productIndex
-	price, reserve, redeem, updateOrder *rueidis.Lua
+	redis                  rueidis.Client
+	index                  productIndex
+	price, reserve, redeem *rueidis.Lua
 }
 
 func serveShop(addr, redisAddr string) error {
@@ -96,7 +90,7 @@ func serveShop(addr, redisAddr string) error {
 	s := &shopService{
 		redis: redis, index: index,
 		price: rueidis.NewLuaScript(priceLua), reserve: rueidis.NewLuaScript(reserveLua),
-		redeem: rueidis.NewLuaScript(redeemLua), updateOrder: rueidis.NewLuaScript(updateOrderLua),
+		redeem: rueidis.NewLuaScript(redeemLua),
 	}
 
 	return fasthttp.ListenAndServe(addr, s.handle)
@@ -108,12 +102,7 @@ func (s *shopService) handle(c *fasthttp.RequestCtx) {
 		return
 	}
 
-	handle := s.handleCart
-	if c.IsPut() {
-		handle = s.handleOrder
-	}
-
-	body, err := handle(c, c.Response.SwapBody(nil)[:0])
+	body, err := s.handleCart(c, c.Response.SwapBody(nil)[:0])
 	if err != nil {
 		c.Error(err.Error(), http.StatusBadRequest)
 		return
@@ -123,7 +112,7 @@ func (s *shopService) handle(c *fasthttp.RequestCtx) {
 	c.Response.SwapBody(body)
 }
 
-// handleCart prices, reserves or redeems a cart, and appends the response.
+// handleCart prices a cart, reserves it, or redeems it as paid, and appends the response.
 func (s *shopService) handleCart(c *fasthttp.RequestCtx, dst []byte) ([]byte, error) {
 	var r shopRequest
 	if err := json.Unmarshal(c.PostBody(), &r); err != nil {
@@ -141,6 +130,10 @@ func (s *shopService) handleCart(c *fasthttp.RequestCtx, dst []byte) ([]byte, er
 	script := s.price
 	switch {
 	case string(c.Path()) == "/v1/redemptions":
+		if r.Order.Status != wire.OrderPaid {
+			return nil, errors.New("the order must be paid")
+		}
+
 		stored, err := json.Marshal(cart)
 		if err != nil {
 			return nil, err
@@ -168,28 +161,4 @@ func (s *shopService) handleCart(c *fasthttp.RequestCtx, dst []byte) ([]byte, er
 		return cart.appendRedemptions(dst, &r, key), nil
 	}
 	return cart.appendValidation(dst, &r), nil
-}
-
-// handleOrder updates an order's status, and appends the order.
-func (s *shopService) handleOrder(c *fasthttp.RequestCtx, dst []byte) ([]byte, error) {
-	var r struct{ Status string }
-	if err := json.Unmarshal(c.PostBody(), &r); err != nil {
-		return nil, err
-	}
-
-	key := "o:" + strings.TrimPrefix(string(c.Path()), "/v1/orders/")
-	stored, err := s.updateOrder.Exec(context.Background(), s.redis, []string{key}, []string{r.Status}).AsStrSlice()
-	if err != nil {
-		return nil, err
-	}
-
-	var cart serviceCart
-	if err := json.Unmarshal([]byte(stored[1]), &cart); err != nil {
-		return nil, err
-	}
-	if err := cart.applyCode(stored[0]); err != nil {
-		return nil, err
-	}
-
-	return append(cart.appendItems(cart.appendTotals(dst, r.Status)), '}'), nil
 }

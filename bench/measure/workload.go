@@ -26,7 +26,7 @@ const (
 	returningUses = 10_000
 )
 
-// workload is a checkout, or a variation of it. A checkout redeems a code that is limited to once
+// workload is a redemption, or a variation of it. The plain one redeems a code that is limited to once
 // per customer, with a new customer, three order lines and an idempotency key, and gets the full
 // response.
 type workload struct {
@@ -40,9 +40,10 @@ type workload struct {
 	unique      bool     // each request has its own code
 	codes       uint64   // number of unique codes to import
 	followers   int
-	returning   bool // the customers repeat
-	sustained   bool // it is measured once snapshots and archiving have begun
-	alsoPlainIO bool // Scrip is also measured without io_uring
+	returning   bool     // the customers repeat
+	sustained   bool     // it is measured once snapshots and archiving have begun
+	serverFlags []string // for Scrip
+	alsoPlainIO bool     // Scrip is also measured without io_uring
 
 	// If shop is set, each request is a visit that makes these calls with one of its carts.
 	shop  *shopload.Shop
