@@ -205,9 +205,9 @@ func (c *comparison) warmUp(ctx context.Context, targets []target, w *workload) 
 		case !c.sustains(t, w):
 			_, err = c.measure(ctx, t, w, 0)
 		case i == 0:
-			first, err = t.warmUp(ctx, w, warmUpMax)
+			first, err = t.warmUp(ctx, w, closedLoop(warmUpStep), warmUpMax)
 		case len(t.nodes) > 0:
-			_, err = t.warmUp(ctx, w, warmUpMax)
+			_, err = t.warmUp(ctx, w, closedLoop(warmUpStep), warmUpMax)
 		default:
 			_, err = t.measure(ctx, w, closedLoop(first))
 		}
@@ -232,7 +232,7 @@ func (c *comparison) noteBackground(s series, warmUp time.Duration) error {
 		return fmt.Errorf("the rounds included %s, but the page needs one of each; increase -sustained", total)
 	}
 
-	c.notes = append(c.notes, fmt.Sprintf("%s: after a warm-up of %s, Scrip's rounds included %s", s.Workload, warmUp, total))
+	c.notes = append(c.notes, fmt.Sprintf("%s: after a warm-up of %s, Scrip's rounds included %s", s.Workload, warmUp.Round(time.Second), total))
 
 	return nil
 }

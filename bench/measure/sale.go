@@ -149,11 +149,11 @@ func (s *saleRun) onNewServer(ctx context.Context, load func(context.Context, *t
 
 func (s *saleRun) measureRate(ctx context.Context, t *target) error {
 	if !s.quick {
-		warmUp, err := t.warmUp(ctx, &s.workload, warmUpMax)
+		warmUp, err := t.warmUp(ctx, &s.workload, closedLoop(warmUpStep), warmUpMax)
 		if err != nil {
 			return err
 		}
-		logf("snapshots and archiving began within %s", warmUp)
+		logf("snapshots and archiving began within %s", warmUp.Round(time.Second))
 	}
 
 	r, err := t.measure(ctx, &s.workload, closedLoop(s.rateDuration))

@@ -102,33 +102,34 @@ func parseProgress(metrics string) (progress, error) {
 	return p, errors.Join(errs...)
 }
 
-// warmUp sends a closed loop until the server has written a snapshot and archived records, and returns
-// its duration. It fails if that takes longer than limit.
-func (t *target) warmUp(ctx context.Context, w *workload, limit time.Duration) (time.Duration, error) {
+// warmUp repeats a load until the server has written a snapshot and archived records, and returns its
+// duration. It fails if that takes longer than limit.
+func (t *target) warmUp(ctx context.Context, w *workload, step bench.PeerLoad, limit time.Duration) (time.Duration, error) {
 	before, err := t.progress(ctx)
 	if err != nil {
 		return 0, err
 	}
 
-	var (
-		elapsed time.Duration
-		done    background
-	)
+	var elapsed time.Duration
 
-	for step := min(warmUpStep, limit); !done.isSustained(); elapsed += step {
-		if elapsed >= limit {
-			return 0, fmt.Errorf("a warm-up of %s caused %s, but needs one of each; lower -memory-budget", elapsed, done)
-		}
-
-		if _, err := t.send(ctx, w, closedLoop(step)); err != nil {
+	for start := time.Now(); ; {
+		if _, err := t.send(ctx, w, step); err != nil {
 			return 0, err
 		}
+		elapsed = time.Since(start)
 
 		now, err := t.progress(ctx)
 		if err != nil {
 			return 0, err
 		}
-		done = now.since(before.background)
+
+		done := now.since(before.background)
+		if done.isSustained() {
+			break
+		}
+		if elapsed >= limit {
+			return 0, fmt.Errorf("a warm-up of %s caused %s, but needs one of each; lower -memory-budget", limit, done)
+		}
 	}
 
 	if err := t.awaitBacklog(ctx); err != nil {
