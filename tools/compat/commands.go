@@ -2,6 +2,7 @@ package main
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -89,12 +90,7 @@ func describe(name, text string, out facts) {
 		if m[1] != "" {
 			out.add("flag %s -%s", name, m[1])
 		}
-		if m[3] != "" && !placeholder.MatchString(m[3]) {
-			out[flag+" default"] = strings.Trim(m[3], `"`)
-		}
-		if m[3] == "" {
-			out.add("%s alone", flag) // a switch, which takes no value
-		}
+		describeValue(flag, m[3], out)
 		if v := variable.FindStringSubmatch(line); v != nil {
 			out.add("%s from %s", flag, v[1])
 		}
@@ -102,6 +98,36 @@ func describe(name, text string, out facts) {
 			for choice := range strings.SplitSeq(c[1], ",") {
 				out.add("%s may be %s", flag, choice)
 			}
+		}
+	}
+}
+
+// describeValue reads what follows the equals sign of a flag. The help quotes a default that is text.
+func describeValue(flag, value string, out facts) {
+	isQuoted := strings.HasPrefix(value, `"`)
+
+	switch {
+	case value == "":
+		out.add("%s alone", flag) // a switch, which takes no value
+	case !isQuoted && strings.Contains(value, "|"):
+		for choice := range strings.SplitSeq(value, "|") {
+			out.add("%s may be %s", flag, choice)
+		}
+	case !placeholder.MatchString(value):
+		out[flag+" default"] = strings.Trim(value, `"`)
+	}
+}
+
+// recordedChoices are the lists of choices that the records up to v1.6.0 have as defaults.
+var recordedChoices = []string{"scrip|voucherify", "auto|@FILE", "ID|all"}
+
+// restateChoices replaces those defaults with their choices, each of which must remain.
+func restateChoices(was facts) {
+	for key, value := range was {
+		flag, isDefault := strings.CutSuffix(key, " default")
+		if isDefault && slices.Contains(recordedChoices, value) {
+			delete(was, key)
+			describeValue(flag, value, was)
 		}
 	}
 }

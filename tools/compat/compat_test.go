@@ -346,6 +346,25 @@ func TestFactsArePreserved(t *testing.T) {
 	}
 }
 
+func TestChoicesInAPlaceholder(t *testing.T) {
+	for value, want := range map[string]string{
+		`scrip|voucherify`:         "",
+		`2027-01|scrip|voucherify`: "",
+		`2027-01|scrip`:            "flag serve --defaults may be voucherify",
+		`"scrip|voucherify"`:       "flag serve --defaults may be scrip; flag serve --defaults may be voucherify",
+	} {
+		was := facts{"flag serve --defaults default": "scrip|voucherify"}
+		restateChoices(was)
+
+		now := facts{}
+		describeValue("flag serve --defaults", value, now)
+
+		if got := keysOf(compare(was, now)); got != want {
+			t.Errorf("--defaults=%s breaks %q, want %q", value, got, want)
+		}
+	}
+}
+
 func TestGroupedCommands(t *testing.T) {
 	const help = "Flags:\n  -h  Help.\n\nServer commands:\n  serve  Run the\n         server.\n\nOther commands:\n  keys ls  List keys.\n"
 	if got := strings.Join(parseCommandNames(help), ", "); got != "serve, keys ls" {

@@ -123,6 +123,7 @@ func (s *surface) compareRelease(folder string) (found []finding, err error) {
 			return nil, err
 		}
 		if name == "commands.txt.gz" {
+			restateChoices(was)
 			if err := addHidden(s.program, was, now); err != nil {
 				return nil, err
 			}
