@@ -26,7 +26,7 @@ type Settings struct {
 	Shards          int           `help:"Shard count of a data directory created by v1.0 or v1.1, or 0. Not needed for new directories." default:"0" env:"SCRIP_SHARDS"`
 	Currency        string        `help:"Currency of a new data directory, ISO 4217." default:"USD" env:"SCRIP_CURRENCY"`
 	TimeZone        string        `help:"Time zone of a new data directory, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
-	Defaults        string        `help:"Default behaviour of a new data directory: 2027-01 (recommended), scrip (if omitted), or voucherify for clients written for Voucherify." placeholder:"scrip|voucherify" env:"SCRIP_DEFAULTS"`
+	Defaults        string        `help:"Default behaviour of a new data directory: 2027-01 (recommended), scrip (if omitted), or voucherify for clients written for Voucherify." placeholder:"2027-01|scrip|voucherify" env:"SCRIP_DEFAULTS"`
 	CaseSensitive   bool          `help:"Make codes case-sensitive in a new data directory." env:"SCRIP_CASE_SENSITIVE"`
 	AppID           string        `name:"app-id" help:"ID of the first API key in a new data directory. Generated if omitted." env:"SCRIP_APP_ID"`
 	AppToken        Secret        `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
