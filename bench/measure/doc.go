@@ -1,4 +1,5 @@
-// Command measure runs the benchmarks that are published in docs/concepts/benchmarks.md.
+// Command measure runs the benchmarks that are published in docs/concepts/benchmarks.md. Their options are
+// in docs/contributing/benchmarks.md.
 //
 //	make bench-headline    sustained rates of Scrip, a Redis service and the floor; also updates README.md
 //	make bench-sale        latency during ten minutes at 70% of the sustained rate

@@ -71,22 +71,39 @@ func (r *recoveryRun) head(ctx context.Context, command string) string {
 
 	writeHead(line, time.Now().UTC().Format("2006-01-02 15:04 MST"), new(bench.ThisMachine()), commit(ctx), command)
 	line("- `--memory-budget %s`; a non-voter has `%s %s`", r.budget, flagArchiveCache, archiveCacheSize)
-	line("- median (min–max) of %d rounds%s\n", r.rounds, quickText(r.quick))
+	line("- median of %d rounds%s\n", r.rounds, quickText(r.quick))
 
 	return text.String()
 }
 
+// markdown lists the current build. The JSON report has the baseline's own figures, and all rounds.
 func (r *recoveryReport) markdown() string {
 	var text strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&text, format+"\n", args...) }
 
-	r.writeSizes(line)
-	line("")
-	r.writeCosts(line)
+	current := slices.DeleteFunc(slices.Clone(r.Shops), func(s *soldShop) bool { return s.Build == buildBaseline })
 
-	if slices.ContainsFunc(r.Goals, func(g goal) bool { return !g.Missing }) {
-		line("")
-		writeFigures(line, r.Goals)
+	line("| orders | step | CPU s | wall s | peak resident MiB | CPU ÷ baseline |")
+	line("| ---: | --- | ---: | ---: | ---: | ---: |")
+
+	for _, shop := range current {
+		for _, step := range recoverySteps {
+			if len(shop.Steps[step]) > 0 {
+				line("| %s | %s | %s |", thousands(float64(shop.Orders)), step, strings.Join(r.costCells(shop, step), " | "))
+			}
+		}
+	}
+
+	line("\n| orders | archive MiB | views MiB | archive ÷ baseline |")
+	line("| ---: | ---: | ---: | ---: |")
+
+	for _, shop := range current {
+		ratio := ""
+		if baseline := r.baselineOf(shop); baseline != nil {
+			ratio = short(float64(shop.Size.Archive) / float64(baseline.Size.Archive))
+		}
+
+		line("| %s | %s | %s | %s |", thousands(float64(shop.Orders)), short(mebibytes(shop.Size.Archive)), short(mebibytes(shop.Size.Views)), ratio)
 	}
 
 	writeList(line, "Notes", r.notes())
@@ -94,41 +111,9 @@ func (r *recoveryReport) markdown() string {
 	return text.String()
 }
 
-func (r *recoveryReport) writeSizes(line func(string, ...any)) {
-	line("| orders | build | version | archive MiB | views MiB | archive ÷ baseline |")
-	line("| ---: | --- | --- | ---: | ---: | ---: |")
-
-	for _, shop := range r.Shops {
-		ratio := ""
-		if baseline := r.baselineOf(shop); baseline != nil {
-			ratio = short(float64(shop.Size.Archive) / float64(baseline.Size.Archive))
-		}
-
-		line("| %s | %s | %s | %s | %s | %s |", thousands(float64(shop.Orders)), shop.Build, shop.Version,
-			short(mebibytes(shop.Size.Archive)), short(mebibytes(shop.Size.Views)), ratio)
-	}
-}
-
 // baselineOf returns nil if there is no other build to compare with.
 func (r *recoveryReport) baselineOf(shop *soldShop) *soldShop {
-	if shop.Build == buildBaseline {
-		return nil
-	}
-
 	return r.shop(buildBaseline, shop.Orders)
-}
-
-func (r *recoveryReport) writeCosts(line func(string, ...any)) {
-	line("| orders | build | step | CPU s | wall s | CPU ÷ restart | CPU ÷ baseline | sender's CPU s | peak resident MiB | local archive MiB |")
-	line("| ---: | --- | --- |%s", strings.Repeat(" ---: |", 7))
-
-	for _, shop := range r.Shops {
-		for _, step := range recoverySteps {
-			if len(shop.Steps[step]) > 0 {
-				line("| %s | %s | %s | %s |", thousands(float64(shop.Orders)), shop.Build, step, strings.Join(r.costCells(shop, step), " | "))
-			}
-		}
-	}
 }
 
 func (r *recoveryReport) costCells(shop *soldShop, step string) []string {
@@ -140,7 +125,7 @@ func (r *recoveryReport) costCells(shop *soldShop, step string) []string {
 			values[i] = figure(cost)
 		}
 
-		return spreadCell(values)
+		return medianCell(values)
 	}
 
 	var toBaseline []float64
@@ -151,31 +136,29 @@ func (r *recoveryReport) costCells(shop *soldShop, step string) []string {
 	return []string{
 		column(func(c recoveryCost) float64 { return c.CPU }),
 		column(func(c recoveryCost) float64 { return c.Wall }),
-		spreadCell(cpuRatios(costs, shop.Steps[stepRestart])),
-		spreadCell(toBaseline),
-		column(func(c recoveryCost) float64 { return c.SenderCPU }),
 		column(func(c recoveryCost) float64 { return float64(c.PeakResident >> 20) }),
-		column(func(c recoveryCost) float64 { return mebibytes(c.Size.Archive) }),
+		medianCell(toBaseline),
 	}
 }
 
-// spreadCell is empty for a figure that does not apply.
-func spreadCell(values []float64) string {
-	switch spread := bench.SpreadOf(values); spread.Max {
-	case 0:
+// medianCell is empty for a figure that does not apply.
+func medianCell(values []float64) string {
+	if len(values) == 0 {
 		return ""
-	case spread.Min:
-		return short(spread.Median)
-	default:
-		return spreadText(spread)
 	}
+
+	return short(bench.SpreadOf(values).Median)
 }
 
 func mebibytes(bytes int64) float64 { return float64(bytes) / (1 << 20) }
 
-// notes lists skipped steps, and data that another version sold.
+// notes lists the baseline's version, skipped steps, and data that another version sold.
 func (r *recoveryReport) notes() []string {
 	var notes []string
+
+	if baseline := r.baselineOf(r.Shops[0]); baseline != nil {
+		notes = append(notes, "baseline: "+baseline.Version)
+	}
 
 	for _, shop := range r.Shops {
 		if shop.SoldBy != shop.Version {

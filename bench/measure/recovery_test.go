@@ -56,9 +56,9 @@ func TestRecoveryRatios(t *testing.T) {
 
 	text := report.markdown() + goalsText(report.Goals)
 	for _, want := range []string{
-		"| CPU of a join of a voter ÷ baseline, at 9,000 orders | 0.20 | 0.10–0.30 |",
+		"| 9,000 | join of a voter | 30 | 0 | 0 | 0.20 |",
 		"restore ÷ baseline, at 9,000 orders: 0.50, goal ≤ 0.25: not reached",
-		"with a cache, at 9,000 ÷ at 1,000 orders | 2 | 1–4 |",
+		"with a cache, at 9,000 ÷ at 1,000 orders: 2, goal ≤ 3: reached",
 		"on demand, at 9,000 ÷ at 1,000 orders: -, goal ≤ 3: not measured",
 		"baseline does not support a restore on demand",
 	} {

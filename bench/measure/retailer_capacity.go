@@ -51,12 +51,12 @@ func (r *retailerRun) compareCapacity(ctx context.Context) error {
 
 	r.report.addEstimate("disk", predicted.DiskUsed, disk)
 	r.report.addEstimate("peak resident memory", predicted.MinResident, peak)
-	r.report.addBounded("peak resident memory ÷ its estimate", float64(peak)/float64(predicted.MinResident), 1, "")
+	r.report.addGoal("peak resident memory ÷ its estimate", float64(peak)/float64(predicted.MinResident), 1, "")
 
 	return nil
 }
 
 func (r *retailerReport) addEstimate(name string, predicted, measured int64) {
 	r.add(name+", and the estimate of `scrip capacity`", "%d MiB, %d MiB", measured>>20, predicted>>20)
-	r.addBounded("error of the estimate for "+name, 100*math.Abs(float64(predicted)/float64(measured)-1), goalEstimatePercent, "%")
+	r.addGoal("error of the estimate for "+name, 100*math.Abs(float64(predicted)/float64(measured)-1), goalEstimatePercent, "%")
 }

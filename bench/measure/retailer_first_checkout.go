@@ -79,15 +79,15 @@ func (r *retailerRun) measureFirstCheckouts(ctx context.Context) (err error) {
 	r.report.add("after a restart", "%s", current.restart)
 	r.report.add("with new reports", "%s", newReports)
 	r.report.add("after a restore", "%s", current.restore)
-	r.report.addBounded("first checkout with new reports ÷ restart", newReports.checkout/restart, goalUpgradeRatio, "")
+	r.report.addGoal("first checkout with new reports ÷ restart", newReports.checkout/restart, goalUpgradeRatio, "")
 
 	if r.previous != "" {
 		r.report.add("after an upgrade", "%s", current.first)
 		r.report.add("previous release, after a restart", "%s", previous.restart)
 		r.report.add("previous release, after a restore", "%s", previous.restore)
-		r.report.addBounded("first checkout after a restart ÷ previous release until ready", restart/previous.restart.ready, goalRestartRatio, "")
-		r.report.addBounded("first checkout after an upgrade ÷ restart", current.first.checkout/restart, goalUpgradeRatio, "")
-		r.report.addBounded("first checkout after a restore ÷ previous release", current.restore.checkout/previous.restore.checkout, goalRestoreRatio, "")
+		r.report.addGoal("first checkout after a restart ÷ previous release until ready", restart/previous.restart.ready, goalRestartRatio, "")
+		r.report.addGoal("first checkout after an upgrade ÷ restart", current.first.checkout/restart, goalUpgradeRatio, "")
+		r.report.addGoal("first checkout after a restore ÷ previous release", current.restore.checkout/previous.restore.checkout, goalRestoreRatio, "")
 	}
 
 	return nil

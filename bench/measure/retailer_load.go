@@ -59,7 +59,7 @@ func (r *retailerRun) compareCalls(ctx context.Context, name string, calls ...sh
 	r.report.add(name+" CPU µs in the first week", "%s", figureText(first, roundCPU))
 	r.report.add(name+" CPU µs with the history", "%s", figureText(aged, roundCPU))
 	r.report.add(name+" CPU ÷ first week, by round", "%s", ratioText(aged, first, roundCPU))
-	r.report.addBounded(name+" CPU ÷ first week, over all rounds", meanCPU(aged)/meanCPU(first), goalAgedCPURatio, "")
+	r.report.addGoal(name+" CPU ÷ first week, over all rounds", meanCPU(aged)/meanCPU(first), goalAgedCPURatio, "")
 
 	return nil
 }
@@ -96,7 +96,7 @@ func (r *retailerRun) measureImport(ctx context.Context) error {
 
 	r.report.add("redemption p50 ms before, during and after it", "%.1f, %.1f, %.1f", before.P50, during.P50, after.P50)
 	r.report.add("redemption p99 ms before, during and after it", "%.1f, %.1f, %.1f", before.P99, during.P99, after.P99)
-	r.report.addBounded("redemption p99 during the import ÷ without", 2*during.P99/(before.P99+after.P99), goalImportP99Ratio, "")
+	r.report.addGoal("redemption p99 during the import ÷ without", 2*during.P99/(before.P99+after.P99), goalImportP99Ratio, "")
 
 	return nil
 }

@@ -35,7 +35,7 @@ func (r *retailerRun) measureMemory(ctx context.Context) error {
 	}
 
 	r.report.add("live heap, after every list and a cart with each SKU", "%.0f MiB", heap)
-	r.report.addBounded("catalog, indexes and caches: that heap less an empty server's", heap-empty, goalCatalogMiB, " MiB")
+	r.report.addGoal("catalog, indexes and caches: that heap less an empty server's", heap-empty, goalCatalogMiB, " MiB")
 	r.report.add("resident memory", "%d MiB", resident>>20)
 
 	return nil

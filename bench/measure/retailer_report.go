@@ -32,7 +32,12 @@ func (r *retailerReport) add(name, format string, args ...any) {
 
 // addBounded adds a figure whose goal is an upper bound.
 func (r *retailerReport) addBounded(name string, value, bound float64, unit string) {
-	r.add(name, "**%s%s**", short(value), unit)
+	r.add(name, "%s%s", short(value), unit)
+	r.addGoal(name, value, bound, unit)
+}
+
+// addGoal adds an upper bound on a value that follows from other figures. It is printed, but not published.
+func (r *retailerReport) addGoal(name string, value, bound float64, unit string) {
 	r.Goals = append(r.Goals, newGoal(partRetailer, name, bound, true, unit, []float64{value}))
 }
 
@@ -40,13 +45,6 @@ func (r *retailerReport) markdown() string {
 	text := "| figure | measured |\n| --- | ---: |\n"
 	for _, figure := range r.Figures {
 		text += fmt.Sprintf("| %s | %s |\n", figure.Name, figure.Value)
-	}
-
-	if len(r.Pages) > 0 {
-		text += "\n| server CPU ms | first request | repeated |\n| --- | ---: | ---: |\n"
-	}
-	for _, page := range r.Pages {
-		text += fmt.Sprintf("| %s | %.0f | %.0f |\n", page.Name, page.First, page.Repeated)
 	}
 
 	return text

@@ -21,8 +21,8 @@ func TestRetailer(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	text := r.report.markdown()
-	for _, want := range []string{"product by barcode", "live heap", "correct refunds", "checkout CPU ÷", "import ÷", "estimate", "after a kill", "after a stop", "new reports ÷"} {
+	text := r.report.markdown() + goalsText(r.report.Goals)
+	for _, want := range []string{"slowest search or list", "live heap", "correct refunds", "checkout CPU ÷", "import ÷", "estimate", "after a kill", "after a stop", "new reports ÷"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the report lacks %q:\n%s", want, text)
 		}
