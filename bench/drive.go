@@ -5,14 +5,9 @@ import (
 	"fmt"
 	"net"
 	"time"
-)
 
-// Observer receives the latency of each request as it ends, whatever its outcome, and also during the
-// warm-up. Lanes call it concurrently and wait for it.
-type Observer interface {
-	// Observe receives the time since the request's intended start (B1).
-	Observe(latency time.Duration)
-}
+	"github.com/scrip-engine/scrip/internal/shopload"
+)
 
 // Job combines a load with its script and protocol.
 type Job struct {
@@ -26,10 +21,10 @@ type Job struct {
 	Protocol func() Protocol
 	// Live may be nil.
 	Live *Live
-	// Observer may be nil.
-	Observer Observer
 	// Portable forces the goroutine-per-connection driver.
 	Portable bool
+
+	observe shopload.Observer // may be nil
 }
 
 // Drive runs a job against a server. It returns an error only if the run cannot start; later
@@ -61,7 +56,7 @@ func (j *Job) lanes(n int) []*lane {
 			protocol = j.Protocol()
 		}
 		out[i] = newLane(&part, n, j.Script(i), protocol, j.Live)
-		out[i].observer = j.Observer
+		out[i].observe = j.observe
 	}
 	return out
 }

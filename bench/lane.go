@@ -1,6 +1,10 @@
 package bench
 
-import "time"
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/shopload"
+)
 
 // lane is the transport-independent state of one driver thread. It is not safe for concurrent use.
 type lane struct {
@@ -9,7 +13,7 @@ type lane struct {
 	protocol    Protocol
 	tally       *Tally
 	live        *Live
-	observer    Observer // may be nil
+	observe     shopload.Observer // may be nil
 	unpublished liveCounters
 	pacer       *pacer // nil in a closed loop
 	waiting     arrivalQueue
@@ -104,8 +108,8 @@ func (a *lane) recordLost(op *Op, reason string, due, now int64) {
 func (a *lane) settle(op *Op, due, now int64) bool {
 	a.tally.record(op.Kind, &a.verdict, due, now)
 	a.unpublished.add(&a.verdict, now-due)
-	if a.observer != nil {
-		a.observer.Observe(time.Duration(now - due))
+	if a.observe != nil {
+		a.observe(time.Duration(now - due))
 	}
 
 	if !a.script.Done(op, &a.verdict) {

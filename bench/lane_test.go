@@ -62,20 +62,16 @@ func TestLatencyIsFromTheIntendedStart(t *testing.T) {
 	}
 }
 
-type latencies []time.Duration
-
-func (l *latencies) Observe(latency time.Duration) { *l = append(*l, latency) }
-
 func TestObservedLatencyIncludesTheWaitForAConnection(t *testing.T) {
 	t.Parallel()
 
-	var observed latencies
+	var observed []time.Duration
 
 	job := Job{
 		Load:     Load{Connections: 1, Rate: 1000, Arrivals: Constant, Duration: time.Second, Requests: 2},
 		Script:   func(int) Script { return &endless{left: 2} },
 		Protocol: func() Protocol { return instant{} },
-		Observer: &observed,
+		observe:  func(d time.Duration) { observed = append(observed, d) },
 	}
 	a := job.lanes(1)[0]
 
@@ -87,7 +83,7 @@ func TestObservedLatencyIncludesTheWaitForAConnection(t *testing.T) {
 		a.finish(&op, &Reply{}, due, now)
 	}
 
-	if want := (latencies{10 * time.Millisecond, 9 * time.Millisecond}); !slices.Equal(observed, want) {
+	if want := []time.Duration{10 * time.Millisecond, 9 * time.Millisecond}; !slices.Equal(observed, want) {
 		t.Errorf("latencies = %v, want %v", observed, want)
 	}
 }

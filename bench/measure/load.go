@@ -34,7 +34,7 @@ func (t *target) measure(ctx context.Context, w *workload, load bench.PeerLoad) 
 }
 
 // send runs a load, and records its redemptions for the audit. The caller sets the load's duration,
-// and optionally its rate, requests, unique codes and observer.
+// and optionally its rate, requests and unique codes.
 func (t *target) send(ctx context.Context, w *workload, load bench.PeerLoad) (round, error) {
 	t.loads++
 	load.Seed, load.Keys, load.Count = codeSeed, t.loads, max(1, load.Count)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/shopload"
 )
 
 const (
@@ -176,9 +177,9 @@ func (s *saleRun) sell(ctx context.Context, t *target, report *saleReport) error
 		return err
 	}
 
-	load := bench.PeerLoad{Load: bench.Load{Rate: report.Offered, Arrivals: bench.Poisson, Duration: s.duration}, Observer: windows}
+	load := bench.PeerLoad{Load: bench.Load{Rate: report.Offered, Arrivals: bench.Poisson, Duration: s.duration}}
 
-	running, fail := context.WithCancelCause(ctx)
+	running, fail := context.WithCancelCause(shopload.WithObserver(ctx, windows.observe))
 	defer fail(nil)
 
 	// The last window stays open for the responses that arrive after the load's duration.

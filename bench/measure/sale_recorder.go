@@ -46,7 +46,7 @@ func (w window) String() string {
 	return text + "  " + strings.Join(work, ", ")
 }
 
-// windowRecorder divides a load into windows. Only Observe may be called concurrently.
+// windowRecorder divides a load into windows. Only observe may be called concurrently.
 type windowRecorder struct {
 	target      *target
 	first, last windowEdge
@@ -85,8 +85,8 @@ func (r *windowRecorder) readEdge(ctx context.Context) (edge windowEdge, err err
 	return edge, err
 }
 
-// Observe adds a request to the open window.
-func (r *windowRecorder) Observe(latency time.Duration) {
+// observe adds a request to the open window.
+func (r *windowRecorder) observe(latency time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
