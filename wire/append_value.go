@@ -3,7 +3,6 @@ package wire
 import (
 	"encoding/binary"
 	"math/bits"
-	"slices"
 	"strconv"
 	"unicode/utf8"
 )
@@ -81,42 +80,6 @@ func appendNullable(dst []byte, v Nullable) []byte {
 		return append(dst, "null"...)
 	}
 	return appendString(dst, string(v))
-}
-
-// appendString appends s as encoding/json does without HTML escaping. Invalid UTF-8 becomes U+FFFD.
-func appendString(dst []byte, s string) []byte {
-	n := len(s)
-	out := slices.Grow(dst, n+2)[:len(dst)+n+2]
-	text := out[len(dst)+1:][:n]
-	if n < wordBytes {
-		for i := range n {
-			c := s[i]
-			if c-' ' >= utf8.RuneSelf-' ' || c == '"' || c == '\\' {
-				return appendEscapedString(out[:len(dst)], s)
-			}
-			text[i] = c
-		}
-	} else {
-		for i := 0; i < n; i += wordBytes {
-			at := min(i, n-wordBytes) // the last word overlaps the previous one
-			w := binary.LittleEndian.Uint64([]byte(s[at : at+wordBytes]))
-			if specialBytes(w) != 0 {
-				return appendEscapedString(out[:len(dst)], s)
-			}
-			binary.LittleEndian.PutUint64(text[at:at+wordBytes], w)
-		}
-	}
-	out[len(dst)], out[len(out)-1] = '"', '"'
-	return out
-}
-
-const wordBytes = 8
-
-// specialBytes searches eight bytes of a JSON string for a quote, a backslash, a control character
-// or a non-ASCII byte. The lowest set bit of the result is in the first such byte.
-func specialBytes(w uint64) uint64 {
-	const each = 0x0101010101010101
-	return (w | (w - each*' ') | (w ^ each*'"' - each) | (w ^ each*'\\' - each)) & (each * 0x80)
 }
 
 const hexDigits = "0123456789abcdef"

@@ -101,16 +101,30 @@ func appendMembers(dst []member, raw []byte) []member {
 }
 
 // memberAt returns the member that begins at i, and the index of the next one or of the closing brace.
+// In a truncated object, that index is len(raw).
 func memberAt(raw []byte, i int) (m member, next int) {
-	keyEnd := stringEnd(raw, i) + 1
-	start := spaceEnd(raw, spaceEnd(raw, keyEnd)+1) // skip the colon
-	end := valueEnd(raw, start)
+	keyEnd := i + 1 + plainPrefixSize(alias(raw[i+1:]))
 
-	if next = spaceEnd(raw, end); raw[next] == ',' {
+	if isPlainKey := keyEnd < len(raw) && raw[keyEnd] == '"'; isPlainKey {
+		m.key = raw[i+1 : keyEnd]
+	} else if keyEnd = stringEnd(raw, i); keyEnd < len(raw) {
+		m.key = unquote(raw[i : keyEnd+1])
+	}
+
+	start := spaceEnd(raw, spaceEnd(raw, keyEnd+1)+1) // skip the colon
+
+	end := valueEnd(raw, start)
+	if next = spaceEnd(raw, end); next >= len(raw) {
+		return member{}, len(raw)
+	}
+
+	if raw[next] == ',' {
 		next = spaceEnd(raw, next+1)
 	}
 
-	return member{unquote(raw[i:keyEnd]), raw[start:end]}, next
+	m.value = raw[start:end]
+
+	return m, next
 }
 
 func canonicalObject(dst, raw []byte) ([]byte, *FieldError) {

@@ -3,7 +3,6 @@ package wire
 import (
 	"bytes"
 	"slices"
-	"unicode/utf8"
 )
 
 // Most metadata is a flat object of ASCII strings, booleans and small integers, without white space.
@@ -110,7 +109,7 @@ func plainValueSize(text []byte) int {
 
 	var unused Opt[int64]
 
-	return plainAmount(&unused, alias(text), 0)
+	return plainAmount(&unused, alias(text))
 }
 
 // plainStringSize returns the size, with quotes, of the unescaped ASCII string that text starts with, or 0.
@@ -119,14 +118,10 @@ func plainStringSize(text []byte) int {
 		return 0
 	}
 
-	for i := 1; i < len(text); i++ {
-		switch c := text[i]; {
-		case c == '"':
-			return i + 1
-		case c < ' ' || c >= utf8.RuneSelf || c == '\\':
-			return 0
-		}
+	end := 1 + plainPrefixSize(alias(text[1:]))
+	if end == len(text) || text[end] != '"' {
+		return 0
 	}
 
-	return 0
+	return end + 1
 }

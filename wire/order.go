@@ -146,7 +146,7 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	f := r.object(itemFields)
 	f.object, f.loose = "OrderItem", true // shops add custom fields to lines
-	decodePlainFields(&f, t.decodePlainField)
+	decodePlainFields(&f, t)
 	var units, price, returned jx.Raw
 	for f.next() {
 		switch f.index {
@@ -225,7 +225,7 @@ func (r *reader) decodeDeferred(value jx.Raw, read func(*reader) *FieldError) *F
 func (p *ItemProduct) decode(r *reader, space *[]byte, price int) *FieldError {
 	f := r.object(productFields)
 	f.object, f.loose = "ItemProduct", true
-	decodePlainFields(&f, p.decodePlainField)
+	decodePlainFields(&f, p)
 	for f.next() {
 		switch f.index {
 		case 0:

@@ -1,104 +1,100 @@
 package wire
 
-import "strings"
-
 // Lines are most of a checkout's body, and nearly all of their fields are short strings and small
 // integers without white space. This file reads those directly. It stops at anything else, valid or
 // not, so the general decoder alone defines the rules and errors.
 
+// plainFields is an object whose fields can be plain.
+type plainFields interface {
+	// decodePlainValue reads the value that text starts with. It returns the index of the key among the
+	// object's fields, and the size of the value, which is 0 if it is not plain.
+	decodePlainValue(key, text string) (index uint, size int)
+}
+
 // decodePlainFields reads the leading plain fields of an object, whose opening brace f has consumed.
-func decodePlainFields(f *fields, decodeField func(text string) (index uint, size int)) {
+func decodePlainFields(f *fields, into plainFields) {
 	if f.err != nil {
 		return
 	}
 
 	s := &f.r.d
+	text, seen := alias(s.buf), f.seen
 
-	for rest := alias(s.buf[s.pos:]); ; rest = rest[1:] {
-		index, size := decodeField(rest)
-		if size == 0 || f.seen&(1<<index) != 0 {
-			return
+	for at := s.pos; at < len(text) && text[at] == '"'; at++ {
+		rest := text[at+1:]
+
+		keySize := plainPrefixSize(rest)
+		if keySize+1 >= len(rest) || rest[keySize] != '"' || rest[keySize+1] != ':' {
+			break
 		}
 
-		rest = rest[size:]
-		s.pos, f.it.started = len(s.buf)-len(rest), true
-		f.seen |= 1 << index
+		index, size := into.decodePlainValue(rest[:keySize], rest[keySize+2:])
 
-		if !strings.HasPrefix(rest, ",") {
-			return
+		field := uint64(1) << (index % 64)
+		if size == 0 || seen&field != 0 {
+			break
+		}
+
+		at += keySize + len(`"":`) + size
+		s.pos, seen = at, seen|field
+
+		if at == len(text) || text[at] != ',' {
+			break
 		}
 	}
+
+	f.it.started, f.seen = seen != f.seen, seen
 }
 
-// decodePlainField returns the index in itemFields and the size of the field that text starts with.
-// The size is 0 if the field is not plain.
-func (t *OrderItem) decodePlainField(text string) (index uint, size int) {
-	const (
-		sourceID  = `"source_id":"`
-		productID = `"product_id":"`
-		skuID     = `"sku_id":"`
-		isProduct = `"related_object":"product"`
-		isSKU     = `"related_object":"sku"`
-		quantity  = `"quantity":`
-		price     = `"price":`
-		amount    = `"amount":`
-	)
-
-	switch {
-	case strings.HasPrefix(text, sourceID):
-		return 0, plainID(&t.SourceID, text, len(sourceID))
-	case strings.HasPrefix(text, productID):
-		return 1, plainID(&t.ProductID, text, len(productID))
-	case strings.HasPrefix(text, skuID):
-		return 2, plainID(&t.SKUID, text, len(skuID))
-	case strings.HasPrefix(text, quantity):
-		return 4, plainAmount(&t.Quantity, text, len(quantity))
-	case strings.HasPrefix(text, price):
-		return 7, plainAmount(&t.Price, text, len(price))
-	case strings.HasPrefix(text, amount):
-		return 8, plainAmount(&t.Amount, text, len(amount))
-	case strings.HasPrefix(text, isProduct):
-		t.RelatedObject = "product"
-		return 3, len(isProduct)
-	case strings.HasPrefix(text, isSKU):
-		t.RelatedObject = "sku"
-		return 3, len(isSKU)
+func (t *OrderItem) decodePlainValue(key, text string) (index uint, size int) {
+	switch key {
+	case "source_id":
+		return 0, plainID(&t.SourceID, text)
+	case "product_id":
+		return 1, plainID(&t.ProductID, text)
+	case "sku_id":
+		return 2, plainID(&t.SKUID, text)
+	case "related_object":
+		return 3, plainRelatedObject(&t.RelatedObject, text)
+	case "quantity":
+		return 4, plainAmount(&t.Quantity, text)
+	case "price":
+		return 7, plainAmount(&t.Price, text)
+	case "amount":
+		return 8, plainAmount(&t.Amount, text)
 	}
 
 	return 0, 0
 }
 
-// decodePlainField is OrderItem.decodePlainField for productFields.
-func (p *ItemProduct) decodePlainField(text string) (index uint, size int) {
-	const (
-		id       = `"id":"`
-		sourceID = `"source_id":"`
-		name     = `"name":"`
-		sku      = `"sku":"`
-	)
-
-	switch {
-	case strings.HasPrefix(text, id):
-		return 0, plainID(&p.ID, text, len(id))
-	case strings.HasPrefix(text, sourceID):
-		return 1, plainID(&p.SourceID, text, len(sourceID))
-	case strings.HasPrefix(text, name):
-		return 2, plainID(&p.Name, text, len(name))
-	case strings.HasPrefix(text, sku):
-		return 3, plainID(&p.SKU, text, len(sku))
+func (p *ItemProduct) decodePlainValue(key, text string) (index uint, size int) {
+	switch key {
+	case "id":
+		return 0, plainID(&p.ID, text)
+	case "source_id":
+		return 1, plainID(&p.SourceID, text)
+	case "name":
+		return 2, plainID(&p.Name, text)
+	case "sku":
+		return 3, plainID(&p.SKU, text)
 	}
 
 	return 0, 0
 }
 
-// plainID reads an ID without escapes from start, and returns the position after its closing quote,
-// or 0.
-func plainID(dst *string, text string, start int) (end int) {
-	for i := start; i < min(len(text), start+IDBytesMax+1); i++ {
+// plainID reads an ID without escapes, and returns its size with the quotes, or 0.
+func plainID(dst *string, text string) (size int) {
+	if text == "" || text[0] != '"' {
+		return 0
+	}
+
+	text = text[1:]
+
+	for i := plainPrefixSize(text); i < len(text) && i <= IDBytesMax; i++ {
 		switch c := text[i]; {
 		case c == '"':
-			*dst = text[start:i]
-			return i + 1
+			*dst = text[:i]
+			return i + len(`""`)
 		case c < ' ' || c == '\\':
 			return 0
 		}
@@ -107,18 +103,33 @@ func plainID(dst *string, text string, start int) (end int) {
 	return 0
 }
 
-// plainAmount reads a positive integer from start, and returns the position after it, or 0.
-func plainAmount(dst *Opt[int64], text string, start int) (end int) {
+func plainRelatedObject(dst *string, text string) (size int) {
+	const product, sku = `"product"`, `"sku"`
+
+	switch {
+	case len(text) >= len(product) && text[:len(product)] == product:
+		*dst = "product"
+		return len(product)
+	case len(text) >= len(sku) && text[:len(sku)] == sku:
+		*dst = "sku"
+		return len(sku)
+	}
+
+	return 0
+}
+
+// plainAmount reads a positive integer, and returns its size, or 0.
+func plainAmount(dst *Opt[int64], text string) (end int) {
 	const digitsMax = 15
 
 	var value int64
 
-	for end = start; end < len(text) && text[end]-'0' <= 9; end++ {
+	for ; end < len(text) && text[end]-'0' <= 9; end++ {
 		value = 10*value + int64(text[end]-'0')
 	}
 
 	isComplete := end < len(text) && (text[end] == ',' || text[end] == '}')
-	if !isComplete || end == start || end-start > digitsMax || text[start] == '0' {
+	if !isComplete || end == 0 || end > digitsMax || text[0] == '0' {
 		return 0
 	}
 

@@ -89,3 +89,26 @@ func (r *reader) lineMetadata(items []OrderItem, space *[]byte) *FieldError {
 
 	return nil
 }
+
+// SizeBound returns an upper bound on the size of the order as JSON, at a tenth of the cost of encoding it.
+func (o *Order) SizeBound() int {
+	const (
+		escapedBytesMax = len(`\u0000`) // of one byte of a string
+		syntaxBytesMax  = 768           // the keys and numbers of the order, or of a line with its product and SKU
+	)
+
+	text := len(o.ID) + len(o.SourceID) + len(o.Status) + len(o.Currency)
+	metadata := len(o.Metadata)
+
+	for i := range o.Items {
+		line := &o.Items[i]
+
+		text += len(line.SourceID) + len(line.ProductID) + len(line.SKUID) + len(line.RelatedObject)
+		text += line.Product.textBytes() + line.SKU.textBytes()
+		metadata += len(line.Metadata) + len(line.Product.Metadata) + len(line.SKU.Metadata)
+	}
+
+	return syntaxBytesMax*(1+len(o.Items)) + escapedBytesMax*text + metadata
+}
+
+func (p *ItemProduct) textBytes() int { return len(p.ID) + len(p.SourceID) + len(p.Name) + len(p.SKU) }

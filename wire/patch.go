@@ -1,6 +1,9 @@
 package wire
 
-import "bytes"
+import (
+	"bytes"
+	"iter"
+)
 
 // Patch returns v with the keys of change merged in. A null value removes its key.
 func (v Raw) Patch(change Raw) Raw { return v.merge(change, true) }
@@ -46,18 +49,29 @@ func (v Raw) merge(change Raw, nullRemoves bool) Raw {
 
 // Field returns the value of one key, as canonical JSON.
 func (v Raw) Field(name string) (value []byte, ok bool) {
-	if len(v) == 0 {
-		return nil, false
-	}
-
-	for i := spaceEnd(v, 1); v[i] != '}'; {
-		var m member
-		if m, i = memberAt(v, i); string(m.key) == name {
-			return m.value, true
+	for key, value := range v.All() {
+		if string(key) == name {
+			return value, true
 		}
 	}
 
 	return nil, false
+}
+
+// All yields the keys of the object, with their values as JSON. Both may alias v.
+func (v Raw) All() iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, value []byte) bool) {
+		if len(v) == 0 || v[0] != '{' {
+			return
+		}
+
+		for i := spaceEnd(v, 1); i < len(v) && v[i] == '"'; {
+			var m member
+			if m, i = memberAt(v, i); m.value == nil || !yield(m.key, m.value) {
+				return
+			}
+		}
+	}
 }
 
 func (v Raw) members() []member {

@@ -27,16 +27,27 @@ type reader struct {
 // start runs whole-body checks and resets r to body. An empty body counts as {}, since the SDK
 // sends none if all fields are optional.
 func (r *reader) start(body []byte) *FieldError {
+	if err := r.startShallow(body); err != nil {
+		return err
+	}
+
+	if r.d.isTooDeep() {
+		return depthErr()
+	}
+
+	return nil
+}
+
+// startShallow is start for a decoder that does not recurse. The depth is then only checked if the body
+// has a value that the decoder does not read itself.
+func (r *reader) startShallow(body []byte) *FieldError {
 	if len(bytes.TrimLeft(body, " \t\r\n")) == 0 {
 		body = emptyObject
 	}
 	r.body = body
-	r.d.ResetBytes(body)
+	r.d = scanner{buf: body, isDepthUnchecked: true}
 	if !utf8.Valid(body) {
 		return fieldErr(KeyInvalidPayload, "", "the body is not valid UTF-8")
-	}
-	if bytes.Count(body, openBrace)+bytes.Count(body, openBracket) > DepthMax && tooDeep(body) {
-		return fieldErr(KeyInvalidPayload, "", "the body is nested deeper than %d levels", DepthMax)
 	}
 	if bytes.Contains(body, unicodeEscape) && loneSurrogate(body) {
 		return fieldErr(KeyInvalidPayload, "", "the body has an unpaired surrogate in a string")
@@ -59,6 +70,9 @@ func (r *reader) finish(err *FieldError) *FieldError {
 		}
 		err = syntaxErr()
 	}
+	if r.d.isTooDeep() {
+		return depthErr()
+	}
 	if err.syntax {
 		err.Message = "is not valid JSON" + position(r.body)
 		if err.Field == "" {
@@ -70,6 +84,10 @@ func (r *reader) finish(err *FieldError) *FieldError {
 
 func syntaxErr() *FieldError {
 	return &FieldError{Key: KeyInvalidPayload, Message: "is not valid JSON", syntax: true}
+}
+
+func depthErr() *FieldError {
+	return fieldErr(KeyInvalidPayload, "", "the body is nested deeper than %d levels", DepthMax)
 }
 
 // position describes where the standard library finds the body malformed.
@@ -85,9 +103,12 @@ func position(body []byte) string {
 	return fieldErr("", "", " (line %d, column %d: %v)", line, column, bad).Message
 }
 
-// tooDeep reports whether nesting exceeds DepthMax. It tolerates malformed JSON, which is rejected
-// later.
-func tooDeep(body []byte) bool {
+// exceedsDepthMax tolerates malformed JSON, which is rejected later.
+func exceedsDepthMax(body []byte) bool {
+	if bytes.Count(body, openBrace)+bytes.Count(body, openBracket) <= DepthMax {
+		return false
+	}
+
 	depth := 0
 	for i := 0; i < len(body); i++ {
 		switch body[i] {
@@ -107,7 +128,10 @@ func tooDeep(body []byte) bool {
 // stringEnd returns the index of the quote that closes the string at i, or the
 // end of the body.
 func stringEnd(body []byte, i int) int {
-	for i++; i < len(body) && body[i] != '"'; i++ {
+	i++
+	i += plainPrefixSize(alias(body[i:]))
+
+	for ; i < len(body) && body[i] != '"'; i++ {
 		if body[i] == '\\' {
 			i++
 		}

@@ -184,7 +184,7 @@ func (r *RedeemRequest) decodeBody(body []byte) error {
 	prefetch.Slice(r.Redeemables[:cap(r.Redeemables)])
 	prefetch.Slice(r.order.Items[:cap(r.order.Items)])
 	r.Reset()
-	if err := r.in.start(body); err != nil {
+	if err := r.in.startShallow(body); err != nil {
 		return err
 	}
 	if err := r.in.finish(r.decode(&r.in)); err != nil {

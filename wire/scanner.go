@@ -1,10 +1,8 @@
 package wire
 
 import (
-	"encoding/binary"
 	"errors"
 	"io"
-	"math/bits"
 
 	"github.com/go-faster/jx"
 )
@@ -15,11 +13,15 @@ import (
 type scanner struct {
 	buf []byte
 	pos int
+
+	// isDepthUnchecked defers the check of DepthMax until a list or an object is left to jx. Until then,
+	// the structure of the caller bounds the depth.
+	isDepthUnchecked bool
 }
 
 var errSyntax = errors.New("invalid JSON")
 
-func (s *scanner) ResetBytes(b []byte) { s.buf, s.pos = b, 0 }
+func (s *scanner) ResetBytes(b []byte) { *s = scanner{buf: b} }
 
 // peek skips white space and returns the next byte, or 0 at the end.
 func (s *scanner) peek() byte {
@@ -60,7 +62,27 @@ func (s *scanner) Next() jx.Type {
 }
 
 // rest returns a decoder for the unread input. Reading from it does not advance s.
-func (s *scanner) rest() *jx.Decoder { return jx.DecodeBytes(s.buf[s.pos:]) }
+func (s *scanner) rest() *jx.Decoder {
+	if s.startsNestedTooDeeply() {
+		return jx.DecodeBytes(nil) // reader.finish replaces the error
+	}
+
+	return jx.DecodeBytes(s.buf[s.pos:])
+}
+
+func (s *scanner) startsNestedTooDeeply() bool {
+	next := spaceEnd(s.buf, s.pos)
+	isContainer := next < len(s.buf) && (s.buf[next] == '{' || s.buf[next] == '[')
+
+	return isContainer && s.isTooDeep()
+}
+
+// isTooDeep runs a deferred check of the whole input.
+func (s *scanner) isTooDeep() bool {
+	s.isDepthUnchecked = s.isDepthUnchecked && exceedsDepthMax(s.buf)
+
+	return s.isDepthUnchecked
+}
 
 // Raw validates the next value and returns its text.
 func (s *scanner) Raw() (jx.Raw, error) {
@@ -94,14 +116,7 @@ func (s *scanner) StrBytes() ([]byte, error) {
 		return nil, errSyntax
 	}
 	b := s.buf[s.pos+1:]
-	i := 0
-	for ; i+wordBytes <= len(b); i += wordBytes {
-		if special := specialBytes(binary.LittleEndian.Uint64(b[i : i+wordBytes])); special != 0 {
-			i += bits.TrailingZeros64(special) / 8
-			break
-		}
-	}
-	for ; i < len(b); i++ {
+	for i := plainPrefixSize(alias(b)); i < len(b); i++ {
 		c := b[i]
 		if c == '"' {
 			s.pos += i + 2

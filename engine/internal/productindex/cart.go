@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/go-faster/jx"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/internal/idfilter"
@@ -24,7 +22,9 @@ type Cart struct {
 	epoch epoch
 	none  membership // of unknown products
 
-	decoder jx.Decoder // reused by eachTestedMember
+	// Callers test each line against one collection before they turn to the next.
+	lastName       string
+	lastCollection *collection
 }
 
 // Line is an order line with its catalog item.
@@ -89,10 +89,19 @@ func (c *Cart) moveTo(now int64) {
 	}
 }
 
+// collectionNamed returns the collection with an ID or name, or nil.
+func (c *Cart) collectionNamed(name string) *collection {
+	if c.lastCollection == nil || name != c.lastName {
+		c.lastName, c.lastCollection = name, c.index.collections.named(name)
+	}
+
+	return c.lastCollection
+}
+
 // In reports whether the line is in the collection with an ID or name. With asPurchased, a filter
 // matches only merchandise and sees Line.Field. Otherwise it tests the stored item, as in evaluation 1.
 func (l *Line) In(name string, asPurchased bool) promo.Answer {
-	c := l.cart.index.collections.named(name)
+	c := l.cart.collectionNamed(name)
 
 	switch {
 	case c == nil:
@@ -238,7 +247,7 @@ func (l *Line) overridesFilteredField() (overrides bool) {
 	}
 
 	for _, metadata := range l.ownMetadata() {
-		l.cart.eachTestedMember(metadata, &l.cart.index.collections.fields, compare)
+		eachTestedMember(metadata, &l.cart.index.collections.fields, compare)
 	}
 
 	return overrides

@@ -86,7 +86,7 @@ func (l *Line) appendDescription(dst []byte) []byte {
 func (c *Cart) appendTestedMembers(dst []byte, metadata wire.Raw) []byte {
 	const member, end = 1, 0
 
-	c.eachTestedMember(metadata, &c.index.collections.fields, func(key, value []byte) {
+	eachTestedMember(metadata, &c.index.collections.fields, func(key, value []byte) {
 		dst = appendSized(appendSized(append(dst, member), key), value)
 	})
 

@@ -1,7 +1,6 @@
 package productindex
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"strconv"
@@ -134,38 +133,28 @@ func (l *Line) AppendMetadataKeys(dst []postings.Key, tested *postings.Table) []
 	add := func(key, value []byte) { dst = postings.AppendValueKeys(dst, MetadataField+string(key), value) }
 
 	for _, metadata := range l.ownMetadata() {
-		l.cart.eachTestedMember(metadata, tested, add)
+		eachTestedMember(metadata, tested, add)
 	}
 
 	for _, content := range [...]*Content{l.Content, l.SKU} {
 		if content != nil {
-			l.cart.eachTestedMember(content.Metadata, tested, add)
+			eachTestedMember(content.Metadata, tested, add)
 		}
 	}
 
 	return dst
 }
 
-func (c *Cart) eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(key, value []byte)) {
+func eachTestedMember(metadata wire.Raw, tested *postings.Table, visit func(key, value []byte)) {
 	if len(metadata) == 0 {
 		return
 	}
 
-	decoder := &c.decoder
-	decoder.ResetBytes(metadata)
-
-	members, err := decoder.ObjIter()
-	if err != nil {
-		return // only objects have members
-	}
-
 	prefix := append(make([]byte, 0, typicalFieldBytes), MetadataField...)
 
-	for members.Next() {
-		field := append(prefix, members.Key()...)
-
-		if value, err := decoder.Raw(); err == nil && tested.Has(postings.BytesKey(field)) {
-			visit(members.Key(), bytes.TrimSpace(value))
+	for key, value := range metadata.All() {
+		if tested.Has(postings.BytesKey(append(prefix, key...))) {
+			visit(key, value)
 		}
 	}
 }
