@@ -4,18 +4,19 @@ import "encoding/binary"
 
 // Reader decodes a byte slice. Returned slices alias it.
 type Reader struct {
-	left  []byte
+	data  []byte
+	next  int // index of the first unread byte; cheaper to advance than a slice
 	fault string
 }
 
 // New returns a Reader of b.
-func New(b []byte) Reader { return Reader{left: b} }
+func New(b []byte) Reader { return Reader{data: b} }
 
 // Len returns the number of unread bytes, or 0 after a failure.
-func (r *Reader) Len() int { return len(r.left) }
+func (r *Reader) Len() int { return len(r.data) - r.next }
 
 // Rest returns the unread bytes, or nil after a failure.
-func (r *Reader) Rest() []byte { return r.left }
+func (r *Reader) Rest() []byte { return r.data[r.next:] }
 
 // Ok reports that every read so far has succeeded.
 func (r *Reader) Ok() bool { return r.fault == "" }
@@ -28,12 +29,12 @@ func (r *Reader) Fail(fault string) {
 	if r.fault == "" {
 		r.fault = fault
 	}
-	r.left = nil
+	r.data, r.next = nil, 0
 }
 
 // End is like Fault, but also fails on trailing bytes.
 func (r *Reader) End() string {
-	if len(r.left) != 0 {
+	if r.Len() != 0 {
 		r.Fail("trailing bytes")
 	}
 	return r.fault
@@ -41,13 +42,13 @@ func (r *Reader) End() string {
 
 // Take reads n bytes.
 func (r *Reader) Take(n int) []byte {
-	if n < 0 || len(r.left) < n {
+	if n < 0 || r.Len() < n {
 		r.Fail("short")
 		return nil
 	}
-	v := r.left[:n:n]
-	r.left = r.left[n:]
-	return v
+	start := r.next
+	r.next += n
+	return r.data[start:r.next:r.next]
 }
 
 // U8 reads one byte.
@@ -84,24 +85,63 @@ func (r *Reader) U64() uint64 {
 
 // Uvarint reads an unsigned varint.
 func (r *Reader) Uvarint() uint64 {
-	if b := r.left; len(b) > 0 && b[0] < 0x80 {
-		r.left = b[1:]
-		return uint64(b[0])
+	const lastShift = 63 // of the tenth byte, which has room for one bit
+
+	var value uint64
+
+	data := r.data
+
+	for next, shift := uint(r.next), uint(0); next < uint(len(data)); next, shift = next+1, shift+7 {
+		b := data[next]
+		if shift == lastShift && b > 1 {
+			break
+		}
+
+		if b < 0x80 {
+			r.next = int(next + 1)
+			return value | uint64(b)<<(shift&lastShift)
+		}
+
+		value |= uint64(b&0x7f) << (shift & lastShift)
 	}
-	v, n := binary.Uvarint(r.left)
-	if n <= 0 {
-		r.Fail("varint")
-		return 0
+
+	r.Fail("varint")
+
+	return 0
+}
+
+// Uvarints fills dst with unsigned varints. It is faster than Uvarint if most have one or two bytes.
+func (r *Reader) Uvarints(dst []uint64) {
+	data, next := r.data, uint(r.next)
+
+	for i := range dst {
+		if next+1 < uint(len(data)) {
+			first, second := uint64(data[next]), uint64(data[next+1])
+
+			if first < 0x80 {
+				dst[i], next = first, next+1
+				continue
+			}
+
+			if second < 0x80 {
+				dst[i], next = first&0x7f|second<<7, next+2
+				continue
+			}
+		}
+
+		r.next = int(next)
+		dst[i] = r.Uvarint()
+		data, next = r.data, uint(r.next)
 	}
-	r.left = r.left[n:]
-	return v
+
+	r.next = int(next)
 }
 
 // Varint reads a signed varint.
-func (r *Reader) Varint() int64 {
-	zigzag := r.Uvarint()
-	return int64(zigzag>>1) ^ -int64(zigzag&1)
-}
+func (r *Reader) Varint() int64 { return Signed(r.Uvarint()) }
+
+// Signed converts a signed varint that was read as an unsigned one.
+func Signed(zigzag uint64) int64 { return int64(zigzag>>1) ^ -int64(zigzag&1) }
 
 // Bytes reads a length, which is at most limit, and that many bytes.
 func (r *Reader) Bytes(limit int) []byte {
@@ -116,7 +156,7 @@ func (r *Reader) Bytes(limit int) []byte {
 // Count reads a number of items, at most limit, of which each has at least one byte.
 func (r *Reader) Count(limit int) int {
 	n := r.Uvarint()
-	if n > uint64(limit) || n > uint64(len(r.left)) {
+	if n > uint64(limit) || n > uint64(r.Len()) {
 		r.Fail("count")
 		return 0
 	}

@@ -3,8 +3,10 @@ package record
 import (
 	"encoding/binary"
 	"fmt"
+	"math"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 )
 
@@ -129,15 +131,24 @@ func DecodeRecord(b []byte, r *Record) error {
 		Stamp: int64(le.Uint64(b[24:])), Key: codec.HashAt(b[32:]), FPVersion: b[48], Fingerprint: le.Uint64(b[49:]),
 	}
 	c := codec.NewCursor(b[HeaderBytes:])
-	r.CatalogIndex = c.Uvarint()
-	r.Project, r.Campaign, r.Ordinal = c.Uvarint32(), c.Uvarint32(), c.Uvarint32()
-	r.Customer = codec.UnpackID(c.Uvarint())
-	r.Actor = c.Uvarint32()
-	currency := c.Uvarint32()
-	r.Ref = codec.UnpackID(c.Uvarint())
-	for _, p := range [...]*int64{&r.Order, &r.Discount, &r.Applied, &r.Gift, &r.Uses, &r.Balance} {
-		*p = c.Varint()
+
+	var unsigned [8]uint64
+	c.Uvarints(unsigned[:])
+
+	project, campaign, ordinal, actor, currency := unsigned[1], unsigned[2], unsigned[3], unsigned[5], unsigned[6]
+	if project|campaign|ordinal|actor > math.MaxUint32 {
+		c.Fail("32-bit number")
 	}
+
+	r.CatalogIndex, r.Customer, r.Ref = unsigned[0], codec.UnpackID(unsigned[4]), codec.UnpackID(unsigned[7])
+	r.Project, r.Campaign, r.Ordinal, r.Actor = uint32(project), uint32(campaign), uint32(ordinal), uint32(actor)
+
+	var signed [6]uint64
+	c.Uvarints(signed[:])
+
+	r.Order, r.Discount, r.Applied = binread.Signed(signed[0]), binread.Signed(signed[1]), binread.Signed(signed[2])
+	r.Gift, r.Uses, r.Balance = binread.Signed(signed[3]), binread.Signed(signed[4]), binread.Signed(signed[5])
+
 	r.Lines = ReadLines(&c, lines, true)
 	r.Details = c.Bytes(BytesMax)
 	r.Currency = uint16(currency)
