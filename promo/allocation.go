@@ -1,7 +1,7 @@
 package promo
 
 import (
-	"slices"
+	"iter"
 	"sort"
 
 	"github.com/scrip-engine/scrip/internal/units"
@@ -23,7 +23,11 @@ type share struct {
 
 // sharesOf sorts runs by position, and returns their discounts.
 func sharesOf(runs units.Runs) (shares []share) {
-	shares = slices.Grow(shares, len(runs))
+	if len(runs) == 0 {
+		return nil
+	}
+
+	shares = make([]share, 0, len(runs))
 
 	for i := range runs.Sort(units.ByPosition) {
 		run := &runs[i]
@@ -84,6 +88,29 @@ func (s *Step) DiscountedUnits(line int) (count int64) {
 	}
 
 	return count
+}
+
+// DiscountedLines yields the lines that have a share of the step or a discounted unit, in ascending order
+// and with their DiscountedUnits.
+func (s *Step) DiscountedLines() iter.Seq2[int, int64] {
+	return func(yield func(line int, units int64) bool) {
+		shares := s.allocation.discounted
+
+		for line, amount := range s.Lines {
+			for len(shares) > 0 && shares[0].Line < line {
+				shares = shares[1:]
+			}
+
+			mayHaveUnits := len(s.Units) > 0 || len(shares) > 0 && shares[0].Line == line
+			if amount <= 0 && !mayHaveUnits {
+				continue
+			}
+
+			if count := s.DiscountedUnits(line); (count > 0 || amount > 0) && !yield(line, count) {
+				return
+			}
+		}
+	}
 }
 
 // PricedByUnit reports whether a recorded sale was priced by unit: it has a discount, and all of its

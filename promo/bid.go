@@ -30,7 +30,7 @@ type Bid struct {
 type lineMatch struct {
 	discountable bool
 	qualifies    bool  // counts toward Discount.Buy
-	hasSavings   bool  // see Use.WithSavings
+	isInvolved   bool  // either of those, or it has savings; see Use.WithSavings
 	fits         uint8 // one bit per bundle item
 }
 
@@ -146,9 +146,11 @@ func (b *Bid) matchLines(memory *Bids) {
 	}
 
 	for _, i := range candidates {
-		b.lines[i] = b.discount.match(s.result.item(s.order, i), gifts)
+		match := &b.lines[i]
+		b.discount.match(match, s.result.item(s.order, i), gifts)
 
-		if b.Involves(i) {
+		if match.discountable || match.qualifies {
+			match.isInvolved = true
 			b.involved = append(b.involved, i)
 		}
 	}
@@ -160,10 +162,11 @@ func (b *Bid) matchLines(memory *Bids) {
 	}
 }
 
-// match tests one line. gifts are the free units of a UNIT discount.
-func (d *Discount) match(item *Item, gifts []FreeUnits) (match lineMatch) {
+// match tests one line, and fills in a zero lineMatch. gifts are the free units of a UNIT discount.
+func (d *Discount) match(match *lineMatch, item *Item, gifts []FreeUnits) {
 	if !d.Same.admits(item) {
-		return lineMatch{discountable: !d.Effect.onItems() && d.inScope(item)}
+		match.discountable = !d.Effect.onItems() && d.inScope(item)
+		return
 	}
 
 	match.qualifies = d.countsTowardBuy(item)
@@ -177,8 +180,6 @@ func (d *Discount) match(item *Item, gifts []FreeUnits) (match lineMatch) {
 	default:
 		match.discountable = d.inScope(item)
 	}
-
-	return match
 }
 
 // checkLines declines an item discount that matches an unpriced line, or none at all.
@@ -265,9 +266,9 @@ func (b *Bid) available(pool units.Runs) units.Runs {
 		unavailable |= b.discount.claimedState()
 	}
 
-	for i := range pool {
+	for i := b.nextInvolved(pool, 0); i < len(pool); i = b.nextInvolved(pool, i+1) {
 		run := &pool[i]
-		if !b.Involves(run.Line) || run.Is(unavailable) {
+		if run.Is(unavailable) {
 			continue
 		}
 
@@ -279,6 +280,19 @@ func (b *Bid) available(pool units.Runs) units.Runs {
 	return found
 }
 
+// nextInvolved returns the index of the first involved run from start on, or len(pool).
+func (b *Bid) nextInvolved(pool units.Runs, start int) int {
+	lines := b.lines
+
+	for i := start; i < len(pool); i++ {
+		if lines[pool[i].Line].isInvolved {
+			return i
+		}
+	}
+
+	return len(pool)
+}
+
 // newRuns returns room for n runs and for those that rounding splits off. It is valid until the stack
 // evaluates another discount.
 func (b *Bid) newRuns(n int) units.Runs { return b.stack.runs.grants.Empty(2*n + 1) }
@@ -287,11 +301,7 @@ func (b *Bid) newRuns(n int) units.Runs { return b.stack.runs.grants.Empty(2*n +
 func (b *Bid) Lines() []int { return b.involved }
 
 // Involves reports whether the discount can discount or require the units of a line.
-func (b *Bid) Involves(line int) bool {
-	match := &b.lines[line]
-
-	return match.discountable || match.qualifies || match.hasSavings
-}
+func (b *Bid) Involves(line int) bool { return b.lines[line].isInvolved }
 
 // qualifying returns the units that count toward Discount.Buy.
 func (b *Bid) qualifying(pool units.Runs) units.Runs {

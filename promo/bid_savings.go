@@ -70,7 +70,7 @@ func (b *Bid) matchSavings() {
 			b.involved = append(b.involved, run.Line)
 		}
 
-		b.lines[run.Line].hasSavings = true
+		b.lines[run.Line].isInvolved = true
 	}
 
 	slices.Sort(b.involved)

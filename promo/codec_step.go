@@ -2,6 +2,7 @@ package promo
 
 import (
 	"fmt"
+	"slices"
 )
 
 // Step encoding, format 1. Numbers and strings are encoded as in discounts:
@@ -91,6 +92,17 @@ func decodeStep(src []byte, d *Discount) (s Step, rest []byte, err error) {
 		d.addsShipment = true
 	}
 	return s, r.Rest(), nil
+}
+
+// MayAddUnits reports false if the output of AppendStep is valid, and adds nothing to the order.
+func MayAddUnits(src []byte) bool {
+	if !IsGiftStep(src) {
+		return false
+	}
+
+	step, _, err := DecodeStep(src)
+
+	return err != nil || slices.ContainsFunc(step.Units, func(u StepUnits) bool { return u.Added != 0 })
 }
 
 // IsGiftStep reports whether the output of AppendStep has a UNIT discount.

@@ -38,8 +38,26 @@ func (s *Step) Coverage(ordered []Volume) (total Volume) {
 		return total
 	}
 
-	for line := range s.Lines {
-		s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))
+	if s.isOrderLevel() || len(s.Units) > 0 {
+		for line := range s.Lines {
+			s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))
+		}
+
+		return total
+	}
+
+	// Most item discounts concern few of the lines.
+	allocated := s.allocation.linesInto(make([]int, 0, typicalLinesMax))
+
+	for line, amount := range s.Lines {
+		isAllocated := len(allocated) > 0 && allocated[0] == line
+		if isAllocated {
+			allocated = allocated[1:]
+		}
+
+		if isAllocated || amount > 0 {
+			s.addVolume(&total, ordered, line, s.coverageOf(ordered, line))
+		}
 	}
 
 	return total

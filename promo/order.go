@@ -103,13 +103,17 @@ func (it *Item) amount() (amount int64, known, ok bool) {
 	if !it.HasPrice {
 		return 0, it.Quantity == 0, true // no units cost nothing
 	}
-	if amount, ok = coupon.MulAmount(it.Price, it.Quantity); !ok {
+
+	// This is coupon.MulAmount, short enough to be inlined.
+	high, low := bits.Mul64(uint64(it.Price), uint64(it.Quantity))
+	if high != 0 || low > coupon.AmountMax || it.Price|it.Quantity < 0 {
 		return 0, true, false
 	}
-	return amount, true, true
+
+	return int64(low), true, true
 }
 
-func amountInRange(n int64) bool { return coupon.CheckAmount(n) == nil }
+func amountInRange(n int64) bool { return uint64(n) <= coupon.AmountMax }
 
 // price writes the undiscounted order to an empty r. It returns the first of InvalidAmount
 // (negative numbers, numbers or sums above coupon.AmountMax, more than coupon.OrderItemsMax lines),
@@ -120,10 +124,11 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	}
 	var sum int64
 	allKnown := len(o.Items) > 0
-	r.Lines = slices.Grow(r.Lines, len(o.Items))[:len(o.Items)]
-	clear(r.Lines)
-	for i := range o.Items {
-		it := &o.Items[i]
+	items := o.Items
+	lines := slices.Grow(r.Lines, len(items))[:len(items)]
+	r.Lines = lines
+	for i := range items {
+		it := &items[i]
 		if !it.inRange() {
 			return coupon.InvalidAmount
 		}
@@ -132,9 +137,7 @@ func (o *Order) price(r *Result) coupon.Outcome {
 			return coupon.InvalidAmount
 		}
 		allKnown = allKnown && known
-		line := &r.Lines[i]
-		line.Quantity, line.InitialQuantity = it.Quantity, it.Quantity
-		line.Amount, line.InitialAmount = amount, amount
+		lines[i] = Line{Quantity: it.Quantity, InitialQuantity: it.Quantity, Amount: amount, InitialAmount: amount}
 	}
 	switch {
 	case o.HasAmount:

@@ -35,7 +35,8 @@ func (m *Matcher) Each(d *Discount, visit func(item int, as Participation)) {
 }
 
 func (d *Discount) participationOf(it *Item) Participation {
-	match := d.match(it, nil)
+	var match lineMatch
+	d.match(&match, it, nil)
 	isNamed := slices.ContainsFunc(d.Scopes, func(scope Scope) bool { return scope.names(it) })
 
 	switch {

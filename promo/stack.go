@@ -28,24 +28,43 @@ type Stack struct {
 	used    []Item           // see storable
 	names   lineNames
 
-	hasShipping Answer // Unknown until StageOf needs it
-	bids        Bids   // of the discount that is being applied
+	hasShipping  Answer // Unknown until StageOf needs it
+	hasOnlyGoods Answer // Unknown until goodsRuns needs it
+	bids         Bids   // of the discount that is being applied
 }
 
 // Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,
 // MissingAmount or CurrencyMismatch, so does every code.
 func (s *Stack) Start(o *Order) coupon.Outcome {
-	s.order, s.outcome, s.steps = o, coupon.OK, s.steps[:0]
-	s.result.reset()
-	if o != nil {
-		s.outcome = o.price(&s.result)
+	s.order, s.runs.isRanked, s.hasShipping, s.hasOnlyGoods = o, false, Unknown, Unknown
+	s.names.reset()
+
+	return s.priceOrder()
+}
+
+// Restart is Start for the same order. It keeps what the stack has derived from the lines, so only
+// their Given may have changed.
+func (s *Stack) Restart() coupon.Outcome {
+	if len(s.steps) == 0 {
+		return s.outcome
 	}
+
+	return s.priceOrder()
+}
+
+// priceOrder removes all steps.
+func (s *Stack) priceOrder() coupon.Outcome {
+	s.outcome, s.steps, s.runs.valid = coupon.OK, s.steps[:0], false
+	s.result.reset()
+
+	if s.order != nil {
+		s.outcome = s.order.price(&s.result)
+	}
+
 	if s.outcome != coupon.OK {
 		s.result.reset()
 	}
-	s.runs.valid, s.runs.isRanked = false, false
-	s.names.reset()
-	s.hasShipping = Unknown
+
 	return s.outcome
 }
 

@@ -120,6 +120,10 @@ func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 // goodsRuns returns the units that are neither shipping nor fees. The stack owns the result.
 func (s *Stack) goodsRuns() units.Runs {
 	runs := s.Runs()
+	if s.hasOnlyGoods == Yes {
+		return runs
+	}
+
 	isGoods := func(run *units.Run) bool { return s.order.Items[run.Line].IsGoods() }
 
 	leading := 0
@@ -127,7 +131,8 @@ func (s *Stack) goodsRuns() units.Runs {
 		leading++
 	}
 
-	if leading == len(runs) {
+	// Every line has a run.
+	if s.hasOnlyGoods = AnswerOf(leading == len(runs)); s.hasOnlyGoods == Yes {
 		return runs
 	}
 

@@ -105,14 +105,12 @@ func (s *Stack) rankLines() {
 	}
 
 	state.ranks = slices.Grow(state.ranks[:0], lines)[:lines]
-	state.ranked = slices.Grow(state.ranked[:0], lines)
+	state.ranked = appendRoughOrder(state.ranked[:0], s.order.Items)
 
-	for line := range lines {
-		state.ranked = append(state.ranked, line)
+	if !s.assignRanks() {
+		slices.SortFunc(state.ranked, s.compareArticles)
+		s.assignRanks()
 	}
-
-	slices.SortFunc(state.ranked, s.compareArticles)
-	s.assignRanks()
 }
 
 // assignRanks numbers the lines in the order of ranked. It returns false if that is not sorted.

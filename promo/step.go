@@ -52,18 +52,26 @@ func (s *Step) record(before, r *Result, lines []Line) {
 	amounts := slices.Grow(s.Lines[:0], len(current))[:len(current)]
 	s.Lines, s.Units = amounts, s.Units[:0]
 
-	var absent Line
+	existing, freed := min(len(lines), len(current)), int64(0)
 
-	for i := range current {
-		line, previous := &current[i], &absent
-		if i < len(lines) {
-			previous = &lines[i]
-		}
+	for i := range existing {
+		line, previous := &current[i], &lines[i]
 
 		amounts[i] = line.TotalDiscountAmount() - previous.TotalDiscountAmount()
+		freed |= line.DiscountQuantity - previous.DiscountQuantity
+	}
 
-		if line.DiscountQuantity != previous.DiscountQuantity {
-			s.recordUnits(r, i, previous, i >= len(lines))
+	for i := 0; freed != 0 && i < existing; i++ {
+		if current[i].DiscountQuantity != lines[i].DiscountQuantity {
+			s.recordUnits(r, i, &lines[i], false)
+		}
+	}
+
+	for i := existing; i < len(current); i++ {
+		amounts[i] = current[i].TotalDiscountAmount()
+
+		if current[i].DiscountQuantity != 0 {
+			s.recordUnits(r, i, new(Line), true)
 		}
 	}
 }

@@ -33,7 +33,8 @@ func TestTargetFilterKeepsEveryMatch(t *testing.T) {
 		if filter := d.lineFilter(); len(new(lineNames).appendCandidates(nil, []Item{item}, &filter)) == 0 {
 			excluded++
 
-			if d.match(&item, nil) != (lineMatch{}) {
+			var match lineMatch
+			if d.match(&match, &item, nil); match != (lineMatch{}) {
 				t.Fatalf("seed %d: the filter excludes a matching line", seed)
 			}
 		}

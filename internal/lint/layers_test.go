@@ -15,7 +15,7 @@ var layers = [][]string{
 	{"internal/importer/dialect", "internal/productkeys", "internal/arena", "internal/cpugate", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/blobstore", "internal/checkpoint"},
 	{"coupon"},
-	{"shard/internal/codec", "internal/retired", "internal/owed", "engine/internal/settlement", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
+	{"shard/internal/codec", "internal/metermap", "internal/retired", "internal/owed", "engine/internal/settlement", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
 	{"shard/internal/record", "wire", "internal/indexset", "internal/importer/spreadsheet"},
 	{"shard/internal/tables", "internal/importer/headers", "internal/importer/planfile", "internal/eventtypes"},
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders", "internal/importer/products"},

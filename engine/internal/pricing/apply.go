@@ -24,7 +24,7 @@ func (r *Result) apply() {
 
 func (r *Result) applyOnce(stopAtDecline bool) (done bool) {
 	r.Cart.restart(r.Sequence)
-	clear(r.limiter.pendingUsage)
+	r.limiter.pendingUsage.Reset()
 
 	ps := pass{in: &r.Input, cart: &r.Cart, limiter: &r.limiter, rules: r.Rules(), all: r.Verdicts, sequence: r.Sequence, applied: r.Applied[:0]}
 

@@ -40,6 +40,7 @@ type cartState struct {
 	change   *cartChange     // see Cart.cartChange
 	added    []int64         // see Cart.addedUnits
 
+	isStarted  bool // Cart.Stack has the current lines
 	hasCapture bool // Cart.purchased belongs to this order
 
 	priorSteps  []PriorStep // of earlier requests, on the current lines
@@ -80,7 +81,12 @@ func (c *Cart) prepare() {
 
 // Start computes the order's amounts before any code, and reports why it has none.
 func (c *Cart) Start() coupon.Outcome {
-	c.Outcome = c.Stack.Start(c.OrNil())
+	c.Outcome, c.isStarted = c.Stack.Start(c.OrNil()), true
+
+	if other := c.in.sameLines; other != nil {
+		c.Stack.RankLike(other)
+	}
+
 	return c.Outcome
 }
 
@@ -88,8 +94,23 @@ func (c *Cart) Start() coupon.Outcome {
 // sequence.
 func (c *Cart) restart(sequence []*Verdict) {
 	c.countFreeUnits(sequence, nil)
-	c.Start()
+
+	if c.isStarted {
+		c.Outcome = c.Stack.Restart()
+	} else {
+		c.Start()
+	}
+
 	c.replayPriorSteps(sequence)
+}
+
+// stageOf classifies a discount by the lines that it applies to.
+func (c *Cart) stageOf(d *promo.Discount) promo.Stage {
+	if c.isStarted && c.HasOrder {
+		return c.Stack.StageOf(d)
+	}
+
+	return d.StageIn(c.Order.Items)
 }
 
 func (c *Cart) LastStep() *promo.Step {

@@ -102,6 +102,8 @@ func (c *Cart) resolveLines(ws *Workspace) {
 // AttachProducts exposes the resolved products to rules and discounts. Gift cards do not count as
 // merchandise.
 func (c *Cart) AttachProducts() {
+	c.isStarted = false
+
 	for i := range c.lines {
 		it := &c.Order.Items[i]
 		it.Known, it.Role = &c.lines[i], orderlines.RoleOfProduct(c.in.Project, &c.lines[i].Item, it.Role)

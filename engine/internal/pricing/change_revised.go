@@ -48,7 +48,7 @@ func (s screener) screenCurrentTerms(p *Verdict) *promo.Discount {
 
 	current.copyFrom(s.cart.in.Offers[p.Index])
 	current.Held, current.Discount = nil, p.current
-	current.Selection, current.stageCache.cart = new(TierSelection), &s.cart.Order
+	current.Selection, current.stageCache.cart = new(TierSelection), s.cart
 
 	if current.IsAutomaticTier() {
 		s.screenCandidate(&current)

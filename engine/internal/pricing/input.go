@@ -45,7 +45,7 @@ type Input struct {
 	Interrupted func() error
 
 	UnavailableGifts unavailableGifts
-	StoredBytes      int // of the order and metadata, which limits the catalog data that lines can get
+	Record           Record // nil if the order is not stored
 
 	FixedCurrency  coupon.Currency // of an order with active redemptions
 	IsCancelled    bool
@@ -59,6 +59,15 @@ type Input struct {
 	AnyRedeemer  bool // the project lets any customer redeem an owned code
 
 	StoresEmptyReport bool // a report is a sale even if it redeems nothing
+
+	// sameLines, if set, is a stack that may have sorted the order's lines already.
+	sameLines *promo.Stack
+}
+
+// Record is the journal record of a request. Its size limits the catalog data that lines can get.
+type Record interface {
+	// HasRoomFor reports whether the record can hold the request and some more bytes.
+	HasRoomFor(bytes int) bool
 }
 
 // Purpose is what a price is for.

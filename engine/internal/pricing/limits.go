@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/metermap"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -13,30 +14,26 @@ import (
 // limiter applies the limits that the offers of a pass share.
 type limiter struct {
 	cart         *Cart
-	pendingUsage map[coupon.Hash]int64 // of each counter, by the offers so far
+	pendingUsage metermap.Map[int64] // of each counter, by the offers so far
 }
 
 // pending returns what the preceding offers have taken from one of p's limits.
 func (u *limiter) pending(p *Verdict, take *shard.Take) int64 {
-	if len(u.pendingUsage) == 0 {
+	if u.pendingUsage.IsEmpty() {
 		return 0
 	}
 
-	return u.pendingUsage[take.MeterKey(p.Look.View.Campaign, p.Facts.Customer)]
+	return u.pendingUsage.Get(take.MeterKey(p.Look.View.Campaign, p.Facts.Customer))
 }
 
 // count records an offer's usage for those that follow.
 func (u *limiter) count(p *Verdict, takes []shard.Take) {
-	if u.pendingUsage == nil {
-		u.pendingUsage = map[coupon.Hash]int64{}
-	}
-
 	for i := range takes {
 		if takes[i].PerOrder {
 			continue // the sale's other tiers share this use
 		}
 
-		u.pendingUsage[takes[i].MeterKey(p.Look.View.Campaign, p.Facts.Customer)] += takes[i].Cost(&p.Use)
+		*u.pendingUsage.Edit(takes[i].MeterKey(p.Look.View.Campaign, p.Facts.Customer)) += takes[i].Cost(&p.Use)
 	}
 }
 

@@ -54,7 +54,7 @@ func Unpriced(in *Input, ws *Workspace) *Result {
 	r.Verdicts = slices.Grow(r.Verdicts, len(in.Offers))[:len(in.Offers)]
 	for i, offer := range in.Offers {
 		r.Verdicts[i].copyFrom(offer)
-		r.Verdicts[i].stageCache.cart = &r.Cart.Order
+		r.Verdicts[i].stageCache.cart = &r.Cart
 	}
 
 	r.Cart.load(&r.Input, ws)
@@ -85,6 +85,7 @@ func (r *Result) Release() {
 func (r *Result) RemoveOffers() {
 	r.Input.Sales = nil
 	r.Cart.Fill(r.Input.Project, r.Cart.Completed)
+	r.Cart.isStarted = false
 	r.Cart.restart(nil)
 }
 

@@ -104,7 +104,7 @@ func newScreener(r *Result) screener {
 }
 
 func (s screener) screen(tiers []*Verdict) {
-	clear(s.limiter.pendingUsage)
+	s.limiter.pendingUsage.Reset()
 	interrupted := s.cart.in.Interrupted
 
 	for _, p := range tiers {

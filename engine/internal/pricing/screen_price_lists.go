@@ -14,7 +14,7 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 	}
 
 	s := newScreener(r)
-	clear(s.limiter.pendingUsage)
+	s.limiter.pendingUsage.Reset()
 
 	trial := new(Verdict)
 

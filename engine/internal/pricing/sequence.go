@@ -148,7 +148,7 @@ func (p *Verdict) stage() promo.Stage {
 
 	// A quote or an order change can replace the discount.
 	if cached := &p.stageCache; cached.discount != p.Discount {
-		cached.discount, cached.stage = p.Discount, p.Discount.StageIn(cached.cart.Items)
+		cached.discount, cached.stage = p.Discount, cached.cart.stageOf(p.Discount)
 	}
 
 	return p.stageCache.stage
@@ -156,7 +156,7 @@ func (p *Verdict) stage() promo.Stage {
 
 // stageCache holds the stage of a discount in a cart, which sorting reads many times.
 type stageCache struct {
-	cart     *promo.Order
+	cart     *Cart
 	discount *promo.Discount
 	stage    promo.Stage
 }

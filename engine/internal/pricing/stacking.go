@@ -141,6 +141,7 @@ func codeSets(r *Result, rules *selection.Rules, tiers []*Verdict, sales []Appli
 
 	codes := r.Input
 	codes.Offers, codes.Candidates, codes.Sales = named, 0, sales
+	codes.sameLines = &r.Cart.Stack
 
 	alone := priceCodes(&codes, r.ws)
 

@@ -147,7 +147,7 @@ func completeOrder(in *Input, order *wire.Order, cart *resolvedCart) *wire.Order
 	completed.Items = items
 
 	currency := cmp.Or(order.Currency, in.Project.Currency)
-	fitsRecord := added+in.StoredBytes <= coupon.KeptBytesMax
+	fitsRecord := added <= coupon.KeptBytesMax && (in.Record == nil || in.Record.HasRoomFor(added))
 
 	for i := range items {
 		cart.Lines[i].FillPrice(in.Project, &items[i], currency)

@@ -2,10 +2,8 @@ package redemption
 
 import (
 	"encoding/binary"
-	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -13,25 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// checkStoredSize rejects a request that is too large to store. Validations run it too, so that a valid
-// request can be redeemed. Records reserve extra space for per-line discounts.
-func (in *requestState) checkStoredSize() error {
-	n := len(in.req.TrackingID) + len(in.req.Metadata) + in.orderBytes
-	if n > coupon.KeptBytesMax {
-		return core.Field(in.Call, wire.KeyInvalidPayload, "order", fmt.Sprintf("The order, its items and all metadata take %d KiB; the limit is %d",
-			(n+1023)>>10, coupon.KeptBytesMax>>10))
-	}
-	return nil
-}
-
-// encodeOrder encodes the request's order for the fingerprint.
-func (ld *loader) encodeOrder() {
-	if ld.req.Order != nil {
-		ld.buf.order = ld.req.Order.AppendJSON(ld.buf.order[:0])
-		ld.orderBytes = len(ld.buf.order)
-	}
-}
 
 // encodeDetails encodes the details of an evaluated request in ascending tag order.
 func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
@@ -76,7 +55,7 @@ func (b *commandBuilder) shownOrderID(requested *wire.Order) string {
 // sendsLines reports whether the command carries the order's lines. A reservation stores none. That of
 // a large order has them anyway, so that it fails if the redemption would not fit in a log entry.
 func (b *commandBuilder) sendsLines() bool {
-	return !b.session.reserves() || b.orderBytes > render.BufferBytesMax
+	return !b.session.reserves() || b.orderExceeds(render.BufferBytesMax)
 }
 
 // withDiscount stores a single code's discount with its order, so that a return or a change can

@@ -193,7 +193,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 		// A v1.1.0 project may send part of the balance due.
 		ld.paid.IsLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Cart.Completed.Items) > 0 || ledger.OrderAmount(ev.Cart.Completed) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
 	}
-	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
+	if meant != nil && !ld.HasRoomFor(len(wire.AppendItems(nil, meant.Items))) {
 		meant.Items = cmp.Or(ld.paid.intended, ld.req.Order).Items // otherwise too large to store
 	}
 	ld.paid.intended = cmp.Or(meant, ld.paid.intended)

@@ -52,7 +52,7 @@ func (ld *loader) fillInput(in *pricing.Input) {
 	ld.fillCircumstances(&in.Circumstances)
 
 	in.Order = ld.effectiveOrder()
-	in.StoredBytes = ld.orderBytes + len(ld.req.Metadata) + len(ld.req.TrackingID)
+	in.Record = ld
 	in.FixedCurrency, in.HasStoredCards, in.IsCancelled = ld.priorOrder.fixedCurrency, ld.priorOrder.sellsCards, ld.isCancelled()
 
 	in.Offers, in.Candidates = ld.pricingOffers(), ld.automatic.candidates

@@ -46,7 +46,7 @@ type requestState struct {
 	openReservations int64          // the customer's other reservations
 	fixedPrice       *pricing.Quote // the quote of the session that a redemption consumes, or nil
 
-	orderBytes int              // size of the request's order as JSON
+	orderSize  orderSize
 	priorOrder storedOrderState // the stored order
 	paid       priorPayments    // earlier redemptions on the order
 	cancelled  bool             // the stored order is cancelled

@@ -163,7 +163,7 @@ func (val validation) begin(context.Context) error {
 	if err := val.resolveCustomer(); err != nil {
 		return err
 	}
-	val.encodeOrder()
+	val.boundOrderSize()
 	val.prepareQueries()
 	if !val.readOnly {
 		val.reserve()

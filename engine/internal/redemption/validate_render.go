@@ -46,8 +46,13 @@ func (val validation) render(b *render.Buffer, out *wire.ValidationResponse) err
 		return nil
 	}
 
-	if out.Order, err = steps.RenderFinal(); err != nil {
-		return core.AsWire(val.Call, err)
+	if steps.HasOrder {
+		result, outcome := ev.Cart.OwnResult()
+		if outcome != coupon.OK {
+			return core.AsWire(val.Call, render.ErrSteps)
+		}
+
+		out.Order = steps.RenderResult(result)
 	}
 
 	val.renderOrderCustomer(out.Order)

@@ -20,7 +20,12 @@ func (s *OrderSteps) RenderAmountsAfter(n int) (*wire.OrderCalculated, error) {
 		return nil, nil
 	}
 
-	totals := promo.Totals(&s.Order, s.Steps[:n])
+	if !s.withoutLines.HasAmount {
+		amount := promo.Totals(&s.Order, nil).InitialAmount
+		s.withoutLines = promo.Order{Amount: amount, HasAmount: true, AlreadyDiscounted: s.Order.AlreadyDiscounted}
+	}
+
+	totals := promo.Totals(&s.withoutLines, s.Steps[:n])
 
 	out := s.buffer.newOrder()
 	*out = s.Head
@@ -71,11 +76,9 @@ func (s *OrderSteps) RenderOffers(out *wire.OrderCalculated, offers []wire.Appli
 
 		offer.Level = wire.LevelItem
 
-		for line, amount := range step.Lines {
-			if quantity := step.DiscountedUnits(line); quantity > 0 || amount > 0 {
-				item := &out.Items[line]
-				item.Adjustments = append(item.Adjustments, wire.Adjustment{Offer: offer.ID, Quantity: quantity, Amount: amount})
-			}
+		for line, quantity := range step.DiscountedLines() {
+			item := &out.Items[line]
+			item.Adjustments = append(item.Adjustments, wire.Adjustment{Offer: offer.ID, Quantity: quantity, Amount: step.Lines[line]})
 		}
 	}
 }

@@ -21,6 +21,8 @@ type OrderSteps struct {
 	Pays     indexset.Set // the steps paid by gift card or points
 	buffer   *Buffer
 	Head     wire.OrderCalculated // fields that do not depend on the codes
+
+	withoutLines promo.Order // Order, once RenderAmountsAfter has summed it
 }
 
 func PaymentsOf(redemptions []shard.Record) (pays indexset.Set) {
@@ -102,13 +104,22 @@ func (s *OrderSteps) render(n int) (*wire.OrderCalculated, error) {
 	if decline := promo.Replay(&s.Order, s.Steps[:n], res); decline != coupon.OK {
 		return nil, ErrSteps
 	}
+	return s.renderResult(res, n), nil
+}
+
+// RenderResult is RenderFinal for a caller that has an order, and the result of all of its steps.
+func (s *OrderSteps) RenderResult(res *promo.Result) *wire.OrderCalculated {
+	return s.renderResult(res, len(s.Steps))
+}
+
+func (s *OrderSteps) renderResult(res *promo.Result, steps int) *wire.OrderCalculated {
 	out := s.buffer.newOrder()
 	*out = s.Head
 	fillOrder(out, res)
 	applyPriorDeduction(out, s.Before)
 	out.Items = s.buffer.renderLines(s.Items, res)
-	s.renderPayments(out, 0, n)
-	return out, nil
+	s.renderPayments(out, 0, steps)
+	return out
 }
 
 // RenderDiscounts sets the discounts and payments of an order that has the lines of res, the result
