@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/metermap"
 	"github.com/scrip-engine/scrip/shard/internal/record"
 	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
@@ -56,7 +57,7 @@ type redemption struct {
 	reconciled      bool                // reconciled after a restore, so expiration is ignored
 	needs           bool                // FlagNeeds
 	own             *tables.Reservation // the session's reservation, or nil
-	meters          map[coupon.Hash]limitUse
+	meters          metermap.Map[limitUse]
 	views           []MeterView
 	children        []coupon.ID
 	takes           []record.Usage

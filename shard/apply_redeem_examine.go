@@ -5,10 +5,6 @@ import (
 	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
-// limitUsesReuseMax is the largest meter map worth reusing; clearing a larger one costs more than
-// allocating.
-const limitUsesReuseMax = 64
-
 // limitUse is the current order's effect on one meter.
 type limitUse struct {
 	own       int64 // reserved by its own session
@@ -125,10 +121,7 @@ func (rd *redeemer) examinePart(o *redemption, i int) (Check, uint8) {
 			continue
 		}
 
-		name := t.meterOf(p.Campaign, o.customer)
-		m := o.meters[name]
-		m.requested += t.cost(p)
-		o.meters[name] = m
+		o.meters.Edit(t.meterOf(p.Campaign, o.customer)).requested += t.cost(p)
 	}
 
 	if p.Keeps {
@@ -140,11 +133,7 @@ func (rd *redeemer) examinePart(o *redemption, i int) (Check, uint8) {
 
 // loadOwnReservation resets o.meters and loads the session's own reservation.
 func (rd *redeemer) loadOwnReservation(o *redemption) {
-	if o.meters == nil || len(o.meters) > limitUsesReuseMax {
-		o.meters = map[coupon.Hash]limitUse{}
-	}
-
-	clear(o.meters)
+	o.meters.Reset()
 
 	o.own = nil
 	if !o.Session.IsZero() {
@@ -155,11 +144,7 @@ func (rd *redeemer) loadOwnReservation(o *redemption) {
 		return
 	}
 
-	o.own.EachMeter(func(name coupon.Hash, amount int64) {
-		m := o.meters[name]
-		m.own += amount
-		o.meters[name] = m
-	})
+	o.own.EachMeter(func(name coupon.Hash, amount int64) { o.meters.Edit(name).own += amount })
 }
 
 // missedQuote reports whether a redemption was evaluated without its session's current quote, as
@@ -184,7 +169,7 @@ func (rd *redeemer) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
 
 	for _, person := range rd.customers.IDs(o.customer) {
 		name := t.meterOf(p.Campaign, person)
-		m := o.meters[name]
+		m := o.meters.Get(name)
 		one := MeterView{rd.usage.usedOf(p.Campaign, t, name) + m.requested - m.freed, rd.reservations.Meter(name) - m.own}
 
 		if !t.ByCustomer {
@@ -209,7 +194,7 @@ func (rd *redeemer) roomOf(o *redemption, campaign uint32, t *Take) int64 {
 
 	for _, customer := range customers {
 		name := t.meterOf(campaign, customer)
-		own := o.meters[name]
+		own := o.meters.Get(name)
 
 		room = max(room-rd.usage.usedOf(campaign, t, name), 0)
 		room = max(room-own.requested-(rd.reservations.Meter(name)-own.own), 0)

@@ -13,11 +13,7 @@ import (
 
 // addRefundedUsage adds the refunded usage to o.meters.
 func (o *redemption) addRefundedUsage() {
-	free := func(name coupon.Hash, n int64) {
-		m := o.meters[name]
-		m.freed += n
-		o.meters[name] = m
-	}
+	free := func(name coupon.Hash, n int64) { o.meters.Edit(name).freed += n }
 
 	for i := range o.replaces.refunds {
 		b := &o.replaces.refunds[i]
