@@ -52,7 +52,7 @@ func (o *ShopOrder) Outline() (*ledger.Ledger, error) {
 	return ledger.Fold(records), nil
 }
 
-// totalsNeedLines reports false for an order of one checkout without gifts or over-limit amounts.
+// totalsNeedLines reports false for an order of one checkout without added gifts or over-limit amounts.
 func (o *ShopOrder) totalsNeedLines() (bool, error) {
 	if len(o.Redemptions) != 1 || o.draft != nil {
 		return true, nil
@@ -67,13 +67,13 @@ func (o *ShopOrder) totalsNeedLines() (bool, error) {
 
 	codes, err := on.codes()
 
-	return slices.ContainsFunc(codes, hasGiftStep), err
+	return slices.ContainsFunc(codes, mayAddUnits), err
 }
 
 func isOverLimit(rec *shard.Record) bool {
 	return rec != nil && shard.HasField(rec.Details, shard.TagOverLimit)
 }
 
-func hasGiftStep(redemption shard.Record) bool {
-	return promo.IsGiftStep(shard.DetailOf(redemption.Details, shard.TagStep))
+func mayAddUnits(redemption shard.Record) bool {
+	return promo.MayAddUnits(shard.DetailOf(redemption.Details, shard.TagStep))
 }

@@ -17,6 +17,7 @@ func TestOutlineHasTheTotalsOfTheLedger(t *testing.T) {
 		"item discount":           {percentOffItems(30, "shoe"), "", false},
 		"order discount":          {percentOffOrder(10), "", false},
 		"no offer":                {percentOffItems(30, "boot"), "", false},
+		"gift in the cart":        {`{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}`, "", false},
 		"gift":                    {gift, "", true},
 		"return":                  {percentOffItems(30, "shoe"), "KEEP shoe", true},
 		"return without an offer": {percentOffItems(30, "boot"), "KEEP cap", true},
