@@ -519,6 +519,9 @@ const TagCommand = record.TagCommand
 // order, single redemption or sale: metadata encrypted with the key of another customer
 const TagCopiedTexts = record.TagCopiedTexts
 
+// child redemption of a tier: see orderstate.AppendCoverage
+const TagCoverage = record.TagCoverage
+
 // sale: it creates the order as paid, and has an event for each
 const TagCreatedPaid = record.TagCreatedPaid
 

@@ -155,6 +155,7 @@ const (
 	ViewCopies
 	CompressedArchive
 	RemoteArchive
+	StoredCoverage
 
 	count
 )

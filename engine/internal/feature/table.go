@@ -641,4 +641,9 @@ var table = [count]Row{
 		Title:  "Remote archive segments: `--archive-to` and `--archive-cache`",
 		Before: "A node with these settings does not start, and a new node copies the whole archive first",
 	},
+	StoredCoverage: {
+		Format: 8,
+		Title:  "Storing the items that a promotion covers with its redemption",
+		Before: "The views derive them from the order's lines, which takes more CPU time",
+	},
 }

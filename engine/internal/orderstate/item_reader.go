@@ -33,6 +33,10 @@ func (svc *Service) NewItemReader(shard int) views.ItemReader {
 
 // Sold satisfies views.ItemReader.
 func (r *itemReader) Sold(red *shard.Record, parent []byte) promo.Volume {
+	if items, isStored := storedCoverage(red); isStored {
+		return items
+	}
+
 	items, err := r.readSold(red, parent)
 	if err != nil {
 		r.logUndecodable(red, err)

@@ -2,10 +2,13 @@ package redemption
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/slab"
 	"github.com/scrip-engine/scrip/promo"
@@ -168,7 +171,7 @@ func (b *commandBuilder) proposal() (*shard.Order, error) {
 }
 
 // typicalChildDetailsBytes fits the details of a stacked code, apart from its step.
-const typicalChildDetailsBytes = 96
+const typicalChildDetailsBytes = 128
 
 func (b *commandBuilder) recordSteps(q *shard.Order) error {
 	// Store the undiscounted lines; the steps hold the discounts.
@@ -179,7 +182,7 @@ func (b *commandBuilder) recordSteps(q *shard.Order) error {
 	}
 	q.Details = b.withChange(b.withResponseOrder(b.withPriorDeduction(b.appendOmitted(b.encodeDetails(&b.cart.Undiscounted)))))
 	q.Details = b.withTerms(b.withSelection(q.Details))
-	steps := b.cart.OwnSteps()
+	steps, ordered := b.cart.OwnSteps(), b.linesForCoverage()
 	sendsSteps := len(q.Quote) == 0 || b.sendsLines() // a reservation stores only the steps in its quote
 	for i, p := range b.result.Applied {
 		if p.IsUnreserved() {
@@ -196,8 +199,22 @@ func (b *commandBuilder) recordSteps(q *shard.Order) error {
 		}
 		p.Use.Details = withHeldImportMark(p, withReward(p, b.withTier(shard.AppendLong(p.Use.Details, shard.TagStep, b.scratch.step), p)))
 		p.Use.Details = b.withAllocation(p.Use.Details, &steps[i])
+
+		if ordered != nil && shard.HasField(p.Use.Details, shard.TagTier) {
+			p.Use.Details = orderstate.AppendCoverage(p.Use.Details, steps[i].Coverage(ordered))
+		}
 	}
 	return nil
+}
+
+// linesForCoverage returns the ordered lines, or nil unless the redemptions store what they cover of them.
+func (b *commandBuilder) linesForCoverage() []promo.Volume {
+	hasTier := slices.ContainsFunc(b.result.Applied, func(p *pricing.Verdict) bool { return p.Tier != nil })
+	if !hasTier || b.session.reserves() || !b.Service.core.ActiveFeatures().Has(feature.StoredCoverage) {
+		return nil
+	}
+
+	return b.cart.OrNil().Volumes()
 }
 
 // commandBuilder encodes a checkout's result. Instances are pooled apart from the checkout, so that the

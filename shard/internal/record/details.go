@@ -103,6 +103,8 @@ const (
 
 	TagRetired Tag = 121 // retirement: a retired.Batch
 	TagQuoted  Tag = 122 // reported order: the total, item offers and gifts of the quote that it was sent with
+
+	TagCoverage Tag = 123 // child redemption of a tier: see orderstate.AppendCoverage
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to
