@@ -1,8 +1,10 @@
 package arena
 
 import (
+	"context"
 	"fmt"
 	"math/bits"
+	"runtime/pprof"
 	"sync/atomic"
 	"time"
 )
@@ -102,6 +104,8 @@ func (a *Arena) prepare() {
 	ahead, last, stop := make(chan *[RegionBytes]byte, 1), a.regions[a.n-1], a.stop
 	a.ahead = ahead
 	go func() {
+		pprof.SetGoroutineLabels(context.Background()) // profiles must not count this as the caller's work
+
 		prefault(last) // the first region was not prefaulted
 		for {
 			if r := a.mapRegion(); r != nil {
