@@ -2,6 +2,7 @@ package views
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 )
@@ -17,7 +18,8 @@ type value interface {
 // shard's keys, so entries are never stale.
 //
 // Eviction uses the clock algorithm (Corbató 1968). Dirty entries are pinned, so pointers to them
-// are valid until the commit, and the cache may exceed max until then.
+// are valid until the commit, and the cache may exceed max until then. So are those that a commit is
+// still writing, since the store would return an older value.
 type cache[T any, P interface {
 	*T
 	value
@@ -28,12 +30,15 @@ type cache[T any, P interface {
 	hand  int
 	dirty []*cacheEntry[T]
 
+	writing []*cacheEntry[T] // by the commit in progress
+
 	discarded *T // receives all edits of a disabled cache
 }
 
 type cacheEntry[T any] struct {
 	key        cacheKey
 	dirty      bool // changed since the last commit
+	isWriting  bool // by the commit in progress
 	referenced bool // reused since the hand last passed
 	v          T
 }
@@ -96,12 +101,14 @@ func (c *cache[T, P]) changed() int { return len(c.dirty) }
 
 // allocEntry returns an empty entry, evicting one if needed.
 func (c *cache[T, P]) allocEntry() *cacheEntry[T] {
-	// After two passes, only dirty entries remain.
-	for looks := 0; len(c.ring) >= c.max && len(c.dirty) < len(c.ring) && looks < 2*len(c.ring); looks++ {
+	mayEvict := len(c.ring) >= c.max && len(c.dirty)+len(c.writing) < len(c.ring)
+
+	// After two passes, only pinned entries remain.
+	for looks := 0; mayEvict && looks < 2*len(c.ring); looks++ {
 		c.hand = (c.hand + 1) % len(c.ring)
 		row := c.ring[c.hand]
 		switch {
-		case row.dirty:
+		case row.dirty, row.isWriting:
 		case row.referenced:
 			row.referenced = false
 		default:
@@ -127,11 +134,11 @@ func zero[T any, P interface {
 	*v = *new(T)
 }
 
-// flush writes the dirty values and their full chunks, then trims the cache to max.
+// flush adds the dirty values and their full chunks to a commit, and pins them until committed.
 func (c *cache[T, P]) flush(d *writeBuffer) {
 	for i, row := range c.dirty {
 		yield(i)
-		row.dirty = false
+		row.dirty, row.isWriting = false, true
 		key := row.key.bytes()
 		if s, ok := any(&row.v).(interface {
 			spill(key []byte, d *writeBuffer)
@@ -140,14 +147,28 @@ func (c *cache[T, P]) flush(d *writeBuffer) {
 		}
 		d.add(key, P(&row.v))
 	}
-	c.dirty = c.dirty[:0]
-	if len(c.ring) > c.max {
-		for _, row := range c.ring[c.max:] {
+	c.dirty, c.writing = c.writing[:0], c.dirty
+}
+
+// committed records that the flushed values are in the store, and trims the cache toward max.
+func (c *cache[T, P]) committed() {
+	for _, row := range c.writing {
+		row.isWriting = false
+	}
+	c.writing = c.writing[:0]
+
+	if len(c.ring) <= c.max {
+		return
+	}
+
+	excess := slices.DeleteFunc(c.ring[c.max:], func(row *cacheEntry[T]) bool {
+		if !row.dirty {
 			delete(c.rows, row.key)
 		}
-		clear(c.ring[c.max:])
-		c.ring = c.ring[:c.max]
-	}
+
+		return !row.dirty
+	})
+	c.ring = c.ring[:c.max+len(excess)]
 }
 
 // get decodes a key's value into v, leaving v zero if the key is absent.

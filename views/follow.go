@@ -42,8 +42,8 @@ type follower struct {
 	src   Source
 	wake  chan struct{}
 
-	meters *serial.Meters // has only meter
-	meter  *serial.Meter
+	meters             [2]*serial.Meters // of the two below
+	meter, commitMeter *serial.Meter
 
 	waiting atomic.Int64  // callers of WaitFor
 	urgent  chan struct{} // interrupts a pause; capacity 1
@@ -79,10 +79,11 @@ type follower struct {
 }
 
 func newFollower(v *Views, shard int, src Source) *follower {
-	meters := serial.NewMeters(serial.Views)
+	meters := [...]*serial.Meters{serial.NewMeters(serial.Views), serial.NewMeters(serial.ViewsCommit)}
+	group := "shard-" + strconv.Itoa(shard)
 
 	return &follower{v: v, shard: shard, src: src, wake: make(chan struct{}, 1), generation: -1, wanted: endOfJournal,
-		meters: meters, meter: meters.For("shard-" + strconv.Itoa(shard)),
+		meters: meters, meter: meters[0].For(group), commitMeter: meters[1].For(group),
 		urgent: make(chan struct{}, 1), changed: make(chan struct{}), throttle: throttle{followers: len(v.cfg.Sources)}}
 }
 
@@ -203,6 +204,10 @@ func (f *follower) step() (more bool) {
 	if err == nil {
 		err = f.p.exists.scan(f.v.db)
 	}
+	if f.p != nil {
+		f.meter.Exclude(f.p.background.waited)
+		f.p.background.waited = 0
+	}
 	if err != nil {
 		return f.fail(err)
 	}
@@ -224,8 +229,7 @@ func (f *follower) ready() (last uint64, err error) {
 	}
 	last = f.src.LastSeq()
 	if last < f.p.mark.seq && !f.v.cfg.Replayed {
-		f.publish(false)
-		return last, nil
+		return last, f.republish(false)
 	}
 	return last, f.verify()
 }
@@ -239,6 +243,11 @@ func (f *follower) isReady() bool {
 
 // restart continues with the projector of a replacement, or resumes from the stored watermark.
 func (f *follower) restart() (err error) {
+	// The stored watermark must not move after it was read. A commit that fails reports that itself.
+	if f.p != nil && f.p.isCommitting() {
+		<-f.p.background.done
+	}
+
 	p := f.successor
 	if p == nil {
 		if p, err = f.v.resumeProjector(f.v.db, f.v.storeDir(), f.shard); err != nil {
@@ -277,8 +286,7 @@ func (f *follower) verify() error {
 	if err := f.p.mark.verify(f.src, &f.rec); err != nil {
 		return err
 	}
-	f.publish(true)
-	return nil
+	return f.republish(true)
 }
 
 // verify returns errDiverged if the watermark belongs to another journal. It overwrites rec.
@@ -344,19 +352,27 @@ func (f *follower) project(last uint64) (more bool, err error) {
 	}
 	f.publishProjection()
 	if !whole || alone || f.due(last) {
-		f.committing.Store(f.p.mark.seq)
-		if err := f.p.commit(); err != nil {
+		expectsMore := whole && !alone && (f.p.mark.seq < last || f.throttle.busy())
+		if err := f.commit(expectsMore); err != nil {
 			return false, err
 		}
-		f.publish(true)
 	}
 	return !whole || f.p.records > 0 || f.p.mark.seq < last, nil
 }
 
 // due reports whether the projected records should be committed now.
 func (f *follower) due(last uint64) bool {
+	if f.p.full() {
+		return true
+	}
+
+	if hasOtherWork := f.p.mark.seq < last; hasOtherWork && f.p.isCommitting() {
+		return false
+	}
+
 	idle := f.p.mark.seq == last && !f.throttle.busy()
-	return idle || f.releasesWaiter(last) || f.p.full() || time.Since(f.bufferedSince) >= bufferedMax
+
+	return idle || f.releasesWaiter(last) || time.Since(f.bufferedSince) >= bufferedMax
 }
 
 // releasesWaiter reports whether the projection has reached an awaited record. Committing any
@@ -367,11 +383,22 @@ func (f *follower) releasesWaiter(last uint64) bool {
 	return f.waiting.Load() > 0 && f.p.mark.seq >= min(f.wanted, last)
 }
 
-// publish exposes the committed watermark to waiters.
-func (f *follower) publish(verified bool) {
+// republish is publish for the projector's last commit, for which it waits.
+func (f *follower) republish(verified bool) error {
+	if err := f.p.awaitCommit(); err != nil {
+		return err
+	}
+
+	f.publish(f.p.written, verified)
+
+	return nil
+}
+
+// publish exposes a committed watermark to waiters.
+func (f *follower) publish(mark watermark, verified bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.published, f.verified = f.p.written, verified
+	f.published, f.verified = mark, verified
 	f.caughtUp = f.caughtUp || verified && f.published.seq >= f.startSeq
 	f.announceLocked()
 }

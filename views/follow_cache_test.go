@@ -48,6 +48,11 @@ func TestUncachedFollowerWritesTheSameBytes(t *testing.T) {
 
 // projectSome writes a batch of at most n records.
 func projectSome(t testing.TB, p *projector, n int) {
+	projectUncommitted(t, p, n)
+	must(t, p.commit())
+}
+
+func projectUncommitted(t testing.TB, p *projector, n int) {
 	var rec shard.Record
 	for i := 0; i < n && p.src.Record(p.mark.seq+1, &rec); i++ {
 		if i > 0 && startsBatch(&rec) {
@@ -60,7 +65,6 @@ func projectSome(t testing.TB, p *projector, n int) {
 		}
 		p.mark.seq, p.mark.stamp, p.mark.check = rec.Seq, rec.Stamp, recordChecksum(&rec)
 	}
-	must(t, p.commit())
 }
 
 func must(t testing.TB, err error) {
@@ -86,6 +90,7 @@ func TestCacheKeepsHotEntries(t *testing.T) {
 		var d writeBuffer
 		c.flush(&d)
 		must(t, d.commit(db))
+		c.committed()
 	}
 	for once := 1000; once < 3000; once += 30 {
 		for often := range 50 {

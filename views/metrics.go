@@ -37,7 +37,9 @@ func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 		ch <- d
 	}
 	for _, f := range c.v.followers {
-		f.meters.Describe(ch)
+		for _, meters := range f.meters {
+			meters.Describe(ch)
+		}
 	}
 }
 
@@ -59,7 +61,9 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 		gauge(c.lagSeconds, float64(millis)/1000, label)
 		gauge(c.seq, float64(seq), label)
 		ch <- prometheus.MustNewConstMetric(c.readErrors, prometheus.CounterValue, float64(f.stall.failures.Load()), label)
-		f.meters.Collect(ch)
+		for _, meters := range f.meters {
+			meters.Collect(ch)
+		}
 	}
 	gauge(c.upgrade, float64(c.v.recordsToUpgrade()))
 	gauge(c.bytes, float64(c.v.db.Metrics().DiskSpaceUsage()))

@@ -15,6 +15,7 @@ type nursery struct {
 	young, old nurseryGeneration
 	size       int  // values per generation
 	oldPending bool // old has uncommitted values
+	oldWriting bool // the commit in progress has all of those
 }
 
 // nurseryGeneration is an append-only hash table without pointers.
@@ -41,8 +42,15 @@ func (n *nursery) add(h keyHash, p pair) {
 	n.young.add(h, p)
 }
 
-// committed records that every value added so far is in the store.
-func (n *nursery) committed() { n.oldPending = false }
+// flush records that a commit has begun to write every value added so far.
+func (n *nursery) flush() { n.oldWriting = n.oldPending }
+
+// committed records that the flushed values are in the store.
+func (n *nursery) committed() {
+	if n.oldWriting {
+		n.oldPending, n.oldWriting = false, false
+	}
+}
 
 // take removes and returns a key's value, which is valid until the next add.
 func (n *nursery) take(key []byte) (value []byte, ok bool) {

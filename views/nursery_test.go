@@ -28,6 +28,7 @@ func TestNurseryKeepsValuesUntilCommitted(t *testing.T) {
 		}
 	}
 	for i := range int64(100) {
+		n.flush()
 		n.committed()
 		add(500 + i)
 	}

@@ -48,7 +48,7 @@ func startsBatch(rec *shard.Record) bool {
 func (p *projector) clearCodeStates(rec *shard.Record) (whole bool, err error) {
 	prefix := appendCampaignCodes(nil, p.shard, rec.Campaign)
 	var locations []Place
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
+	it, err := committedStore{p.db, p}.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return false, err
 	}

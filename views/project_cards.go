@@ -159,7 +159,7 @@ func (p *projector) cardDeleted(rec *shard.Record) error {
 // writeOffCampaign writes off a deleted campaign's balances. All funds are in the store; see startsBatch.
 func (p *projector) writeOffCampaign(rec *shard.Record) error {
 	own := campaignScope(rec.Project, rec.Campaign)
-	list, err := funds(p.db, p.shard, own)
+	list, err := funds(committedStore{p.db, p}, p.shard, own)
 	if err != nil {
 		return err
 	}

@@ -35,6 +35,7 @@ type anyCache interface {
 	changed() int
 	nearlyFull() bool
 	flush(d *writeBuffer)
+	committed()
 }
 
 // projector turns journal records into lists and counts. One follower owns it, and each commit is
@@ -53,6 +54,8 @@ type projector struct {
 	records  int       // projected since the last commit
 	written  watermark // of that commit
 	keysMax  int       // of one commit
+
+	background backgroundCommit
 
 	heads, shortLivedHeads scopeCache[head, *head]
 	counts                 scopeCache[Counts, *Counts]
@@ -145,24 +148,6 @@ func (p *projector) full() bool {
 	return keys >= p.keysMax
 }
 
-// commit atomically writes all changes and the watermark. A crash may lose the newest commits,
-// whose records are then projected again.
-func (p *projector) commit() error {
-	for _, c := range p.all {
-		c.flush(&p.buffer)
-	}
-	if p.mark.seq > 0 {
-		p.buffer.add(watermarkKey(p.shard), &p.mark)
-		eachIndexStamp(p.shard, indexStamp{version: p.indexVersion, seq: p.mark.seq}, func(key []byte, stamp value) { p.buffer.add(key, stamp) })
-	}
-	p.records, p.written = 0, p.mark
-	p.nursery.committed()
-	if p.ingester != nil {
-		return p.ingester.commit(p.db, &p.buffer)
-	}
-	return p.buffer.commit(p.db)
-}
-
 // locateHead returns the cache and the key of a list's head. The key aliases p.key.
 func (p *projector) locateHead(s scope, c class) (*scopeCache[head, *head], []byte) {
 	p.key = append(appendList(p.key[:0], p.shard, s, c), partHead)
@@ -243,7 +228,7 @@ func (p *projector) open(s scope, c class) (*list, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &list{r: p.db, prefix: appendList(nil, p.shard, s, c), head: *h}, nil
+	return &list{r: committedStore{p.db, p}, prefix: appendList(nil, p.shard, s, c), head: *h}, nil
 }
 
 // markRange idempotently marks positions [from, until) of a list (V3).

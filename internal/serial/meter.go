@@ -17,6 +17,9 @@ const (
 	Log   Goroutine = "log"
 	Apply Goroutine = "apply"
 	Views Goroutine = "views"
+
+	// ViewsCommit writes what Views has projected, when there is enough load to do both at once.
+	ViewsCommit Goroutine = "views_commit"
 )
 
 // Meters collects the meters of one kind of goroutine. Different kinds can share a registry.
