@@ -123,7 +123,7 @@ func (r *Repairer) write(staged *staging, missing gap) error {
 	for end < missing.last {
 		upTo := min(missing.last, end+SegmentRecordsMax)
 		head := header{format: missing.format, first: end + 1, chainBefore: chain}
-		last, err := writeSegment(staged.fs, staged.path(len(staged.names)), head, upTo, groups, next)
+		last, err := writeSegment(staged.fs, staged.path(len(staged.names)), head, upTo, groups, next, func() {})
 		if err != nil {
 			return err
 		}

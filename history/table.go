@@ -1,7 +1,6 @@
 package history
 
 import (
-	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -21,12 +20,8 @@ type table struct {
 	firstKeys []uint64
 }
 
-// appendTable sorts the entries and appends pages and first keys. It returns the number of pages.
+// appendTable appends the pages and first keys of sorted entries. It returns the number of pages.
 func appendTable(dst []byte, f format, entries []entry) (_ []byte, pages uint64) {
-	slices.SortFunc(entries, func(a, b entry) int {
-		return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.value, b.value))
-	})
-
 	var firstKeys []byte
 	for count := 0; len(entries) > 0; entries = entries[count:] {
 		firstKeys = binary.LittleEndian.AppendUint64(firstKeys, entries[0].key)

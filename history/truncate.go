@@ -83,7 +83,7 @@ func (s *Store) writePrefix(g *segment, last uint64, groups []uint32, index Inde
 	fsys, dir := s.cfg.FS, s.cfg.Dir
 	unfinished, name := fsys.PathJoin(dir, unfinishedName), segmentName(g.first, last)
 	head := header{format: g.format, first: g.first, chainBefore: g.chainBefore}
-	if _, err := writeSegment(fsys, unfinished, head, last, groups, next); err != nil {
+	if _, err := writeSegment(fsys, unfinished, head, last, groups, next, func() {}); err != nil {
 		return nil, err
 	}
 

@@ -1,10 +1,12 @@
 package history
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"github.com/bits-and-blooms/bloom/v3"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -40,6 +42,12 @@ type Entry struct {
 // supplies each record. On success they are durable (H1). On error the store is unchanged and the
 // caller may retry. Writes must not run concurrently.
 func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error {
+	return s.WritePaced(upTo, next, func() {})
+}
+
+// WritePaced is Write for a caller that limits its use of the CPU. It calls rest after each fraction of a
+// millisecond of work, also while it builds the indexes.
+func (s *Store) WritePaced(upTo uint64, next func(seq uint64, e *Entry) error, rest func()) error {
 	first, chain := s.end()
 	if upTo < first+1 {
 		return fmt.Errorf("history: a segment from %d to %d", first+1, upTo)
@@ -49,7 +57,7 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 		return fmt.Errorf("history: %w", err)
 	}
 	head := header{format: s.nextFormat(), first: first + 1, chainBefore: chain}
-	last, err := writeSegment(fsys, unfinished, head, min(upTo, first+SegmentRecordsMax), groupsAfter(*s.segments.Load()), next)
+	last, err := writeSegment(fsys, unfinished, head, min(upTo, first+SegmentRecordsMax), groupsAfter(*s.segments.Load()), next, rest)
 	if err != nil {
 		// Free the space, in case the disk is full.
 		if gone := fsys.Remove(unfinished); !errors.Is(gone, fs.ErrNotExist) {
@@ -113,11 +121,28 @@ type writer struct {
 	foot    footer
 	entries [3][]entry
 	groups  []uint32
+
+	rest func() // see Store.WritePaced
+	work int    // since the last rest
+}
+
+// Work is counted in comparisons of index entries, of which about 10,000 take 100 µs.
+const (
+	workPerRest   = 10_000
+	workPerRecord = 400
+	workPerEntry  = 10
+)
+
+func (w *writer) spend(work int) {
+	if w.work += work; w.work >= workPerRest {
+		w.work = 0
+		w.rest()
+	}
 }
 
 // writeSegment writes the records from head.first up to last, or until the segment is full. Both
 // formats are full at the same record, so a repair or a peer can rewrite a segment in either.
-func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []uint32, next func(uint64, *Entry) error) (end uint64, err error) {
+func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []uint32, next func(uint64, *Entry) error, rest func()) (end uint64, err error) {
 	f, err := fsys.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return 0, err
@@ -130,6 +155,7 @@ func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []u
 		records: newRecordEncoder(head.format, head.first),
 		foot:    footer{format: head.format, first: head.first, plainEnd: headerBytes, filterHashes: filterHashes},
 		groups:  groups,
+		rest:    rest,
 	}
 
 	for seq := head.first; seq <= last && w.foot.plainEnd <= SegmentBytesMax; seq++ {
@@ -140,6 +166,7 @@ func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []u
 		if err := w.record(seq, &e); err != nil {
 			return 0, err
 		}
+		w.spend(workPerRecord)
 	}
 
 	if err := w.finish(); err != nil {
@@ -220,6 +247,16 @@ func (w *writer) writeTable(i int) error {
 	at, entries := w.out.offset(), w.entries[i]
 	w.entries[i] = nil
 
+	slices.SortFunc(entries, func(a, b entry) int {
+		w.spend(1)
+
+		if a.key != b.key {
+			return cmp.Compare(a.key, b.key)
+		}
+
+		return cmp.Compare(a.value, b.value)
+	})
+
 	var pages uint64
 	w.out.buf, pages = appendTable(w.out.buf, w.foot.format, entries)
 	w.foot.tables[i] = tableExtent{at: at, entries: uint64(len(entries)), firstKeys: at + pages*pageBytes}
@@ -247,6 +284,7 @@ func (w *writer) makeFilter() []uint64 {
 	for _, e := range traces {
 		binary.LittleEndian.PutUint64(b[:], e.key)
 		filter.Add(b[:])
+		w.spend(workPerEntry)
 	}
 	return words
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/guardfs"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // Host owns the resources shared by a process's groups: the locked directory, the Pebble database,
@@ -190,7 +191,7 @@ func damagedSettings(fs vfs.FS, dir string) string {
 func (h *Host) pebbleOptions() *pebble.Options {
 	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), sleep: time.Sleep}
 	o := &pebble.Options{
-		FS:     h.logFiles,
+		FS:     pace.Compactions(h.logFiles, h.newCompactionPacer),
 		Logger: pebbleLog{h.failStop},
 		// distinguishes a torn WAL tail from corruption
 		FormatMajorVersion:          pebble.FormatNewest,

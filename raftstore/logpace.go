@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // Pebble writes a table without blocking, and Go preempts only after 10 ms. With GOMAXPROCS=1 that
@@ -47,3 +49,12 @@ func (t *pacedTable) Write(p []byte) (int, error) {
 	}
 	return t.File.Write(p)
 }
+
+// newCompactionPacer paces the compactions that follow a snapshot, which are never urgent: writes stall only
+// at logL0StopWrites tables, and the next snapshot drops most of those.
+func (h *Host) newCompactionPacer() *pace.Pacer {
+	return pace.New(func() bool { return runtime.GOMAXPROCS(0) <= pacedThreadsMax })
+}
+
+// pacedThreadsMax is the most threads with which a compaction delays requests.
+const pacedThreadsMax = 6

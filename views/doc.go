@@ -28,7 +28,7 @@
 // # Throttling
 //
 // While a journal grows quickly, its follower works in slices of half a millisecond. It uses a
-// quarter of a core, rising to a full core at a lag of a million records or thirty seconds.
+// quarter of a core, rising to a full core at a lag of 100,000 records or three seconds.
 // Projected records are buffered for up to a second, since large writes are cheaper per key. A
 // waiting caller suspends throttling and forces a commit. Metrics and AsOf expose the lag.
 // Order writes force none; see RecentOrder and Expose.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // Pebble tuning. Keys are scattered, so every flush overlaps all data on disk and write
@@ -112,8 +113,9 @@ func (v *Views) newGeneration() int {
 
 func (v *Views) pebbleOptions(generation int) *pebble.Options {
 	background := &backgroundErrors{v: v, generation: generation}
+	compactions := &compactionPace{sources: v.cfg.Sources}
 	o := &pebble.Options{
-		FS:                          durable.WriteBackFS(v.cfg.FS),
+		FS:                          pace.Compactions(durable.WriteBackFS(v.cfg.FS), compactions.newPacer),
 		Logger:                      pebbleLog{v},
 		FormatMajorVersion:          pebble.FormatNewest,
 		BlockPropertyCollectors:     []func() pebble.BlockPropertyCollector{newMinuteCollector},
@@ -136,6 +138,7 @@ func (v *Views) pebbleOptions(generation int) *pebble.Options {
 			},
 		},
 	}
+	o.AddEventListener(compactions.listener())
 	// An ingestion that is queued behind a memtable is recorded in the WAL, which is disabled.
 	o.Experimental.DisableIngestAsFlushable = func() bool { return true }
 	// Row blocks are cheaper to write, and most keys are never read.

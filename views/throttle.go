@@ -1,19 +1,24 @@
 package views
 
-import "time"
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/pace"
+)
 
 // Followers are throttled to protect redemption latency on small machines.
 //
 // While a journal grows faster than busyRate, its follower pauses after each time slice, so that
 // all followers together use a share of one core. The share rises from shareMin to a full core at a
 // lag of behindMax records or behindTime. Lag is unbounded only if a full core cannot keep up.
+// A larger lag would delay the checkouts that must read an order or a customer's history.
 // There are no pauses while a caller is in WaitFor or the existence filter is loading.
 const (
-	busyRate   = 2000 // records a second
+	busyRate   = pace.BusyRate
 	slice      = 500 * time.Microsecond
 	shareMin   = 0.25 // of one core
-	behindMax  = 1_000_000
-	behindTime = 30 * time.Second
+	behindMax  = 100_000
+	behindTime = 3 * time.Second
 	// restMin is the minimum pause once caught up, which amortizes cold CPU caches over more
 	// records.
 	restMin = 20 * time.Millisecond

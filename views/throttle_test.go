@@ -23,9 +23,9 @@ func TestPaceLeavesTheCoresToRedemptions(t *testing.T) {
 	f("caught up", 20_000, ms/10, 0, 1, restMin)
 	f("interrupted", 20_000, time.Second, 1, 1, restMax)
 	f("half of the records behind", 1_000_000, ms, behindMax/2, 1, 600*time.Microsecond)
-	f("half of the time behind", 10_000, ms, 150_000, 1, 600*time.Microsecond)
+	f("half of the time behind", 10_000, ms, 15_000, 1, 600*time.Microsecond)
 	f("all of the records behind", 1_000_000, ms, behindMax, 1, 0)
-	f("all of the time behind, two shards", 10_000, ms, 300_000, 2, 0)
+	f("all of the time behind, two shards", 10_000, ms, 30_000, 2, 0)
 }
 
 func TestPaceMeasuresGrowth(t *testing.T) {

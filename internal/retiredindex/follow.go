@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/loglimit"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/internal/retired"
 )
 
@@ -64,7 +65,7 @@ func (x *Index) Run(ctx context.Context) {
 // CatchUpAll is CatchUp for every chain. It continues after an error, and returns the first. It paces itself
 // until a reader needs a chain that is behind.
 func (x *Index) CatchUpAll(ctx context.Context) (first error) {
-	pace := newPacer()
+	pacer := pace.New(pace.Always) // meanwhile, readers find new batches in memory
 	x.isAwaited.Store(false)
 
 	for chain := range uint16(retired.Chains) {
@@ -81,7 +82,7 @@ func (x *Index) CatchUpAll(ctx context.Context) (first error) {
 		release()
 
 		if !x.isAwaited.Load() {
-			pace.restIfDue()
+			pacer.RestIfDue()
 		}
 	}
 

@@ -14,6 +14,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/sstable"
 
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/internal/retired"
 )
 
@@ -181,7 +182,7 @@ func (x *Index) openStore() (err error) {
 	}
 
 	options := &pebble.Options{
-		FS:                         pacedFS{durable.WriteBackFS(x.cfg.FS), &x.isClosing},
+		FS:                         pace.Compactions(durable.WriteBackFS(x.cfg.FS), x.newCompactionPacer),
 		Logger:                     pebbleLog{&x.cfg},
 		FormatMajorVersion:         pebble.FormatNewest,
 		MemTableSize:               memTableBytes,
@@ -266,4 +267,8 @@ func (p pebbleLog) Errorf(format string, args ...any) {
 
 func (p pebbleLog) Fatalf(format string, args ...any) {
 	p.cfg.Exit("index of retired codes: pebble: " + fmt.Sprintf(format, args...))
+}
+
+func (x *Index) newCompactionPacer() *pace.Pacer {
+	return pace.New(func() bool { return !x.isClosing.Load() })
 }

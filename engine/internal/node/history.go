@@ -38,14 +38,15 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 		return err // the extra quarter is for indexes, and records may not compress
 	}
 	var b []byte
-	indexer := HistoryIndexer(n.Core, g.History)
-	return g.History.Write(upTo, func(seq uint64, out *history.Entry) error {
+	indexer, schedule := HistoryIndexer(n.Core, g.History), newSegmentSchedule(g, upTo)
+	next := func(seq uint64, out *history.Entry) error {
 		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
 			return fmt.Errorf("record %d is not in memory", seq)
 		}
-		out.Record = b
+		out.Record, schedule.current = b, seq
 		return errors.Join(indexer(b, out), ctx.Err())
-	})
+	}
+	return g.History.WritePaced(upTo, next, newSegmentPacer(g, schedule).RestIfDue)
 }
 
 // HistoryIndexer returns a function that computes index entries for records appended to h. It uses only the
