@@ -227,9 +227,14 @@ func (rd *redeemer) receiptOf(h *Header, o *redemption, anchor tables.Code) reco
 func (rd *redeemer) readCodes(o *redemption) {
 	o.codes = slices.Grow(o.codes[:0], len(o.Parts))[:len(o.Parts)]
 
+	// The cache misses of the codes overlap if all are located first.
 	for i := range o.Parts {
+		o.codes[i].code = rd.codes.At(o.Parts[i].Slot, o.Parts[i].Ordinal)
+		o.codes[i].code.Prefetch()
+	}
+
+	for i := range o.codes {
 		c := &o.codes[i]
-		c.code = rd.codes.At(o.Parts[i].Slot, o.Parts[i].Ordinal)
 
 		if c.code.Exists() {
 			c.code.Read(&c.view)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/shard/internal/record"
 	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
@@ -27,13 +28,18 @@ func (rd *redeemer) reserve(h *Header, o *redemption, r *Reply) {
 	}
 
 	parts := make([]tables.ReservedPart, len(o.Parts))
+	usage := make([]record.Usage, 0, o.estimateUsage())
+
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
+
+		first := len(usage)
+		usage = rd.appendUsage(usage, o, i)
 
 		parts[i] = tables.ReservedPart{
 			Code: p.place(), Campaign: v.Campaign, ByCustomer: v.PerCustomer > 0 && o.customer != coupon.ID{},
 			Applied: p.counted(), Gift: p.Gift, Order: p.countedOrder(), Units: p.Units,
-			Takes: rd.appendUsage(nil, o, i),
+			Takes: slices.Clip(usage[first:]),
 		}
 	}
 
@@ -44,6 +50,19 @@ func (rd *redeemer) reserve(h *Header, o *redemption, r *Reply) {
 	// An order without codes or a quote only ends the previous reservation.
 	rd.reservations.Replace(o.own, tables.NewReservation(session, parts))
 	*r = Reply{ReservedUntil: session.Until, Customer: o.customer}
+}
+
+// estimateUsage returns the usual number of elements that appendUsage adds for all parts.
+func (o *redemption) estimateUsage() (n int) {
+	for i := range o.Parts {
+		for k := range o.Parts[i].Takes {
+			if take := &o.Parts[i].Takes[k]; !take.Meter.IsZero() || take.PerOrder {
+				n++
+			}
+		}
+	}
+
+	return n
 }
 
 // orderDigest identifies the order of a multi-capture reservation.

@@ -1,3 +1,3 @@
-// Package metermap maps the meters of one order to values. An order has a few dozen, and looks each up
-// several times, which takes a quarter of the time that a built-in map does.
+// Package metermap has hash tables whose keys are meters. A checkout looks up meters hundreds of times, mostly
+// on the apply goroutine, and these tables take a quarter of the time that a built-in map does.
 package metermap

@@ -14,7 +14,7 @@ const (
 	reusedSlotsMax = 1024
 )
 
-// Map is a hash table with linear probing. The zero value is empty.
+// Map holds values for the few dozen meters of one order. The zero value is empty.
 type Map[V any] struct {
 	entries []entry[V]
 	slots   []int32 // a position in entries plus one, or 0; the length is a power of two
@@ -69,12 +69,9 @@ func (m *Map[V]) Reset() {
 
 // slotOf returns the slot of a name, or the empty one where it belongs.
 func (m *Map[V]) slotOf(name coupon.Hash) *int32 {
-	// The names of a campaign's own counters are not random.
-	const multiplier = 0x9e3779b97f4a7c15
-
 	mask := uint64(len(m.slots) - 1)
 
-	for i := bits.RotateLeft64((name.Hi*multiplier+name.Lo)*multiplier, 24); ; i++ {
+	for i := hashOf(name); ; i++ {
 		slot := &m.slots[i&mask]
 		if *slot == 0 || m.entries[*slot-1].name == name {
 			return slot
@@ -88,4 +85,13 @@ func (m *Map[V]) grow() {
 	for i := range m.entries {
 		*m.slotOf(m.entries[i].name) = int32(i + 1)
 	}
+}
+
+// hashOf mixes a name, because those of a campaign's own counters are not random.
+func hashOf(name coupon.Hash) uint64 {
+	const multiplier = 0x9e3779b97f4a7c15
+
+	high, low := bits.Mul64(name.Hi*multiplier+name.Lo, multiplier)
+
+	return high ^ low
 }

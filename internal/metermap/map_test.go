@@ -34,3 +34,39 @@ func TestMatchesBuiltInMap(t *testing.T) {
 		}
 	}
 }
+
+func TestCountersMatchBuiltInMap(t *testing.T) {
+	t.Parallel()
+
+	const names = 2000
+
+	random := suite.Rand(t)
+	randomName := func() coupon.Hash { return coupon.Hash{Hi: random.Uint64N(names), Lo: random.Uint64N(3)} }
+
+	var got Counters
+
+	want := map[coupon.Hash]int64{}
+
+	for range 100 * names {
+		name, amount := randomName(), random.Int64N(3)-1
+		if random.IntN(3) == 0 {
+			amount = -want[name]
+		}
+
+		if want[name] += amount; got.Add(name, amount) != want[name] {
+			t.Fatalf("sum of %v = %d, want %d", name, got.Get(name), want[name])
+		}
+
+		if other := randomName(); got.Get(other) != want[other] {
+			t.Fatalf("amount of %v = %d, want %d", other, got.Get(other), want[other])
+		}
+	}
+
+	for name, amount := range want {
+		got.Add(name, -amount)
+	}
+
+	if got.Len() != 0 {
+		t.Errorf("%d counters remain after all were subtracted", got.Len())
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/metermap"
 	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
@@ -23,7 +24,7 @@ type Reservations struct {
 	uses         map[uint32]int64 // by code location
 	credits      map[uint32]int64 // by code location
 	customerUses map[customerUse]int64
-	meters       map[coupon.Hash]int64 // and campaigns' own counters, see record.CampaignMeter
+	meters       metermap.Counters     // and campaigns' own counters, see record.CampaignMeter
 	carried      map[coupon.Hash]int64 // overflow of meters beyond 63 bits
 
 	units      int
@@ -45,7 +46,7 @@ func (t *Reservations) open(locks *locks) {
 
 	t.uses, t.credits = map[uint32]int64{}, map[uint32]int64{}
 	t.customerUses = map[customerUse]int64{}
-	t.meters, t.carried = map[coupon.Hash]int64{}, map[coupon.Hash]int64{}
+	t.meters, t.carried = metermap.Counters{}, map[coupon.Hash]int64{}
 }
 
 // Len returns the number of reservations.
@@ -93,7 +94,7 @@ func (t *Reservations) Meter(name coupon.Hash) int64 {
 		return reservedSumMax
 	}
 
-	return min(t.meters[name], reservedSumMax)
+	return min(t.meters.Get(name), reservedSumMax)
 }
 
 // Replace removes old and adds created, whose session must then be unused. Either may be nil.
@@ -173,30 +174,27 @@ func (t *Reservations) addMeter(name coupon.Hash, by int64) {
 		return
 	}
 
-	sum := t.meters[name] + by
-	if sum < 0 {
-		carry := int64(1)
-		if by < 0 {
-			carry = -1
-		}
-
-		addTo(t.carried, name, carry)
-		sum &= math.MaxInt64
+	if t.meters.Add(name, by) >= 0 {
+		return
 	}
 
-	setOrDelete(t.meters, name, sum)
+	carry := int64(1)
+	if by < 0 {
+		carry = -1
+	}
+
+	addTo(t.carried, name, carry)
+	t.meters.Add(name, math.MinInt64) // clears the sign bit
 }
 
 // addTo adjusts m[k] and deletes it at zero.
 func addTo[K comparable](m map[K]int64, k K, by int64) {
-	if by != 0 {
-		setOrDelete(m, k, m[k]+by)
+	if by == 0 {
+		return
 	}
-}
 
-func setOrDelete[K comparable](m map[K]int64, k K, v int64) {
-	if v != 0 {
-		m[k] = v
+	if sum := m[k] + by; sum != 0 {
+		m[k] = sum
 	} else {
 		delete(m, k)
 	}

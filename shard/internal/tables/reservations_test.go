@@ -29,7 +29,7 @@ func TestReservationTotalsEndWithTheirSessions(t *testing.T) {
 
 		table.Shift(-1)
 		table.Expire(start + sessions - 1)
-		equal(t, "remaining entries", table.Len()+table.Units()+len(table.uses)+len(table.meters)+len(table.carried), 0)
+		equal(t, "remaining entries", table.Len()+table.Units()+len(table.uses)+table.meters.Len()+len(table.carried), 0)
 		equal(t, "size", table.bytes, 0)
 	}
 }
