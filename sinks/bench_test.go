@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/dev/rabbittest"
 )
 
-// BenchmarkPublish is what docs/concepts/benchmarks.md says of queues.
+// BenchmarkPublish is what docs/contributing/benchmarks.md says of queues.
 func BenchmarkPublish(b *testing.B) {
 	for _, c := range []struct {
 		name  string

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
@@ -41,6 +42,8 @@ type target struct {
 // startIn starts a system in a new directory. The caller must close t, even after an error, which
 // also removes the directory.
 func (t *target) startIn(ctx context.Context, parent string, s system, w *workload) error {
+	syscall.Sync() // otherwise the disk writes or frees the files of earlier work while this system runs
+
 	dir, err := os.MkdirTemp(parent, "system-")
 	if err != nil {
 		return err
