@@ -89,8 +89,13 @@ func appendString(dst []byte, s string) []byte {
 		le.PutUint32(halfWordAt(to, 0)[:], head)
 		le.PutUint32(halfWordAt(to, last)[:], tail)
 		special = specialBytes(uint64(head) | uint64(tail)<<32)
-	default:
-		return appendEscapedString(dst, s)
+	case len(s) > 0:
+		const plainFiller = 0x61616161_61000000
+
+		middle, last := len(s)/2, len(s)-1
+
+		quoted[1], quoted[1+middle], quoted[1+last] = s[0], s[middle], s[last]
+		special = specialBytes(uint64(s[0]) | uint64(s[middle])<<8 | uint64(s[last])<<16 | plainFiller)
 	}
 
 	if special != 0 {

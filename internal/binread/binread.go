@@ -145,7 +145,15 @@ func Signed(zigzag uint64) int64 { return int64(zigzag>>1) ^ -int64(zigzag&1) }
 
 // Bytes reads a length, which is at most limit, and that many bytes.
 func (r *Reader) Bytes(limit int) []byte {
-	n := r.Uvarint()
+	var n uint64
+
+	if next := uint(r.next); next < uint(len(r.data)) && r.data[next] < 0x80 {
+		n = uint64(r.data[next])
+		r.next++
+	} else {
+		n = r.Uvarint()
+	}
+
 	if n > uint64(limit) {
 		r.Fail("length")
 		return nil

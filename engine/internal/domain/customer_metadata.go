@@ -116,7 +116,7 @@ func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
 }
 
 func OrderHasStrings(o *wire.Order) bool {
-	return o != nil && (HasStrings(o.Metadata) || linesHaveStrings(o.Items))
+	return o != nil && (HasStrings(o.Metadata) || LinesHaveStrings(o.Items))
 }
 
 // Cipher returns the cipher for a kind of record.

@@ -44,10 +44,22 @@ func (svc *Service) EncodeLines(items []wire.OrderItem) (field []byte, size int)
 	return bytes.Clone(b.field), len(b.lines)
 }
 
+// WithCompressedLines returns details whose lines are compressed if that is worthwhile.
+func WithCompressedLines(details []byte) []byte {
+	isUncompressed := func(tag shard.Tag, _ []byte, isPacked bool) bool { return tag == shard.TagItems && !isPacked }
+	if !shard.AnyField(details, isUncompressed) {
+		return details
+	}
+
+	isLines := func(tag shard.Tag) bool { return tag == shard.TagItems }
+
+	return shard.ChangeDetails(details, isLines, func(_ shard.Tag, lines []byte) []byte { return lines })
+}
+
 // splitLines removes the free-form strings from the lines in details. If there are any, it appends the array of
 // the lines' complete metadata to original.
 func (t *MetadataCipher) splitLines(details, original []byte) (stored, toEncrypt []byte) {
-	if !linesHaveStrings(t.Lines) {
+	if !LinesHaveStrings(t.Lines) {
 		return details, original
 	}
 
@@ -56,7 +68,7 @@ func (t *MetadataCipher) splitLines(details, original []byte) (stored, toEncrypt
 
 	var isChanged bool
 	if b.lines, isChanged = t.appendRedactedLines(b.lines[:0], t.Lines); !isChanged {
-		return details, original
+		return WithCompressedLines(details), original
 	}
 
 	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.lines)
@@ -125,7 +137,8 @@ func (t *MetadataCipher) redactLines(stored []byte) []byte {
 	return redacted
 }
 
-func linesHaveStrings(items []wire.OrderItem) bool {
+// LinesHaveStrings is HasStrings for the metadata of lines.
+func LinesHaveStrings(items []wire.OrderItem) bool {
 	for i := range items {
 		if metadata := items[i].Metadata; len(metadata) > 0 && HasStrings(metadata) {
 			return true

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -30,7 +31,7 @@ func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
 		}
 		if len(b.storedLines) > 0 {
 			b.scratch.items = wire.AppendItems(b.scratch.items[:0], b.storedLines)
-			t = shard.AppendLong(t, shard.TagItems, b.scratch.items)
+			t = b.appendLines(t)
 		}
 		t = shard.AppendDetail(t, shard.TagOrderID, []byte(b.shownOrderID(o)))
 		t = b.orderStatus().Append(t)
@@ -40,6 +41,15 @@ func (b *commandBuilder) encodeDetails(result *promo.Result) []byte {
 	}
 	b.scratch.details = t
 	return t
+}
+
+// appendLines appends the encoded lines. It does not compress those that encryptMetadata is about to replace.
+func (b *commandBuilder) appendLines(details []byte) []byte {
+	if b.encryptsMetadata() && domain.LinesHaveStrings(b.storedLines) {
+		return shard.AppendDetail(details, shard.TagItems, b.scratch.items)
+	}
+
+	return shard.AppendLong(details, shard.TagItems, b.scratch.items)
 }
 
 // shownOrderID returns the order ID of the response, or "" if it derives from the request's own record.

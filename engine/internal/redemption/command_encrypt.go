@@ -14,26 +14,35 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// encryptsMetadata reports whether the command may have strings to encrypt. A dry run renders its command.
+func (b *commandBuilder) encryptsMetadata() bool { return !b.readOnly && b.hasMetadataStrings() }
+
 func (b *commandBuilder) encryptMetadata(q *shard.Order) {
-	if b.readOnly || !b.hasMetadataStrings() { // a dry run renders its command
+	if !b.encryptsMetadata() {
 		return
 	}
+
 	details := &q.Details
 	if !b.isStacked() {
 		details = &q.Parts[0].Details
 	}
+
 	t := b.Service.domain.Cipher(shard.KindRedeem, q.Project)
 	t.Lines = b.storedLines
+
 	if b.copiesFrom != (coupon.ID{}) {
 		b.endSpeculation()
 		*details = t.EncryptCopied(b.copiesFrom, *details, domain.EncryptedDetailsBytesMax)
 	}
+
 	if q.NewCustomer == nil {
 		*details = t.EncryptFor(q.Customer, *details, domain.EncryptedDetailsBytesMax)
-		return
+	} else {
+		q.NewCustomer.Fresh = true // a concurrent creation has a different key
+		*details = t.Encrypt(*details, &q.NewCustomer.DataKey, domain.EncryptedDetailsBytesMax)
 	}
-	q.NewCustomer.Fresh = true // a concurrent creation has a different key
-	*details = t.Encrypt(*details, &q.NewCustomer.DataKey, domain.EncryptedDetailsBytesMax)
+
+	*details = domain.WithCompressedLines(*details) // see appendLines
 }
 
 func (co *checkout) hasMetadataStrings() bool {

@@ -20,12 +20,12 @@ func (s *OrderSteps) RenderAmountsAfter(n int) (*wire.OrderCalculated, error) {
 		return nil, nil
 	}
 
-	if !s.withoutLines.HasAmount {
-		amount := promo.Totals(&s.Order, nil).InitialAmount
-		s.withoutLines = promo.Order{Amount: amount, HasAmount: true, AlreadyDiscounted: s.Order.AlreadyDiscounted}
+	if s.amount == 0 {
+		s.amount = promo.Totals(&s.Order, nil).InitialAmount
 	}
 
-	totals := promo.Totals(&s.withoutLines, s.Steps[:n])
+	withoutLines := promo.Order{Amount: s.amount, HasAmount: true, AlreadyDiscounted: s.Order.AlreadyDiscounted}
+	totals := promo.Totals(&withoutLines, s.Steps[:n])
 
 	out := s.buffer.newOrder()
 	*out = s.Head

@@ -22,7 +22,7 @@ type OrderSteps struct {
 	buffer   *Buffer
 	Head     wire.OrderCalculated // fields that do not depend on the codes
 
-	withoutLines promo.Order // Order, once RenderAmountsAfter has summed it
+	amount int64 // of Order, once RenderAmountsAfter has summed its lines
 }
 
 func PaymentsOf(redemptions []shard.Record) (pays indexset.Set) {

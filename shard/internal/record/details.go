@@ -137,19 +137,26 @@ func HasField(details []byte, tag Tag) bool {
 
 // findField runs many times per request, so it reads the fields without a cursor.
 func findField(details []byte, tag Tag) (v []byte, isPacked bool) {
-	for len(details) > 1 {
-		t, length, n := Tag(details[0]), uint64(details[1]), 1
+	size := uint(len(details))
+
+	for at := uint(0); at < size && at+1 < size; {
+		found, start, length := Tag(details[at]), at+2, uint(details[at+1])
+
 		if length >= 0x80 {
-			length, n = binary.Uvarint(details[1:])
+			long, n := binary.Uvarint(details[at+1:])
+			if n <= 0 || long > uint64(size) {
+				break
+			}
+
+			start, length = at+1+uint(n), uint(long)
 		}
-		if n <= 0 || length > uint64(len(details)-1-n) {
-			break
+
+		at = start + length
+
+		if found&^CompressedBit == tag && at <= size {
+			return details[start:at:at], found != tag
 		}
-		end := 1 + n + int(length)
-		if t&^CompressedBit == tag {
-			return details[1+n : end : end], t != tag
-		}
-		details = details[end:]
 	}
+
 	return nil, false
 }
