@@ -13,7 +13,7 @@ var allowedLabels = map[string]string{
 	"cluster":   "the cluster's id",
 	"consumer":  "`earnings`, `referrals`, `card_sales`, `automations`, `emails`",
 	"error":     "[error keys](../errors/README.md)",
-	"goroutine": "`log`, `apply`, `views`",
+	"goroutine": "`log`, `apply`, `views`, `views_commit`",
 	"group":     "`catalog` and `shard-0` to the last shard",
 	"key":       "ids of at most 20 API keys, and empty where there is none",
 	"kind":      "kinds of jobs",
