@@ -205,7 +205,14 @@ func (val validation) logCodeDecline(p *pricing.Verdict, reason *wire.Error) *wi
 
 // steps returns the evaluated order.
 func (co *checkout) steps() *render.OrderSteps {
-	s := &render.OrderSteps{HasOrder: co.result.Cart.HasOrder && co.result.Cart.Outcome == coupon.OK, Order: co.result.Cart.Order, Steps: co.result.Cart.OwnSteps(), Before: co.result.Cart.PriorDeduction()}
+	s := new(render.OrderSteps) // on the caller's stack, since this function is inlined
+	co.fillSteps(s)
+
+	return s
+}
+
+func (co *checkout) fillSteps(s *render.OrderSteps) {
+	*s = render.OrderSteps{HasOrder: co.result.Cart.HasOrder && co.result.Cart.Outcome == coupon.OK, Order: co.result.Cart.Order, Steps: co.result.Cart.OwnSteps(), Before: co.result.Cart.PriorDeduction()}
 	for i, p := range co.result.Applied {
 		if p.Look.View.IsGift {
 			s.Pays.Add(i)
@@ -214,5 +221,4 @@ func (co *checkout) steps() *render.OrderSteps {
 	if requested := co.result.Cart.Completed; requested != nil {
 		s.Items, s.Head = co.redactLines(requested.Items), render.OrderHeader(&co.result.Cart.Cart, requested)
 	}
-	return s
 }
