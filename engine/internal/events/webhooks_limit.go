@@ -14,10 +14,13 @@ const (
 	webhookConcurrencyMax = 256
 	// latencyJitter is ignored, so that scheduling noise does not look like a fast endpoint's overload.
 	latencyJitter = 10 * time.Millisecond
+	// A round tolerates one failure, and another for this many requests. A proxy's occasional 502 does
+	// not depend on the load.
+	requestsPerFailure = 16
 )
 
 // concurrencyLimit adapts the number of requests in flight to an endpoint's latency. It changes once per
-// round, which ends after as many successes as the limit, or at the first sign of overload.
+// round, which ends after as many successes as the limit, or once the endpoint is overloaded.
 type concurrencyLimit struct {
 	current, floor, ceiling int
 
@@ -26,6 +29,7 @@ type concurrencyLimit struct {
 
 	round     int
 	latencies []time.Duration // of this round's successes
+	failures  int             // of this round, if they suggest overload
 	isReached bool            // an event has had to wait in this round
 }
 
@@ -49,8 +53,12 @@ func (c *concurrencyLimit) observe(round int, sent *webhookAttempt) {
 		if len(c.latencies) >= c.current {
 			c.startRound(c.nextLimit())
 		}
-	case isOverload(sent.Status):
+	case sent.Status == http.StatusTooManyRequests:
 		c.startRound(c.current / 2)
+	case suggestsOverload(sent.Status):
+		if c.failures++; c.failures > 1+c.current/requestsPerFailure {
+			c.startRound(c.current / 2)
+		}
 	}
 }
 
@@ -79,13 +87,13 @@ func (c *concurrencyLimit) nextLimit() int {
 func (c *concurrencyLimit) startRound(limit int) {
 	c.current = min(max(limit, c.floor), c.ceiling)
 	c.round++
-	c.latencies, c.isReached = c.latencies[:0], false
+	c.latencies, c.failures, c.isReached = c.latencies[:0], 0, false
 }
 
-// isOverload reports whether a failure suggests too many requests. The status is 0 without a response.
-func isOverload(status int) bool {
+// suggestsOverload reports whether a failure can be due to too many requests. The status is 0 without a response.
+func suggestsOverload(status int) bool {
 	switch status {
-	case 0, http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+	case 0, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
 		return true
 	default:
 		return false

@@ -92,12 +92,39 @@ func TestOverloadHalvesConcurrencyOncePerRound(t *testing.T) {
 		runRounds(limit, 20, constant(100))
 
 		round := limit.round
-		for range 10 {
+		for range 100 {
 			limit.observe(round, &webhookAttempt{Status: status, Error: "failed"})
 		}
 
 		if limit.current != want {
 			t.Errorf("status %d: limit = %d, want %d", status, limit.current, want)
+		}
+	}
+}
+
+func TestOccasionalFailuresLeaveConcurrency(t *testing.T) {
+	t.Parallel()
+
+	for name, tc := range map[string]struct{ status, oneIn, highest int }{
+		"1% bad gateway":       {http.StatusBadGateway, 100, 256},
+		"5% without response":  {0, 20, 256},
+		"25% bad gateway":      {http.StatusBadGateway, 4, 8},
+		"1% too many requests": {http.StatusTooManyRequests, 100, 32},
+	} {
+		limit := newConcurrencyLimit(256)
+
+		for request := 1; request <= 10_000; request++ {
+			attempt := webhookAttempt{Status: http.StatusOK, Millis: 200}
+			if request%tc.oneIn == 0 {
+				attempt = webhookAttempt{Status: tc.status, Error: "failed"}
+			}
+
+			limit.isReached = true
+			limit.observe(limit.round, &attempt)
+		}
+
+		if limit.current > tc.highest || limit.current < tc.highest/4 {
+			t.Errorf("%s: limit = %d, want %d to %d", name, limit.current, tc.highest/4, tc.highest)
 		}
 	}
 }
