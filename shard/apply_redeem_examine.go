@@ -14,6 +14,7 @@ type limitUse struct {
 
 // examineAll checks every code and stores any decline in r.
 func (rd *redeemer) examineAll(o *redemption, r *Reply) {
+	rd.prefetchReserved(o)
 	rd.loadOwnReservation(o)
 
 	if o.historical {
@@ -36,6 +37,17 @@ func (rd *redeemer) examineAll(o *redemption, r *Reply) {
 	limitsSessions := o.ReserveUntil != 0 && o.SessionsMax != 0 && o.customer != coupon.ID{}
 	if r.Outcome == coupon.OK && limitsSessions && rd.usage.otherSessions(o.customer, o.own) >= int64(o.SessionsMax) {
 		*r = Reply{Outcome: coupon.LockedBySession, Scope: ScopeSessions}
+	}
+}
+
+// prefetchReserved overlaps the cache misses of the order's meters.
+func (rd *redeemer) prefetchReserved(o *redemption) {
+	for i := range o.Parts {
+		p := &o.Parts[i]
+
+		for k := range p.Takes {
+			rd.reservations.PrefetchMeter(p.Takes[k].meterOf(p.Campaign, o.customer))
+		}
 	}
 }
 

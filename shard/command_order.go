@@ -7,6 +7,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
@@ -244,15 +245,34 @@ func hasDuplicateCode(parts []Part) bool {
 	return false
 }
 
+// The sizes of the fields that precede the first varint; see appendPart and appendTake.
+const (
+	partFixedBytes = 18
+	takeFixedBytes = 19
+)
+
 func readPart(c *codec.Cursor, p *Part) {
 	lines, takes := p.Lines[:0], p.Takes[:0]
-	*p = Part{Slot: c.U16(), Ordinal: c.U32(), Campaign: c.U32(), BasisVersion: c.U32(), BasisMask: c.U32(),
-		Discount: c.Varint(), Applied: c.Varint(), Gift: c.Varint(), GiftMax: c.Varint(), GiftAsked: c.Varint()}
-	p.Lines = record.ReadLines(c, lines, true)
-	for n := c.Count(TakesMax); n > 0; n-- {
-		takes = append(slices.Grow(takes, n), readTake(c))
+	*p = Part{}
+
+	if fixed := c.Take(partFixedBytes); len(fixed) == partFixedBytes {
+		le := binary.LittleEndian
+		p.Slot, p.Ordinal, p.Campaign = le.Uint16(fixed), le.Uint32(fixed[2:]), le.Uint32(fixed[6:])
+		p.BasisVersion, p.BasisMask = le.Uint32(fixed[10:]), le.Uint32(fixed[14:])
 	}
-	p.Takes = takes
+
+	var amounts [5]uint64
+	c.Uvarints(amounts[:])
+
+	p.Discount, p.Applied = binread.Signed(amounts[0]), binread.Signed(amounts[1])
+	p.Gift, p.GiftMax, p.GiftAsked = binread.Signed(amounts[2]), binread.Signed(amounts[3]), binread.Signed(amounts[4])
+
+	p.Lines = record.ReadLines(c, lines, true)
+	n := c.Count(TakesMax)
+	p.Takes = slices.Grow(takes, n)[:n]
+	for i := range p.Takes {
+		p.Takes[i] = readTake(c)
+	}
 	p.Details = readRequestDetails(c)
 	for _, v := range [...]int64{p.Discount, p.Applied, p.Gift, p.GiftMax, p.GiftAsked} {
 		if coupon.CheckAmount(v) != nil {
@@ -265,8 +285,12 @@ func readPart(c *codec.Cursor, p *Part) {
 }
 
 func readTake(c *codec.Cursor) Take {
-	t := Take{Meter: c.Hash(), Measure: Measure(c.U8()), Scope: Scope(c.U8())}
-	flags := c.U8()
+	fixed := c.Take(takeFixedBytes)
+	if len(fixed) != takeFixedBytes {
+		return Take{}
+	}
+
+	t, flags := Take{Meter: codec.HashAt(fixed), Measure: Measure(fixed[16]), Scope: Scope(fixed[17])}, fixed[18]
 	t.ByCustomer, t.PerOrder = flags&takeByCustomer != 0, flags&takePerOrder != 0
 	t.Limit, t.Until = c.Varint(), c.I64()
 	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == record.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||

@@ -1,6 +1,9 @@
 package metermap
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/prefetch"
+)
 
 // A part grows on its own, so that millions of counters are never moved at once.
 const (
@@ -43,6 +46,15 @@ func (c *Counters) Get(name coupon.Hash) int64 {
 	}
 
 	return p.slots[p.find(name, hash)].amount
+}
+
+// Prefetch starts to load a meter into the CPU cache.
+func (c *Counters) Prefetch(name coupon.Hash) {
+	hash := hashOf(name)
+
+	if p := &c.parts[hash>>(64-partBits)]; p.used > 0 {
+		prefetch.Line(&p.slots[hash&uint64(len(p.slots)-1)])
+	}
 }
 
 // Add adds to the amount of a meter, and returns the sum. That can overflow.

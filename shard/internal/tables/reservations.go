@@ -97,6 +97,9 @@ func (t *Reservations) Meter(name coupon.Hash) int64 {
 	return min(t.meters.Get(name), reservedSumMax)
 }
 
+// PrefetchMeter prepares for Meter.
+func (t *Reservations) PrefetchMeter(name coupon.Hash) { t.meters.Prefetch(name) }
+
 // Replace removes old and adds created, whose session must then be unused. Either may be nil.
 func (t *Reservations) Replace(old, created *Reservation) {
 	if old != nil {
