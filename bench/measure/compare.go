@@ -35,8 +35,9 @@ type target struct {
 	acks    bench.Told // summed over all rounds
 	loads   uint64     // calls of send, each of which has its own keys
 
-	isFloor  bool
-	receiver *webhookReceiver // nil without a webhook
+	keepsFiles bool // the caller removes the parent directory
+	isFloor    bool
+	receiver   *webhookReceiver // nil without a webhook
 }
 
 // startIn starts a system in a new directory. The caller must close t, even after an error, which
@@ -48,7 +49,9 @@ func (t *target) startIn(ctx context.Context, parent string, s system, w *worklo
 	if err != nil {
 		return err
 	}
-	t.closers = append(t.closers, func() error { return os.RemoveAll(dir) })
+	if !t.keepsFiles {
+		t.closers = append(t.closers, func() error { return os.RemoveAll(dir) })
+	}
 
 	if err := s.start(ctx, t, w, dir); err != nil {
 		return fmt.Errorf("start %s: %w", s.name, err)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"os"
 	"sync"
 	"time"
 
@@ -120,7 +121,13 @@ func (s *saleRun) selectWorkload(name string) error {
 	return nil
 }
 
-func (s *saleRun) measure(ctx context.Context) (*saleReport, error) {
+func (s *saleRun) measure(ctx context.Context) (_ *saleReport, err error) {
+	// A disk can take seconds to free the first server's files, so they stay until the sale has ended.
+	if s.dir, err = os.MkdirTemp(s.dir, "sale-"); err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
+
 	if s.rate == 0 {
 		if err := s.onNewServer(ctx, s.measureRate); err != nil {
 			return nil, fmt.Errorf("sustained rate: %w", err)
@@ -135,7 +142,7 @@ func (s *saleRun) measure(ctx context.Context) (*saleReport, error) {
 
 // onNewServer runs a load on empty data, and audits it.
 func (s *saleRun) onNewServer(ctx context.Context, load func(context.Context, *target) error) (err error) {
-	var t target
+	t := target{keepsFiles: true}
 	defer func() { err = errors.Join(err, t.close()) }()
 
 	if err := t.startIn(ctx, s.dir, s.system, &s.workload); err != nil {
