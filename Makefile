@@ -290,7 +290,7 @@ bench-check: ## compare allocations and instructions with the recorded values (B
 # BENCH_FLAGS is passed to bin/measure: -quick, -dir DIR; see `bin/measure headline -h`. Run benchmarks
 # on an idle machine.
 .PHONY: bench-headline
-bench-headline: build bin/measure ## sustained rates of Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (eleven minutes)
+bench-headline: build bin/measure ## sustained rates of Scrip, a Redis service and the floor, into README.md and docs/concepts/benchmarks.md (12 minutes)
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-sale

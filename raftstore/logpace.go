@@ -52,9 +52,13 @@ func (t *pacedTable) Write(p []byte) (int, error) {
 
 // newCompactionPacer paces the compactions that follow a snapshot, which are never urgent: writes stall only
 // at logL0StopWrites tables, and the next snapshot drops most of those.
-func (h *Host) newCompactionPacer() *pace.Pacer {
-	return pace.New(func() bool { return runtime.GOMAXPROCS(0) <= pacedThreadsMax })
+func newCompactionPacer() *pace.Pacer {
+	return pace.New(hasFewThreads)
 }
 
-// pacedThreadsMax is the most threads with which a compaction delays requests.
-const pacedThreadsMax = 6
+// hasFewThreads reports whether background work at full speed would delay requests.
+func hasFewThreads() bool {
+	const fewThreads = 6
+
+	return runtime.GOMAXPROCS(0) <= fewThreads
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // snapshotSink durably writes a snapshot file. An error before the rename is harmless, because the
@@ -61,7 +62,11 @@ func (k *snapshotSink) put(p []byte) (int, error) {
 
 // fill zeroes the rest of a recycled file.
 func (k *snapshotSink) fill() error {
+	pacer := pace.New(func() bool { return hasFewThreads() && !k.store.closing.Load() })
+
 	for k.written < k.old {
+		pacer.RestIfDue()
+
 		// A vfs.File may scribble on what it is given: a new block each time.
 		if _, err := k.put(make([]byte, min(k.old-k.written, snapshotBlockBytesMax))); err != nil {
 			return err

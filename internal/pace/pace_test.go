@@ -1,6 +1,7 @@
 package pace
 
 import (
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -77,4 +78,23 @@ func TestOnlyCompactionsArePaced(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestWriterRestsBeforeItWrites(t *testing.T) {
+	t.Parallel()
+
+	synctest.Test(t, func(t *testing.T) {
+		var (
+			written strings.Builder
+			err     error
+		)
+
+		w := Writer(&written, New(Always))
+		<-time.After(time.Second)
+
+		took := timeOf(func() { _, err = w.Write([]byte("block")) })
+		if took != restMax || err != nil || written.String() != "block" {
+			t.Errorf("wrote %q in %v with error %v, want the block in %v", written.String(), took, err, restMax)
+		}
+	})
 }

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"time"
+
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/shard"
@@ -62,5 +64,20 @@ func newEvictionPacer(g *core.ShardGroup) *pace.Pacer {
 		p := g.State.Pressure()
 
 		return p.Records < pacedBytesMax(p) && load.IsBusy()
+	})
+}
+
+// pacedSnapshotMax bounds the time for which a snapshot rests, because the log grows until it is written.
+const pacedSnapshotMax = 10 * time.Second
+
+// newSnapshotPacer paces the writing of a snapshot, unless it keeps many archived records in memory.
+func newSnapshotPacer(g *core.ShardGroup) *pace.Pacer {
+	load, began := pace.NewLoad(g.State.LastSeq), time.Now()
+
+	return pace.New(func() bool {
+		p := g.State.Pressure()
+		isUrgent := p.Unfreed > p.Budget/4 || time.Since(began) > pacedSnapshotMax
+
+		return !isUrgent && load.IsBusy()
 	})
 }

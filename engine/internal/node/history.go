@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -98,7 +99,7 @@ func (s *shardSnapshot) WriteTo(w io.Writer) (int64, error) {
 	if _, err := CaughtUpHistory(s.g); err != nil {
 		return 0, err
 	}
-	return s.Snapshot.WriteTo(w)
+	return s.Snapshot.WriteTo(pace.Writer(w, newSnapshotPacer(s.g)))
 }
 
 // ShareHistory starts history replication, which a standalone node does not need.
