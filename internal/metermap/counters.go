@@ -11,8 +11,8 @@ const (
 	countersMin = 8
 )
 
-// Counters holds an amount for any number of meters, and takes no memory for those that are zero. The
-// zero value is empty.
+// Counters holds an amount for any number of meters. One that returns to zero frees its slot, but the
+// tables keep their largest size. The zero value is empty.
 type Counters struct{ parts [1 << partBits]part }
 
 // part is a hash table with linear probing.
