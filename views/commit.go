@@ -10,12 +10,32 @@ import (
 // its own, while the follower projects the next records (docs/adr/0092). Only one commit is in progress
 // at a time. Its values stay in the caches and the nursery until it ends, so only iterators wait for it.
 
+// A task is work that runs beside its owner.
+type task interface {
+	isDone() bool
+	wait()
+}
+
+// goroutineTask is closed when its goroutine ends.
+type goroutineTask chan struct{}
+
+func (t goroutineTask) isDone() bool {
+	select {
+	case <-t:
+		return true
+	default:
+		return false
+	}
+}
+
+func (t goroutineTask) wait() { <-t }
+
 // backgroundCommit is the state of a projector's latest commit on another goroutine.
 type backgroundCommit struct {
-	buffer writeBuffer // belongs to that goroutine until done is closed
+	buffer writeBuffer // belongs to the task until it is done
 	mark   watermark
-	err    error         // set before done is closed
-	done   chan struct{} // nil once the commit was awaited
+	err    error // set before the task is done
+	task   task  // nil once the commit was awaited
 
 	waited time.Duration // by awaitCommit, since the follower last reset it
 }
@@ -38,45 +58,36 @@ func (p *projector) commit() error {
 	return nil
 }
 
-// startCommit is commit without the write, which it returns for another goroutine to run. That
-// goroutine must then call end. No other commit may be in progress.
-func (p *projector) startCommit() (write func() error, end func()) {
+// startCommit is commit, except that the write is left to the task that start returns. No other commit
+// may be in progress.
+func (p *projector) startCommit(start func(write func() error) task) {
 	p.flush()
 
 	c := &p.background
 	c.buffer, p.buffer = p.buffer, c.buffer
-	c.mark, c.done = p.mark, make(chan struct{})
+	c.mark = p.mark
 
-	write = func() error {
+	c.task = start(func() error {
 		c.err = p.write(&c.buffer)
 		return c.err
-	}
-
-	done := c.done
-
-	return write, func() { close(done) }
+	})
 }
 
 // isCommitting reports whether awaitCommit would block.
 func (p *projector) isCommitting() bool {
-	select {
-	case <-p.background.done:
-		return false
-	default:
-		return p.background.done != nil
-	}
+	return p.background.task != nil && !p.background.task.isDone()
 }
 
 // awaitCommit waits for the commit in progress, if any. After an error, the projector is unusable.
 func (p *projector) awaitCommit() error {
 	c := &p.background
-	if c.done == nil {
+	if c.task == nil {
 		return c.err
 	}
 
 	began := time.Now()
-	<-c.done
-	c.done, c.waited = nil, c.waited+time.Since(began)
+	c.task.wait()
+	c.task, c.waited = nil, c.waited+time.Since(began)
 
 	if c.err == nil {
 		p.committed(c.mark)
@@ -147,8 +158,12 @@ func (f *follower) commit(expectsMore bool) error {
 
 	// A second read lock keeps the store open until the write ends. Waiting for it could deadlock.
 	if expectsMore && f.v.mu.TryRLock() {
-		write, end := f.p.startCommit()
-		go f.finishCommit(f.p.mark, write, end)
+		f.p.startCommit(func(write func() error) task {
+			done := make(goroutineTask)
+			go f.finishCommit(f.p.mark, write, done)
+
+			return done
+		})
 
 		return nil
 	}
@@ -163,9 +178,9 @@ func (f *follower) commit(expectsMore bool) error {
 }
 
 // finishCommit runs the write of a commit, and releases its read lock of Views.mu.
-func (f *follower) finishCommit(mark watermark, write func() error, end func()) {
+func (f *follower) finishCommit(mark watermark, write func() error, done goroutineTask) {
 	defer f.v.mu.RUnlock()
-	defer end()
+	defer close(done)
 
 	f.commitMeter.Start()
 	defer f.commitMeter.Stop()

@@ -4,12 +4,17 @@ import (
 	"bytes"
 	"log/slog"
 	"testing"
-	"testing/synctest"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Each write starts only when the follower has projected the next batch, or is blocked on it.
+// lateTask does its work at the last possible moment: when it is awaited.
+type lateTask func()
+
+func (lateTask) isDone() bool { return false }
+
+func (t lateTask) wait() { t() }
+
 func TestLateCommitsWriteTheSameBytes(t *testing.T) {
 	c := seeded(t)
 	w := newWorld(t, 1, c)
@@ -21,40 +26,31 @@ func TestLateCommitsWriteTheSameBytes(t *testing.T) {
 
 	fs, journal := vfs.NewMem(), w.shards[0]
 
-	synctest.Test(t, func(t *testing.T) {
-		v := &Views{cfg: Config{FS: fs, Dir: "views", Sources: w.sources()}, log: slog.New(slog.DiscardHandler), storeBroken: make(chan struct{})}
-		db, err := v.openStore()
-		must(t, err)
+	v := &Views{cfg: Config{FS: fs, Dir: "views", Sources: w.sources()}, log: slog.New(slog.DiscardHandler), storeBroken: make(chan struct{})}
+	db, err := v.openStore()
+	must(t, err)
 
-		for mark := (watermark{}); mark.seq < journal.LastSeq(); {
-			// So many followers leave each cache between none and three entries.
-			p := newProjector(0, journal, db, mark, headsMax/(1+c.Intn(3)))
-			must(t, p.exists.scan(db))
-			must(t, p.exists.scan(db))
+	startLate := func(write func() error) task {
+		return lateTask(func() { must(t, write()) })
+	}
 
-			for range 1 + c.Intn(40) {
-				projectUncommitted(t, p, 1+c.Intn(10))
-				must(t, p.awaitCommit())
+	for mark := (watermark{}); mark.seq < journal.LastSeq(); {
+		// So many followers leave each cache between none and three entries.
+		p := newProjector(0, journal, db, mark, headsMax/(1+c.Intn(3)))
+		must(t, p.exists.scan(db))
+		must(t, p.exists.scan(db))
 
-				write, end := p.startCommit()
-
-				go func() {
-					defer end()
-
-					synctest.Wait()
-
-					if err := write(); err != nil {
-						t.Error(err)
-					}
-				}()
-			}
-
+		for range 1 + c.Intn(40) {
+			projectUncommitted(t, p, 1+c.Intn(10))
 			must(t, p.awaitCommit())
-			mark = p.written
+			p.startCommit(startLate)
 		}
 
-		must(t, v.closeStore(db))
-	})
+		must(t, p.awaitCommit())
+		mark = p.written
+	}
+
+	must(t, v.closeStore(db))
 
 	if !bytes.Equal(content(t, fs), rebuilt(t, w)) {
 		t.Fatal("the store differs from one that was rebuilt")

@@ -245,7 +245,7 @@ func (f *follower) isReady() bool {
 func (f *follower) restart() (err error) {
 	// The stored watermark must not move after it was read. A commit that fails reports that itself.
 	if f.p != nil && f.p.isCommitting() {
-		<-f.p.background.done
+		f.p.background.task.wait()
 	}
 
 	p := f.successor
