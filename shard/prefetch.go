@@ -78,7 +78,7 @@ func (p *prefetcher) prefetchCheckouts(cmds [][]byte) {
 			continue
 		}
 
-		creates, err := readRedeem(cmd[HeaderBytes:], &p.body, &p.customer, false)
+		creates, err := p.read(cmd)
 		if err != nil {
 			continue // apply reports it
 		}
@@ -105,6 +105,32 @@ func (p *prefetcher) prefetchCheckouts(cmds [][]byte) {
 	for _, use := range firstUses {
 		p.tables.PrefetchFirstUse(use.code, use.slot)
 	}
+}
+
+// read decodes a Redeem without its lines, and reports whether it creates a customer.
+func (p *prefetcher) read(cmd []byte) (creates bool, err error) {
+	body := cmd[HeaderBytes:]
+
+	hasTrailer := carriesCodes(cmd) || flagsOf(cmd)&FlagKeyCheck != 0
+	if hasTrailer {
+		if body, err = bodyBeforeTrailers(cmd); err != nil {
+			return false, err
+		}
+	}
+
+	return readRedeem(body, &p.body, &p.customer, false)
+}
+
+func bodyBeforeTrailers(cmd []byte) (body []byte, err error) {
+	if carriesCodes(cmd) {
+		if cmd, _, err = cutCarriedCodes(cmd); err != nil {
+			return nil, err
+		}
+	}
+
+	body, _, err = decodeCommand(cmd, new(Header))
+
+	return body, err
 }
 
 // placeOfRedeem extracts the code's location from a Redeem without decoding it.
