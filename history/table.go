@@ -22,6 +22,8 @@ type table struct {
 
 // appendTable appends the pages and first keys of sorted entries. It returns the number of pages.
 func appendTable(dst []byte, f format, entries []entry) (_ []byte, pages uint64) {
+	dst = slices.Grow(dst, (len(entries)/pageEntries+2)*pageBytes)
+
 	var firstKeys []byte
 	for count := 0; len(entries) > 0; entries = entries[count:] {
 		firstKeys = binary.LittleEndian.AppendUint64(firstKeys, entries[0].key)

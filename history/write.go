@@ -140,6 +140,9 @@ func (w *writer) spend(work int) {
 	}
 }
 
+// presizedRecordsMax is what a segment holds at 256 bytes a record.
+const presizedRecordsMax = SegmentBytesMax / 256
+
 // writeSegment writes the records from head.first up to last, or until the segment is full. Both
 // formats are full at the same record, so a repair or a peer can rewrite a segment in either.
 func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []uint32, next func(uint64, *Entry) error, rest func()) (end uint64, err error) {
@@ -158,8 +161,14 @@ func writeSegment(fsys vfs.FS, path string, head header, last uint64, groups []u
 		rest:    rest,
 	}
 
+	// Growing the indexes by appending would allocate five times their size.
+	records := min(last-head.first+1, presizedRecordsMax)
+	w.entries[byID], w.entries[byTrace] = make([]entry, 0, records), make([]entry, 0, records)
+
+	var e Entry
+
 	for seq := head.first; seq <= last && w.foot.plainEnd <= SegmentBytesMax; seq++ {
-		var e Entry
+		e = Entry{}
 		if err := next(seq, &e); err != nil {
 			return 0, err
 		}

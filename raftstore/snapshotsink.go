@@ -64,11 +64,14 @@ func (k *snapshotSink) put(p []byte) (int, error) {
 func (k *snapshotSink) fill() error {
 	pacer := pace.New(func() bool { return hasFewThreads() && !k.store.closing.Load() })
 
+	zeros := make([]byte, min(max(k.old-k.written, 0), snapshotBlockBytesMax))
+
 	for k.written < k.old {
 		pacer.RestIfDue()
 
-		// A vfs.File may scribble on what it is given: a new block each time.
-		if _, err := k.put(make([]byte, min(k.old-k.written, snapshotBlockBytesMax))); err != nil {
+		clear(zeros) // a vfs.File may modify what it writes
+
+		if _, err := k.put(zeros[:min(k.old-k.written, snapshotBlockBytesMax)]); err != nil {
 			return err
 		}
 	}

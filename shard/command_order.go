@@ -192,15 +192,9 @@ func decodeOrder(b []byte, r *Order, customer *Customer) error {
 func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	c := codec.NewCursor(b)
 	parts := r.Parts[:0]
-	flags := c.U8()
-	*r = Order{Project: c.U32(), Currency: c.U16(), Anchor: c.U32(), Amount: c.Varint(), Customer: c.ID(),
-		Session: c.Hash(), ReserveUntil: c.I64(), SessionsMax: c.U32(), Details: readRequestDetails(&c)}
+	flags := readOrderHead(&c, r, customer)
 	if flags&orderCreates != 0 {
-		readCustomer(&c, customer)
 		r.NewCustomer = customer
-	}
-	if flags&orderNamed != 0 {
-		r.Name = c.U64()
 	}
 	r.Kept, r.Shared, r.Paying = flags&orderKept != 0, flags&orderShared != 0, flags&orderPaying != 0
 	r.MultiCapture = flags&orderMultiCapture != 0
@@ -232,6 +226,23 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 		c.Fail("reservation without a name or expiration")
 	}
 	return c.End()
+}
+
+// readOrderHead resets r and reads its fields up to its name. It leaves NewCustomer to its caller, so that
+// none of its arguments escapes.
+func readOrderHead(c *codec.Cursor, r *Order, customer *Customer) (flags uint8) {
+	flags = c.U8()
+	*r = Order{Project: c.U32(), Currency: c.U16(), Anchor: c.U32(), Amount: c.Varint(), Customer: c.ID(),
+		Session: c.Hash(), ReserveUntil: c.I64(), SessionsMax: c.U32(), Details: readRequestDetails(c)}
+
+	if flags&orderCreates != 0 {
+		readCustomer(c, customer)
+	}
+	if flags&orderNamed != 0 {
+		r.Name = c.U64()
+	}
+
+	return flags
 }
 
 func hasDuplicateCode(parts []Part) bool {

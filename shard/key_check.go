@@ -121,12 +121,7 @@ func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
 
 // orderKeyRefs mirrors redeemer.receiptOf.
 func orderKeyRefs(h *Header, body []byte) (refs [2]KeyRef, err error) {
-	var o Order
-	if h.Kind == KindReplace {
-		err = decodeReplace(body, new(Replace), &o, new(Customer))
-	} else {
-		err = decodeOrder(body, &o, new(Customer))
-	}
+	o, err := orderHeadOf(h.Kind, body)
 	if err != nil || o.ReserveUntil != 0 {
 		return refs, err
 	}
@@ -139,12 +134,29 @@ func orderKeyRefs(h *Header, body []byte) (refs [2]KeyRef, err error) {
 	return refs, nil
 }
 
+// orderHeadOf returns a command's order, which may lack its lines and parts.
+func orderHeadOf(kind Kind, body []byte) (Order, error) {
+	if kind == KindReplace {
+		var whole Order
+		err := decodeReplace(body, new(Replace), &whole, new(Customer))
+
+		return whole, err
+	}
+
+	var head Order
+
+	c := codec.NewCursor(body)
+	readOrderHead(&c, &head, new(Customer))
+
+	return head, c.Err()
+}
+
 // codeAnchor returns the ordinal of the code that a single-code command changes.
 func codeAnchor(kind Kind, body []byte) (uint64, error) {
 	switch kind {
 	case KindRedeem:
 		var q Redeem
-		err := decodeRedeem(body, &q, new(Customer))
+		_, err := readRedeem(body, &q, new(Customer), false)
 		return uint64(q.Ordinal), err
 	case KindEnable:
 		var q Enable

@@ -97,9 +97,14 @@ const (
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the
 // machine finds the receipt at the anchor.
 func (co *Core) KeyHash(project uint32, op Operation, key string) coupon.Hash {
+	return co.keyHashWithPrefix(project, op, "", key)
+}
+
+func (co *Core) keyHashWithPrefix(project uint32, op Operation, prefix, key string) coupon.Hash {
 	var buf [300]byte
 	b := binary.LittleEndian.AppendUint32(append(buf[:0], byte(op)), project)
-	return co.Secret.KeyHash(append(b, key...))
+
+	return co.Secret.KeyHash(append(append(b, prefix...), key...))
 }
 
 // GenerateKey generates a key for a request without one, so that a command with an unknown outcome can be
@@ -178,7 +183,7 @@ func (id *Identity) ByOrder() bool { return id.Flags&shard.FlagOrder != 0 }
 
 // OrderKey returns the idempotency key derived from an order's source ID.
 func (co *Core) OrderKey(project uint32, source string) coupon.Hash {
-	return co.KeyHash(project, OpRedeem, "\x00"+SourceOrderSource+"\x00"+source)
+	return co.keyHashWithPrefix(project, OpRedeem, "\x00"+SourceOrderSource+"\x00", source)
 }
 
 // TracesOf returns a record's history index keys. A redemption with an order source ID is also
