@@ -191,7 +191,7 @@ func damagedSettings(fs vfs.FS, dir string) string {
 func (h *Host) pebbleOptions() *pebble.Options {
 	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), sleep: time.Sleep}
 	o := &pebble.Options{
-		FS:     pace.Compactions(h.logFiles, newCompactionPacer),
+		FS:     pace.Compactions(h.logFiles, h.logFiles.newPacingCondition()),
 		Logger: pebbleLog{h.failStop},
 		// distinguishes a torn WAL tail from corruption
 		FormatMajorVersion:          pebble.FormatNewest,

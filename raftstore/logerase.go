@@ -24,8 +24,9 @@ type logFiles struct {
 	vfs.FS
 	noRecycle atomic.Bool // delete old WAL files instead of recycling them
 
-	filled atomic.Int64        // entry bytes in the current memtable; see logpace.go
-	sleep  func(time.Duration) // time.Sleep
+	filled  atomic.Int64        // entry bytes in the current memtable; see logpace.go
+	written atomic.Uint64       // entry bytes since the log was opened
+	sleep   func(time.Duration) // time.Sleep
 }
 
 // ReuseForWrite satisfies vfs.FS, which lets it make a new file instead.

@@ -50,10 +50,14 @@ func (t *pacedTable) Write(p []byte) (int, error) {
 	return t.File.Write(p)
 }
 
-// newCompactionPacer paces the compactions that follow a snapshot, which are never urgent: writes stall only
-// at logL0StopWrites tables, and the next snapshot drops most of those.
-func newCompactionPacer() *pace.Pacer {
-	return pace.New(hasFewThreads)
+// newPacingCondition returns the condition under which the log's compactions rest. They are never urgent:
+// writes stall only at logL0StopWrites tables, and the next snapshot drops most of those.
+func (l *logFiles) newPacingCondition() func() bool {
+	const commandBytes = 256 // of a small redemption
+
+	load := pace.NewLoad(func() uint64 { return l.written.Load() / commandBytes })
+
+	return func() bool { return hasFewThreads() && load.IsBusy() }
 }
 
 // hasFewThreads reports whether background work at full speed would delay requests.

@@ -217,6 +217,7 @@ func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 // commit syncs the batch or fail-stops. It returns how long it waited for the sync.
 func (s *logStore) commit(b *pebble.Batch, file uint64, operation string) time.Duration {
 	s.files.filled.Add(int64(b.Len()))
+	s.files.written.Add(uint64(b.Len()))
 	s.watch.begin()
 	err := b.Commit(pebble.Sync)
 	s.watch.end()

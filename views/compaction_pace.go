@@ -19,10 +19,11 @@ type compactionPace struct {
 	merging atomic.Int64 // of those, the ones that the running compaction merges
 }
 
-func (c *compactionPace) newPacer() *pace.Pacer {
+// newCondition returns the condition under which compactions rest.
+func (c *compactionPace) newCondition() func() bool {
 	load := pace.NewLoad(c.records)
 
-	return pace.New(func() bool { return c.keepsUp() && load.IsBusy() })
+	return func() bool { return c.keepsUp() && load.IsBusy() }
 }
 
 func (c *compactionPace) keepsUp() bool { return c.flushes.Load() < urgentFlushes }

@@ -115,7 +115,7 @@ func (v *Views) pebbleOptions(generation int) *pebble.Options {
 	background := &backgroundErrors{v: v, generation: generation}
 	compactions := &compactionPace{sources: v.cfg.Sources}
 	o := &pebble.Options{
-		FS:                          pace.Compactions(durable.WriteBackFS(v.cfg.FS), compactions.newPacer),
+		FS:                          pace.Compactions(durable.WriteBackFS(v.cfg.FS), compactions.newCondition()),
 		Logger:                      pebbleLog{v},
 		FormatMajorVersion:          pebble.FormatNewest,
 		BlockPropertyCollectors:     []func() pebble.BlockPropertyCollector{newMinuteCollector},

@@ -1,19 +1,26 @@
 package pace
 
-import "github.com/cockroachdb/pebble/v2/vfs"
+import (
+	"strings"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/durable"
+)
 
 // compactionCategory marks the tables that Pebble writes in a compaction.
 const compactionCategory vfs.DiskWriteCategory = "pebble-compaction"
 
-// Compactions returns a file system for Pebble that paces each table of a compaction with a new pacer.
-func Compactions(files vfs.FS, newPacer func() *Pacer) vfs.FS {
-	return &pacedFS{files, newPacer} // a pointer, because Pebble compares file systems
+// Compactions returns a file system for Pebble that paces the tables which compactions write and remove,
+// while mayRest returns true. Several goroutines may call mayRest at once.
+func Compactions(files vfs.FS, mayRest func() bool) vfs.FS {
+	return &pacedFS{files, mayRest} // a pointer, because Pebble compares file systems
 }
 
 type pacedFS struct {
 	vfs.FS
-
-	newPacer func() *Pacer
+	mayRest func() bool
 }
 
 func (p *pacedFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
@@ -22,14 +29,34 @@ func (p *pacedFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File,
 		return f, err
 	}
 
-	return pacedFile{f, p.newPacer()}, nil
+	return pacedFile{f, New(p.mayRest)}, nil
+}
+
+// Remove frees one table at a time. A file system that is mounted with discard trims everything that was
+// freed since its last commit at once, and other writes wait meanwhile. Pebble removes tables on a
+// goroutine of their own.
+func (p *pacedFS) Remove(name string) error {
+	if err := p.FS.Remove(name); err != nil {
+		return err
+	}
+
+	if !strings.HasSuffix(name, ".sst") || !p.mayRest() {
+		return nil
+	}
+
+	if err := durable.SyncDir(p.FS, p.PathDir(name)); err != nil {
+		return err
+	}
+
+	time.Sleep(restMax)
+
+	return nil
 }
 
 func (p *pacedFS) Unwrap() vfs.FS { return p.FS }
 
 type pacedFile struct {
 	vfs.File
-
 	pacer *Pacer
 }
 

@@ -1,6 +1,9 @@
 package pace
 
-import "time"
+import (
+	"sync"
+	"time"
+)
 
 const (
 	// BusyRate is the growth of a journal, in records a second, above which a node is busy.
@@ -10,10 +13,11 @@ const (
 	loadWindow = 20 * time.Millisecond
 )
 
-// Load reports whether a node is busy. It belongs to one goroutine.
+// Load reports whether a node is busy. It is safe for concurrent use.
 type Load struct {
 	records func() uint64
 
+	mu     sync.Mutex
 	since  time.Time
 	before uint64 // records at since
 	isBusy bool
@@ -26,6 +30,9 @@ func NewLoad(records func() uint64) *Load {
 
 // IsBusy reports whether the journals grew faster than BusyRate in the last window.
 func (l *Load) IsBusy() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
 	passed := time.Since(l.since)
 	if passed < loadWindow {
 		return l.isBusy

@@ -1,12 +1,16 @@
 package pace
 
 import (
+	"errors"
+	"io/fs"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/durable"
 )
 
 // timeOf returns how long a function takes on the fake clock.
@@ -66,7 +70,7 @@ func TestOnlyCompactionsArePaced(t *testing.T) {
 
 	for category, want := range map[vfs.DiskWriteCategory]time.Duration{compactionCategory: restMax, "pebble-memtable-flush": 0} {
 		synctest.Test(t, func(t *testing.T) {
-			file, err := Compactions(vfs.NewMem(), func() *Pacer { return New(Always) }).Create("table", category)
+			file, err := Compactions(vfs.NewMem(), Always).Create("table", category)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -75,6 +79,42 @@ func TestOnlyCompactionsArePaced(t *testing.T) {
 
 			if took := timeOf(func() { _, err = file.Write([]byte("block")) }); took != want || err != nil {
 				t.Errorf("%s: write took %v with error %v, want %v", category, took, err, want)
+			}
+		})
+	}
+}
+
+func TestTablesAreFreedOneAtATime(t *testing.T) {
+	t.Parallel()
+
+	for _, test := range []struct {
+		name    string
+		mayRest bool
+		isPaced bool
+	}{
+		{"000001.sst", true, true},
+		{"000002.sst", false, false},
+		{"000003.log", true, false},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			files := vfs.NewCrashableMem()
+
+			file, err := files.Create(test.name, compactionCategory)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := errors.Join(file.Close(), durable.SyncDir(files, "")); err != nil {
+				t.Fatal(err)
+			}
+
+			took := timeOf(func() { err = Compactions(files, func() bool { return test.mayRest }).Remove(test.name) })
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			_, err = files.CrashClone(vfs.CrashCloneCfg{}).Stat(test.name)
+			if isSynced := errors.Is(err, fs.ErrNotExist); isSynced != test.isPaced || (took > 0) != test.isPaced {
+				t.Errorf("%s: synced = %t after %v, want paced = %t", test.name, isSynced, took, test.isPaced)
 			}
 		})
 	}

@@ -182,7 +182,7 @@ func (x *Index) openStore() (err error) {
 	}
 
 	options := &pebble.Options{
-		FS:                         pace.Compactions(durable.WriteBackFS(x.cfg.FS), x.newCompactionPacer),
+		FS:                         pace.Compactions(durable.WriteBackFS(x.cfg.FS), x.mayRest),
 		Logger:                     pebbleLog{&x.cfg},
 		FormatMajorVersion:         pebble.FormatNewest,
 		MemTableSize:               memTableBytes,
@@ -269,6 +269,4 @@ func (p pebbleLog) Fatalf(format string, args ...any) {
 	p.cfg.Exit("index of retired codes: pebble: " + fmt.Sprintf(format, args...))
 }
 
-func (x *Index) newCompactionPacer() *pace.Pacer {
-	return pace.New(func() bool { return !x.isClosing.Load() })
-}
+func (x *Index) mayRest() bool { return !x.isClosing.Load() }
