@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // A new snapshot overwrites the last dropped one, the spare. Freeing and reallocating hundreds of
@@ -56,17 +57,19 @@ func (s *snapshotStore) requestSpace(grown int64) error {
 // createSnapshot opens a snapshot file and returns its existing size, all of which the caller must
 // overwrite.
 func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err error) {
+	if err := s.freeOversizedSpare(); err != nil {
+		return nil, 0, err
+	}
+
 	s.spare.mu.Lock()
 	defer s.spare.mu.Unlock()
 	if old = s.spare.contents.file; old > 0 {
 		spare := s.spare.contents.Path
-		if old <= s.bytes.Load()/8*9+snapshotBlockBytesMax {
-			if f, err = s.fs.ReuseForWrite(spare, path, vfs.WriteCategoryUnspecified); err == nil {
-				s.spare.contents = retainedSnapshot{}
-				return f, old, nil
-			}
+		if f, err = s.fs.ReuseForWrite(spare, path, vfs.WriteCategoryUnspecified); err == nil {
+			s.spare.contents = retainedSnapshot{}
+			return f, old, nil
 		}
-		// Either the state has shrunk, or reuse failed and the file may have either name.
+		// After a failed reuse, the file may have either name.
 		if err := errors.Join(s.removeIfThere(spare), s.removeIfThere(path)); err != nil {
 			return nil, 0, err
 		}
@@ -74,6 +77,38 @@ func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err 
 	}
 	f, err = s.fs.Create(path, vfs.WriteCategoryUnspecified)
 	return f, 0, err
+}
+
+// freeOversizedSpare removes the spare if the state has shrunk since, as it does with each archived segment.
+func (s *snapshotStore) freeOversizedSpare() error {
+	removed, err := s.removeOversizedSpare()
+	if removed == nil {
+		return err
+	}
+
+	return pace.Free(removed, func() bool { return !s.closing.Load() })
+}
+
+// removeOversizedSpare returns the removed file, still open, or nil if it removed none.
+func (s *snapshotStore) removeOversizedSpare() (vfs.File, error) {
+	s.spare.mu.Lock()
+	defer s.spare.mu.Unlock()
+
+	spare := s.spare.contents
+	if spare.file <= s.bytes.Load()/8*9+snapshotBlockBytesMax {
+		return nil, nil
+	}
+
+	f, err := s.fs.OpenReadWrite(spare.Path, vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return nil, fmt.Errorf("open old snapshot: %w", err)
+	}
+	if err := s.removeIfThere(spare.Path); err != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	s.spare.contents = retainedSnapshot{}
+
+	return f, nil
 }
 
 func (s *snapshotStore) removeIfThere(path string) error {
