@@ -83,11 +83,20 @@ func (p *proposer[R]) committed(b *batch[R]) {
 	p.launchFromFSM(next)
 }
 
-// launchFromFSM is launch for the FSM goroutine.
+// inlineBytesMax is the largest batch that costs the FSM goroutine less to encode than to hand over.
+const inlineBytesMax = 1 << 10
+
+// launchFromFSM is launch for the FSM goroutine, whose time limits the throughput of a group.
 func (p *proposer[R]) launchFromFSM(next *batch[R]) {
 	if next == nil {
 		return
 	}
+
+	if next.bytes > inlineBytesMax {
+		go p.launch(next)
+		return
+	}
+
 	r := p.propose(next)
 	select {
 	case p.results <- r:

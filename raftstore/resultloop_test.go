@@ -3,6 +3,7 @@ package raftstore
 import (
 	"context"
 	"runtime"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -112,4 +113,34 @@ func TestCloseWaitsForFailStopNotifications(t *testing.T) {
 	if len(to) != 1 {
 		t.Error("Close did not wait")
 	}
+}
+
+func TestTheFSMDoesNotEncodeLargeBatches(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBench(t, GroupConfig{})
+		synctest.Wait()
+
+		first := b.propose(t.Context(), "x")
+		synctest.Wait()
+
+		stamp, mayEncode := b.stamp, make(chan struct{})
+		b.stamp = func(last int64) (int64, error) {
+			<-mayEncode
+			return stamp(last)
+		}
+
+		large := b.propose(t.Context(), strings.Repeat("y", inlineBytesMax+1))
+		synctest.Wait()
+
+		b.commit(t) // would deadlock if it encoded the next batch
+		close(mayEncode)
+		b.commit(t)
+
+		if r := <-first; r.err != nil || r.reply != 1 {
+			t.Errorf("first reply = %d with error %v, want 1", r.reply, r.err)
+		}
+		if r := <-large; r.err != nil || r.reply != inlineBytesMax+1 {
+			t.Errorf("large reply = %d with error %v, want %d", r.reply, r.err, inlineBytesMax+1)
+		}
+	})
 }
