@@ -46,8 +46,13 @@ type proposer[R any] struct {
 	transfer    transferWatch
 	forward     *forwarder[R] // nil if standalone
 	resultsDone chan struct{} // closed when the result loop has ended
-	notifiers   taskGroup
-	waves       *Waves // nil disables waiting for waves
+
+	// handedOver is the batch in flight, on its way from the FSM goroutine to the one that proposes it.
+	handedOver       atomic.Pointer[batch[R]]
+	launchHandedOver func() // created once, because a go statement with arguments allocates
+
+	notifiers taskGroup
+	waves     *Waves // nil disables waiting for waves
 
 	mu          sync.Mutex // guards the fields below
 	leading     bool
@@ -78,13 +83,16 @@ type pendingResult[R any] struct {
 }
 
 func newProposer[R any](cfg GroupConfig, prog *progress, met *groupMetrics) *proposer[R] {
-	return &proposer[R]{
+	p := &proposer[R]{
 		cfg: cfg, met: met, prog: prog,
 		results:     make(chan pendingResult[R], resultsMax),
 		resultsDone: make(chan struct{}),
 		transfer:    transferWatch{now: time.Now},
 		idle:        make(chan struct{}),
 	}
+	p.launchHandedOver = func() { p.launch(p.handedOver.Swap(nil)) }
+
+	return p
 }
 
 // proposeOne proposes a command and waits for its reply.

@@ -93,7 +93,9 @@ func (p *proposer[R]) launchFromFSM(next *batch[R]) {
 	}
 
 	if next.bytes > inlineBytesMax {
-		go p.launch(next)
+		p.handedOver.Store(next)
+		go p.launchHandedOver()
+
 		return
 	}
 
