@@ -87,9 +87,11 @@ func bindingOf(r *Result, inputs []ruleInput) uint64 {
 	f.AddString(r.Input.Store)
 	f.AddString(strconv.FormatBool(r.Input.InStore))
 
-	for _, name := range slices.Sorted(maps.Keys(r.Input.Identifiers)) {
-		f.AddString(name)
-		f.AddString(r.Input.Identifiers[name])
+	if identifiers := r.Input.Identifiers; len(identifiers) > 0 { // sorting allocates even without keys
+		for _, name := range slices.Sorted(maps.Keys(identifiers)) {
+			f.AddString(name)
+			f.AddString(identifiers[name])
+		}
 	}
 
 	for _, input := range inputs {
