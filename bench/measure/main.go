@@ -59,7 +59,7 @@ func command(ctx context.Context, args []string) error {
 }
 
 // publishedParts have a table on the page. Other benchmarks only print their results.
-var publishedParts = []string{partHeadline, partSale, partProductionSale, partFeatures, partZones, partRetailer, partRecovery}
+var publishedParts = []string{partHeadline, partSale, partFeatures, partZones, partRetailer, partRecovery}
 
 type commonFlags struct {
 	binary, dir, page, json string

@@ -15,8 +15,7 @@ import (
 )
 
 const (
-	partSale           = "sale"
-	partProductionSale = "production-sale"
+	partSale = "sale"
 
 	// saleShare is the part of the sustained rate that a sale offers.
 	saleShare = 0.7
@@ -25,7 +24,6 @@ const (
 // saleRun offers a fixed rate for a long time, to find stalls that an average would hide.
 type saleRun struct {
 	commonFlags
-	part     string
 	workload workload
 	system   system
 	budget   string
@@ -57,7 +55,7 @@ func saleCommand(ctx context.Context, args []string) error {
 
 	text := s.head(ctx, commandLine("make bench-sale", args)) + report.markdown()
 
-	return s.publish(report, s.part, text, nil, failures)
+	return s.publish(report, partSale, text, nil, failures)
 }
 
 func newSaleRun(args []string) (*saleRun, error) {
@@ -66,7 +64,7 @@ func newSaleRun(args []string) (*saleRun, error) {
 	f := flag.NewFlagSet(partSale, flag.ContinueOnError)
 	s.add(f, partSale)
 	addBudgetFlag(f, &s.budget)
-	name := f.String("workload", "redemption", "redemption, or production for the production shop's checkout")
+	name := f.String("workload", "redemption", "redemption, or production for the production shop's checkout, which leaves the page as it is")
 	connections := f.Int("connections", 64, "number of connections; a request that finds none free waits")
 	f.Float64Var(&s.rate, "rate", 0, "the sustained rate, of which 70% is offered; 0 measures it first")
 	f.DurationVar(&s.duration, "duration", 10*time.Minute, "duration of the sale")
@@ -102,7 +100,7 @@ func (s *saleRun) selectWorkload(name string) error {
 
 	switch name {
 	case "redemption":
-		s.part, s.workload, s.system = partSale, sustainedRedemption(), scripSystem(systemScrip, s.binary, flags...)
+		s.workload, s.system = sustainedRedemption(), scripSystem(systemScrip, s.binary, flags...)
 	case "production":
 		scale := headlineScale
 		if s.quick {
@@ -113,7 +111,8 @@ func (s *saleRun) selectWorkload(name string) error {
 		if err != nil {
 			return err
 		}
-		s.part, s.workload, s.system = partProductionSale, productionCheckout(r), productionSystem(s.binary, flags...)
+		s.workload, s.system = productionCheckout(r), productionSystem(s.binary, flags...)
+		s.page = "" // the page has only the sale of redemptions
 	default:
 		return fmt.Errorf("-workload: %q must be redemption or production", name)
 	}
