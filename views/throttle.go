@@ -48,7 +48,7 @@ func (t *throttle) observe(now time.Time, last uint64) {
 	}
 }
 
-func (t *throttle) busy() bool { return t.rate > busyRate }
+func (t *throttle) busy() bool { return pace.IsBusyRate(t.rate) }
 
 // rest returns the pause after a slice, given the lag in records. It is 0 under light load.
 func (t *throttle) rest(worked time.Duration, behind uint64) time.Duration {

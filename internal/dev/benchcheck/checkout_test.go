@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/dev/datadir"
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 const (
@@ -39,6 +40,9 @@ const (
 // log, apply and the views. The disk and network are in memory and requests are sent in lockstep,
 // so that batch sizes do not depend on the machine.
 func BenchmarkCheckout(b *testing.B) {
+	// Outside Valgrind, the views of this server are always busy, and commit in large batches.
+	b.Cleanup(pace.AssumeBusy())
+
 	c := newClients(b)
 	c.createHotCode()
 	c.checkouts(16 * connections) // fills the pools
