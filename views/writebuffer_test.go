@@ -18,7 +18,7 @@ import (
 // keeps them apart.
 func TestWriteBufferWritesTheLatestOfEachKey(t *testing.T) {
 	c := seeded(t)
-	v := &Views{cfg: Config{FS: vfs.NewMem(), Dir: "views", Sources: []Source{nil}}, log: slog.New(slog.DiscardHandler), storeBroken: make(chan struct{})}
+	v := &Views{cfg: Config{FS: vfs.NewMem(), Dir: "views", Sources: []Source{new(madeJournal)}}, log: slog.New(slog.DiscardHandler), storeBroken: make(chan struct{})}
 	db, err := v.openStore()
 	must(t, err)
 	defer func() { must(t, v.closeStore(db)) }()
@@ -65,7 +65,7 @@ func checkStore(t *testing.T, db *pebble.DB, want map[string][]byte) {
 func TestProjectionsAreFlushedInTime(t *testing.T) {
 	f := func(what string, rate float64, behind, wanted uint64, age time.Duration, want bool) {
 		t.Helper()
-		v := &Views{cfg: Config{Sources: []Source{nil}}}
+		v := &Views{cfg: Config{Sources: []Source{new(madeJournal)}}}
 		f := newFollower(v, 0, nil)
 		f.p = newProjector(0, nil, nil, watermark{seq: 10}, 1)
 		f.throttle.rate = rate
