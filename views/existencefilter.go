@@ -67,8 +67,8 @@ func hashInScope(owner, variant uint64) keyHash {
 	return keyHash{scope: uint32(owner >> 32), key: (owner + variant) * 0x9e3779b97f4a7c15}
 }
 
-// bit is the key's bit in one word of its block.
-func (h keyHash) bit(word int) uint64 { return 1 << (h.key >> (58 - 6*word) & 63) }
+// position is the number of the key's bit in one word of its block.
+func (h keyHash) position(word int) uint64 { return h.key >> (uint(58-6*word) & 63) & 63 }
 
 func (h keyHash) block(layer []filterBlock) *filterBlock {
 	return &layer[uint64(h.scope)*uint64(len(layer))>>32]
@@ -99,7 +99,7 @@ func (s *existenceFilter) insert(h keyHash) (isNew bool) {
 	}
 	block := h.block(last)
 	for i := range block {
-		block[i].Or(h.bit(i))
+		block[i].Or(1 << h.position(i))
 	}
 	s.n++
 	return len(s.unread) == 0
@@ -138,13 +138,19 @@ func (s *existenceFilter) has(h keyHash) bool {
 	return false
 }
 
-// has tests every word, because an early exit would be an unpredictable branch.
+// has tests four words at a time. Nearly every absent key fails the first four, so the branch is
+// predictable, as one after each word would not be.
 func (b *filterBlock) has(h keyHash) bool {
-	var missing uint64
-	for i := range b {
-		missing |= h.bit(i) &^ b[i].Load()
+	if b.bitOf(h, 0)&b.bitOf(h, 1)&b.bitOf(h, 2)&b.bitOf(h, 3) == 0 {
+		return false
 	}
-	return missing == 0
+
+	return b.bitOf(h, 4)&b.bitOf(h, 5)&b.bitOf(h, 6)&b.bitOf(h, 7) != 0
+}
+
+// bitOf returns 1 if the key's bit is set in a word, and otherwise 0.
+func (b *filterBlock) bitOf(h keyHash, word int) uint64 {
+	return b[word].Load() >> h.position(word) & 1
 }
 
 // scan loads the next stored keys. The follower inserts new keys itself.
