@@ -63,6 +63,21 @@ func (x *index) load(p []byte, i int) uint64 {
 	return uint64(binary.LittleEndian.Uint32(b)) | uint64(binary.LittleEndian.Uint16(b[4:]))<<32
 }
 
+// isVacant reports whether the entry at a byte offset is empty. In both widths, the first six bytes
+// include the whole value.
+func isVacant(p []byte, at int) bool {
+	head := p[at : at+6 : at+6]
+
+	return binary.LittleEndian.Uint32(head) == 0 && binary.LittleEndian.Uint16(head[4:]) == 0
+}
+
+// hashAt returns the hash bits of the entry at a byte offset. They are its last bits in both widths.
+func hashAt(p []byte, at, size int) uint64 {
+	end := at + size
+
+	return uint64(binary.LittleEndian.Uint32(p[end-4:end:end]) >> (32 - hashBits))
+}
+
 func (x *index) store(p []byte, i int, e uint64) {
 	if x.wide {
 		binary.LittleEndian.PutUint64(p[i*8:], e)
@@ -105,22 +120,27 @@ func (x *index) find(a *arena.Arena, h uint64, yes func(v uint64) bool) (uint64,
 	if p.cap == 0 {
 		return 0, false
 	}
-	b := a.At(p.ref, x.pageBytes(p.cap))
-	bits := x.valueBits()
-	for i, k := home(s, p), 0; k < int(p.cap); k++ {
-		e := x.load(b, i)
-		if e == 0 {
-			return 0, false
-		}
-		if e>>bits == s {
-			if v := e&(1<<bits-1) - 1; yes(v) {
+
+	b, size := a.At(p.ref, x.pageBytes(p.cap)), x.entryBytes()
+
+	// A page of a few entries can be full, so the search also ends where it began.
+	start := home(s, p) * size
+
+	for at := start; !isVacant(b, at); {
+		if hashAt(b, at, size) == s {
+			if v := x.load(b, at/size)&(1<<x.valueBits()-1) - 1; yes(v) {
 				return v, true
 			}
 		}
-		if i++; i == int(p.cap) {
-			i = 0
+
+		if at += size; at == len(b) {
+			at = 0
+		}
+		if at == start {
+			break
 		}
 	}
+
 	return 0, false
 }
 
@@ -150,13 +170,16 @@ func (x *index) add(a *arena.Arena, h uint64, v uint64) {
 
 // put places e in a page that has room.
 func (x *index) put(b []byte, p *page, e uint64) {
-	i := home(e>>x.valueBits(), p)
-	for x.load(b, i) != 0 {
-		if i++; i == int(p.cap) {
-			i = 0
+	size := x.entryBytes()
+	at := home(e>>x.valueBits(), p) * size
+
+	for !isVacant(b, at) {
+		if at += size; at == len(b) {
+			at = 0
 		}
 	}
-	x.store(b, i, e)
+
+	x.store(b[at:], 0, e)
 }
 
 // setPage writes p to every directory entry that shares it.
@@ -180,18 +203,31 @@ func (x *index) each(a *arena.Arena, p *page, f func(e uint64)) {
 	}
 }
 
-// move rehashes old into the pages chosen by to, and frees it.
-func (x *index) move(a *arena.Arena, old *page, to func(e uint64) *page) {
-	x.each(a, old, func(e uint64) {
-		p := to(e)
-		x.put(a.At(p.ref, x.pageBytes(p.cap)), p, e)
-		p.n++
-	})
-	if old.cap > 0 {
-		a.Free(old.ref, x.pageBytes(old.cap))
-		x.bytes -= uint32(x.pageBytes(old.cap))
+// move rehashes old into two pages, which may be the same one, and frees it. The first hash bit that
+// its entries do not share selects the page.
+func (x *index) move(a *arena.Arena, old *page, to [2]*page) {
+	if old.cap == 0 {
+		return
 	}
+
+	from := a.At(old.ref, x.pageBytes(old.cap))
+	memory := [...][]byte{a.At(to[0].ref, x.pageBytes(to[0].cap)), a.At(to[1].ref, x.pageBytes(to[1].cap))}
+	shift := x.splitBit(old)
+
+	for i := range int(old.cap) {
+		if e := x.load(from, i); e != 0 {
+			half := e >> shift & 1
+			x.put(memory[half], to[half], e)
+			to[half].n++
+		}
+	}
+
+	a.Free(old.ref, len(from))
+	x.bytes -= uint32(len(from))
 }
+
+// splitBit returns the position in an entry of the first hash bit that those of p need not share.
+func (x *index) splitBit(p *page) uint { return x.valueBits() + hashBits - 1 - uint(p.depth) }
 
 // remove deletes one entry (h, v), leaving no tombstone, and reports whether it existed.
 func (x *index) remove(a *arena.Arena, h uint64, v uint64) bool {

@@ -34,7 +34,7 @@ func (x *index) resize(a *arena.Arena, s uint64) {
 		capacity = max(capacity, old.cap*2)
 	}
 	p := x.newPage(a, int(capacity), old.depth)
-	x.move(a, &old, func(uint64) *page { return &p })
+	x.move(a, &old, [2]*page{&p, &p})
 	x.setPage(s, p)
 }
 
@@ -51,13 +51,13 @@ func (x *index) split(a *arena.Arena, s uint64) {
 		x.depth++
 	}
 	var n [2]int
-	bit := func(e uint64) int { return int(e>>x.valueBits()>>(hashBits-1-uint(old.depth))) & 1 }
-	x.each(a, &old, func(e uint64) { n[bit(e)]++ })
+	shift := x.splitBit(&old)
+	x.each(a, &old, func(e uint64) { n[e>>shift&1]++ })
 	var half [2]page
 	for i := range half {
 		half[i] = x.newPage(a, max(n[i]*3/2, pageEntriesMin), old.depth+1)
 	}
-	x.move(a, &old, func(e uint64) *page { return &half[bit(e)] })
+	x.move(a, &old, [2]*page{&half[0], &half[1]})
 	span := 1 << (x.depth - old.depth)
 	first := x.pageOf(s) &^ (span - 1)
 	for i := range span {

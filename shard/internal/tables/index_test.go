@@ -182,3 +182,24 @@ func testEqualHashes(t *testing.T, wide bool) {
 		t.Fatalf("a page of %d places, 100,000 were asked for", p.cap)
 	}
 }
+
+func TestIndexHoldsEntriesThatAreMostlyZero(t *testing.T) {
+	t.Parallel()
+
+	a := arena.New()
+	defer a.Close()
+
+	// An entry stores its value plus one, so some of these have no bit set in their first four bytes.
+	values := []uint64{0, 1<<32 - 1, 1<<35 - 1, wideValueMax, 1}
+	x := index{wide: true}
+
+	for _, v := range values {
+		x.add(a, 0, v)
+	}
+
+	for _, want := range values {
+		if _, ok := x.find(a, 0, func(v uint64) bool { return v == want }); !ok {
+			t.Errorf("value %#x was not found", want)
+		}
+	}
+}

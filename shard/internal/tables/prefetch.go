@@ -130,15 +130,16 @@ func (t *Customers) PrefetchName(h coupon.Hash, depth int) {
 	s := &t.slots[h.Slot()]
 	prefetch.Line(&s.arena)
 
-	for _, x := range [...]*index{&s.index, &s.nameIndex} {
-		switch {
-		case depth == 0:
-			prefetch.Line(x)
-		case depth == 1 && len(x.dir) > 0:
-			prefetch.Line(&x.dir[x.pageOf(short(h.Lo))])
-		default:
-			x.fetch(s.arena, h.Lo)
-		}
+	switch depth {
+	case 0:
+		prefetch.Line(&s.index)
+		prefetch.Line(&s.nameIndex)
+	case 1:
+		s.index.fetchDirectory(h.Lo)
+		s.nameIndex.fetchDirectory(h.Lo)
+	default:
+		s.index.fetch(s.arena, h.Lo)
+		s.nameIndex.fetch(s.arena, h.Lo)
 	}
 }
 
@@ -222,4 +223,11 @@ func (x *index) fetch(a *arena.Arena, h uint64) {
 
 func (t *texts) fetch(a *arena.Arena, off uint32) {
 	prefetch.Line(&a.At(t.chunks[off/textChunkBytes], textChunkBytes)[off%textChunkBytes])
+}
+
+// fetchDirectory prepares for fetch.
+func (x *index) fetchDirectory(h uint64) {
+	if len(x.dir) > 0 {
+		prefetch.Line(&x.dir[x.pageOf(short(h))])
+	}
 }
