@@ -46,9 +46,7 @@ func (rd *redeemer) mayPayAgain(h *Header, code tables.Code) bool {
 		return false
 	}
 
-	code.Read(&rd.view)
-
-	return rd.view.IsGift
+	return code.IsGift()
 }
 
 // replayRedemption replies with an order's earlier redemption, or with its parent if it has one.

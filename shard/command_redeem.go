@@ -75,7 +75,8 @@ func decodeRedeem(b []byte, r *Redeem, customer *Customer) error {
 // verifyRedeem runs before every proposal, so it discards the lines to avoid allocating.
 func verifyRedeem(b []byte) error {
 	var r Redeem
-	var customer Customer
+	var names [namesPerCommandMax]Name
+	customer := Customer{Names: names[:0]}
 	_, err := readRedeem(b, &r, &customer, false)
 	return err
 }

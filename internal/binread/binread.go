@@ -87,9 +87,14 @@ func (r *Reader) U64() uint64 {
 func (r *Reader) Uvarint() uint64 {
 	const lastShift = 63 // of the tenth byte, which has room for one bit
 
-	var value uint64
-
 	data := r.data
+
+	if next := uint(r.next); next < uint(len(data)) && data[next] < 0x80 {
+		r.next++
+		return uint64(data[next])
+	}
+
+	var value uint64
 
 	for next, shift := uint(r.next), uint(0); next < uint(len(data)); next, shift = next+1, shift+7 {
 		b := data[next]

@@ -139,22 +139,30 @@ func HasField(details []byte, tag Tag) bool {
 func findField(details []byte, tag Tag) (v []byte, isPacked bool) {
 	size := uint(len(details))
 
-	for at := uint(0); at < size && at+1 < size; {
-		found, start, length := Tag(details[at]), at+2, uint(details[at+1])
+	// at is the offset of a field's length, which follows its tag.
+	for at := uint(1); at < size; at++ {
+		found, length := Tag(details[at-1]), uint(details[at])
 
-		if length >= 0x80 {
-			long, n := binary.Uvarint(details[at+1:])
+		switch {
+		case length < 0x80:
+			at++
+		case at+1 < size && details[at+1] < 0x80:
+			length = length&0x7f | uint(details[at+1])<<7
+			at += 2
+		default:
+			long, n := binary.Uvarint(details[at:])
 			if n <= 0 || long > uint64(size) {
-				break
+				return nil, false
 			}
 
-			start, length = at+1+uint(n), uint(long)
+			length = uint(long)
+			at += uint(n)
 		}
 
-		at = start + length
+		at += length
 
 		if found&^CompressedBit == tag && at <= size {
-			return details[start:at:at], found != tag
+			return details[at-length : at : at], found != tag
 		}
 	}
 

@@ -93,12 +93,14 @@ func (c Code) Read(v *CodeView) {
 	row, issue := c.row, c.issue()
 	slot, ordinal := c.place.Slot, c.place.Ordinal
 
-	*v = CodeView{
-		Found: true, Slot: slot, Ordinal: ordinal, ID: codeID(c.place, issue.generation()), Version: row.version(),
-		Project: issue.project(), Campaign: issue.campaign(), Created: issue.stamp(), IssueSeq: issue.seq(),
-		Disabled: row.has(flagDisabled | flagWithdrawn), Deleted: row.has(flagDeleted),
-		Limit: 1, From: AlwaysFrom, Until: AlwaysUntil,
-	}
+	// A literal with these values would be built on the stack, and then copied.
+	*v = CodeView{}
+	v.Found, v.Slot, v.Ordinal = true, slot, ordinal
+	v.ID, v.Version = codeID(c.place, issue.generation()), row.version()
+	v.Project, v.Campaign = issue.project(), issue.campaign()
+	v.Created, v.IssueSeq = issue.stamp(), issue.seq()
+	v.Disabled, v.Deleted = row.has(flagDisabled|flagWithdrawn), row.has(flagDeleted)
+	v.Limit, v.From, v.Until = 1, AlwaysFrom, AlwaysUntil
 
 	v.Fence = c.table.campaigns.ProjectFence(v.Project)
 	if campaign := c.table.campaigns.row(v.Campaign); campaign != nil {
@@ -116,6 +118,17 @@ func (c Code) Read(v *CodeView) {
 	if HasTimedPoints(v) {
 		v.advanceTo(c.table.clock.Now())
 	}
+}
+
+// IsGift returns the field of the code's view, without reading the rest.
+func (c Code) IsGift() bool {
+	if c.HasExtra() && c.extra().mask()&SpecGift != 0 {
+		return true
+	}
+
+	campaign := c.table.campaigns.row(c.issue().campaign())
+
+	return campaign != nil && campaign.IsGift
 }
 
 func (v *CodeView) applyCampaign(c *campaignRow) {

@@ -44,3 +44,30 @@ func TestCodesScheduleExpiringPoints(t *testing.T) {
 		equal(t, "due cards afterward", len(s.Codes.ScanDueCards(nil, start+10, 5)), 0)
 	}
 }
+
+func TestCodeIsGift(t *testing.T) {
+	t.Parallel()
+
+	for name, tc := range map[string]struct {
+		isCampaignGift bool
+		spec           Spec
+		want           bool
+	}{
+		"coupon":                    {},
+		"coupon with its own limit": {spec: Spec{Mask: SpecLimit, Limit: 7}},
+		"card of a campaign":        {isCampaignGift: true, want: true},
+		"card with its own limit":   {isCampaignGift: true, spec: Spec{Mask: SpecLimit, Limit: 7}, want: true},
+		"card with its own balance": {spec: Spec{Mask: SpecGift}, want: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+
+			s := newSet(t)
+			s.Campaigns.Put(Campaign{Ordinal: 1, Project: 1, IsGift: tc.isCampaignGift}, start)
+			code := addCode(s, "A", 1, tc.spec)
+
+			equal(t, "IsGift", code.IsGift(), tc.want)
+			equal(t, "IsGift of the view", viewOf(code).IsGift, tc.want)
+		})
+	}
+}
