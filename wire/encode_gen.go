@@ -12,7 +12,11 @@ func (v *Redemption) AppendJSON(dst []byte) []byte {
 func (v *Redemption) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	b = appendString(append(b, `,"id":`...), v.ID)
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "redemption" {
+		b = append(b, `,"object":"redemption"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	b = appendQuotedTime(append(b, `,"date":`...), v.Date)
 	b = appendNullable(append(b, `,"customer_id":`...), v.CustomerID)
 	b = appendNullable(append(b, `,"tracking_id":`...), v.TrackingID)
@@ -21,8 +25,16 @@ func (v *Redemption) append(w *writer) {
 		b = appendOptInt(append(b, `,"amount":`...), v.Amount)
 	}
 	b = appendNullable(append(b, `,"redemption":`...), v.Parent)
-	b = appendString(append(b, `,"result":`...), v.Result)
-	b = appendString(append(b, `,"status":`...), v.Status)
+	if v.Result == "SUCCESS" {
+		b = append(b, `,"result":"SUCCESS"`...)
+	} else {
+		b = appendString(append(b, `,"result":`...), v.Result)
+	}
+	if v.Status == "SUCCEEDED" {
+		b = append(b, `,"status":"SUCCEEDED"`...)
+	} else {
+		b = appendString(append(b, `,"status":`...), v.Status)
+	}
 	if v.FailureCode != "" {
 		b = appendString(append(b, `,"failure_code":`...), v.FailureCode)
 	}
@@ -46,7 +58,11 @@ func (v *Redemption) append(w *writer) {
 		v.Customer.append(w)
 		b = w.buf
 	}
-	b = appendString(append(b, `,"related_object_type":`...), v.RelatedObjectType)
+	if v.RelatedObjectType == "voucher" {
+		b = append(b, `,"related_object_type":"voucher"`...)
+	} else {
+		b = appendString(append(b, `,"related_object_type":`...), v.RelatedObjectType)
+	}
 	b = appendString(append(b, `,"related_object_id":`...), v.RelatedObjectID)
 	if v.Gift != nil {
 		w.buf = append(b, `,"gift":`...)
@@ -552,7 +568,11 @@ func (v *Voucher) append(w *writer) {
 		w.closeList()
 		b = w.buf
 	}
-	b = appendString(append(b, `,"type":`...), v.Type)
+	if v.Type == "DISCOUNT_VOUCHER" {
+		b = append(b, `,"type":"DISCOUNT_VOUCHER"`...)
+	} else {
+		b = appendString(append(b, `,"type":`...), v.Type)
+	}
 	if v.Discount != nil {
 		w.buf = append(b, `,"discount":`...)
 		v.Discount.append(w)
@@ -631,7 +651,11 @@ func (v *Voucher) append(w *writer) {
 	if v.UpdatedAt != 0 {
 		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
 	}
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "voucher" {
+		b = append(b, `,"object":"voucher"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	if len(v.Notices) > 0 {
 		b = appendStrings(append(b, `,"notices":`...), v.Notices)
 	}
@@ -647,8 +671,14 @@ func (v *Discount) AppendJSON(dst []byte) []byte {
 
 func (v *Discount) append(w *writer) {
 	b, start := w.buf, len(w.buf)
-	b = appendString(append(b, `,"type":`...), v.Type)
-	if v.Effect != "" {
+	if v.Type == "PERCENT" {
+		b = append(b, `,"type":"PERCENT"`...)
+	} else {
+		b = appendString(append(b, `,"type":`...), v.Type)
+	}
+	if v.Effect == "APPLY_TO_ORDER" {
+		b = append(b, `,"effect":"APPLY_TO_ORDER"`...)
+	} else if v.Effect != "" {
 		b = appendString(append(b, `,"effect":`...), v.Effect)
 	}
 	if v.AmountOff.Set {
@@ -992,7 +1022,9 @@ func (v *OrderCalculated) append(w *writer) {
 	if v.SourceID != "" {
 		b = appendString(append(b, `,"source_id":`...), v.SourceID)
 	}
-	if v.Status != "" {
+	if v.Status == "CREATED" {
+		b = append(b, `,"status":"CREATED"`...)
+	} else if v.Status != "" {
 		b = appendString(append(b, `,"status":`...), v.Status)
 	}
 	if v.Currency != "" {
@@ -1056,7 +1088,11 @@ func (v *OrderCalculated) append(w *writer) {
 	if v.UpdatedAt != 0 {
 		b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
 	}
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "order" {
+		b = append(b, `,"object":"order"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	if len(v.Redemptions) > 0 {
 		w.buf = append(b, `,"redemptions":`...)
 		w.open()
@@ -1158,7 +1194,11 @@ func (v *Event) append(w *writer) {
 func (v *Channel) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	b = appendString(append(b, `,"channel_id":`...), v.ID)
-	b = appendString(append(b, `,"channel_type":`...), v.Type)
+	if v.Type == "API" {
+		b = append(b, `,"channel_type":"API"`...)
+	} else {
+		b = appendString(append(b, `,"channel_type":`...), v.Type)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1177,7 +1217,11 @@ func (v *SimpleCustomer) append(w *writer) {
 	if len(v.Metadata) > 0 {
 		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
 	}
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "customer" {
+		b = append(b, `,"object":"customer"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1570,7 +1614,11 @@ func (v *VoucherAssets) append(w *writer) {
 
 func (v *PublishSummary) append(w *writer) {
 	b, start := w.buf, len(w.buf)
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "list" {
+		b = append(b, `,"object":"list"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	b = appendInt(append(b, `,"count":`...), v.Count)
 	b = appendString(append(b, `,"url":`...), v.URL)
 	w.buf = closeObject(b, start)
@@ -1578,7 +1626,11 @@ func (v *PublishSummary) append(w *writer) {
 
 func (v *RedemptionSummary) append(w *writer) {
 	b, start := w.buf, len(w.buf)
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "list" {
+		b = append(b, `,"object":"list"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	b = appendOptInt(append(b, `,"quantity":`...), v.Quantity)
 	b = appendInt(append(b, `,"redeemed_quantity":`...), v.RedeemedQuantity)
 	if v.LockedQuantity.Set {
@@ -1604,8 +1656,16 @@ func (v *RedemptionSummary) append(w *writer) {
 
 func (v *Assignments) append(w *writer) {
 	b, start := w.buf, len(w.buf)
-	b = appendString(append(b, `,"object":`...), v.Object)
-	b = appendString(append(b, `,"data_ref":`...), v.DataRef)
+	if v.Object == "list" {
+		b = append(b, `,"object":"list"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
+	if v.DataRef == "data" {
+		b = append(b, `,"data_ref":"data"`...)
+	} else {
+		b = appendString(append(b, `,"data_ref":`...), v.DataRef)
+	}
 	b = appendRaws(append(b, `,"data":`...), v.Data)
 	b = appendInt(append(b, `,"total":`...), v.Total)
 	w.buf = closeObject(b, start)
@@ -1909,7 +1969,9 @@ func (v *OrderItem) append(w *writer) {
 	if v.SKUID != "" {
 		b = appendString(append(b, `,"sku_id":`...), v.SKUID)
 	}
-	if v.RelatedObject != "" {
+	if v.RelatedObject == "product" {
+		b = append(b, `,"related_object":"product"`...)
+	} else if v.RelatedObject != "" {
 		b = appendString(append(b, `,"related_object":`...), v.RelatedObject)
 	}
 	if v.Quantity.Set {
@@ -1966,7 +2028,9 @@ func (v *OrderItemCalculated) append(w *writer) {
 	if v.SKUID != "" {
 		b = appendString(append(b, `,"sku_id":`...), v.SKUID)
 	}
-	if v.RelatedObject != "" {
+	if v.RelatedObject == "product" {
+		b = append(b, `,"related_object":"product"`...)
+	} else if v.RelatedObject != "" {
 		b = appendString(append(b, `,"related_object":`...), v.RelatedObject)
 	}
 	if v.Quantity.Set {
@@ -2018,7 +2082,11 @@ func (v *OrderItemCalculated) append(w *writer) {
 	if v.SubtotalAmount.Set {
 		b = appendOptInt(append(b, `,"subtotal_amount":`...), v.SubtotalAmount)
 	}
-	b = appendString(append(b, `,"object":`...), v.Object)
+	if v.Object == "order_item" {
+		b = append(b, `,"object":"order_item"`...)
+	} else {
+		b = appendString(append(b, `,"object":`...), v.Object)
+	}
 	if v.AppliedPaymentAmount.Set {
 		b = appendOptInt(append(b, `,"applied_payment_amount":`...), v.AppliedPaymentAmount)
 	}

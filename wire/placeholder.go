@@ -15,6 +15,11 @@ func Unnamed(s string) bool {
 		return strings.EqualFold(s, "nil") || strings.EqualFold(s, "nan") || strings.EqualFold(s, "null") ||
 			strings.EqualFold(s, "none") || strings.EqualFold(s, "false")
 	}
+
+	if last := s[len(s)-1]; '0' <= last && last <= '9' { // no placeholder ends in a digit
+		return false
+	}
+
 	return hasPlaceholderSuffix(s, "undefined") || hasPlaceholderSuffix(s, "[object object]")
 }
 

@@ -23,7 +23,10 @@ func isPlain(c byte) bool { return c-' ' < utf8.RuneSelf-' ' && c != '"' && c !=
 func specialBytes(w uint64) uint64 {
 	const each = 0x0101010101010101
 
-	return (w | (w - each*' ') | (w ^ each*'"' - each) | (w ^ each*'\\' - each)) & (each * 0x80)
+	// Flipping this bit swaps the quote with the space, so one comparison finds it and the control bytes.
+	const quoteBit = '"' ^ ' '
+
+	return (w | (w ^ each*quoteBit - each*(' '+1)) | (w ^ each*'\\' - each)) & (each * 0x80)
 }
 
 // wordAt and halfWordAt skip the bounds checks, which would double the cost of their callers. The

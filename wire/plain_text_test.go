@@ -113,3 +113,23 @@ func fillWithLongest(v reflect.Value, textBytes int) {
 		}
 	}
 }
+
+func TestWordsAndBytesAgreeOnPlainText(t *testing.T) {
+	t.Parallel()
+
+	for c := range 256 {
+		const position = 3
+
+		word := []byte("a !#[]~a")
+		word[position] = byte(c)
+
+		want := position
+		if isPlain(byte(c)) {
+			want = len(word)
+		}
+
+		if got := plainPrefixSize(string(word)); got != want {
+			t.Errorf("plain prefix of %q = %d, want %d", word, got, want)
+		}
+	}
+}

@@ -51,7 +51,7 @@ func run(dir, out string, roots []string) error {
 			g.printf("\n// AppendJSON appends v as JSON.\nfunc (v *%s) AppendJSON(dst []byte) []byte {\nw := writer{buf: dst}\nv.append(&w)\nreturn w.buf\n}\n", name)
 		}
 		g.printf("\nfunc (v *%s) append(w *writer) {\nb, start := w.buf, len(w.buf)\n", name)
-		g.fields(g.structs[name])
+		g.fields(name)
 		g.printf("w.buf = closeObject(b, start)\n}\n")
 	}
 	g.out.Write(g.shared.Bytes())
@@ -104,8 +104,8 @@ func (g *generator) read(path string) error {
 	return nil
 }
 
-func (g *generator) fields(s *ast.StructType) {
-	for _, field := range s.Fields.List {
+func (g *generator) fields(owner string) {
+	for _, field := range g.structs[owner].Fields.List {
 		if len(field.Names) == 0 {
 			g.embedded(types.ExprString(field.Type))
 			continue
@@ -118,7 +118,20 @@ func (g *generator) fields(s *ast.StructType) {
 		if name == "" || name == "-" {
 			continue
 		}
-		g.field(name, "v."+field.Names[0].Name, types.ExprString(field.Type), omit != "", tag.Get("none"))
+
+		v, isOptional := "v."+field.Names[0].Name, omit != ""
+
+		// The statement for an optional field is an if, which can follow an else.
+		needsBlock := g.usualValue(owner, name, v) && !isOptional
+		if needsBlock {
+			g.printf("{\n")
+		}
+
+		g.field(name, v, types.ExprString(field.Type), isOptional, tag.Get("none"))
+
+		if needsBlock {
+			g.printf("}\n")
+		}
 	}
 }
 
@@ -129,7 +142,7 @@ var sharedGroups = []string{"Schedule"}
 // embedded writes the fields of an embedded struct.
 func (g *generator) embedded(name string) {
 	if !slices.Contains(sharedGroups, name) {
-		g.fields(g.structs[name])
+		g.fields(name)
 		return
 	}
 
@@ -143,7 +156,7 @@ func (g *generator) embedded(name string) {
 	start := g.out.Len()
 
 	g.printf("\nfunc append%sFields(b []byte, w *writer, v *%[1]s) []byte {\n", name)
-	g.fields(g.structs[name])
+	g.fields(name)
 	g.printf("return b\n}\n")
 
 	g.shared.Write(g.out.Bytes()[start:])
