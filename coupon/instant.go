@@ -76,14 +76,24 @@ func AppendInstant(dst []byte, instant int64) []byte {
 	year, month, day := civilFromDays(days)
 	dst = append(dst, instantTemplate...)
 	text := dst[len(dst)-len(instantTemplate):]
-	putDigits(text[:4], year)
-	putDigits(text[5:7], month)
-	putDigits(text[8:10], day)
-	putDigits(text[11:13], rest/millisPerHour)
-	putDigits(text[14:16], rest/millisPerMinute%60)
-	putDigits(text[17:19], rest/millisPerSecond%60)
-	putDigits(text[20:23], rest)
+
+	millis := uint32(rest)
+	putDigitPair(text[0:2], uint32(year)/100)
+	putDigitPair(text[2:4], uint32(year)%100)
+	putDigitPair(text[5:7], uint32(month))
+	putDigitPair(text[8:10], uint32(day))
+	putDigitPair(text[11:13], millis/millisPerHour)
+	putDigitPair(text[14:16], millis/millisPerMinute%60)
+	putDigitPair(text[17:19], millis/millisPerSecond%60)
+	putDigitPair(text[20:22], millis/10%100)
+	text[22] = byte('0' + millis%10)
+
 	return dst
+}
+
+// putDigitPair writes a value below 100 as two digits.
+func putDigitPair(dst []byte, value uint32) {
+	dst[0], dst[1] = byte('0'+value/10), byte('0'+value%10)
 }
 
 // FormatInstant is AppendInstant as a string.
@@ -230,13 +240,6 @@ func floorDiv(a, b int64) int64 {
 }
 
 const instantTemplate = "0000-00-00T00:00:00.000Z"
-
-// putDigits fills dst with the last decimal digits of a non-negative value.
-func putDigits(dst []byte, value int64) {
-	for i, u := len(dst)-1, uint32(value); i >= 0; i, u = i-1, u/10 {
-		dst[i] = byte('0' + u%10)
-	}
-}
 
 func pow10(n int) int64 {
 	value := int64(1)
