@@ -112,16 +112,26 @@ func emptySegment(*exchange) error {
 
 // withoutSlashes removes redundant slashes from a raw path, leaving %2F intact.
 func withoutSlashes(path []byte) []byte {
+	if bytes.Contains(path, []byte("//")) {
+		path = withoutRepeatedSlashes(path)
+	}
+	if len(path) > 1 {
+		path = bytes.TrimSuffix(path, []byte("/"))
+	}
+	return path
+}
+
+// withoutRepeatedSlashes removes those at the start of a path, and after its version.
+func withoutRepeatedSlashes(path []byte) []byte {
 	for bytes.HasPrefix(path, []byte("//")) {
 		path = path[1:]
 	}
+
 	for _, version := range [...]string{"/v1", "/client/v1", "/management/v1", "/staff/v1", "/portal/v1"} {
 		for bytes.HasPrefix(path, []byte(version+"//")) {
 			path = append([]byte(version), path[len(version)+1:]...)
 		}
 	}
-	if len(path) > 1 {
-		path = bytes.TrimSuffix(path, []byte("/"))
-	}
+
 	return path
 }
