@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/serial"
 )
 
 // proposer batches commands into entries and proposes them (R13):
@@ -49,7 +50,7 @@ type proposer[R any] struct {
 
 	// handedOver is the batch in flight, on its way from the FSM goroutine to the one that proposes it.
 	handedOver       atomic.Pointer[batch[R]]
-	launchHandedOver func() // created once, because a go statement with arguments allocates
+	launchHandedOver func() // created once, because a closure allocates
 
 	notifiers taskGroup
 	waves     *Waves // nil disables waiting for waves
@@ -90,7 +91,10 @@ func newProposer[R any](cfg GroupConfig, prog *progress, met *groupMetrics) *pro
 		transfer:    transferWatch{now: time.Now},
 		idle:        make(chan struct{}),
 	}
-	p.launchHandedOver = func() { p.launch(p.handedOver.Swap(nil)) }
+	p.launchHandedOver = func() {
+		serial.Unlabel()
+		p.launch(p.handedOver.Swap(nil))
+	}
 
 	return p
 }

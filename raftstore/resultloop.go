@@ -94,7 +94,7 @@ func (p *proposer[R]) launchFromFSM(next *batch[R]) {
 
 	if next.bytes > inlineBytesMax {
 		p.handedOver.Store(next)
-		go p.launchHandedOver()
+		p.notifiers.crew.Go(p.launchHandedOver) // a new goroutine would have to grow its stack
 
 		return
 	}
