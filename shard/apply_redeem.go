@@ -43,7 +43,6 @@ type redeemer struct {
 	redeemBody   Redeem
 	customerBody Customer
 	replacement  replacement
-	view         CodeView
 	facts        Facts // of the current part
 }
 

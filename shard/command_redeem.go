@@ -75,8 +75,7 @@ func decodeRedeem(b []byte, r *Redeem, customer *Customer) error {
 // verifyRedeem runs before every proposal, so it discards the lines to avoid allocating.
 func verifyRedeem(b []byte) error {
 	var r Redeem
-	var names [namesPerCommandMax]Name
-	customer := Customer{Names: names[:0]}
+	var customer Customer
 	_, err := readRedeem(b, &r, &customer, false)
 	return err
 }
