@@ -84,7 +84,8 @@ func newFollower(v *Views, shard int, src Source) *follower {
 
 	return &follower{v: v, shard: shard, src: src, wake: make(chan struct{}, 1), generation: -1, wanted: endOfJournal,
 		meters: meters, meter: meters[0].For(group), commitMeter: meters[1].For(group),
-		urgent: make(chan struct{}, 1), changed: make(chan struct{}), throttle: throttle{followers: len(v.cfg.Sources)}}
+		urgent: make(chan struct{}, 1), changed: make(chan struct{}),
+		throttle: throttle{followers: len(v.cfg.Sources), alwaysBusy: v.cfg.AlwaysBusy}}
 }
 
 // follow runs until Close.

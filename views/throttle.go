@@ -30,10 +30,12 @@ const (
 
 // throttle computes pauses from a journal's growth rate. The follower's goroutine owns it.
 type throttle struct {
-	followers int // number sharing the CPU budget
-	since     time.Time
-	last      uint64  // sequence of the newest record at since
-	rate      float64 // records a second, in the window before
+	followers  int  // number sharing the CPU budget
+	alwaysBusy bool // see Config.AlwaysBusy
+
+	since time.Time
+	last  uint64  // sequence of the newest record at since
+	rate  float64 // records a second, in the window before
 }
 
 // observe samples the journal's length.
@@ -48,7 +50,13 @@ func (t *throttle) observe(now time.Time, last uint64) {
 	}
 }
 
-func (t *throttle) busy() bool { return pace.IsBusyRate(t.rate) }
+func (t *throttle) busy() bool {
+	if t.alwaysBusy {
+		return t.rate > 0
+	}
+
+	return t.rate > busyRate
+}
 
 // rest returns the pause after a slice, given the lag in records. It is 0 under light load.
 func (t *throttle) rest(worked time.Duration, behind uint64) time.Duration {

@@ -93,3 +93,15 @@ func TestAwaitedRecordEndsTheRest(t *testing.T) {
 		t.Error("an awaited record did not end the rest")
 	}
 }
+
+func TestAlwaysBusyEndsWhenTheJournalStopsGrowing(t *testing.T) {
+	t.Parallel()
+
+	for rate, want := range map[float64]bool{0: false, 1: true, 2 * busyRate: true} {
+		p := throttle{rate: rate, followers: 1, alwaysBusy: true}
+
+		if got := p.busy(); got != want {
+			t.Errorf("busy at %v records a second = %t, want %t", rate, got, want)
+		}
+	}
+}

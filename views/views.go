@@ -67,6 +67,9 @@ type Config struct {
 	// Replayed means that the Sources have finished replaying their logs. A store that is ahead of them
 	// is then rebuilt. By default, it waits for them.
 	Replayed bool
+	// AlwaysBusy batches and throttles the projection whenever a journal grows, as by default only under
+	// load. It makes a process that a profiler slows down do the work of a loaded one.
+	AlwaysBusy bool
 
 	Logger     *slog.Logger          // default: none
 	Registerer prometheus.Registerer // may be nil

@@ -2,7 +2,6 @@ package pace
 
 import (
 	"sync"
-	"sync/atomic"
 	"time"
 )
 
@@ -13,25 +12,6 @@ const (
 	// loadWindow is short, because a task runs at full speed until the first one has passed.
 	loadWindow = 20 * time.Millisecond
 )
-
-var isSlowedDown atomic.Bool
-
-// AssumeBusy makes any growth count as busy, until restore is called. It is for counting instructions:
-// Valgrind slows a server to about BusyRate, so the count would depend on the speed of the machine.
-func AssumeBusy() (restore func()) {
-	isSlowedDown.Store(true)
-
-	return func() { isSlowedDown.Store(false) }
-}
-
-// IsBusyRate reports whether a node is busy if a journal grows by this many records a second.
-func IsBusyRate(rate float64) bool {
-	if isSlowedDown.Load() {
-		return rate > 0
-	}
-
-	return rate > BusyRate
-}
 
 // Load reports whether a node is busy. It is safe for concurrent use.
 type Load struct {
@@ -61,7 +41,7 @@ func (l *Load) IsBusy() bool {
 	records := l.records()
 	grown := records - min(l.before, records)
 
-	l.isBusy = IsBusyRate(float64(grown) / passed.Seconds())
+	l.isBusy = float64(grown) > BusyRate*passed.Seconds()
 	l.since, l.before = time.Now(), records
 
 	return l.isBusy

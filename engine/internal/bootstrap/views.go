@@ -16,6 +16,7 @@ func (b *Base) openViews() error {
 		HasRoom:       b.hasRoomForViews,
 		DeferReports:  true,
 		Replayed:      true,
+		AlwaysBusy:    b.Node.Settings.BusyViews,
 		IndexFirst:    b.endsLongRecovery(),
 		NewItemReader: b.OrderState.NewItemReader,
 		Logger:        b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})

@@ -45,6 +45,8 @@ type Config struct {
 	RetireEagerly bool
 	// CopySmallViews makes tests copy views that would be quick to build.
 	CopySmallViews bool
+	// BusyViews is for counting instructions; see views.Config.AlwaysBusy.
+	BusyViews bool
 	// NewSecret lets tests choose the secret of a new cluster.
 	NewSecret func() [32]byte
 	// Membership is derived from Cluster, unless a test sets it.

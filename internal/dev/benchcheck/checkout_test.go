@@ -19,7 +19,6 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/dev/datadir"
-	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 const (
@@ -40,10 +39,7 @@ const (
 // log, apply and the views. The disk and network are in memory and requests are sent in lockstep,
 // so that batch sizes do not depend on the machine.
 func BenchmarkCheckout(b *testing.B) {
-	// Outside Valgrind, the views of this server are always busy, and commit in large batches.
-	b.Cleanup(pace.AssumeBusy())
-
-	c := newClients(b)
+	c := newClientsWith(b, keepViewsBusy)
 	c.createHotCode()
 	c.checkouts(16 * connections) // fills the pools
 	b.ReportAllocs()
@@ -63,13 +59,14 @@ type clients struct {
 	sent     int64
 }
 
-func newClients(b *testing.B) *clients { return newClientsWith(b, nil) }
+func newClients(b *testing.B) *clients { return newClientsWith(b, func(*engine.Config) {}) }
 
-func newClientsWith(b *testing.B, sender engine.WebhookSender) *clients {
+func newClientsWith(b *testing.B, configure func(*engine.Config)) *clients {
 	c := &clients{b: b}
 	log := slog.New(slog.DiscardHandler)
-	config := engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token", Webhooks: sender}
+	config := engine.Config{Dir: "data", FS: withoutWAL{datadir.InMemory(b)}, Logger: log, AppID: "app", AppToken: "token"}
 	disableQueueTimeout(&config)
+	configure(&config)
 
 	e, err := engine.Open(config)
 	c.check(err)
@@ -95,6 +92,14 @@ func newClientsWith(b *testing.B, sender engine.WebhookSender) *clients {
 func disableQueueTimeout(config *engine.Config) {
 	field := reflect.ValueOf(config).Elem().FieldByName("queueAge")
 	reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem().Set(reflect.ValueOf(time.Hour))
+}
+
+// keepViewsBusy makes the views commit in large batches, as they do when BenchmarkCheckout runs at full
+// speed. Valgrind slows it to about the rate at which they start to, so without this its count would
+// differ by 7% between machines.
+func keepViewsBusy(config *engine.Config) {
+	field := reflect.ValueOf(config).Elem().FieldByName("node").FieldByName("BusyViews")
+	reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem().SetBool(true)
 }
 
 func (c *clients) createHotCode() {

@@ -58,7 +58,7 @@ type productionShop struct {
 func newProductionShop(b *testing.B) *productionShop {
 	p := new(productionShop)
 
-	c := newClientsWith(b, &p.delivered)
+	c := newClientsWith(b, func(config *engine.Config) { config.Webhooks = &p.delivered })
 	r := c.buildRetailer(retailer.Config{Seed: 1, Scale: retailer.ScaleMin, Production: true})
 
 	p.visits = visits{clients: c, code: r.SharedCode(), carts: *windowVisits, onResponse: p.countOrder}
