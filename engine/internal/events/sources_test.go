@@ -351,9 +351,9 @@ func TestDroppedDeadLetterDoesNotReappear(t *testing.T) {
 func TestLateIDConflictIsDeadLettered(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
-	w.events.CarryOut(func(ctx context.Context, _ core.Caller, _ string, cmd *wire.Command) error {
+	w.events.CarryOut(func(ctx context.Context, caller core.Caller, _ string, cmd *wire.Command) error {
 		if cmd.Type == wire.CommandRedeem { // and another node has taken its id
-			if err := w.Domain.RecordMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
+			if err := w.Domain.RecordMessage(ctx, &core.Call{Caller: caller}, w.Core.MessageOf(caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
 				return err
 			}
 		}
