@@ -100,6 +100,9 @@ func (s *teaShop) addProducts(count int) string {
 	return string(file)
 }
 
+// The undo is one command, which the race detector slows beyond a request's timeout.
+//
+//test:norace
 func TestLargestListLoadsAndIsUndoneAtOnce(t *testing.T) {
 	s := newTeaShop(t).preferNewest()
 	size := suite.Size(catalog.PlanChangesMax+500, catalog.PlanPricesMax)
