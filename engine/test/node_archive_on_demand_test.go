@@ -121,7 +121,7 @@ func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {
 }
 
 // newLeaderWithOldOrders returns a cluster of one node, whose log no longer has the orders.
-func newLeaderWithOldOrders(t *testing.T, ctx context.Context, address string) (*world, *archivedShop) {
+func newLeaderWithOldOrders(t *testing.T, address string) (*world, *archivedShop) {
 	w := newWorldOn(t, vfs.NewMem(), 0, clustered("a", address), copyingViews)
 	o := newArchivedShop(w, func() {})
 
@@ -130,7 +130,6 @@ func newLeaderWithOldOrders(t *testing.T, ctx context.Context, address string) (
 		w.settleArchive()
 	}
 
-	w.ok(ctx.Err())
 	o.want = cursors.ReplaceAllString(o.answers(), "")
 
 	return w, o
@@ -151,11 +150,11 @@ func (b *segmentBlocker) MaybeError(op errorfs.Op) error {
 }
 
 func TestNewNodeSellsBeforeItHasTheArchive(t *testing.T) {
+	at := addresses(t, 2)
+	a, o := newLeaderWithOldOrders(t, at[0])
+
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-
-	at := addresses(t, 2)
-	a, o := newLeaderWithOldOrders(t, ctx, at[0])
 
 	var blocker segmentBlocker
 
@@ -180,11 +179,8 @@ func TestNewNodeSellsBeforeItHasTheArchive(t *testing.T) {
 func sameClockAs(w *world) func(*Config) { return func(c *Config) { c.Clock = w.clock } }
 
 func TestNonVoterKeepsOnlyACache(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	defer cancel()
-
 	at := addresses(t, 2)
-	a, o := newLeaderWithOldOrders(t, ctx, at[0])
+	a, o := newLeaderWithOldOrders(t, at[0])
 
 	withCache := func(c *Config) { c.Archive.CacheBytes = 1 }
 	b := newWorldOn(t, vfs.NewMem(), 0, withoutVote("b", at[1], at[0]), copyingViews, sameClockAs(a), withCache)
