@@ -10,6 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
@@ -60,6 +61,8 @@ type Config struct {
 	// Disk admits snapshot writes and frees reserved space for the log on a full disk. Nil means
 	// unlimited space.
 	Disk *diskspace.Disk
+	// Background paces compactions together with the node's other background work. It may be nil.
+	Background *pace.Share
 	// Locked is called after the directory is locked and before it is opened, to clean up after a
 	// crash.
 	Locked func() error

@@ -17,7 +17,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/guardfs"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // Host owns the resources shared by a process's groups: the locked directory, the Pebble database,
@@ -191,7 +190,7 @@ func damagedSettings(fs vfs.FS, dir string) string {
 func (h *Host) pebbleOptions() *pebble.Options {
 	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), sleep: time.Sleep}
 	o := &pebble.Options{
-		FS:     pace.Compactions(h.logFiles, h.logFiles.newPacingCondition()),
+		FS:     h.cfg.Background.Compactions(h.logFiles, h.logFiles.newPacingCondition()),
 		Logger: pebbleLog{h.failStop},
 		// distinguishes a torn WAL tail from corruption
 		FormatMajorVersion:          pebble.FormatNewest,

@@ -68,7 +68,7 @@ func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 	g.stable = &stableStore{group: id, db: h.db, failStop: h.failStop, watch: watch, mark: mark, notes: &h.notes}
 	g.snapshots = &snapshotStore{
 		fs: h.FS(), dir: fs.PathJoin(h.cfg.Dir, snapshotsDir, base), group: id, keep: h.cfg.SnapshotsKept, space: h.cfg.Disk,
-		failStop: h.failStop, mark: mark, log: g.log, prog: g.prog, met: g.met, now: time.Now,
+		background: h.cfg.Background, failStop: h.failStop, mark: mark, log: g.log, prog: g.prog, met: g.met, now: time.Now,
 	}
 	if err := openLogStore(g.log); err != nil {
 		return err

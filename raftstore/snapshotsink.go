@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // snapshotSink durably writes a snapshot file. An error before the rename is harmless, because the
@@ -62,7 +61,7 @@ func (k *snapshotSink) put(p []byte) (int, error) {
 
 // fill zeroes the rest of a recycled file.
 func (k *snapshotSink) fill() error {
-	pacer := pace.New(func() bool { return hasFewThreads() && !k.store.closing.Load() })
+	pacer := k.store.background.NewPacer(func() bool { return hasFewThreads() && !k.store.closing.Load() })
 
 	zeros := make([]byte, min(max(k.old-k.written, 0), snapshotBlockBytesMax))
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // SnapshotInfo describes one durable snapshot.
@@ -38,17 +39,18 @@ const (
 // snapshotStore implements raft.SnapshotStore with files named <index>-<term>.image. raft and R10
 // rely on a snapshot being durable once its sink's Close returns.
 type snapshotStore struct {
-	fs       vfs.FS
-	dir      string
-	group    uint32
-	keep     int
-	failStop *failStop
-	mark     *syncedMark
-	log      *logStore
-	prog     *progress
-	met      *groupMetrics
-	now      func() time.Time
-	space    *diskspace.Disk
+	fs         vfs.FS
+	dir        string
+	group      uint32
+	keep       int
+	failStop   *failStop
+	mark       *syncedMark
+	log        *logStore
+	prog       *progress
+	met        *groupMetrics
+	now        func() time.Time
+	space      *diskspace.Disk
+	background *pace.Share
 	// expect is Sized.SnapshotBytes, or nil.
 	expect func() int64
 

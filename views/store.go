@@ -12,7 +12,6 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/internal/pace"
 )
 
 // Pebble tuning. Keys are scattered, so every flush overlaps all data on disk and write
@@ -115,7 +114,7 @@ func (v *Views) pebbleOptions(generation int) *pebble.Options {
 	background := &backgroundErrors{v: v, generation: generation}
 	compactions := &compactionPace{sources: v.cfg.Sources}
 	o := &pebble.Options{
-		FS:                          pace.Compactions(durable.WriteBackFS(v.cfg.FS), compactions.newCondition()),
+		FS:                          v.cfg.Background.Compactions(durable.WriteBackFS(v.cfg.FS), compactions.newCondition()),
 		Logger:                      pebbleLog{v},
 		FormatMajorVersion:          pebble.FormatNewest,
 		BlockPropertyCollectors:     []func() pebble.BlockPropertyCollector{newMinuteCollector},

@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -70,6 +71,8 @@ type Config struct {
 	// AlwaysBusy batches and throttles the projection whenever a journal grows, as by default only under
 	// load. It makes a process that a profiler slows down do the work of a loaded one.
 	AlwaysBusy bool
+	// Background paces compactions together with the node's other background work. It may be nil.
+	Background *pace.Share
 
 	Logger     *slog.Logger          // default: none
 	Registerer prometheus.Registerer // may be nil

@@ -14,12 +14,13 @@ const compactionCategory vfs.DiskWriteCategory = "pebble-compaction"
 
 // Compactions returns a file system for Pebble that paces the tables which compactions write and remove,
 // while mayRest returns true. Several goroutines may call mayRest at once.
-func Compactions(files vfs.FS, mayRest func() bool) vfs.FS {
-	return &pacedFS{files, mayRest} // a pointer, because Pebble compares file systems
+func (s *Share) Compactions(files vfs.FS, mayRest func() bool) vfs.FS {
+	return &pacedFS{files, s, mayRest} // a pointer, because Pebble compares file systems
 }
 
 type pacedFS struct {
 	vfs.FS
+	share   *Share
 	mayRest func() bool
 }
 
@@ -29,7 +30,7 @@ func (p *pacedFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File,
 		return f, err
 	}
 
-	return pacedFile{f, New(p.mayRest)}, nil
+	return pacedFile{f, p.share.NewPacer(p.mayRest)}, nil
 }
 
 // Remove frees one table at a time. A file system that is mounted with discard trims everything that was

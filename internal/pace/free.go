@@ -12,7 +12,7 @@ import (
 const freeStepBytes = 8 << 20
 
 // Free closes a removed file. While mayRest returns true, it first frees the file's space in steps, for the
-// reason that Compactions frees one table at a time. The file must have no other reader.
+// reason that [Share.Compactions] frees one table at a time. The file must have no other reader.
 func Free(removed vfs.File, mayRest func() bool) error {
 	return errors.Join(shrink(removed, mayRest), removed.Close())
 }

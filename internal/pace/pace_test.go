@@ -70,7 +70,7 @@ func TestOnlyCompactionsArePaced(t *testing.T) {
 
 	for category, want := range map[vfs.DiskWriteCategory]time.Duration{compactionCategory: restMax, "pebble-memtable-flush": 0} {
 		synctest.Test(t, func(t *testing.T) {
-			file, err := Compactions(vfs.NewMem(), Always).Create("table", category)
+			file, err := new(Share).Compactions(vfs.NewMem(), Always).Create("table", category)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -107,7 +107,7 @@ func TestTablesAreFreedOneAtATime(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			took := timeOf(func() { err = Compactions(files, func() bool { return test.mayRest }).Remove(test.name) })
+			took := timeOf(func() { err = new(Share).Compactions(files, func() bool { return test.mayRest }).Remove(test.name) })
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -182,7 +182,7 @@ func (x *Index) openStore() (err error) {
 	}
 
 	options := &pebble.Options{
-		FS:                         pace.Compactions(durable.WriteBackFS(x.cfg.FS), x.mayRest),
+		FS:                         new(pace.Share).Compactions(durable.WriteBackFS(x.cfg.FS), x.mayRest),
 		Logger:                     pebbleLog{&x.cfg},
 		FormatMajorVersion:         pebble.FormatNewest,
 		MemTableSize:               memTableBytes,

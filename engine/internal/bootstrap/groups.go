@@ -73,7 +73,7 @@ func (b *Base) openShards() error {
 		}
 		log, err := raftstore.OpenGroup(core.RaftHost(b.Core.Host),
 			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: domain.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
-			raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: notify,
+			raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: notify, Background: &b.Core.Background,
 				Copy: func(ctx context.Context, sender string) error { return b.fetchForSnapshot(ctx, g, sender) }}))
 		if err != nil {
 			return fmt.Errorf("open shard %d: %w", i, err)

@@ -27,6 +27,7 @@ func (b *Base) openHost() error {
 		Logger: b.Core.Log, Registerer: b.cfg.Registerer, Exit: b.exit(),
 		HeartbeatTimeout: b.cfg.HeartbeatTimeout, SnapshotLogBytes: b.cfg.ImageLogBytes, StallLimit: b.cfg.StallLimit,
 		SupportedVersion: b.Node.Settings.Supports, Disk: b.Node.Disk.Space, Locked: b.Node.Locked, AcceptLoss: b.Node.LossAccepter(),
+		Background: &b.Core.Background,
 	})
 	if err != nil {
 		return fmt.Errorf("open %s: %w", b.cfg.Dir, err)

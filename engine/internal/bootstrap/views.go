@@ -17,6 +17,7 @@ func (b *Base) openViews() error {
 		DeferReports:  true,
 		Replayed:      true,
 		AlwaysBusy:    b.Node.Settings.BusyViews,
+		Background:    &b.Core.Background,
 		IndexFirst:    b.endsLongRecovery(),
 		NewItemReader: b.OrderState.NewItemReader,
 		Logger:        b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/loglimit"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/languages"
 )
 
@@ -26,6 +27,7 @@ type Core struct {
 	LogLimiter loglimit.Lines        // rate-limits repetitive log lines
 	Registerer prometheus.Registerer // nil disables metrics
 	Languages  languages.Set         // added by the shop
+	Background pace.Share            // of the tasks that are paced under load
 
 	Host      Host
 	Catalog   *catalog.Catalog

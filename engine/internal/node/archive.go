@@ -132,7 +132,7 @@ var errNotYet = errors.New("the records are not old enough yet")
 
 // archiveSteps drops records up to upTo, which the history must contain.
 func (n *Node) archiveSteps(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
-	for pacer := newEvictionPacer(g); ; pacer.RestIfDue() {
+	for pacer := newEvictionPacer(&n.Background, g); ; pacer.RestIfDue() {
 		archived, _ := g.State.Archived()
 		if archived >= upTo {
 			return nil

@@ -125,7 +125,7 @@ func (n *Node) ArchiveEarly(ctx context.Context, g *core.ShardGroup, upTo uint64
 	announce, cancel := context.WithTimeout(ctx, announceWait)
 	n.writtenByAll(announce, g, upTo) // followers write the segment in parallel, and are not awaited
 	cancel()
-	pacer := newEvictionPacer(g)
+	pacer := newEvictionPacer(&n.Background, g)
 	for archived, _ := g.State.Archived(); archived < upTo; archived, _ = g.State.Archived() {
 		if g.History.Durable() <= archived {
 			if err := n.WriteHistory(ctx, g, upTo); err != nil {

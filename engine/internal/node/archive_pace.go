@@ -46,10 +46,10 @@ func (s *segmentSchedule) isAhead(p shard.Pressure) bool {
 	return used <= recordsShare*float64(s.current-s.first)/float64(s.last-s.first)
 }
 
-func newSegmentPacer(g *core.ShardGroup, schedule *segmentSchedule) *pace.Pacer {
+func newSegmentPacer(share *pace.Share, g *core.ShardGroup, schedule *segmentSchedule) *pace.Pacer {
 	load := pace.NewLoad(g.State.LastSeq)
 
-	return pace.New(func() bool {
+	return share.NewPacer(func() bool {
 		isAwaited := g.Evicted() >= schedule.first // readers cannot find those records until it is written
 
 		return !isAwaited && schedule.isAhead(g.State.Pressure()) && load.IsBusy()
@@ -57,10 +57,10 @@ func newSegmentPacer(g *core.ShardGroup, schedule *segmentSchedule) *pace.Pacer 
 }
 
 // newEvictionPacer paces the commands that drop archived records from memory.
-func newEvictionPacer(g *core.ShardGroup) *pace.Pacer {
+func newEvictionPacer(share *pace.Share, g *core.ShardGroup) *pace.Pacer {
 	load := pace.NewLoad(g.State.LastSeq)
 
-	return pace.New(func() bool {
+	return share.NewPacer(func() bool {
 		p := g.State.Pressure()
 
 		return p.Records < pacedBytesMax(p) && load.IsBusy()
@@ -71,10 +71,10 @@ func newEvictionPacer(g *core.ShardGroup) *pace.Pacer {
 const pacedSnapshotMax = 10 * time.Second
 
 // newSnapshotPacer paces the writing of a snapshot, unless it keeps many archived records in memory.
-func newSnapshotPacer(g *core.ShardGroup) *pace.Pacer {
+func newSnapshotPacer(share *pace.Share, g *core.ShardGroup) *pace.Pacer {
 	load, began := pace.NewLoad(g.State.LastSeq), time.Now()
 
-	return pace.New(func() bool {
+	return share.NewPacer(func() bool {
 		p := g.State.Pressure()
 		isUrgent := p.Unfreed > p.Budget/4 || time.Since(began) > pacedSnapshotMax
 

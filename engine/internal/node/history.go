@@ -47,7 +47,7 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 		out.Record, schedule.current = b, seq
 		return errors.Join(indexer(b, out), ctx.Err())
 	}
-	return g.History.WritePaced(upTo, next, newSegmentPacer(g, schedule).RestIfDue)
+	return g.History.WritePaced(upTo, next, newSegmentPacer(&n.Background, g, schedule).RestIfDue)
 }
 
 // HistoryIndexer returns a function that computes index entries for records appended to h. It uses only the
@@ -91,7 +91,8 @@ func CaughtUpHistory(g *core.ShardGroup) (*history.Store, error) {
 // shardSnapshot catches up the history before writing a snapshot that depends on it.
 type shardSnapshot struct {
 	raftstore.Snapshot
-	g *core.ShardGroup
+	g          *core.ShardGroup
+	background *pace.Share
 }
 
 // WriteTo satisfies raftstore.Snapshot.
@@ -99,7 +100,7 @@ func (s *shardSnapshot) WriteTo(w io.Writer) (int64, error) {
 	if _, err := CaughtUpHistory(s.g); err != nil {
 		return 0, err
 	}
-	return s.Snapshot.WriteTo(pace.Writer(w, newSnapshotPacer(s.g)))
+	return s.Snapshot.WriteTo(pace.Writer(w, newSnapshotPacer(s.background, s.g)))
 }
 
 // ShareHistory starts history replication, which a standalone node does not need.

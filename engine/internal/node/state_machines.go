@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/pace"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -19,6 +20,8 @@ type ShardMachine struct {
 	Notify func()
 	// Copy fetches a peer's history and views.
 	Copy func(ctx context.Context, node string) error
+	// Background paces snapshots. It may be nil.
+	Background *pace.Share
 }
 
 var _ raftstore.Machine[shard.Reply] = (*ShardMachine)(nil)
@@ -37,7 +40,7 @@ func (m *ShardMachine) Snapshot() (raftstore.Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &shardSnapshot{s, m.Group}, nil
+	return &shardSnapshot{s, m.Group, m.Background}, nil
 }
 
 // errRestartRequired exits a serving process that receives a snapshot: readers still use the old state,
