@@ -66,3 +66,10 @@ func (f pacedFile) Write(b []byte) (int, error) {
 
 	return f.File.Write(b)
 }
+
+// Close makes room for the compaction's next table, which has another pacer.
+func (f pacedFile) Close() error {
+	f.pacer.share.leave(f.pacer)
+
+	return f.File.Close()
+}

@@ -57,3 +57,15 @@ func (s *Share) divide(task *Pacer, isUrgent bool) (parts int) {
 
 	return parts
 }
+
+// leave stops counting a task before activeTime has passed.
+func (s *Share) leave(task *Pacer) {
+	if s == nil {
+		return
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	delete(s.tasks, task)
+}

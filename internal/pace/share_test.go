@@ -4,6 +4,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
 func never() bool { return false }
@@ -58,6 +60,32 @@ func TestUrgentTaskDoesNotRestBesideOthers(t *testing.T) {
 
 		if got := restAfterSlice(share, never); got != 0 {
 			t.Errorf("rest = %v, want 0", got)
+		}
+	})
+}
+
+func TestCompactionIsOneTask(t *testing.T) {
+	t.Parallel()
+
+	synctest.Test(t, func(t *testing.T) {
+		files := new(Share).Compactions(vfs.NewMem(), Always)
+
+		for _, name := range []string{"000001.sst", "000002.sst"} {
+			table, err := files.Create(name, compactionCategory)
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			<-time.After(time.Millisecond)
+
+			const want = 3 * time.Millisecond
+			if took := timeOf(func() { _, err = table.Write([]byte("block")) }); took != want || err != nil {
+				t.Errorf("%s: write took %v with error %v, want %v", name, took, err, want)
+			}
+
+			if err := table.Close(); err != nil {
+				t.Fatal(err)
+			}
 		}
 	})
 }
