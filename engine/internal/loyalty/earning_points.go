@@ -27,8 +27,9 @@ func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 	return total
 }
 
-// earn credits the points of every rule that applied to the purchase. then is the order as of t.
-func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, t earnTrigger) error {
+// earn credits the points of every rule that applied to the purchase. then is the order as of basis; see
+// purchaseAsOf.
+func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, basis *shard.Record, t earnTrigger) error {
 	rules, err := ly.rulesAt(t.purchase, "")
 	if err != nil {
 		return err
@@ -45,7 +46,7 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 
 		card, points, err := ly.pointsOfMember(ctx, c, r, o, then, t, cards)
 		if err == nil && points > 0 {
-			err = ly.creditOrder(ctx, c, o, r, card, t.rec, &shard.Earned{Rule: d.Ordinal, Cause: t.rec.ID, First: points, Of: then.amount})
+			err = ly.creditOrder(ctx, c, o, r, card, t.rec, basis, &shard.Earned{Rule: d.Ordinal, Cause: t.rec.ID, First: points, Of: then.amount})
 		}
 
 		if err := ly.abandonedEarnings.skip(err, "failed to credit points", t.rec); err != nil {
@@ -92,10 +93,10 @@ func (ly *Loyalty) pointsOfMember(ctx context.Context, c *core.Call, r *earningR
 }
 
 // creditOrder writes an order's first entry under a rule, with the points that it still retains.
-func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrder, r *earningRule, card *shard.CodeView, cause *shard.Record, entry *shard.Earned) (err error) {
+func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrder, r *earningRule, card *shard.CodeView, cause, basis *shard.Record, entry *shard.Earned) (err error) {
 	entry.Stands = o.due(entry)
 	if ly.reevaluates(c, o, entry) {
-		if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, r, entry, cause); err != nil {
+		if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, r, entry, basis); err != nil {
 			return err
 		}
 	}
@@ -139,7 +140,7 @@ func (ly *Loyalty) recalculate(ctx context.Context, c *core.Call, o, then *earni
 	points, ok, err := ly.pointsAtTrigger(ctx, c, o, then, by, t)
 	if ok && err == nil {
 		by.recalculated, by.newest.First, by.newest.Of = true, points, then.amount
-		by.basis = rec.ID
+		by.evaluatedAt = rec.ID
 	}
 	return err
 }

@@ -60,10 +60,10 @@ type ruleEarnings struct {
 
 	writtenAt ledger.Moment // of the newest entry
 
-	basis    coupon.ID // the order's record for which newest.First was evaluated
-	canceled bool      // the newest entry reversed a cancelled order
-	credited bool      // an entry left the order with points
-	indebted bool      // an entry created debt
+	evaluatedAt coupon.ID // the order's record at which newest.First was evaluated
+	canceled    bool      // the newest entry reversed a cancelled order
+	credited    bool      // an entry left the order with points
+	indebted    bool      // an entry created debt
 }
 
 // settleOrder reconciles the ledgers with an order after one of its records. The initial points
@@ -117,11 +117,11 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 	}
 	at := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == rec.ID })
 	if o.counts && at >= 0 {
-		then, err := ly.purchaseAsOf(c, o, triggers[:at+1])
+		then, basis, err := ly.purchaseAsOf(c, o, triggers[:at+1])
 		if err != nil {
 			return err
 		}
-		if err := ly.earn(ctx, c, o, then, triggers[at]); err != nil {
+		if err := ly.earn(ctx, c, o, then, basis, triggers[at]); err != nil {
 			return err
 		}
 	}
@@ -204,7 +204,7 @@ func (ly *Loyalty) summarizeState(c *core.Call, o *earningOrder) error {
 			continue
 		}
 
-		isEarlier, err := ly.isEarlierPlacement(c, o.ShopOrder, request.Redemptions.EndedAt())
+		isEarlier, err := ly.isEarlierPlacement(c, o, request.Redemptions.EndedAt())
 		if err != nil {
 			return err
 		}
@@ -213,7 +213,10 @@ func (ly *Loyalty) summarizeState(c *core.Call, o *earningOrder) error {
 		}
 	}
 
-	o.counts = o.state.IsActive()
+	// A sale that Scrip continues for a return or a change does not restore the points of an undone order.
+	isActivePurchase := func(request ledger.Request) bool { return request.IsActive() && !request.ContinuesSale }
+
+	o.counts = slices.ContainsFunc(o.state.Requests, isActivePurchase)
 	if o.Sale != nil && o.Sale.Counted().Settled {
 		o.counts = o.Sale.Uses > 0
 	}
@@ -265,7 +268,7 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		}
 		by.trackPending(&rec)
 		if entry.First != by.newest.First || entry.Of != by.newest.Of {
-			by.basis = entry.Cause
+			by.evaluatedAt = entry.Cause
 		}
 		by.canceled = string(shard.DetailOf(rec.Details, shard.TagReason)) == reasonCanceled
 		by.credited = by.credited || entry.Stands > 0

@@ -73,26 +73,28 @@ func (ly *Loyalty) cardOf(by *ruleEarnings) *shard.CodeView {
 
 // earnedTerms is what an order's points under one rule were evaluated by.
 type earnedTerms struct {
-	basis    *shard.Record // see ruleEarnings.basis
+	basis    *shard.Record // see basisOf
 	purchase *shard.Record // determines the rule's version and the tier
 	rule     *earningRule  // nil if no version is left
 }
 
-// termsOf finds the last trigger up to the basis that was a new purchase under the rule. An order that
+// termsOf finds the last trigger up to by.evaluatedAt that was a new purchase under the rule. An order that
 // earned at its redemption thus keeps that rate if the rule is edited before its payment.
 func (ly *Loyalty) termsOf(c *core.Call, o *earningOrder, by *ruleEarnings) (terms earnedTerms, err error) {
-	if terms.basis, err = ly.record(by.basis); err != nil {
+	if terms.basis, err = ly.basisOf(c, o, by); err != nil {
 		return terms, err
 	}
 
-	triggers, err := ly.triggersOf(c, o, terms.basis)
+	if terms.purchase, err = ly.record(by.evaluatedAt); err != nil {
+		return terms, err
+	}
+
+	triggers, err := ly.triggersOf(c, o, terms.purchase)
 	if err != nil {
 		return terms, err
 	}
 
-	terms.purchase = terms.basis
-
-	for i := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == by.basis }); i >= 0; i-- {
+	for i := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == by.evaluatedAt }); i >= 0; i-- {
 		terms.purchase = triggers[i].purchase
 		if i == 0 || triggers[i].rec.ID == by.causes[0] {
 			break

@@ -124,5 +124,5 @@ func (ly *Loyalty) earnForRequest(ctx context.Context, c *core.Call, g *core.Sha
 		return err
 	}
 
-	return ly.earn(ctx, c, o, o, earnTrigger{rec: request, purchase: request, placed: true})
+	return ly.earn(ctx, c, o, o, request, earnTrigger{rec: request, purchase: request, placed: true})
 }

@@ -51,6 +51,9 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 		if settled >= 0 && ledger.MomentOf(sales[settled]).IsBefore(rec) {
 			break
 		}
+		if _, isOpened := rec.Opened(); isOpened { // Scrip added it, so it is no purchase
+			continue
+		}
 		placed := o.state.IsPlacedAgain(ledger.MomentOf(rec))
 		if placed {
 			triggers = triggers[:0]
@@ -117,7 +120,7 @@ func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarni
 		return false, nil
 	}
 
-	basis, err := ly.record(by.basis)
+	basis, err := ly.basisOf(c, o, by)
 	if err != nil {
 		return false, err
 	}
@@ -134,12 +137,15 @@ func (ly *Loyalty) isRepriced(c *core.Call, o, then *earningOrder, by *ruleEarni
 
 // isEarlierPlacement reports whether a request ended before the order was placed again. That excludes
 // orders already paid, whose items do not depend on the code.
-func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, endedAt ledger.Moment) (bool, error) {
-	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
-	if endedAt == (ledger.Moment{}) || ledger.MomentOf(newest).Compare(endedAt) < 0 {
+func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *earningOrder, endedAt ledger.Moment) (bool, error) {
+	placesAgain := func(next ledger.Request) bool { return endedAt.Compare(next.At) <= 0 && o.state.IsPlacedAgain(next.At) }
+
+	if endedAt == (ledger.Moment{}) || !slices.ContainsFunc(o.state.Requests, placesAgain) {
 		return false, nil
 	}
-	sale, err := ly.orderState.WriteAsOf(c, o, endedAt)
+
+	sale, err := ly.orderState.WriteAsOf(c, o.ShopOrder, endedAt)
+
 	return sale == nil || sale.Uses == 0, err
 }
 
@@ -167,20 +173,54 @@ func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (
 	return then, nil
 }
 
-// purchaseAsOf returns the order for which the last trigger earns. A payment that lowers the amount
-// after a return only restates that return, so the order before it counts, as in applyTriggers.
-func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTrigger) (*earningOrder, error) {
+// purchaseAsOf returns the order for which the last trigger earns, and the record that describes it. A payment
+// that lowers the amount after a return only restates that return, so the order before it counts, as in
+// applyTriggers.
+func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTrigger) (then *earningOrder, basis *shard.Record, err error) {
 	last := len(triggers) - 1
+	basis = triggers[last].rec
 
-	then, err := ly.orderAsOf(c, o, triggers[last].rec)
+	then, err = ly.orderAsOf(c, o, basis)
 	if err != nil || last == 0 || then.returned == 0 {
-		return then, err
+		return then, basis, err
 	}
 
-	earlier, err := ly.purchaseAsOf(c, o, triggers[:last])
+	earlier, earlierBasis, err := ly.purchaseAsOf(c, o, triggers[:last])
 	if err != nil || then.amount < earlier.amount {
-		return earlier, err
+		return earlier, earlierBasis, err
 	}
 
-	return then, nil
+	return then, basis, nil
+}
+
+// basisOf returns the record that describes the order for which points were evaluated. It precedes
+// by.evaluatedAt if that only restated a return.
+func (ly *Loyalty) basisOf(c *core.Call, o *earningOrder, by *ruleEarnings) (*shard.Record, error) {
+	trigger, err := ly.record(by.evaluatedAt)
+	if err != nil {
+		return nil, err
+	}
+
+	// A later change hides the returns before it.
+	mayFollowReturn := len(o.state.Returns) > 0 || o.state.IsChangedSince(ledger.MomentOf(trigger))
+	if !mayFollowReturn {
+		return trigger, nil
+	}
+
+	triggers, err := ly.triggersOf(c, o, trigger)
+	if err != nil {
+		return nil, err
+	}
+
+	at := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == trigger.ID })
+	if at < 0 {
+		return trigger, nil
+	}
+
+	then, basis, err := ly.purchaseAsOf(c, o, triggers[:at+1])
+	if err != nil || then.amount != by.newest.Of {
+		return trigger, err
+	}
+
+	return basis, nil
 }

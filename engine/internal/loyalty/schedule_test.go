@@ -122,6 +122,32 @@ func TestRewardsOfOrderLifecycles(t *testing.T) {
 	})
 }
 
+// A return after the last rollback continues the sale, but is no new purchase.
+func TestPointsOfContinuedSales(t *testing.T) {
+	checkLifecycles(t, pointForEuro, map[string]orderRewards{
+		"card return undo-card return":            {points: 0},
+		"card return undo-card return return":     {points: 0},
+		"card return undo-card pay":               {points: 30},
+		"card return undo-card return pay":        {points: 20},
+		"card return undo-card pay return":        {points: 20},
+		"card return undo-card return pay return": {points: 10},
+		"card return undo-card card":              {points: 40},
+
+		"discount return undo-discount return":     {points: 0},
+		"discount return undo-discount return pay": {points: 20},
+	})
+}
+
+// A worker that first sees an order after its rollback credits it at the payment, which restates a return.
+func TestPointsAfterRestatedReturn(t *testing.T) {
+	checkLifecycles(t, pointForEuro, map[string]orderRewards{
+		"card return undo-card pay-less grow":               {points: 50},
+		"card return undo-card return pay-less grow":        {points: 50},
+		"card return undo-card return pay-nothing pay-all":  {points: 20},
+		"card return undo-card return pay-nothing pay-less": {points: 10},
+	})
+}
+
 const pointForEuroPaid = `[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_TOTAL_AMOUNT",
 	"order":{"total_amount":{"every":100,"points":1}}}}]`
 
@@ -169,8 +195,12 @@ func TestRewardsDoNotDependOnTheSchedule(t *testing.T) {
 	t.Run("total", func(t *testing.T) { compareSchedules(t, pointForEuroPaid, 2) })
 }
 
-func compareSchedules(t *testing.T, earningRules string, seed uint64) {
-	beginnings := []string{"refer", "discount refer", "discount", "card", "card-part", "card return"}
+// randomLifecycles returns sequences of actions, of which an order's state may rule out some.
+func randomLifecycles(seed uint64) [][]string {
+	beginnings := []string{
+		"refer", "discount refer", "discount", "card", "card-part", "card return",
+		"card return undo-card", "refer return undo-referral return",
+	}
 	random := rand.New(rand.NewPCG(seed, seed))
 	actions := slices.Sorted(maps.Keys(orderActions))
 
@@ -183,6 +213,12 @@ func compareSchedules(t *testing.T, earningRules string, seed uint64) {
 		}
 	}
 
+	return lifecycles
+}
+
+func compareSchedules(t *testing.T, earningRules string, seed uint64) {
+	lifecycles := randomLifecycles(seed)
+
 	_, want := schedules[0].run(t, earningRules, lifecycles)
 
 	for _, s := range schedules[1:] {
@@ -191,6 +227,39 @@ func compareSchedules(t *testing.T, earningRules string, seed uint64) {
 		for i, o := range orders {
 			if got[i] != want[i] {
 				t.Errorf("%v, %+v: rewards = %+v, want %+v", o.history, s, got[i], want[i])
+			}
+		}
+	}
+}
+
+// Schedules can agree on a wrong result, so this checks the result itself.
+//
+//test:norace
+func TestReturnNeverRaisesRewards(t *testing.T) {
+	const seed = 3
+
+	w := newWorld(t, 1)
+	w.referral("")
+	w.club(pointForEuro)
+	w.Create(discountCode, tenPercent)
+
+	var earnings earningsRun
+
+	for i, actions := range randomLifecycles(seed) {
+		o := w.newReferredOrder(fmt.Sprint("order-", i))
+
+		for _, action := range append(actions, "return") {
+			before := o.earned()
+
+			w.Advance(time.Minute)
+			o.try(action)
+			w.runWorkers("re", &earnings)
+
+			after := o.earned()
+			hasRisen := after.points > before.points || after.credit > before.credit || after.activeRewards > before.activeRewards
+
+			if action == "return" && hasRisen {
+				t.Errorf("seed %d, %v: rewards = %+v, want at most %+v", seed, o.history, after, before)
 			}
 		}
 	}
