@@ -29,6 +29,7 @@ type simPlan struct {
 	conditions []string
 	workload   shopsim.Workload
 	steps      []simStep
+	isShrunk   bool // steps were removed after a failure
 }
 
 // simStep is an operation and its circumstances. Steps are self-contained, so that any can be removed.

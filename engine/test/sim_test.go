@@ -93,7 +93,7 @@ func reportFailure(t *testing.T, failure *simFailure) {
 
 	steps := shopsim.Shrink(plan.steps, *simShrink, func(steps []simStep) bool {
 		shorter := plan
-		shorter.steps = steps
+		shorter.steps, shorter.isShrunk = steps, true
 
 		name := fmt.Sprintf("seed=%d,steps=%d", plan.seed, len(steps))
 		again := simulate(t, name, shorter, shopsim.NewCoverage(nil))

@@ -126,7 +126,8 @@ func (s *simulation) compareOrderEvents(d *simDeployment) {
 			delete(got, event)
 		}
 
-		if len(got) > 0 || len(want) == 0 {
+		// Only shrinking can remove every order.
+		if lacksOrders := len(want) == 0 && !s.plan.isShrunk; len(got) > 0 || lacksOrders {
 			return d.explain(fmt.Errorf("besides %d expected events: %v", len(want), got))
 		}
 
