@@ -307,6 +307,7 @@ func (b *orderBook) recordReturn(x *exchange) {
 
 func (b *orderBook) recordRollback(x *exchange) {
 	isPartial := x.sent.Amount > 0
+	b.recordImpliedParent(x)
 
 	for _, m := range slices.Concat(x.reply.Rollbacks, b.unlistedRollbacks(x)) {
 		u := b.refund(m)
@@ -325,6 +326,26 @@ func (b *orderBook) recordRollback(x *exchange) {
 			b.till.withdraw(u.request, b.balance())
 		}
 	}
+}
+
+// recordImpliedParent books the parent without children that Scrip gives a paid order with no active
+// redemption. The rollback of that order is the first response to name it.
+func (b *orderBook) recordImpliedParent(x *exchange) {
+	rollback := x.reply.ParentRollback
+	id := rollback.Redemption
+
+	namesOrder := strings.HasPrefix(x.Path, "/v1/orders/")
+	hasNoChildren := rollback.ID != "" && x.reply.Rollbacks[0].ID == rollback.ID
+
+	if !namesOrder || !hasNoChildren || !b.till.paid || b.find(id) != nil {
+		return
+	}
+
+	if wasOnlyWritten := len(b.uses) == 0; wasOnlyWritten && b.till.isCollected() && !b.till.bypassed {
+		b.equal(cashRefunds, "refund_amount", x.reply.Refund, b.till.cash)
+	}
+
+	b.uses = append(b.uses, &use{id: id, request: id, active: true})
 }
 
 // unlistedRollbacks returns the empty selections that the rollback of a whole order has ended. Its

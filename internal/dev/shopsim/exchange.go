@@ -76,7 +76,9 @@ type reply struct {
 	Inapplicable []omission `json:"inapplicable_redeemables"`
 	Skipped      []omission `json:"skipped_redeemables"`
 
+	// A rollback.
 	ParentRollback movement `json:"parent_rollback"`
+	Refund         int      `json:"refund_amount"`
 
 	// A return.
 	Amount     int
