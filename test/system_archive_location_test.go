@@ -128,6 +128,7 @@ func (s *shift) testArchiveLocation(storage *archiveStorage) {
 		eventually(t, "the server to be ready", func() bool { return s.get(s.ops("n1")+"/readyz", nil) })
 	}
 	metric := func(name string) float64 { return s.highest("n1", name) }
+	archived := func() float64 { return metric("scrip_history_bytes") + metric("scrip_history_remote_bytes") }
 	isPlaced := func() bool {
 		return metric("scrip_history_bytes") <= archiveCacheBytes && metric("scrip_history_missing_bytes")+metric("scrip_history_remote_failing") == 0
 	}
@@ -139,11 +140,15 @@ func (s *shift) testArchiveLocation(storage *archiveStorage) {
 	c := s.client("n1")
 	sale := newFlashSale(t, c)
 
-	eventually(t, "an archive that exceeds the cache", func() bool {
-		sale.sellBatch(c)
+	// Exceeding the cache takes many segments. Each has its own wait, so that only a lack of progress fails.
+	for size := archived(); size <= archiveTotalBytes; size = archived() {
+		eventually(t, "the archive to grow", func() bool {
+			sale.sellBatch(c)
 
-		return metric("scrip_history_bytes")+metric("scrip_history_remote_bytes") > archiveTotalBytes
-	})
+			return archived() > size
+		})
+	}
+
 	eventually(t, "the local archive to fit", isPlaced)
 
 	t.Log("during an outage, new orders sell and old ones are not done")
