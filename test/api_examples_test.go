@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,12 +30,16 @@ const exampleSteps = "testdata/api_examples.txt"
 // response example to be an excerpt of the result. exampleSteps has their sequence.
 func TestAPIExamples(t *testing.T) {
 	t.Parallel()
-	steps, err := os.ReadFile(exampleSteps)
+	runAPIExamples(t, currentManual)
+}
+
+func runAPIExamples(t *testing.T, manual string) {
+	steps, err := os.ReadFile(filepath.Join(manual, "test", exampleSteps))
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	r := newExampleRunner(t)
+	r := newExampleRunner(t, manual)
 	for line := range strings.Lines(string(steps)) {
 		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
 			r.run(line)
@@ -61,7 +66,7 @@ type exampleRunner struct {
 	cookies map[string]*http.Cookie
 }
 
-func newExampleRunner(t *testing.T) *exampleRunner {
+func newExampleRunner(t *testing.T, manual string) *exampleRunner {
 	receiver := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(receiver.Close)
 
@@ -74,7 +79,7 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 
 	return &exampleRunner{
 		surface:  &surface{T: t, ctx: t.Context(), url: demo.url, raw: &http.Client{Transport: demo.transport(), Timeout: waitMax}},
-		contract: loadContract(t),
+		contract: loadContractOf(t, manual),
 		provider: provider,
 		hosts:    strings.NewReplacer("https://hooks.shop.example", receiver.URL, "queue.shop.example:4222", receiver.Listener.Addr().String()),
 		sent:     map[*openapi3.Operation]bool{},

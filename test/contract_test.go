@@ -78,7 +78,13 @@ func clip(b []byte) string {
 
 func loadContract(t testing.TB) *contract {
 	t.Helper()
-	doc, err := openapi3.NewLoader().LoadFromFile("../docs/openapi.yaml")
+
+	return loadContractOf(t, currentManual)
+}
+
+func loadContractOf(t testing.TB, manual string) *contract {
+	t.Helper()
+	doc, err := openapi3.NewLoader().LoadFromFile(manual + "/docs/openapi.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

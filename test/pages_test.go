@@ -15,7 +15,14 @@ import (
 // TestPages runs the examples of each manual page on its own server. See readme_test.go for the markup.
 func TestPages(t *testing.T) {
 	t.Parallel()
-	pages, err := filepath.Glob("../docs/*/*.md")
+	runPages(t, currentManual)
+}
+
+// currentManual is the folder that has today's README.md and docs.
+const currentManual = ".."
+
+func runPages(t *testing.T, manual string) {
+	pages, err := filepath.Glob(filepath.Join(manual, "docs/*/*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +40,7 @@ func TestPages(t *testing.T) {
 		}
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel() // each waits for its server most of the time
-			w := newWorkshop(t)
+			w := newWorkshop(t, manual)
 			w.environment(t)
 			w.page(t, string(text))
 		})

@@ -51,11 +51,15 @@ func snippets(page string) (out []snippet) {
 // Without this the first thing that a newcomer tries is what nobody tried.
 func TestReadme(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../README.md")
+	runReadme(t, currentManual)
+}
+
+func runReadme(t *testing.T, manual string) {
+	page, err := os.ReadFile(filepath.Join(manual, "README.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newWorkshop(t)
+	w := newWorkshop(t, manual)
 	ran := map[string]bool{}
 	for _, s := range snippets(string(page)) {
 		switch {
@@ -83,16 +87,19 @@ type workshop struct {
 	said      string // by the last snippet in sh
 }
 
-func newWorkshop(t *testing.T) *workshop {
+func newWorkshop(t *testing.T, manual string) *workshop {
 	t.Helper()
 	w := &workshop{dir: t.TempDir()}
 	var err error
 	if w.root, err = filepath.Abs(".."); err != nil {
 		t.Fatal(err)
 	}
+	if manual, err = filepath.Abs(manual); err != nil {
+		t.Fatal(err)
+	}
 	w.server = start(t, filepath.Join(w.dir, "data"))
-	for _, name := range []string{"bin", "docs"} {
-		if err := os.Symlink(filepath.Join(w.root, name), filepath.Join(w.dir, name)); err != nil {
+	for name, parent := range map[string]string{"bin": w.root, "docs": manual} {
+		if err := os.Symlink(filepath.Join(parent, name), filepath.Join(w.dir, name)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 var record = flag.String("record", "", "write a data directory, a backup and answers of this tree into testdata under the name of a release")
@@ -23,43 +24,106 @@ var record = flag.String("record", "", "write a data directory, a backup and ans
 // memoryOfArchive makes memory so short that records go to the archive at once.
 const memoryOfArchive = 1 << 10
 
-// TestRecord writes what later trees must open; see doc.go. Without the flag it only says
-// that the steps can be read.
+// TestRecord writes what later trees must open; see doc.go. Without the flag it only checks that the
+// steps can be read.
 func TestRecord(t *testing.T) {
-	parts := readSteps(t, "steps.txt")
+	steps, defaults := readSteps(t, "steps.txt"), readSteps(t, "defaults.txt")
 	if *record == "" {
 		return
 	}
+
 	folder := filepath.Join("testdata", *record)
+
+	recordShop(t, folder, steps)
+	recordCluster(t, filepath.Join(folder, "cluster"))
+	recordShop(t, folder+"-defaults", defaults)
+}
+
+func recordShop(t *testing.T, folder string, parts []part) {
 	if err := errors.Join(os.RemoveAll(folder), os.MkdirAll(folder, 0o755)); err != nil {
 		t.Fatal(err)
 	}
+
 	s := newStory(t)
-	dir, backup, kept := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "backup"), filepath.Join(t.TempDir(), "kept")
+	dir, kept := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "kept")
 	began := time.Now()
+
 	for _, p := range parts {
 		ago, isTime := strings.CutSuffix(p.name, " ago")
+
 		switch {
 		case isTime:
-			s.past(dir, began, ago, p.steps)
+			s.past(dir, kept, began, ago, p.steps)
 		case p.name == "unfinished":
-			keep(t, dir, kept)
-			n := open(t, dir, time.Now(), nil)
-			if _, err := n.engine.Backup(t.Context(), backup); err != nil {
-				t.Fatal(err)
-			}
-			question := *s.ask(n, &p.steps[0])
-			s.write(filepath.Join(folder, p.name), []answers.Exchange{question}, s.said.String(), time.Now())
-			n.stop()
-			stopped(t, folder)
-			pack(t, dir, filepath.Join(folder, "data.tar.gz"))
-			pack(t, backup, filepath.Join(folder, "backup.tar.gz"))
-			pack(t, kept, filepath.Join(folder, "kept.tar.gz"))
+			s.packAll(dir, kept, folder, &p)
 		default:
 			s.answers(dir, folder, &p)
 		}
 	}
-	recordCluster(t, filepath.Join(folder, "cluster"))
+}
+
+// packAll starts the job of the part "unfinished", and packs the directory and its backups.
+func (s *story) packAll(dir, kept, folder string, p *part) {
+	t := s.T
+
+	// A backup takes snapshots, so the original would lose its log tail.
+	copied, backup := filepath.Join(t.TempDir(), "copy"), filepath.Join(t.TempDir(), "backup")
+	if err := os.CopyFS(copied, os.DirFS(dir)); err != nil {
+		t.Fatal(err)
+	}
+
+	n := open(t, copied, time.Now(), nil)
+	if _, err := n.engine.Backup(t.Context(), backup); err != nil {
+		t.Fatal(err)
+	}
+	n.stop()
+
+	n = open(t, dir, time.Now(), nil)
+	wantLogTail(t, n)
+	wantCompressedSegments(t, dir)
+
+	question := *s.ask(n, &p.steps[0])
+	s.write(filepath.Join(folder, p.name), []answers.Exchange{question}, s.said.String(), time.Now())
+	n.stop()
+
+	stopped(t, folder)
+	pack(t, dir, filepath.Join(folder, "data.tar.gz"))
+	pack(t, backup, filepath.Join(folder, "backup.tar.gz"))
+	pack(t, kept, filepath.Join(folder, "kept.tar.gz"))
+}
+
+// wantLogTail requires a snapshot of the shard, and the last part's commands after it.
+func wantLogTail(t *testing.T, n *node) {
+	const commandsMin = 8
+
+	groups := n.engine.Status().Groups
+	shard := groups[len(groups)-1]
+
+	if shard.ImageIndex == 0 || shard.Applied < shard.ImageIndex+commandsMin {
+		t.Fatalf("snapshot at %d of %d commands, want a tail of at least %d", shard.ImageIndex, shard.Applied, commandsMin)
+	}
+}
+
+func wantCompressedSegments(t *testing.T, dir string) {
+	const compressedHeader = "SCHS\x02\x00"
+
+	files, err := filepath.Glob(filepath.Join(dir, "history", "*", "*.segment"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, file := range files {
+		segment, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if strings.HasPrefix(string(segment), compressedHeader) {
+			return
+		}
+	}
+
+	t.Fatalf("none of %d segments is compressed", len(files))
 }
 
 // stopped notes when a release wrote the last of a directory.
@@ -70,36 +134,56 @@ func stopped(t *testing.T, folder string) {
 	}
 }
 
-// keep brings a backup up to date that is kept all the time.
-func keep(t *testing.T, dir, to string) {
-	t.Helper()
-	n := open(t, dir, time.Now(), func(c *engine.Config) { c.Backup.To = to })
-	eventually(t, "the backup", func() bool {
-		kept := n.engine.Status().Backup
-		return kept != nil && kept.Until != 0
-	})
-	n.stop()
-}
-
-// past runs steps by a clock of then, after what was old by then went to the archive.
-func (s *story) past(dir string, began time.Time, ago string, steps []step) {
+// past runs steps on an earlier clock, after older records were archived and dead codes retired. The
+// last part runs with a continuous backup, which then has its steps as a log.
+func (s *story) past(dir, kept string, began time.Time, ago string, steps []step) {
 	s.Helper()
 	by, err := time.ParseDuration(ago)
 	if err != nil {
 		s.Fatal(err)
 	}
+
 	if _, err := os.Stat(dir); err == nil {
-		before := archived(s.T, dir) // memory pressure starts the archiver during startup
-		n := open(s.T, dir, began.Add(-by), func(c *engine.Config) { c.MemoryBudgetBytes = memoryOfArchive })
-		eventually(s.T, "the archive", func() bool { return archived(s.T, dir) > before })
-		n.stop()
+		s.archive(dir, began.Add(-by))
 	}
-	n := open(s.T, dir, time.Now().Add(-by), nil)
+
+	isLast := by == 0
+	n := open(s.T, dir, time.Now().Add(-by), func(c *engine.Config) {
+		if isLast {
+			c.Backup.To = kept
+		}
+	})
 	defer n.stop()
+
+	awaitBackup := func() {
+		since := wire.Time(time.Now().UnixMilli())
+
+		eventually(s.T, "the backup", func() bool {
+			backup := n.engine.Status().Backup
+			return backup != nil && backup.Until >= since
+		})
+	}
+
+	if isLast {
+		awaitBackup()
+		defer awaitBackup()
+	}
+
 	for i := range steps {
 		settle(s.T, n, s.ask(n, &steps[i]).Answer)
 	}
 	viewed(s.T, n)
+}
+
+// archive starts the engine under memory pressure, which archives records and retires codes.
+func (s *story) archive(dir string, now time.Time) {
+	before := archived(s.T, dir)
+
+	n := open(s.T, dir, now, func(c *engine.Config) { c.MemoryBudgetBytes = memoryOfArchive })
+	defer n.stop()
+
+	eventually(s.T, "the archive", func() bool { return archived(s.T, dir) > before })
+	eventually(s.T, "retired codes", func() bool { return n.engine.Status().Shards[0].RetiredCodes > 0 })
 }
 
 // archived counts the files of the archive.

@@ -104,7 +104,16 @@ func (s *story) resolve(text string) string {
 		if v == nil {
 			s.Fatalf("nobody said %s", ref)
 		}
-		return fmt.Sprint(v)
+		if _, isObject := v.(map[string]any); !isObject {
+			return fmt.Sprint(v)
+		}
+
+		object, err := json.Marshal(v)
+		if err != nil {
+			s.Fatal(err)
+		}
+
+		return string(object)
 	})
 }
 

@@ -176,7 +176,10 @@ func clean(v any, drop func(any) bool) {
 	switch v := v.(type) {
 	case map[string]any:
 		for name, member := range v {
-			if slices.Contains(volatileFields, name) || drop(name) || drop(member) {
+			list, _ := member.([]any)
+			hasDroppedValue := drop(member) || slices.ContainsFunc(list, drop)
+
+			if slices.Contains(volatileFields, name) || drop(name) || hasDroppedValue {
 				delete(v, name)
 				continue
 			}
