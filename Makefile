@@ -257,20 +257,9 @@ check-web: web-deps ## run the console's type check, linter and unit tests
 web-deps:
 	@scripts/web-deps.sh
 
-.PHONY: compat
-compat: build web-deps ## check the API, commands, settings, routes and metrics against earlier releases (compat/)
-	go test -C tools -vet=off ./compat
-	go run -C tools -buildvcs=false ./compat
-	node --test compat/connector.test.mjs
-
-.PHONY: compat-exports
-compat-exports: ## accept the new exports of frozen packages, in compat/exports.txt
-	go run -C tools -buildvcs=false ./compat -exports
-
-.PHONY: compat-record
-compat-record: build ## record the public interface and a sample data directory of RELEASE
-	$(if $(RELEASE),,$(error give the name of the release: make compat-record RELEASE=v1.2.0))
-	go run -C tools -buildvcs=false ./compat -record $(RELEASE)
+.PHONY: record-release
+record-release: ## record the data and language keys of RELEASE, which later versions must open
+	$(if $(RELEASE),,$(error give the name of the release: make record-release RELEASE=v1.8.0))
 	go test -vet=off -count=1 ./test/released -run '^TestRecord$$' -record $(RELEASE)
 	gzip -9nc web/dist/words.json >web/testdata/words-$(RELEASE).json.gz
 

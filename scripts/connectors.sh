@@ -80,6 +80,7 @@ test_all() {
 	need_packages node
 	node/node_modules/.bin/oxlint --deny-warnings testing
 	npm --prefix node test
+	node --test testing/released/library.test.mjs
 	need_php
 	(cd php && phpcs -q && phpmd src text phpmd.xml && php test/run.php)
 	if [ -f vendure/package.json ]; then

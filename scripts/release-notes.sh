@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Prints a version's section of the changelog, with absolute links. It fails if there is none.
-# A release candidate, such as v1.7.0-rc1, gets the section Unreleased.
+# A release candidate, such as v1.8.0-rc1, gets the section Unreleased.
 # Usage: release-notes.sh VERSION
 set -euo pipefail
 cd "$(dirname "$0")/.."

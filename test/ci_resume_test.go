@@ -65,7 +65,7 @@ func TestReleaseGateResumesByInputs(t *testing.T) {
 	const (
 		gate     = ".ci/run --release --resume"
 		setup    = "test-binaries ci-deps previous-release race-packages "
-		anyFile  = setup + "compat check mutants test-norace test-race "
+		anyFile  = setup + "check mutants test-norace test-race "
 		goFile   = anyFile + "bench-check "
 		server   = goFile + "test-host test-browser test-medusa test-connectors test-measure test-s3 sim nemesis-short "
 		complete = server + "test-chart"

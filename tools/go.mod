@@ -7,7 +7,6 @@ tool golang.org/x/vuln/cmd/govulncheck
 require (
 	github.com/compose-spec/compose-go/v2 v2.16.2
 	go.yaml.in/yaml/v4 v4.0.0
-	golang.org/x/exp v0.0.0-20261211212107-2c960c75c82f
 	k8s.io/api v0.37.4
 	sigs.k8s.io/yaml v1.6.0
 )

@@ -21,7 +21,6 @@ const (
 	exitUnavailable  = 7
 )
 
-// exitCodesHelp uses the names recorded in compat. Only the text in parentheses may change.
 const exitCodesHelp = "Exit codes: 0 done, 1 not done (failed), 2 wrong usage, 3 refused by the rules, 4 not found, " +
 	"5 not allowed (unauthorized), 6 unknown (retry with the same idempotency key), 7 unavailable."
 

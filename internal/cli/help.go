@@ -7,7 +7,7 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// commandGroups are the headings in --help. tools/compat finds them by their last word.
+// commandGroups are the headings in --help.
 var commandGroups = kong.Groups{
 	"server":   "Server commands:",
 	"codes":    "Code and campaign commands:",

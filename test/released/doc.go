@@ -6,6 +6,8 @@
 //	logs                a data directory with four logs, from v1.1.0 or earlier (some.txt)
 //	cluster             three node directories and a cluster backup (some.txt)
 //
+// From v1.7.0, the folder RELEASE-defaults has a second shop, which changed no setting (defaults.txt).
+//
 // For each data directory and restored backup:
 //
 //   - R1 Every recorded request, including idempotent retries, returns its recorded response. New
@@ -19,7 +21,7 @@
 //
 // # Recording a release
 //
-//	make compat-record RELEASE=v1.2.0
+//	make record-release RELEASE=v1.8.0
 //
 // runs TestRecord with -record on the current tree. A clock that starts 50 hours ago and a small
 // memory budget force archiving, also of sales that are only minutes old. To record v1.0.0 and v1.1.0,

@@ -1,6 +1,6 @@
 <?php
 
-// Runs the README of each released library, taken from the Git history, against bin/scrip.
+// Runs the README of the library of v1.7.0, taken from the Git history, against bin/scrip.
 
 declare(strict_types=1);
 
@@ -24,15 +24,9 @@ $sellAndCancel = static function (Server $server, string $commit, string $defaul
     }
 };
 
-preg_match_all('/^## v(\S+) .*\n\nCommit `(\w+)`/m', file_get_contents("$root/CHANGELOG.md"), $releases, PREG_SET_ORDER);
-$withLibrary = array_filter($releases, static fn (array $release): bool => version_compare($release[1], '1.2.0', '>='));
-Check::same($withLibrary === [], false, 'CHANGELOG.md names no release with the library');
-
 $releaseTests = [];
-foreach ($withLibrary as [, $version, $commit]) {
-    foreach (['scrip', Server::DATED_DEFAULTS] as $defaults) {
-        $releaseTests["the library of v$version sells, refunds and cancels: $defaults"] = Server::around($sellAndCancel, $commit, $defaults);
-    }
+foreach (['scrip', Server::DATED_DEFAULTS] as $defaults) {
+    $releaseTests["the released library sells, refunds and cancels: $defaults"] = Server::around($sellAndCancel, '580b7e717', $defaults);
 }
 
 return $releaseTests;

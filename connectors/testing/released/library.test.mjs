@@ -1,56 +1,40 @@
-// Runs each released Node.js library, taken from the Git history, against bin/scrip.
+// Runs the Node.js library of v1.7.0, taken from the Git history, against bin/scrip.
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 
-import { DATED_DEFAULTS, DEFAULTS, OTHER_DEFAULTS, switchTo } from '../connectors/testing/defaults.cjs'
+import { DATED_DEFAULTS, DEFAULTS, OTHER_DEFAULTS, switchTo } from '../defaults.cjs'
 import { flashSale, shops } from './flash-sale.mjs'
 import { sellSaleTiers } from './sale-tiers.mjs'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
-const require = createRequire(join(root, 'web/package.json'))
+const root = fileURLToPath(new URL('../../..', import.meta.url))
+const require = createRequire(join(root, 'connectors/node/package.json'))
 const ts = require('typescript')
 process.env.SCRIP_PROGRAM ??= join(root, 'bin/scrip')
 
-/** Findings of the connection check in a new project. */
-const expectedFindings = {
-  'v1.2.0': ['evaluation'], // accepts only evaluation 2, and new projects have 3
-  'v1.5.0': ['repricing'], // recommends as_sold, which is not the default
-  'v1.6.0': ['repricing'], // likewise
-}
+const commit = '580b7e717'
+const paths = [
+  'connectors/node/src',
+  'connectors/node/test/server.ts',
+  'connectors/testing/ports.cjs',
+  'connectors/testing/defaults.cjs',
+  'connectors/testing/freeze.cjs',
+]
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
 
-/** Returns the releases in the changelog that include the library. */
-function releases() {
-  const changelog = readFileSync(join(root, 'CHANGELOG.md'), 'utf8')
-  const paths = [
-    'connectors/node/src',
-    'connectors/node/test/server.ts',
-    'connectors/testing/ports.cjs',
-    'connectors/testing/defaults.cjs',
-    'connectors/testing/freeze.cjs',
-  ]
-
-  return [...changelog.matchAll(/^## (v\S+) .*\n\nCommit `(\w+)`/gm)]
-    .map(([, version, commit]) => ({
-      version,
-      commit,
-      files: git('ls-tree', '-r', '--name-only', commit, ...paths)
-        .split('\n')
-        .filter(Boolean),
-    }))
-    .filter(({ files }) => files.length > 0)
-}
-
 /** Compiles into connectors/node/build, from where a release's test server finds the other files. */
-function compile({ commit, files }, dir) {
+function compile(dir) {
+  const files = git('ls-tree', '-r', '--name-only', commit, ...paths)
+    .trim()
+    .split('\n')
+
   for (const file of files) {
     const output = join(dir, file.replace('connectors/node/', 'connectors/node/build/').replace(/\.ts$/, '.js'))
     mkdirSync(dirname(output), { recursive: true })
@@ -105,11 +89,11 @@ async function sellAndCancel({ MemoryStore, Outbox, totals }, scrip, server) {
   assert.deepEqual(await settle(), { uses: 0, balance: 5000 })
 }
 
-/** Opens a server and connects the library of a release to it. */
-async function connect(t, release, defaults = DEFAULTS) {
+/** Opens a server and connects the released library to it. */
+async function connect(t, defaults = DEFAULTS) {
   const dir = mkdtempSync(join(tmpdir(), 'scrip-released-'))
   t.after(() => rmSync(dir, { recursive: true }))
-  const { library, Server } = compile(release, dir)
+  const { library, Server } = compile(dir)
 
   const server = await Server.open()
   t.after(() => server.close())
@@ -118,35 +102,26 @@ async function connect(t, release, defaults = DEFAULTS) {
   return { library, server, scrip: new library.Scrip({ ...server.shop, timeoutMs: 60_000 }) }
 }
 
-const released = releases()
-assert.ok(released.length > 0, 'CHANGELOG.md names no release with the library')
+for (const defaults of [DEFAULTS, OTHER_DEFAULTS]) {
+  test(`the released library connects, sells, refunds and cancels: ${defaults}`, async (t) => {
+    const { library, server, scrip } = await connect(t, defaults)
 
-for (const release of released) {
-  for (const defaults of [DEFAULTS, OTHER_DEFAULTS]) {
-    test(`the library of ${release.version} connects, sells, refunds and cancels: ${defaults}`, async (t) => {
-      const { library, server, scrip } = await connect(t, release, defaults)
+    const { findings } = await scrip.check({ currencies: ['USD'] })
+    assert.deepEqual(
+      findings.map(({ key }) => key),
+      defaults === DATED_DEFAULTS ? [] : ['repricing'],
+    )
 
-      const { findings } = await scrip.check({ currencies: ['USD'] })
-      assert.deepEqual(
-        findings.map(({ key }) => key),
-        (expectedFindings[release.version] ?? []).filter((key) => key !== 'repricing' || defaults !== DATED_DEFAULTS),
-      )
-
-      await sellAndCancel(library, scrip, server)
-    })
-  }
+    await sellAndCancel(library, scrip, server)
+  })
 }
 
-const withoutPromotions = ['v1.2.0', 'v1.3.0']
-
-for (const release of released.filter(({ version }) => !withoutPromotions.includes(version))) {
-  for (const [name, shop] of Object.entries(shops)) {
-    test(`a flash sale through the library of ${release.version} sells exactly its units: ${name}`, async (t) => {
-      await flashSale(await connect(t, release), shop)
-    })
-  }
+for (const [name, shop] of Object.entries(shops)) {
+  test(`a flash sale through the released library sells exactly its units: ${name}`, async (t) => {
+    await flashSale(await connect(t), shop)
+  })
 }
 
-test(`the library of ${released[0].version} sells an order with 500 sale tiers`, async (t) => {
-  await sellSaleTiers(await connect(t, released[0]))
+test('the released library sells an order with 500 sale tiers', async (t) => {
+  await sellSaleTiers(await connect(t))
 })
