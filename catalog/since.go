@@ -9,11 +9,13 @@ import (
 // Since returns the log version that a command requires, and proposers wait for it (see
 // RaiseVersion in raftstore).
 //
-// New kinds require the newest version automatically. A new field needs a tag such as `since:"8"`
+// New kinds require the newest version automatically. A new field needs a tag such as `since:"9"`
 // and must be omitted from JSON when empty.
 const (
 	// NewestVersion is the newest active version that this package can read.
-	NewestVersion = Format8
+	NewestVersion = Format9
+	// Format9 gates everything that v1.7.0 cannot read or would apply differently.
+	Format9 = 9
 	// Format8 gates everything that v1.6.0 cannot read or would apply differently.
 	Format8 = 8
 	// Format7 gates everything that v1.5.0 cannot read or would apply differently.
@@ -43,6 +45,7 @@ var newestKinds = [NewestVersion]struct {
 	Format5:       {KindCancelJob, DocumentBacktestReport},
 	Format6:       {KindApplyPlan, DocumentPlanPage},
 	Format7:       {KindEndChangeRun, DocumentPlanPage},
+	Format8:       {KindEndChangeRun, DocumentPlanPage},
 }
 
 // sinceKind returns the first version that satisfies the predicate, or NewestVersion.

@@ -27,7 +27,7 @@ func TestCommandsRequireLogVersion(t *testing.T) {
 	f(&PutDocument{Kind: DocumentTill + 1}, 4)
 	f(&PutDocument{Kind: DocumentBacktestReport + 1}, 6)
 	f(&PutDocument{Kind: DocumentPlanPage}, 6)
-	f(&PutDocument{Kind: DocumentPlanPage + 1}, 8)
+	f(&PutDocument{Kind: DocumentPlanPage + 1}, 9)
 	f(&ApplyPlan{}, 6)
 	f(&EndChangeRun{}, 7)
 	f(&Note{}, 2)

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Scrip
-  version: 1.6.0-next
+  version: 1.7.0-next
   summary: Redemption engine for coupons, vouchers and gift cards.
   description: |
     Scrip is compatible with Voucherify API v1: paths, field names, status values and error keys match, so its SDKs only

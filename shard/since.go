@@ -6,6 +6,7 @@ import "encoding/binary"
 const (
 	lastKindOfFormat2 = KindPending
 	lastKindOfFormat7 = KindTakeOver
+	lastKindOfFormat8 = KindTrimCreations
 )
 
 // Since returns the first active version in which every node can read cmd, which starts with a
@@ -16,6 +17,8 @@ const (
 // existing kind must call Core.Require first.
 func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
+	case kind > lastKindOfFormat8:
+		return 9
 	case kind > lastKindOfFormat7 || carriesCodes(cmd):
 		return 8
 	case cmd[1]&versionHistoryMayGrow != 0:

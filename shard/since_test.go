@@ -48,7 +48,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 		}
 	}
 	var known []string
-	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt", "testdata/since/version4.txt", "testdata/since/version5.txt", "testdata/since/version6.txt", "testdata/since/version7.txt", "testdata/since/version8.txt"} {
+	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt", "testdata/since/version4.txt", "testdata/since/version5.txt", "testdata/since/version6.txt", "testdata/since/version7.txt", "testdata/since/version8.txt", "testdata/since/version9.txt"} {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -57,7 +57,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 	}
 	for name := range names {
 		if !slices.Contains(known, name) {
-			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.Require for a feature of format 8 in the engine before it is written. Then add the name to testdata/since/version8.txt", name)
+			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.Require for a feature of format 9 in the engine before it is written. Then add the name to testdata/since/version9.txt", name)
 		}
 	}
 }
@@ -94,4 +94,6 @@ func TestNewKindsWaitForAllNodes(t *testing.T) {
 	f(KindWithdraw, 3)
 	f(KindTakeOver, 3)
 	f(KindTakeOver+1, 8)
+	f(KindTrimCreations, 8)
+	f(KindTrimCreations+1, 9)
 }

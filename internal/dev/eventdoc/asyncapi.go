@@ -80,7 +80,7 @@ func asyncAPI() object {
 		"asyncapi": "3.0.0",
 		"info": object{
 			"title":       "Scrip events",
-			"version":     "1.6.0-next",
+			"version":     "1.7.0-next",
 			"description": "Events that Scrip sends to webhooks and queues. Delivery is at least once, so deduplicate by id. Events with \"test\": true are samples; do not act on them.",
 			"license":     object{"name": "Apache-2.0", "url": "https://www.apache.org/licenses/LICENSE-2.0"},
 		},
