@@ -52,6 +52,8 @@ type UpdateCampaign struct {
 	Automatic    Patch[bool]            `json:"automatic,omitzero" since:"5"`
 	Sale         Patch[bool]            `json:"sale,omitzero" since:"6"`
 	JoinBy       Patch[int64]           `json:"join_by,omitzero" since:"5"`
+	// KeepsCards leaves existing gift cards their expiration if End is earlier; see EarlierEnd.
+	KeepsCards bool `json:"keeps_cards,omitempty" since:"9"`
 	// Rules replaces the assigned validation rules, by ordinal.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
@@ -149,6 +151,9 @@ func (b *UpdateCampaign) apply(x *txn) Reply {
 		return reject(coupon.CapacityExceeded)
 	}
 	m.ownEditedDates(old)
+	if b.KeepsCards {
+		m.keepEarlierEnd(old, x.next.now)
+	}
 	m.Updated, m.Version = x.next.now, x.next.index
 	if b.Dated {
 		m.recordTermsChange(old, x.next.now, x.next.index)

@@ -187,6 +187,8 @@ type Campaign struct {
 	Listing *Listing `json:"listing,omitempty" since:"8"`
 	// JoinBy is the time from which only customers who have already joined can redeem, or 0.
 	JoinBy int64 `json:"join_by,omitempty"`
+	// EarlierEnd is set once the end of a campaign with gift cards has been brought forward.
+	EarlierEnd *EarlierEnd `json:"earlier_end,omitempty" since:"9"`
 	// Archived hides an ended or disabled campaign from the overview.
 	Archived bool `json:"archived,omitempty"`
 	Publishing

@@ -288,7 +288,7 @@ paths:
       description: 'The voucher''s redemptions are retained.'
       parameters:
         - $ref: '#/components/parameters/Code'
-        - $ref: '#/components/parameters/Force'
+        - $ref: '#/components/parameters/ForceBalances'
       responses:
         '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
@@ -1380,7 +1380,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - {name: draft_only, in: query, schema: {type: boolean}, description: 'Fails with `invalid_campaign_params` if the campaign has been launched. *Scrip extension.*'}
-        - $ref: '#/components/parameters/Force'
+        - $ref: '#/components/parameters/ForceBalances'
       responses:
         '202':
           description: The deletion job was created. The campaign can no longer be redeemed.
@@ -8629,6 +8629,7 @@ components:
     ErrorKeyFilter: {name: key, in: query, schema: {type: string}, description: 'The error key that was returned.'}
     LastEventId: {name: Last-Event-ID, in: header, schema: {type: string}}
     VouchersCount: {name: vouchers_count, in: query, schema: {type: integer, minimum: 1, default: 1}}
+    ForceBalances: {name: force, in: query, schema: {type: boolean}, description: 'Required if gift card balances would be lost, or a product sells the campaign''s cards. Otherwise the request fails with `voucher_in_use`. Deletion is always permanent.'}
     Force: {name: force, in: query, schema: {type: boolean}, description: 'Accepted for SDK compatibility. Deletion is always permanent.'}
     Reason: {name: reason, in: query, schema: {type: string}}
     NoAmount: {name: amount, in: query, schema: {type: integer}, description: 'Rejected, to prevent an accidental full refund. Send `amount` in the body instead.'}
@@ -9178,7 +9179,8 @@ components:
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         voucher: {$ref: '#/components/schemas/Voucher'}
         promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Set instead of the voucher for a promotion without a code.'}
-        notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent. *Scrip extension.*'}
+        notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent, or that the card was extended or replaced. *Scrip extension.*'}
+        replacement: {$ref: '#/components/schemas/ReplacementCard'}
         refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider: all that remains if this undoes a paid order, otherwise zero. Omitted on the children of a parent, and if Scrip knows of no payment. *Scrip extension.*'}
         rest_discount_amount: {type: integer, description: 'The discount that remained after earlier returns. *Scrip extension.*'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
@@ -9269,7 +9271,15 @@ components:
         discount_amount: {type: integer, description: 'The reduction in the discount, or in the amount paid with points.'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         gift: {$ref: '#/components/schemas/GiftTaken'}
-        notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent.'}
+        notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent, or that the card was extended or replaced.'}
+        replacement: {$ref: '#/components/schemas/ReplacementCard'}
+    ReplacementCard:
+      description: 'The gift card that holds a refund to a deleted one. Give its code to the customer. *Scrip extension.*'
+      type: object
+      required: [voucher_id, code]
+      properties:
+        voucher_id: {type: string, description: 'The ID of the voucher.'}
+        code: {type: string, description: 'The code that the customer enters.'}
     ValidationResponse:
       description: 'The result of a validation. If `valid` is `false`, the status is still 200 and the redeemable''s `result` has the reason.'
       type: object
@@ -12284,6 +12294,7 @@ components:
         all: {type: boolean, description: 'Selects every code in the project. Required if there are no other criteria.'}
         change: {$ref: '#/components/schemas/CodeFields'}
         delete: {type: boolean, description: 'Deletes the codes. Use instead of `change`.'}
+        force: {type: boolean, description: 'Required to delete gift cards that have a balance.'}
         selection: {type: string, description: 'The `selection` from a preview. The request is rejected if the set of matching codes has changed.'}
     PromotionsChange:
       description: 'Ends or disables promotions. Select them by `ids`, by `filters` and `search`, or by `all`. Drafts and ended promotions are left unchanged.'

@@ -11,6 +11,9 @@ import (
 
 // deleteCampaign handles DELETE /v1/campaigns/{campaignId} with a job that also deletes the codes.
 func deleteCampaign(x *exchange) error {
+	if err := x.readForce(); err != nil {
+		return err
+	}
 	q := x.query()
 	draftOnly := q.oneOf("draft_only", "true", "false") == "true"
 	service, ok := x.server.engine.(draftService)

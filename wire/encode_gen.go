@@ -268,6 +268,11 @@ func (v *Rollback) append(w *writer) {
 	if v.Notice != "" {
 		b = appendString(append(b, `,"notice":`...), v.Notice)
 	}
+	if v.Replacement != nil {
+		w.buf = append(b, `,"replacement":`...)
+		v.Replacement.append(w)
+		b = w.buf
+	}
 	if v.IdempotencyKey != "" {
 		b = appendString(append(b, `,"idempotency_key":`...), v.IdempotencyKey)
 	}
@@ -1397,6 +1402,13 @@ func (v *BeyondLimit) append(w *writer) {
 	}
 	b = appendQuotedTime(append(b, `,"created_at":`...), v.CreatedAt)
 	b = appendQuotedTime(append(b, `,"updated_at":`...), v.UpdatedAt)
+	w.buf = closeObject(b, start)
+}
+
+func (v *ReplacementCard) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"voucher_id":`...), v.VoucherID)
+	b = appendString(append(b, `,"code":`...), v.Code)
 	w.buf = closeObject(b, start)
 }
 

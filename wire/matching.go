@@ -20,6 +20,8 @@ type MatchingChange struct {
 	// Set either Change or Delete.
 	Change CodeFields `json:"change,omitzero"`
 	Delete bool       `json:"delete,omitempty"`
+	// Force allows deleting gift cards that have a balance.
+	Force bool `json:"force,omitempty"`
 	// Selection is the token from a preview. The request is rejected if the matching set has
 	// changed.
 	Selection string `json:"selection,omitempty" max:"255"`

@@ -100,4 +100,12 @@ type ReturnedUse struct {
 	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
 	// Notice explains why the refunded value cannot currently be spent.
 	Notice string `json:"notice,omitempty"`
+	// Replacement holds the refund if the gift card was deleted.
+	Replacement *ReplacementCard `json:"replacement,omitempty"`
+}
+
+// ReplacementCard is the gift card that holds a refund to a deleted one.
+type ReplacementCard struct {
+	VoucherID string `json:"voucher_id"`
+	Code      string `json:"code"`
 }

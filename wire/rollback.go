@@ -33,6 +33,8 @@ type Rollback struct {
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// Notice explains why the refunded value cannot currently be spent. Scrip extension.
 	Notice string `json:"notice,omitempty"`
+	// Replacement holds the refund if the gift card was deleted. Scrip extension.
+	Replacement *ReplacementCard `json:"replacement,omitempty"`
 	// IdempotencyKey is as in Redemption.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	Replayed       bool   `json:"replayed,omitempty"`

@@ -68,6 +68,7 @@ var table = []Field{
 	{Path: "Ordinal", Generous: Never},
 	{Path: "Project", Generous: Never},
 	{Path: "Listing", Generous: Never},
+	{Path: "EarlierEnd", Generous: Never},
 	{Path: "Former", Generous: Never},
 	{Path: "Terms", Generous: Never},
 	{Path: "Created", Generous: Never},

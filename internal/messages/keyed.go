@@ -11,17 +11,19 @@ type Key string
 
 // Message keys.
 const (
-	CardHasDebt            Key = "card_has_debt"
-	DiskTooFullToIndex     Key = "disk_too_full_to_index"
-	ImportCreatesSetInUse  Key = "import_creates_set_in_use"
-	KeyCannotChangeTeam    Key = "key_cannot_change_team"
-	ManagementKeyProject   Key = "management_key_project"
-	SetNeedsApproval       Key = "set_needs_approval"
-	CartDeadline           Key = "cart_deadline"
-	OnceNeedsEvaluation    Key = "once_needs_evaluation"
-	PromotionsNeedOneLog   Key = "promotions_need_one_log"
-	PromotionsOnOlderOrder Key = "promotions_on_older_order"
-	UnexpectedTotal        Key = "unexpected_total"
+	CardHasDebt             Key = "card_has_debt"
+	CampaignSellsCards      Key = "campaign_sells_cards"
+	DeletionForfeitsBalance Key = "deletion_forfeits_balance"
+	DiskTooFullToIndex      Key = "disk_too_full_to_index"
+	ImportCreatesSetInUse   Key = "import_creates_set_in_use"
+	KeyCannotChangeTeam     Key = "key_cannot_change_team"
+	ManagementKeyProject    Key = "management_key_project"
+	SetNeedsApproval        Key = "set_needs_approval"
+	CartDeadline            Key = "cart_deadline"
+	OnceNeedsEvaluation     Key = "once_needs_evaluation"
+	PromotionsNeedOneLog    Key = "promotions_need_one_log"
+	PromotionsOnOlderOrder  Key = "promotions_on_older_order"
+	UnexpectedTotal         Key = "unexpected_total"
 
 	LimitProjects       Key = "limit_projects"
 	LimitKeys           Key = "limit_api_keys"
@@ -41,17 +43,19 @@ const (
 
 // english holds each message, with {1}, {2}, … for its parameters.
 var english = map[Key]string{
-	CardHasDebt:            "The card has a debt of {1}. To write it off, add that amount to its balance first",
-	DiskTooFullToIndex:     "The disk is almost full, so this node cannot index the order: free disk space, or try another node",
-	ImportCreatesSetInUse:  "The import would create {1}, which the active campaign {2} refers to. Create it separately, with approval",
-	KeyCannotChangeTeam:    "A restricted management key cannot invite team members or change their roles",
-	ManagementKeyProject:   "Management keys must belong to the project {1}, and cannot have scopes",
-	SetNeedsApproval:       "Approval is required to change {1}, because the active campaign {2} uses it",
-	CartDeadline:           "The cart was not priced before the deadline; try again",
-	OnceNeedsEvaluation:    "One item discount per unit needs evaluation 3: set it in the project first",
-	PromotionsNeedOneLog:   "Automatic promotions need a data directory with one log: take a backup, and restore it into a new directory",
-	PromotionsOnOlderOrder: "Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead",
-	UnexpectedTotal:        "The order's total is now {1}, not {2}. Nothing was redeemed: validate the cart again",
+	CardHasDebt:             "The card has a debt of {1}. To write it off, add that amount to its balance first",
+	CampaignSellsCards:      "The product {1} sells this campaign's gift cards. End the campaign instead, or delete it with force",
+	DeletionForfeitsBalance: "Gift card balances of {1} would be lost. Disable the cards instead, or delete them with force",
+	DiskTooFullToIndex:      "The disk is almost full, so this node cannot index the order: free disk space, or try another node",
+	ImportCreatesSetInUse:   "The import would create {1}, which the active campaign {2} refers to. Create it separately, with approval",
+	KeyCannotChangeTeam:     "A restricted management key cannot invite team members or change their roles",
+	ManagementKeyProject:    "Management keys must belong to the project {1}, and cannot have scopes",
+	SetNeedsApproval:        "Approval is required to change {1}, because the active campaign {2} uses it",
+	CartDeadline:            "The cart was not priced before the deadline; try again",
+	OnceNeedsEvaluation:     "One item discount per unit needs evaluation 3: set it in the project first",
+	PromotionsNeedOneLog:    "Automatic promotions need a data directory with one log: take a backup, and restore it into a new directory",
+	PromotionsOnOlderOrder:  "Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead",
+	UnexpectedTotal:         "The order's total is now {1}, not {2}. Nothing was redeemed: validate the cart again",
 
 	LimitProjects:       "A server can have at most {1} projects. Reuse a project, or start another server",
 	LimitKeys:           "A server can have at most {1} API keys. Revoke unused and expired keys",

@@ -165,12 +165,12 @@ func (p *Service) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher)
 	return "", nil
 }
 
-// clampToCampaign clamps a code's dates to its campaign's.
+// clampToCampaign clamps a code's dates to its campaign's. A gift card's expiration overrides that.
 func clampToCampaign(v *wire.Voucher, c *catalog.Campaign) {
 	if start := wire.Time(c.Start); start != 0 && start > v.StartDate {
 		v.StartDate = start
 	}
-	if end := wire.Time(c.End); end != 0 && end < v.ExpirationDate {
+	if end := wire.Time(c.End); end != 0 && end < v.ExpirationDate && v.Gift == nil {
 		v.ExpirationDate = end
 	}
 }

@@ -39,12 +39,8 @@ func (p *project) codeTemplate(template, languages string, code *shard.CodeView)
 	return w, nil
 }
 
-// expiryOf returns the earlier of the code's and the campaign's expiry.
 func (p *project) expiryOf(code *shard.CodeView) int64 {
-	if m := p.core.Catalog.View().Campaign(code.Campaign); m != nil && m.End != 0 {
-		return min(code.Until, m.End)
-	}
-	return code.Until
+	return domain.CodeExpiry(code, p.core.Catalog.View().Campaign(code.Campaign))
 }
 
 func (p *project) lastDay(language string, code *shard.CodeView, end int64) string {

@@ -14,19 +14,12 @@ import (
 // A refund goes to the card that paid, even if it was lost, and is then forwarded along its
 // replacements. Each step moves the whole balance, so it is idempotent without an action name.
 
-// refundsFollower forwards refunds made to replaced cards.
+// refundsFollower delivers refunds to cards that were replaced or deleted, or have expired.
 func (p *project) refundsFollower() *follower.Follower {
 	return follower.New(p.core, p.cursor(refundsCursor, shard.KindRollback), follower.Consumer{
-		Wants: func(rec *shard.Record) bool { return rec.Project == p.ordinal && rec.Money() > 0 },
-		Keys:  p.refundKeys,
-		Handle: p.inLane(func(lane *project, ctx context.Context, rec *shard.Record) error {
-			card, err := lane.cardAt(rec.ID.Slot, rec.Ordinal)
-			if err != nil {
-				return err
-			}
-
-			return lane.forwardBalance(ctx, card)
-		}),
+		Wants:  func(rec *shard.Record) bool { return rec.Project == p.ordinal && rec.Money() > 0 },
+		Keys:   p.refundKeys,
+		Handle: p.inLane((*project).deliverRefund),
 	})
 }
 

@@ -55,7 +55,11 @@ func (s *Service) ReplaceCard(ctx context.Context, c core.Call, ref string, req 
 	}
 	var pin *string
 	if next == nil {
-		if next, pin, err = p.makeSuccessor(ctx, lost, len(all)); err != nil {
+		empty, err := p.vouchers.ReplacementCardRequest(lost)
+		if err != nil {
+			return nil, domain.HistoryError(&c, err)
+		}
+		if next, pin, err = p.makeSuccessor(ctx, lost, len(all), empty); err != nil {
 			return nil, err
 		}
 	}
@@ -123,11 +127,7 @@ func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 }
 
 // makeSuccessor creates the replacement with the given number. pin is nil if it has none.
-func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int) (next *successor, pin *string, err error) {
-	empty, err := p.vouchers.ReplacementCardRequest(lost)
-	if err != nil {
-		return nil, nil, domain.HistoryError(&p.call, err)
-	}
+func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int, empty *wire.VoucherCreate) (next *successor, pin *string, err error) {
 	var replacement *wire.Voucher
 	err = p.applyAction(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
 		replacement, err = p.vouchers.CreateVoucher(ctx, c, "", empty)

@@ -86,7 +86,10 @@ func (b *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 		case found.Changed == 0:
 			return 0, core.Fail(&c, wire.KeyNotFound, "No matching code would be changed")
 		}
-		if reason := b.checkUpdateCapacity(found.Changed); reason != "" && !req.Delete {
+		if req.Delete {
+			return found.Changed, vouchers.Balances(m.balances).CheckForfeit(&c, req.Force)
+		}
+		if reason := b.checkUpdateCapacity(found.Changed); reason != "" {
 			return 0, core.Fail(&c, wire.KeyCapacity, reason)
 		}
 		return found.Changed, nil
@@ -340,6 +343,7 @@ func (b *Bulk) matchingDeletion(c *core.Call, text []byte) (r parsedRow, err err
 		if b.isFullForBulk() { // deleting a used code retains more state, permanently
 			return core.Fail(&c, wire.KeyCapacity, msgWithdrawnStalled)
 		}
+		c.Force = true // the request has checked the balances
 		if err := b.vouchers.DeleteVoucher(ctx, c, row.ID); !core.IsKey(err, wire.KeyNotFound) {
 			return err
 		}

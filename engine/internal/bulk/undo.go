@@ -223,7 +223,8 @@ func (b *Bulk) deleteEmptyCampaigns(ctx context.Context, f *catalog.JobFinish) e
 			continue
 		}
 		_, err := b.campaigns.DeleteCampaign(ctx, core.SystemCall(job.Project), campaign.ID)
-		if err != nil && !core.IsKey(err, wire.KeyNotFound) {
+		isOnSale := core.IsKey(err, wire.KeyVoucherInUse)
+		if err != nil && !isOnSale && !core.IsKey(err, wire.KeyNotFound) {
 			return err
 		}
 	}

@@ -6,7 +6,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,6 +37,9 @@ func (svc *Service) deleteCampaign(ctx context.Context, c core.Call, ref string,
 	if draftOnly && !campaign.Draft && campaign.Ordinal != noCampaign {
 		return nil, errLaunched(&c)
 	}
+	if err := svc.checkNoSoldCards(ctx, &c, campaign); err != nil {
+		return nil, err
+	}
 	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal,
 		Job: &catalog.NewJob{Kind: wire.AsyncCampaignDelete}}
 	if draftOnly {
@@ -59,6 +64,34 @@ func (svc *Service) deleteCampaign(ctx context.Context, c core.Call, ref string,
 		svc.core.KickFences() // the job will be resumed
 	}
 	return &wire.Accepted{AsyncActionID: reply.JobID}, nil
+}
+
+// checkNoSoldCards rejects deleting a campaign whose gift cards hold money or are on sale, unless the call is
+// forced. Those on sale count because a paid order gets its cards later.
+func (svc *Service) checkNoSoldCards(ctx context.Context, c *core.Call, campaign *catalog.Campaign) error {
+	if c.Force || campaign.Draft || campaign.Voucher.Type != wire.VoucherGift {
+		return nil
+	}
+
+	balances, err := svc.vouchers.BalancesOf(ctx, c, campaign)
+	if err != nil {
+		return err
+	}
+
+	if err := balances.CheckForfeit(c, false); err != nil {
+		return err
+	}
+
+	product, _, err := svc.ProductOfCard(ctx, campaign, 0)
+	if err != nil {
+		return domain.ViewError(c, err)
+	}
+
+	if product != "" {
+		return core.FailWith(c, wire.KeyVoucherInUse, messages.CampaignSellsCards, product)
+	}
+
+	return nil
 }
 
 // finishCampaignDelete propagates a deletion to every shard and finishes its job. It is repeated after a

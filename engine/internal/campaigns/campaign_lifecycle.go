@@ -47,6 +47,7 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 		}
 		body.End = catalog.Set(now)
 	}
+	body.KeepsCards = m.Voucher.Type == wire.VoucherGift && body.On(m).EndsSoonerThan(m) && !m.Draft && svc.domain.CountCodes(m) > 0
 	switch state := StateOf(body.On(m), now); {
 	case state == wire.StateEnded || state == wire.StatePaused:
 		body.Archived = patchFlag(m.Archived, req.Archived)

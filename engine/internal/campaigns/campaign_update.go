@@ -131,6 +131,9 @@ func (svc *Service) guardCampaign(c *core.Call, campaign *catalog.Campaign, req 
 	return svc.domain.CheckStaleCopy(c, svc.beginCampaignEdit(campaign), &copied, svc.campaignSnapshot(body.On(campaign)))
 }
 
+const keptCardsNotice = "Existing gift cards keep their expiration, unless their origin is GIVEN_AWAY or GOODWILL. " +
+	"To expire them, change their own expiration_date."
+
 // campaignNotices describes how updated limits interact with earlier redemptions.
 func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, previous *catalog.Campaign, ordinal uint32, body *catalog.UpdateCampaign) (out []string) {
 	now := svc.core.Catalog.View().Campaign(ordinal)
@@ -139,6 +142,9 @@ func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, previous 
 	}
 	if endedNotice := vouchers.CampaignEndedNotice(now, wire.Time(svc.core.Clock.UnixMilli())); endedNotice != "" && !body.End.IsZero() {
 		out = append(out, endedNotice)
+	}
+	if body.KeepsCards {
+		out = append(out, keptCardsNotice)
 	}
 	out = append(out, svc.vouchers.CampaignConflicts(now)...)
 	used := int64(0)

@@ -134,6 +134,8 @@ type Call struct {
 	// Stale allows reading local state without contacting other nodes. Engine.DataAge estimates its
 	// age. It applies to reads, and to validations without a session.
 	Stale bool
+	// Force allows a deletion that destroys gift card balances.
+	Force bool
 	// Branch is the ID or source ID of the store. A register's store is implied.
 	Branch string
 	// Ask requests approval if the change requires it; see Engine.Ask. It may be nil.

@@ -157,5 +157,7 @@ const (
 	RemoteArchive
 	StoredCoverage
 
+	KeptCardExpiry
+
 	count
 )

@@ -646,4 +646,9 @@ var table = [count]Row{
 		Title:  "Storing the items that a promotion covers with its redemption",
 		Before: "The views derive them from the order's lines, which takes more CPU time",
 	},
+	KeptCardExpiry: {
+		Format: 9,
+		Title:  "Bringing forward the end of a campaign that has gift cards",
+		Before: "The request returns 503 `unavailable`",
+	},
 }

@@ -52,7 +52,8 @@ func (c *campaignEnds) expirationOf(code *shard.CodeView) int64 {
 	if code.Campaign != c.campaign {
 		c.campaign, c.end = code.Campaign, shard.AlwaysUntil
 
-		if campaign := c.view.Campaign(code.Campaign); campaign != nil && campaign.End != 0 {
+		// With an earlier end, gift cards outlive the campaign.
+		if campaign := c.view.Campaign(code.Campaign); campaign != nil && campaign.End != 0 && campaign.EarlierEnd == nil {
 			c.end = campaign.End
 		}
 	}

@@ -225,11 +225,19 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 		return true, core.Replication(ch.call, err)
 	}
 
+	if err := ch.orderState.ExpectRefunds(ctx, ch.call, ch.originals()); err != nil {
+		return true, err
+	}
+
 	ch.proposed = true
 
 	reply, done, err := priced.Commit(ctx, record)
 	if !done || err != nil {
 		return done, err
+	}
+
+	if !reply.Replayed {
+		ch.orderState.DeliverRefunds(ctx, ch.Group, reply.Seq)
 	}
 
 	var rec shard.Record

@@ -60,6 +60,9 @@ func (svc *Service) proposeReversal(ctx context.Context, c *core.Call, g *core.S
 	if err != nil {
 		return shard.Reply{}, domain.HistoryError(c, err)
 	}
+	if err := svc.orderState.ExpectRefunds(ctx, c, r.refunded()); err != nil {
+		return shard.Reply{}, err
+	}
 	reply, err := svc.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
 		h := svc.core.Header(c, r.kind, r.redemption.Slot, r.id, index)
 		h.ValidUntil, h.Seen = until, r.seen
@@ -68,6 +71,9 @@ func (svc *Service) proposeReversal(ctx context.Context, c *core.Call, g *core.S
 	})
 	if err == nil && reply.Outcome == coupon.LookAgain {
 		err = errConflict
+	}
+	if err == nil && reply.Outcome == coupon.OK && !reply.Replayed {
+		svc.orderState.DeliverRefunds(ctx, g, reply.Seq)
 	}
 	return reply, err
 }
@@ -80,4 +86,19 @@ type reversal struct {
 	redemption coupon.ID
 	seen       uint64
 	body       []byte
+	children   []shard.Rollback // nil for a single redemption
+}
+
+// refunded returns the redemptions that the command refunds.
+func (r *reversal) refunded() []coupon.ID {
+	if r.kind == shard.KindRollback {
+		return []coupon.ID{r.redemption}
+	}
+
+	ids := make([]coupon.ID, len(r.children))
+	for i := range r.children {
+		ids[i] = r.children[i].Redemption
+	}
+
+	return ids
 }

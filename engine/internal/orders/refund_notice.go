@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // UnspendableNotice explains why a card's balance cannot currently be spent, or returns "".
@@ -26,7 +27,7 @@ func (svc *Service) UnspendableNotice(v *shard.CodeView) string {
 	addIf(forHolder && v.Holder == (coupon.ID{}), "it is restricted to its owner but has none", "it is assigned to a customer")
 	if m != nil {
 		addIf(!m.Active, "its campaign is disabled", "the campaign is enabled")
-		addIf(m.End != 0 && m.End <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign is extended")
+		addIf(domain.CampaignEndOf(v, m) <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign is extended")
 	}
 	if len(reasons) == 0 {
 		return ""
@@ -34,18 +35,27 @@ func (svc *Service) UnspendableNotice(v *shard.CodeView) string {
 	return "The balance cannot be spent: " + strings.Join(reasons, ", and ") + ". It becomes available once " + strings.Join(remedies, " and ") + "."
 }
 
-// refundNotice is UnspendableNotice for a card credited by a rollback or return.
-func (svc *Service) refundNotice(g *core.ShardGroup, rec *shard.Record) string {
+// describeRefund describes the card that a rollback or return credited. replacement is nil unless it was
+// a deleted gift card.
+func (svc *Service) describeRefund(g *core.ShardGroup, rec *shard.Record) (notice string, replacement *wire.ReplacementCard) {
 	if rec.Gift == 0 {
-		return ""
+		return "", nil
 	}
+
+	refund := svc.orderState.DescribeCardRefund(rec)
+	if refund.Replacement != nil {
+		return refund.Notice, refund.Replacement
+	}
+
 	var l shard.Look
 	if err := g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l); err != nil {
 		svc.domain.LogOmitted(err)
-		return ""
+		return "", nil
 	}
-	if !l.View.Found || l.View.Deleted {
-		return "The balance cannot be spent: the card was deleted."
+
+	if !l.View.Found || svc.domain.IsDeleted(&l.View) {
+		return "The balance cannot be spent: the card was deleted.", nil
 	}
-	return domain.JoinSentences(svc.orderState.CanceledCardNotice(rec), svc.UnspendableNotice(&l.View))
+
+	return domain.JoinSentences(refund.Notice, svc.UnspendableNotice(&l.View)), nil
 }

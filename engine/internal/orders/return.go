@@ -188,7 +188,7 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err := r.Service.core.Require(ctx, r.newestFeature()); err != nil {
 		return shard.Reply{}, core.Replication(r.Call, err)
 	}
-	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q)}
+	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q), children: q.Children}
 	if r.Sold.IsJoined {
 		cmd.flags = shard.FlagWhole
 	}

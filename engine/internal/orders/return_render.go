@@ -85,7 +85,7 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) (out wire
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.Gift, out.LoyaltyCard = domain.Credits(rec)
-		out.Notice = svc.refundNotice(g, rec)
+		out.Notice, out.Replacement = svc.describeRefund(g, rec)
 	}
 	if out.Gift == nil {
 		out.DiscountAmount = wire.Some(rec.Discount)

@@ -280,7 +280,7 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.Amount = wire.Some(rec.Gift)
 		out.Gift, out.LoyaltyCard = domain.Credits(rec)
-		out.Notice = svc.refundNotice(g, rec)
+		out.Notice, out.Replacement = svc.describeRefund(g, rec)
 		if ended := rec.EndedAtOnce(); ended > 0 {
 			out.LoyaltyCard.ExpiredPoints = wire.Some(ended)
 		}

@@ -37,7 +37,7 @@ func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *c
 		}
 		q.Children = append(q.Children, childRollback)
 	}
-	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
+	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q), children: q.Children})
 }
 
 // renderRollbacks renders a single rollback, or a parent with its children.

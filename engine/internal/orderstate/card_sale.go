@@ -301,6 +301,10 @@ func (s *cardSale) rejectDelivery(line int, bad *deliveryError) error {
 	return s.reject(line, field, bad.reason)
 }
 
+// soldCardYearsMin is the least validity of a card from a campaign that has an end, but no validity period.
+// US federal law requires as much.
+const soldCardYearsMin = 5
+
 // newCard returns the card that each unit of a line sells.
 func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, err error) {
 	it, terms, now := orderlines.ToItem(&s.now.Items[i]), g.Content.GiftCard, s.e.core.Clock.UnixMilli()
@@ -333,6 +337,8 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, er
 			return card, core.AsWire(s.c, err)
 		}
 		card.Until = span.After(time.UnixMilli(max(now, card.At)).In(s.e.domain.ZoneOf(s.p, m)), 1).UnixMilli()
+	} else if m.End != 0 { // the end of the sale must not expire the card
+		card.Until = max(m.End, time.UnixMilli(max(now, card.At)).UTC().AddDate(soldCardYearsMin, 0, 0).UnixMilli())
 	}
 	if delivery.Code != "" {
 		err = s.assignBlank(&card, i, delivery.Code)

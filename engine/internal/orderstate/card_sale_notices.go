@@ -1,6 +1,8 @@
 package orderstate
 
 import (
+	"strings"
+
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
@@ -9,8 +11,8 @@ import (
 const refundOnCanceledCard = "The refund went to a gift card whose sale was canceled. " +
 	"If the buyer was refunded in full, remove it from the card."
 
-// CanceledCardNotice reports a rollback that put money on a card whose sale was cancelled.
-func (svc *Service) CanceledCardNotice(rollback *shard.Record) string {
+// canceledCardNotice reports a rollback that put money on a card whose sale was cancelled.
+func (svc *Service) canceledCardNotice(rollback *shard.Record) string {
 	canceled, err := svc.Cards.RefundsCanceledCard(rollback)
 	if err != nil { // the refund has taken effect, and the worker still emits its event
 		svc.core.WarnThrottled("canceled_card", "cannot check the sale of a refunded card", "record", rollback.Seq, "error", err)
@@ -21,36 +23,41 @@ func (svc *Service) CanceledCardNotice(rollback *shard.Record) string {
 	return ""
 }
 
-// CancellationNotice is CanceledCardNotice for the rollbacks of a cancelled order.
-func (svc *Service) CancellationNotice(o *ShopOrder) (notice string, err error) {
-	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
-		if active || red.Money() == 0 || notice != "" {
+// CancellationNotice describes the card refunds of a cancelled order.
+func (svc *Service) CancellationNotice(o *ShopOrder) (string, error) {
+	var rollbacks []shard.Record
+
+	err := o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		if active || red.Money() == 0 {
 			return nil
 		}
+
 		var back shard.Record
+
 		found, err := domain.NewestRollback(svc.core.ShardOf(red.ID.Slot), red, &back)
 		if found {
-			notice = svc.CanceledCardNotice(&back)
+			rollbacks = append(rollbacks, back)
 		}
+
 		return err
 	})
-	return notice, err
+
+	return svc.noticeOfRefunds(rollbacks), err
 }
 
-// ChangeNotice is CanceledCardNotice for the rollbacks of an order change, which directly precede
-// its record in the journal.
+// ChangeNotice describes the card refunds of an order change.
 func (svc *Service) ChangeNotice(g *core.ShardGroup, change *shard.Record) (string, error) {
-	for seq := change.Seq - 1; seq > 0; seq-- {
-		var back shard.Record
-		if ok, err := domain.Record(g, seq, &back); !ok {
-			return "", err
-		}
-		if by, ok := back.Replaced(); !ok || by.By != change.ID {
-			break
-		}
-		if notice := svc.CanceledCardNotice(&back); notice != "" {
-			return notice, nil
+	rollbacks, err := rollbacksOfChange(g, change)
+
+	return svc.noticeOfRefunds(rollbacks), err
+}
+
+func (svc *Service) noticeOfRefunds(rollbacks []shard.Record) (all string) {
+	for i := range rollbacks {
+		if notice := svc.DescribeCardRefund(&rollbacks[i]).Notice; !strings.Contains(all, notice) {
+			all = domain.JoinSentences(all, notice)
 		}
 	}
-	return "", nil
+
+	return all
 }

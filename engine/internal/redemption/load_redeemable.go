@@ -101,7 +101,8 @@ func (p *loadedCode) loadCampaignFacts(ld *loader) {
 		p.Facts.CampaignFrom, p.From = c.Start, c.Start
 	}
 	if c.End != 0 {
-		p.Facts.CampaignUntil, p.Until = c.End, c.End
+		end := domain.CampaignEndOf(&p.Look.View, c)
+		p.Facts.CampaignUntil, p.Until = end, end
 	}
 	p.loadSchedule(ld)
 	if c.Voucher.HolderOnly && p.Look.View.Holder == (coupon.ID{}) {

@@ -122,8 +122,8 @@ func ownDates(code *shard.CodeView, c *catalog.Campaign) (start, end wire.Time) 
 	}
 	if code.Mask&shard.SpecUntil != 0 {
 		end = wire.Time(code.Until)
-	} else if c != nil {
-		end = wire.Time(c.End)
+	} else if inherited := domain.CampaignEndOf(code, c); inherited != shard.AlwaysUntil {
+		end = wire.Time(inherited)
 	}
 	return start, end
 }

@@ -160,13 +160,11 @@ func (o *liabilityScan) render(v catalog.View, card *views.OwedCard) wire.OwedCa
 	if o.mask != nil {
 		out.Code = o.mask(out.Code)
 	}
-	ends := code.Until
-	if m := v.Campaign(code.Campaign); m != nil {
-		if out.CampaignID, out.Campaign = m.ID, m.Name; m.End != 0 {
-			ends = min(ends, m.End)
-		}
+	m := v.Campaign(code.Campaign)
+	if m != nil {
+		out.CampaignID, out.Campaign = m.ID, m.Name
 	}
-	if ends != shard.AlwaysUntil {
+	if ends := domain.CodeExpiry(code, m); ends != shard.AlwaysUntil {
 		out.ExpirationDate = wire.Time(ends)
 	}
 	return out

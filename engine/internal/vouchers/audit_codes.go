@@ -8,11 +8,9 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -107,18 +105,9 @@ func (svc *Service) AuditForfeitedBalances(ctx context.Context, c *core.Call, jo
 	if campaign.Voucher.Type != wire.VoucherGift && campaign.Voucher.Type != wire.VoucherLoyalty {
 		return nil
 	}
-	for _, g := range svc.core.Shards {
-		if _, err := svc.domain.AwaitViewsUntil(ctx, c, g, 0); err != nil {
-			return err
-		}
-	}
-	found, _, err := svc.domain.Views.Liability(views.LiabilityQuery{Project: campaign.Project, Campaign: campaign.Ordinal})
+	balances, err := svc.BalancesOf(ctx, c, campaign)
 	if err != nil {
-		return domain.ViewError(c, err)
-	}
-	balances := map[string]int64{}
-	for i := range found {
-		balances[coupon.Currency(found[i].Currency).String()] += found[i].Closing
+		return err
 	}
 	changes := ForfeitedBalanceChanges(balances)
 	if len(changes) == 0 {

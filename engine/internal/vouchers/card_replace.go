@@ -2,6 +2,7 @@ package vouchers
 
 import (
 	"context"
+	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -23,8 +24,9 @@ func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherC
 	if card.From != shard.AlwaysFrom {
 		w.StartDate = wire.Time(card.From)
 	}
-	if card.Until != shard.AlwaysUntil {
-		w.ExpirationDate = wire.Time(card.Until)
+	w.ExpirationDate = svc.replacementExpiry(card)
+	if m := v.Campaign(card.Campaign); m == nil || m.Deleted != 0 {
+		w.CampaignID = ""
 	}
 	if w.Redemption.Quantity = wire.Cleared[int64](); card.Limit != shard.Unlimited {
 		w.Redemption.Quantity = wire.Some(max(1, card.Limit-card.Used))
@@ -51,6 +53,29 @@ func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherC
 		}
 	}
 	return w, nil
+}
+
+// yearsWithoutExpiry dates a card that must outlive its campaign's end, which only an own date can do.
+const yearsWithoutExpiry = 100
+
+// replacementExpiry returns the own expiration that makes a new card last as long as card, or 0.
+func (svc *Service) replacementExpiry(card *shard.CodeView) wire.Time {
+	campaign := svc.core.Catalog.View().Campaign(card.Campaign)
+	expiry := domain.CodeExpiry(card, campaign)
+
+	campaignEnd := int64(shard.AlwaysUntil)
+	if campaign != nil && campaign.Deleted == 0 && campaign.End != 0 {
+		campaignEnd = campaign.End
+	}
+
+	switch {
+	case card.Until == shard.AlwaysUntil && expiry == campaignEnd:
+		return 0
+	case expiry == shard.AlwaysUntil:
+		return wire.Time(time.UnixMilli(card.Created).UTC().AddDate(yearsWithoutExpiry, 0, 0).UnixMilli())
+	}
+
+	return wire.Time(expiry)
 }
 
 // TransferBalance atomically moves a disabled card's whole balance to another card. It is idempotent.

@@ -21,8 +21,10 @@ func (svc *Service) unredeemableNotices(v *wire.Voucher, campaign *catalog.Campa
 	out = exhaustedNotices(v)
 	now, end := wire.Time(svc.core.Clock.UnixMilli()), wire.Time(0)
 	if campaign != nil {
-		end = wire.Time(campaign.End)
-		if endedNotice := CampaignEndedNotice(campaign, now); endedNotice != "" {
+		if outlives := v.Gift != nil && v.ExpirationDate != wire.Time(campaign.End); !outlives {
+			end = wire.Time(campaign.End)
+		}
+		if endedNotice := CampaignEndedNotice(campaign, now); endedNotice != "" && end != 0 {
 			out = append(out, endedNotice)
 		}
 		if enabled && !campaign.Active {
@@ -41,6 +43,9 @@ func (svc *Service) unredeemableNotices(v *wire.Voucher, campaign *catalog.Campa
 func CampaignEndedNotice(m *catalog.Campaign, now wire.Time) string {
 	if m.End == 0 || wire.Time(m.End) > now {
 		return ""
+	}
+	if m.Voucher.Type == wire.VoucherGift {
+		return "The campaign ended at " + wire.Time(m.End).String() + ": its cards cannot be sold, and those that expire with it cannot be redeemed."
 	}
 	return "The campaign ended at " + wire.Time(m.End).String() + ": its codes cannot be redeemed until it is extended."
 }

@@ -281,7 +281,7 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 	if err != nil {
 		return err
 	}
-	if err := checkNoDebt(&c, &l.View); err != nil && !l.HasReceipt {
+	if err := checkDeletable(&c, &l.View); err != nil && !l.HasReceipt {
 		return err
 	}
 	q := shard.Delete{Ordinal: l.View.Ordinal, Project: l.View.Project}

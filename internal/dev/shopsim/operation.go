@@ -141,9 +141,10 @@ const (
 
 // Operations of scenarios.
 const (
-	kindProvisional Kind = "provisional status"
-	kindCardHold    Kind = "card hold"
-	kindCopiedLines Kind = "copied lines"
+	kindProvisional  Kind = "provisional status"
+	kindCardHold     Kind = "card hold"
+	kindCopiedLines  Kind = "copied lines"
+	kindUnusableCard Kind = "unusable card"
 )
 
 // object is a JSON object under construction.

@@ -51,6 +51,10 @@ func (w Workload) WithScenarios() Workload {
 		}
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, unusableCard(d, fmt.Sprint("unusable-", start)))
+	}
+
 	return w
 }
 

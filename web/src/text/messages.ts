@@ -5,6 +5,10 @@ export type Messages = Record<string, string | ((...params: string[]) => string)
 export const en: Messages = {
   card_has_debt: (debt: string) =>
     `The card has a debt of ${debt}. To write it off, add that amount to its balance first`,
+  campaign_sells_cards: (product: string) =>
+    `The product ${product} sells this campaign’s gift cards. End the campaign instead, or delete it with force`,
+  deletion_forfeits_balance: (amount: string) =>
+    `Gift card balances of ${amount} would be lost. Disable the cards instead, or delete them with force`,
   disk_too_full_to_index:
     'The disk is almost full, so this node cannot index the order: free disk space, or try another node',
   import_creates_set_in_use: (name: string, campaign: string) =>
@@ -53,6 +57,10 @@ export const en: Messages = {
 export const de: Messages = {
   card_has_debt: (debt: string) =>
     `Die Karte hat einen Fehlbetrag von ${debt}. Um ihn zu erlassen, buchen Sie zuerst diesen Betrag auf`,
+  campaign_sells_cards: (product: string) =>
+    `Das Produkt ${product} verkauft die Geschenkkarten dieser Kampagne. Beenden Sie die Kampagne, oder löschen Sie sie mit force`,
+  deletion_forfeits_balance: (amount: string) =>
+    `Guthaben von ${amount} ginge verloren. Deaktivieren Sie die Karten, oder löschen Sie sie mit force`,
   disk_too_full_to_index:
     'Die Festplatte ist fast voll, daher kann dieser Knoten die Bestellung nicht indizieren: Geben Sie Speicherplatz frei oder nutzen Sie einen anderen Knoten',
   import_creates_set_in_use: (name: string, campaign: string) =>

@@ -67,7 +67,7 @@ export default function BulkEdit({ which, onClose }: { which: Change; onClose: (
           </div>
         </form>
       ) : (
-        <form className="form" onSubmit={(e) => { e.preventDefault(); if (sure) begin.mutate({ ...(preview.variables as Change), selection: found.selection, key: key.current }) }}>
+        <form className="form" onSubmit={(e) => { e.preventDefault(); if (sure) begin.mutate({ ...(preview.variables as Change), ...(act === 'delete' && found.with_balance > 0 && { force: true }), selection: found.selection, key: key.current }) }}>
           <p className="strong" role="status">{found.changed === 0 ? t.j.many.nothing : t.j.many.will[act](found.changed)}</p>
           {found.changed > 0 && (dated || act === 'limit') && <p>{none ? t.j.many.none[act] : dated ? `${t.j.many.day[act]}: ${dayName.format(new Date(`${day}T12:00:00Z`))}` : `${t.j.many.times}: ${f.count(readCount(times))}`}</p>}
           {found.changed > 0 && found.matched > found.changed && <p className="dim">{t.j.many.already(found.matched - found.changed)}</p>}
