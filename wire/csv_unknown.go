@@ -84,7 +84,7 @@ func (v *VoucherCSV) observePlaceholders(cells []string, code *VoucherImport) {
 
 		switch c.name {
 		case "redemption_per_customer", "once_per_customer":
-			unknown = (isNotAvailable(cell) || strings.TrimSpace(cell) == "?") && v.analyzer.isReusableDiscount(code)
+			unknown = (isNotAvailable(cell) || isMinusOne(cell) || strings.TrimSpace(cell) == "?") && v.analyzer.isReusableDiscount(code)
 		case "start_date", "expiration_date", "valid", "validity_day_of_week", "validity_hours",
 			"discount_amount_limit", "minimum_order_amount", "maximum_order_amount", "gift_amount", "redeemed_amount",
 			"active", "blocked", "status", "single_use", "first_order", "holder_only", "applicable_to":

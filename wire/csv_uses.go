@@ -89,7 +89,7 @@ func (row *csvRow) hasUnknownSpend() bool {
 
 // csvPerCustomer parses the per-customer limit. POS systems write 0 for none.
 func csvPerCustomer(row *csvRow, cell string) *FieldError {
-	if text := strings.TrimSpace(cell); row.analyzer != nil && (text == "0" || text == "-1") {
+	if text := strings.TrimSpace(cell); row.analyzer != nil && (text == "0" || isMinusOne(text)) {
 		return nil
 	}
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.PerCustomer })(row, cell)
@@ -319,12 +319,12 @@ func isZeroAsDash(cell string) bool {
 	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
 }
 
-// setUnlimited reads a cell that gives no limit. A placeholder such as n/a may also mean that the
-// limit is unknown, which resolveUnknownLimit handles.
+// setUnlimited reads a cell that gives no limit. A placeholder such as n/a or -1 may also mean that the
+// limit is unknown or exceeded, which resolveUnknownLimit handles.
 func (row *csvRow) setUnlimited(cell string) {
 	row.out.Redemption.Quantity = Cleared[int64]()
 	row.unknownLimit = ""
-	if isNotAvailable(cell) {
+	if isNotAvailable(cell) || isMinusOne(cell) {
 		row.unknownLimit = cell
 	}
 }
@@ -332,8 +332,10 @@ func (row *csvRow) setUnlimited(cell string) {
 // isNoLimit is like isUnlimited but also accepts -1. It is not for remaining uses, where -1 may
 // mean overuse.
 func isNoLimit(cell string) bool {
-	return strings.TrimSpace(cell) == "-1" || !strings.ContainsAny(cell, digits) && isUnlimited(cell)
+	return isMinusOne(cell) || !strings.ContainsAny(cell, digits) && isUnlimited(cell)
 }
+
+func isMinusOne(cell string) bool { return strings.TrimSpace(cell) == "-1" }
 
 func isUnlimited(cell string) bool {
 	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // NaN is an empty cell

@@ -16,6 +16,8 @@ func TestAmbiguousMoneyStopsAnImport(t *testing.T) {
 		{"code,type,value,usage_limit\nFIVE,FIXED,5.50,100\n", wire.QuestionKind, wire.MeansFixedPrice, `"fixed_amount":550`},
 		{"code,discount,usage_limit\nTEN,10%,n/a\n", wire.QuestionLimit, wire.MeansOnce, `"quantity":1`},
 		{"code,discount,usage_limit\nTEN,10%,k.A.\n", wire.QuestionLimit, wire.MeansUnlimited, `"quantity":null`},
+		{"code,discount,usage_limit\nTEN,10%,-1\n", wire.QuestionLimit, wire.MeansOnce, `"quantity":1`},
+		{"code,discount,usage_limit\nTEN,10%,-1\n", wire.QuestionLimit, wire.MeansUnlimited, `"quantity":null`},
 		{"code,discount,uses left\nTEN,10%,N/A\n", wire.QuestionLimit, wire.MeansOnce, `"quantity":1`},
 	} {
 		r := w.dry("", c.file, "")
@@ -30,6 +32,17 @@ func TestAmbiguousMoneyStopsAnImport(t *testing.T) {
 	}
 	const voucherify = "Code,Voucher Type,Value,Discount Type,Redemption Limit\nFIVE,DISCOUNT_VOUCHER,5.50,FIXED,1\n"
 	w.hasAll(w.dry("", voucherify, ""), `"fixed_amount":550`, `"refused":[]`, "costs 5.50 USD")
+}
+
+func TestAmbiguousLimitStopsAnImport(t *testing.T) {
+	w := newWorld(t, 1)
+
+	for _, file := range []string{
+		"code,discount,Total usage\nTEN,10%,57\n",
+		"code,discount,max uses,max uses per customer\nTEN,10%,100,-1\n",
+	} {
+		w.hasAll(w.dry("", file, ""), `!"refused":[]`)
+	}
 }
 
 func TestNewProjectImportsNothingWhileQuestionsAreOpen(t *testing.T) {

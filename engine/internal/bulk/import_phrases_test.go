@@ -29,7 +29,7 @@ func TestCellsMayBePhrases(t *testing.T) {
 
 	f("5%", "first 50 customers", "", `"quantity":50`)
 	f("5%", "once only", "", `"quantity":1`)
-	f("5%", "-1", "", `"quantity":null`)
+	f("5%", "-1", "", `"quantity":1`, `!"refused":[]`)
 	f("5%", "50 per day", "", `"codes_count":0`)
 
 	f("5%", "1", "1 month", `"last_day":"2098-02-28"`)

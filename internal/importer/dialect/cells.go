@@ -152,6 +152,15 @@ func normalizeTime(cell string, morning bool) string {
 	return cell
 }
 
+// inUTC adds the zone to a normalized time that has none.
+func inUTC(at string) string {
+	if len(at) == len("2006-01-02T15:04:05") {
+		return at + "Z"
+	}
+
+	return at
+}
+
 // parseUnixTime converts Unix seconds or milliseconds, or returns "".
 func parseUnixTime(cell string) string {
 	const milliseconds = 1e11 // as seconds, after the year 5000

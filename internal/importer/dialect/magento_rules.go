@@ -2,6 +2,8 @@ package dialect
 
 import (
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 var magentoRules = system{
@@ -10,7 +12,7 @@ var magentoRules = system{
 	title:  "Magento and Adobe Commerce cart price rules",
 	about: "Export codes and their terms from the database: `SELECT code, usage_limit, usage_per_customer, " +
 		"salesrule_coupon.times_used, from_date, to_date, is_active, simple_action, discount_amount, discount_qty, " +
-		"apply_to_shipping, conditions_serialized, actions_serialized FROM salesrule JOIN salesrule_coupon USING (rule_id)`. " +
+		"apply_to_shipping, stop_rules_processing, discount_step, conditions_serialized, actions_serialized FROM salesrule JOIN salesrule_coupon USING (rule_id)`. " +
 		"Customer group restrictions are not included.",
 	columns: []column{
 		{name: "code|coupon_code", to: code, parse: text, doc: "the code"},
@@ -28,8 +30,12 @@ var magentoRules = system{
 		{name: "actions_serialized", parse: maybeUnsupported, doc: "the products it applies to"},
 		{name: "discount_qty", parse: unsupported, doc: "the number of items it applies to"},
 		{name: "apply_to_shipping", parse: unsupported, doc: "whether it also applies to shipping"},
-		{name: "rule_id|coupon_id|description|stop_rules_processing|is_advanced|product_ids|sort_order|discount_step|is_rss|coupon_type|use_auto_generation|" +
-			"simple_free_shipping|is_primary|created_at|type|generated_by_dotmailer|row_id|created_in|updated_in", parse: ignored, doc: "not needed"},
+		{name: "stop_rules_processing", parse: unsupported, doc: notCombinable},
+		{name: "product_ids", parse: unsupported, doc: "the products it applies to"},
+		{name: "discount_step", parse: maybeUnsupported, doc: "that it applies only to full sets of items"},
+		{name: "updated_in", parse: maybeUnsupported, doc: "the scheduled update that replaces these terms"},
+		{name: "rule_id|coupon_id|description|is_advanced|sort_order|is_rss|coupon_type|use_auto_generation|" +
+			"simple_free_shipping|is_primary|created_at|type|generated_by_dotmailer|row_id|created_in", parse: ignored, doc: "not needed"},
 	},
 	sets:     []target{kind, discountType, value, effect},
 	required: []string{"discount_amount"},
@@ -47,6 +53,7 @@ func finishMagentoRule(r *row) (rejection string) {
 			r.addLoss(column, r.o.sys.describe(column))
 		}
 	}
+	r.checkMagentoRule()
 	switch how := r.cell("simple_action"); how {
 	case "by_percent":
 		return r.setDiscount(percentOff, r.cell("discount_amount"))
@@ -59,6 +66,20 @@ func finishMagentoRule(r *row) (rejection string) {
 		return r.setBuyXGetY()
 	default:
 		return "has the unsupported action " + truncate(how)
+	}
+}
+
+// checkMagentoRule records the losses of a quantity step and of a scheduled update.
+func (r *row) checkMagentoRule() {
+	const neverUpdated = "2147483647"
+
+	step := r.cell("discount_step")
+	if !isNeutral(step) && spelling.Whole(step) != "1" && r.cell("simple_action") != "buy_x_get_y" {
+		r.addLoss("discount_step", r.o.sys.describe("discount_step"))
+	}
+
+	if until := r.cell("updated_in"); !isNeutral(until) && spelling.Whole(until) != neverUpdated {
+		r.addLoss("updated_in", r.o.sys.describe("updated_in"))
 	}
 }
 

@@ -17,18 +17,21 @@ var talonOne = system{
 		{name: "expirydate", to: end, parse: startOfDay, doc: "the expiration date"},
 		{name: "recipientintegrationid", score: 2, to: holder, parse: id, doc: "the owner; only this customer can use the code"},
 		{name: "deleted", doc: "deleted codes are rejected"},
+		{name: "deleted_changelogid", doc: "deleted codes are rejected"},
 		{name: "attributes", parse: asMetadata, doc: "kept as metadata"},
 		{name: "limits|reservation_limitval", parse: unsupported, doc: "further limits"},
-		{name: "accountid|applicationid|batchid|campaignid|created|deleted_changelogid|id|importid|is_reservation_mandatory|referralid|reservation|" +
-			"reservation_counter", parse: ignored, doc: "not needed"},
+		{name: "is_reservation_mandatory", parse: unsupported, doc: "that only customers who have reserved it can use it"},
+		{name: "campaignid", parse: maybeUnsupported, doc: "the discount of the code, if the file has codes of several campaigns"},
+		{name: "accountid|applicationid|batchid|created|id|importid|referralid|reservation|reservation_counter", parse: ignored, doc: "not needed"},
 	},
 	sets: []target{kind, giftAmount, giftBalance},
 	finish: func(r *row) (rejection string) {
-		if isYes(r.cell("deleted")) {
+		if isYes(r.cell("deleted")) || !isNeutral(r.cell("deleted_changelogid")) {
 			return "was deleted in the source system"
 		}
 		faceValue := r.cell("discount_limitval")
 		if isNeutral(faceValue) {
+			r.loseIfMixed("campaignid")
 			return ""
 		}
 		if !r.has("discount_counter") {
@@ -45,6 +48,14 @@ var stripeDigits = map[string]int{
 	"ISK": 2, // kept for compatibility: 500 is 5 krónur
 	"UGX": 2, // likewise: 500 is 5 shillings
 	"MGA": 0, // non-decimal subunit: 5 is 5 ariary
+}
+
+const stripeTestMode = "that it works only in test mode"
+
+func (r *row) checkLiveMode() {
+	if flag, _ := yesNo(r.cell("livemode")); flag == disabled {
+		r.addLoss("livemode", stripeTestMode)
+	}
 }
 
 var stripeCodes = system{
@@ -68,7 +79,8 @@ var stripeCodes = system{
 		{name: "minimum_amount|restrictions.minimum_amount", to: minimumAmount, parse: orderAmount, doc: "the minimum order amount"},
 		{name: "minimum_amount_currency|restrictions.minimum_amount_currency", parse: ignored, doc: "its currency, which must be the project's"},
 		{name: "restrictions", parse: unsupported, doc: "conditions"},
-		{name: "id|object|created|livemode", parse: ignored, doc: "not needed"},
+		{name: "livemode", parse: maybeUnsupported, doc: stripeTestMode},
+		{name: "id|object|created", parse: ignored, doc: "not needed"},
 	},
 	finish: finishStripeCode,
 	bare:   true,
@@ -77,6 +89,7 @@ var stripeCodes = system{
 // finishStripeCode flags files with several coupons, and appends the minimum amount's currency for
 // the reader to validate.
 func finishStripeCode(r *row) (rejection string) {
+	r.checkLiveMode()
 	if r.differs("coupon") {
 		r.addLoss("coupon", r.o.sys.describe("coupon"))
 	}
@@ -110,11 +123,13 @@ var stripeCoupons = system{
 		{name: "name", to: info, parse: text, doc: "`additional_info`"},
 		{name: "duration", score: 1, parse: maybeUnsupported, doc: "whether it applies to several subscription payments"},
 		{name: "duration_in_months", score: 1, parse: ignored, doc: "not needed"},
-		{name: "object|created|livemode", parse: ignored, doc: "not needed"},
+		{name: "livemode", parse: maybeUnsupported, doc: stripeTestMode},
+		{name: "object|created", parse: ignored, doc: "not needed"},
 	},
 	sets:     []target{kind, discountType, value},
 	required: []string{"percent_off|amount_off"},
 	finish: func(r *row) string {
+		r.checkLiveMode()
 		if d := fold(r.cell("duration")); d != "" && d != "once" {
 			r.addLoss("duration", r.o.sys.describe("duration"))
 		}

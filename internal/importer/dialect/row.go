@@ -105,6 +105,13 @@ func (r *row) differs(name string) bool {
 	return cell != r.o.seen
 }
 
+// loseIfMixed records the loss of a column that ties codes to a store or an offer, if the file has several.
+func (r *row) loseIfMixed(name string) {
+	if !isNeutral(r.cell(name)) && r.differs(name) {
+		r.addLoss(name, r.o.sys.describe(name))
+	}
+}
+
 func (r *row) addLoss(name, reason string) {
 	if i, ok := r.o.at[fold(name)]; ok {
 		r.addLossAt(i, reason)
@@ -123,9 +130,14 @@ var correctedBy = map[string]string{
 	"targetrules": ofProducts, "reductionproduct": ofProducts, "productrestriction": ofProducts, "productids": ofProducts, "productcategories": ofProducts,
 	"excludeproductids": butProducts, "excludedproductids": butProducts, "excludeproductskus": butProducts, "excludeproductcategories": butProducts,
 	"excludedproductcategories": butProducts, "excludesaleitems": butProducts, "reductionexcludespecial": butProducts,
-	"customerselection": ofCustomers, "grouprestriction": ofCustomers, "individualuse": "exclusive",
+	"customerselection": ofCustomers, "grouprestriction": ofCustomers, "context": ofCustomers, "groupname": ofCustomers,
+	"individualuse": "exclusive", "stoprulesprocessing": "exclusive",
+	"combineswithorderdiscounts": "exclusive", "combineswithproductdiscounts": "exclusive", "combineswithshippingdiscounts": "exclusive",
 	"minimumpurchaserequirements": "minimum_order_amount minimum_items one_free_of one_free_in_every",
 }
+
+// notCombinable is the loss of a code that must not be used with other discounts.
+const notCombinable = "that it does not combine with other discounts, which Scrip controls with stacking rules"
 
 const (
 	ofProducts  = "applicable_to collections"
@@ -273,8 +285,8 @@ func (r *row) read(c *column, i int, cell string) (rejection string) {
 			out, bad = r.amount(cell)
 		}
 	case timestamp, startOfDay:
-		if out = normalizeTime(cell, c.parse == startOfDay); len(out) == len("2006-01-02T15:04:05") && strings.HasSuffix(fold(r.o.header[i]), "utc") {
-			out += "Z"
+		if out = normalizeTime(cell, c.parse == startOfDay); strings.HasSuffix(fold(r.o.header[i]), "utc") {
+			out = inUTC(out)
 		}
 	case state:
 		out, bad = yesNo(cell)

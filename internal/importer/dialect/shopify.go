@@ -1,6 +1,7 @@
 package dialect
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -25,9 +26,10 @@ var shopifyDiscounts = system{
 		{name: "Minimum Purchase Requirements", score: 1, to: minimumAmount, parse: maybeUnsupported, doc: "the minimum order amount, such as `30.0`. Without " +
 			"a decimal point it may be a quantity: write `30 EUR` for an amount"},
 		{name: "Customer Selection", score: 1, parse: unsupported, doc: "the eligible customers, which the file does not list"},
-		{name: "Combines with Order Discounts|Combines with Product Discounts|Combines with Shipping Discounts", score: 1, parse: ignored,
-			doc: "ignored: combinations are set by the project's stacking rules"},
-		{name: "Context", parse: ignored, doc: "not needed"},
+		{name: "Combines with Order Discounts", score: 1, parse: maybeUnsupported, doc: notCombinable},
+		{name: "Combines with Product Discounts", score: 1, parse: maybeUnsupported, doc: notCombinable},
+		{name: "Combines with Shipping Discounts", score: 1, parse: maybeUnsupported, doc: notCombinable},
+		{name: "Context", parse: unsupported, doc: "the eligible markets or customers, which the file does not list"},
 	},
 	sets:     []target{kind, active, status, discountType, value, minimumAmount, perCustomer, effect, unitType},
 	required: []string{"Value Type", "Value"},
@@ -49,6 +51,7 @@ func finishShopify(r *row) (rejection string) {
 	if class := fold(r.cell("Discount Class")); class != "" && class != "order" && discountType != "freeshipping" {
 		r.addLoss("Discount Class", r.o.sys.describe("Discount Class"))
 	}
+	r.checkShopifyCombinations(discountType == "freeshipping")
 	if minimum := r.cell("Minimum Purchase Requirements"); !isNeutral(minimum) && strings.Trim(minimum, "0123456789") != "" {
 		amount, bad := r.amount(minimum)
 		if bad != "" {
@@ -84,6 +87,26 @@ func finishShopify(r *row) (rejection string) {
 	}
 }
 
+// checkShopifyCombinations records a loss unless a code combines with every class of discount. The loss is
+// always that of the first such column, so that one answer covers all three.
+func (r *row) checkShopifyCombinations(isFreeShipping bool) {
+	var first string
+
+	for _, class := range []string{"Order", "Product", "Shipping"} {
+		column := "Combines with " + class + " Discounts"
+		if !r.has(column) {
+			continue
+		}
+
+		first = cmp.Or(first, column)
+
+		isMoot := isFreeShipping && class == "Shipping" // shipping cannot be free twice
+		if !isMoot && !isYes(r.cell(column)) {
+			r.addLoss(first, notCombinable)
+		}
+	}
+}
+
 var shopifyCards = system{
 	name:   "shopify-gift-cards",
 	family: "shopify",
@@ -101,7 +124,8 @@ var shopifyCards = system{
 		{name: "Expired?", score: 1, doc: "expired cards cannot be redeemed"},
 		{name: "Customer Name|Email", parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
 		{name: "Order Name|Note", parse: asMetadata, doc: "kept as metadata"},
-		{name: "Id|Created At|Disabled At", parse: ignored, doc: "not needed"},
+		{name: "Disabled At", doc: "cards with a date are disabled"},
+		{name: "Id|Created At", parse: ignored, doc: "not needed"},
 	},
 	sets:     []target{kind, active},
 	required: []string{"Balance"},
@@ -115,7 +139,7 @@ func finishShopifyCard(r *row) (rejection string) {
 	if ends := r.cell("Last Characters"); !strings.HasSuffix(fold(r.out[code]), fold(ends)) {
 		return "has the code " + truncate(r.out[code]) + ", which does not end in " + truncate(ends)
 	}
-	if isYes(r.cell("Expired?")) {
+	if isYes(r.cell("Expired?")) || !isNeutral(r.cell("Disabled At")) {
 		r.out[active] = disabled
 	}
 	return ""

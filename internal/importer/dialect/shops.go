@@ -14,9 +14,10 @@ var odooCards = system{
 		{name: "program_id/program_type|program_type", score: 1, to: kind, doc: "`gift_card`, `ewallet`, `loyalty`; other cards get the campaign's discount"},
 		{name: "program_id/id|program_id", score: 1, doc: "the same, for Odoo's built-in programs"},
 		{name: "partner_id/id|partner_id", score: 1, parse: asMetadata, doc: "kept as metadata"},
-		{name: "id|create_date|write_date|use_count", parse: ignored, doc: "not needed"},
+		{name: "use_count", doc: "a coupon that was used, or has no points left, stays used"},
+		{name: "id|create_date|write_date", parse: ignored, doc: "not needed"},
 	},
-	sets:   []target{kind, giftBalance, loyaltyBalance},
+	sets:   []target{kind, uses, used, giftBalance, loyaltyBalance},
 	finish: finishOdoo,
 }
 
@@ -40,8 +41,21 @@ func finishOdoo(r *row) (rejection string) {
 		r.out[kind], r.out[loyaltyBalance] = loyaltyCard, has
 	default: // the program defines the discount
 		r.out[kind] = discount
+		r.keepOdooCouponUsed()
 	}
 	return ""
+}
+
+// keepOdooCouponUsed exhausts a coupon that has been redeemed, which takes its points.
+func (r *row) keepOdooCouponUsed() {
+	isUsed := !isNeutral(r.cell("use_count"))
+	if points := r.cell("points"); points != "" {
+		isUsed = isNeutral(points)
+	}
+
+	if isUsed {
+		r.out[uses], r.out[used] = "1", "1"
+	}
 }
 
 var shopwareCodes = system{

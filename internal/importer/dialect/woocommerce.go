@@ -22,12 +22,14 @@ var woocommerceCoupons = system{
 		{name: "post_status", score: 1, to: status, doc: "only `publish` and `future` are enabled; trashed coupons are rejected"},
 		{name: "status", to: status, doc: "only `publish` and `future` are enabled; trashed coupons are rejected"},
 		{name: "post_date", to: start, doc: "the start time of `future` coupons"},
+		{name: "date_created", to: start, doc: "the same in the fields of the REST API"},
 		{name: "usage_limit", to: uses, parse: limit, doc: "the usage limit; empty or 0 for unlimited"},
 		{name: "usage_limit_per_user", to: perCustomer, parse: limit, doc: "the usage limit per customer"},
 		{name: "usage_count", to: used, parse: count, doc: "the usage count"},
 		{name: "_used_by", to: usedBy, doc: "past users, by `source_id` (their WooCommerce ID) or email"},
 		{name: "date_expires", score: 1, to: end, parse: startOfDay, doc: "the expiration date; codes expire at the start of that day, as in WooCommerce"},
 		{name: "expiry_date", to: end, doc: "the same, if there is no `date_expires`"},
+		{name: "date_expires_gmt", to: end, doc: "the same in UTC, if there is no other"},
 		{name: "customer_email", to: holderEmail, doc: "the owner; only this customer can use the code. Several addresses become a condition"},
 		{name: "email_restrictions", score: 1, to: holderEmail, doc: "the owner; only this customer can use the code. Several addresses become a condition"},
 		{name: "minimum_amount", to: minimumAmount, parse: orderAmount, doc: "the minimum order amount"},
@@ -43,10 +45,11 @@ var woocommerceCoupons = system{
 		{name: "free_shipping", parse: unsupported, doc: "free shipping in addition to a discount. A code with only free shipping keeps it but loses its shipping zones"},
 		{name: "sc_restrict_to_new_user", to: firstOrder, parse: onlyYes, doc: "for a customer's first order"},
 		{name: "sc_disable_email_restriction", doc: "`yes`: anyone can use the store credit"},
-		{name: "date_created|date_created_gmt|date_modified|date_modified_gmt|date_expires_gmt|meta_data|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
+		{name: "meta_data", parse: unsupported, doc: "the settings of plugins, which may restrict the code"},
+		{name: "date_created_gmt|date_modified|date_modified_gmt|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
 			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", parse: ignored, doc: "not needed"},
 	},
-	sets:         []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
+	sets:         []target{kind, active, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
 	required:     []string{"discount_type", "coupon_amount|amount"},
 	finish:       finishWooCommerce,
 	addsShipping: true,
@@ -58,15 +61,13 @@ func finishWooCommerce(r *row) (rejection string) {
 	switch state := firstNonEmpty(r.cell("post_status"), r.cell("status")); strings.ToLower(state) {
 	case "", "publish":
 	case "future":
-		r.out[start] = normalizeTime(r.cell("post_date"), true)
+		r.startFutureCoupon()
 	case "trash":
 		return "is in the shop's trash"
 	default: // draft, pending, private
 		r.out[status] = state
 	}
-	if cell := r.cell("expiry_date"); r.out[end] == "" && !isNull(cell) {
-		r.out[end] = normalizeTime(cell, true)
-	}
+	r.endCoupon()
 	if users := usersOf(r.cell("_used_by")); users != "" {
 		r.out[usedBy] = users
 	}
@@ -102,6 +103,28 @@ func finishWooCommerce(r *row) (rejection string) {
 		return rejection
 	default:
 		return "has the unsupported discount type " + truncate(how)
+	}
+}
+
+// startFutureCoupon sets the start of a scheduled coupon, or disables it if the file has none.
+func (r *row) startFutureCoupon() {
+	if at := firstNonEmpty(r.cell("post_date"), r.cell("date_created")); !isNull(at) {
+		r.out[start] = normalizeTime(at, true)
+	} else {
+		r.out[active] = disabled
+	}
+}
+
+// endCoupon sets the expiration from another column if date_expires has none.
+func (r *row) endCoupon() {
+	local, utc := r.cell("expiry_date"), r.cell("date_expires_gmt")
+
+	switch {
+	case r.out[end] != "":
+	case !isNull(local):
+		r.out[end] = normalizeTime(local, true)
+	case !isNull(utc):
+		r.out[end] = inUTC(normalizeTime(utc, true))
 	}
 }
 
