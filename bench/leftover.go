@@ -164,7 +164,7 @@ func (l *Leftover) Remove(ctx context.Context, c *client.Client) error {
 func (l *Leftover) removeCampaigns(ctx context.Context, c *client.Client) error {
 	return shopload.InParallel(len(l.campaignIDs), func(i int) error {
 		id := l.campaignIDs[i]
-		job, err := c.DeleteCampaign(ctx, id)
+		job, err := c.DeleteCampaign(ctx, id, client.Force())
 		if err == nil {
 			_, err = c.Wait(ctx, job.AsyncActionID, nil)
 		}

@@ -27,9 +27,9 @@ func (c *Client) UpdateCampaign(ctx context.Context, nameOrID string, req *wire.
 }
 
 // DeleteCampaign deletes a campaign and its vouchers. They are unredeemable on return, and a job
-// finishes the cleanup.
-func (c *Client) DeleteCampaign(ctx context.Context, nameOrID string) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, writeCall(http.MethodDelete, nil, "campaigns", nameOrID), nil)
+// finishes the cleanup. Options: Force.
+func (c *Client) DeleteCampaign(ctx context.Context, nameOrID string, opts ...Option) (*wire.Accepted, error) {
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodDelete, opts, "campaigns", nameOrID), nil)
 }
 
 // Campaigns lists campaigns.

@@ -28,10 +28,13 @@ func (c *Client) UpdateVoucher(ctx context.Context, code string, req *wire.Vouch
 	return send[wire.Voucher](ctx, c, writeCall(http.MethodPut, nil, "vouchers", code), req)
 }
 
-// DeleteVoucher deletes a voucher; its redemptions stay.
-func (c *Client) DeleteVoucher(ctx context.Context, code string) error {
-	return c.do(ctx, writeCall(http.MethodDelete, nil, "vouchers", code), nil)
+// DeleteVoucher deletes a voucher; its redemptions stay. Options: Force.
+func (c *Client) DeleteVoucher(ctx context.Context, code string, opts ...Option) error {
+	return c.do(ctx, writeCall(http.MethodDelete, opts, "vouchers", code), nil)
 }
+
+// Force lets a deletion destroy gift card balances.
+func Force() Option { return func(q *call) { q.query = url.Values{"force": {"true"}} } }
 
 // Vouchers lists vouchers.
 func (c *Client) Vouchers(ctx context.Context, q VoucherQuery) (*wire.List[wire.Voucher], error) {

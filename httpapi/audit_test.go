@@ -18,8 +18,8 @@ var auditedCases = []givingCase{
 	{"campaign", put, "/v1/campaigns/{LONG}", `{"voucher":{"discount":{"amount_off":300}}}`},
 	{"voucher", put, "/v1/vouchers/SINGLE", `{"redemption":{"quantity":5},"discount":{"amount_off":250}}`},
 	{"voucher", post, "/v1/vouchers/SINGLE/disable", ``},
-	{"voucher", del, "/v1/vouchers/CARD-OPEN", ``},
-	{"vouchers", post, "/v1/vouchers/bulk/matching", `{"campaign_id":"{PAUSED}","delete":true}`},
+	{"voucher", del, "/v1/vouchers/CARD-OPEN?force=true", ``},
+	{"vouchers", post, "/v1/vouchers/bulk/matching", `{"campaign_id":"{PAUSED}","delete":true,"force":true}`},
 	{"voucher_terms", post, "/v1/validation-rules/{RULE}/assignments", `{"voucher":"SINGLE"}`},
 	{"project", put, "/v1/project", `{"rollback_window_seconds":86400,"time_zone":"Europe/Berlin","stacking_rules":{"redeemables_limit":3}}`},
 	{"product", post, "/v1/products", `{"name":"Tea","source_id":"tea","price":1000}`},
@@ -34,7 +34,7 @@ var auditedCases = []givingCase{
 	{"staff_member", post, "/staff/v1/members", `{"email":"mia@shop.example","name":"Mia","role":"marketer"}`},
 	{"key", post, "/v1/keys", `{"name":"till","role":"CHECKOUT","networks":["192.0.2.0/24"],"expires_at":"2099-01-01T00:00:00Z"}`},
 	{"customer", put, "/v1/customers/ann", `{"name":"Ann"}`},
-	{"campaign", del, "/v1/campaigns/{GIFTS}", ``},
+	{"campaign", del, "/v1/campaigns/{GIFTS}?force=true", ``},
 }
 
 // auditedLines are some of what an accountant looks for.

@@ -40,6 +40,7 @@ var givingCases = []givingCase{
 	{"publications.create_by_get", get, "/v1/publications/create?customer[source_id]=ann&campaign[name]=Thanks", ``},
 	{"vouchers.update", put, "/v1/vouchers/CARD-OFF", `{"active":true}`},
 	{"vouchers.update", put, "/v1/vouchers/CARD-OVER", `{"expiration_date":"2099-01-01"}`},
+	{"vouchers.update", put, "/v1/vouchers/CARD-DATED", `{"expiration_date":"2099-01-01"}`},
 	{"vouchers.enable", post, "/v1/vouchers/CARD-OFF-2/enable", ``},
 	{"vouchers.bulk", post, "/v1/vouchers/bulk/async", `[{"code":"CARD-OFF-3","active":true}]`},
 	{"vouchers.matching", post, "/v1/vouchers/bulk/matching", `{"campaign_id":"{PAUSED}","change":{"active":true}}`},
@@ -291,6 +292,8 @@ func (n *realServer) prepare() {
 	n.must("PRICE", "id", post, "/v1/rewards/{REWARD}/assignments", `{"campaign":"{CLUB}","parameters":{"loyalty":{"points":900}}}`)
 	n.must("", "", post, "/v1/vouchers/CARD-OPEN", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 	n.must("", "", post, "/v1/vouchers/CARD-OVER", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"expiration_date":"2021-01-01"}`)
+	n.must("", "", post, "/v1/campaigns", `{"name":"Dated","expiration_date":"2097-01-01",`+gift+`}`)
+	n.must("", "", post, "/v1/campaigns/Dated/vouchers/CARD-DATED", `{}`)
 	for _, code := range []string{"CARD-OFF", "CARD-OFF-2", "CARD-OFF-3"} {
 		n.must("", "", post, "/v1/vouchers/"+code, `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"active":false}`)
 	}

@@ -5,6 +5,7 @@ package test
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,10 +15,33 @@ import (
 
 const upgradeProgram = `{"name":"Club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`
 
-// useNewSetting sends a node settings that the previous release lacks. They leave the prices as they are.
+// upgradeCards belong to the campaign Cards.
+var upgradeCards = []string{"KEPT", "EXPIRING"}
+
+func (s *upgradeShop) createCards() {
+	var campaign wire.CampaignCreate
+	s.ok(wire.Decode([]byte(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1000}}}`), &campaign))
+
+	_, err := s.clientAt(0).CreateCampaign(s.t.Context(), &campaign)
+	s.ok(err)
+
+	for _, code := range upgradeCards {
+		_, err = s.clientAt(0).AddVoucher(s.t.Context(), "Cards", code, new(wire.GenerateRequest))
+		s.ok(err)
+	}
+}
+
+// useNewSetting ends a campaign with paid cards, which the previous release would expire.
 func (s *upgradeShop) useNewSetting(node string) error {
 	c := clientOf(s.t, s.cluster.client(node).URL(), s.transport, client.Retry{Attempts: 1})
-	_, err := c.UpdateProject(s.t.Context(), &wire.ProjectUpdate{ImportCompatibility: "v1.5.0", PriceLists: wire.Some(wire.PriceListsNewest)})
+	if _, err := c.UpdateCampaign(s.t.Context(), "Cards", &wire.CampaignUpdate{EndNow: true}); err != nil {
+		return err
+	}
+
+	card, err := c.Voucher(s.t.Context(), "KEPT")
+	if err == nil && card.ExpirationDate != 0 {
+		s.t.Errorf("the paid card expires at %s, want never", card.ExpirationDate)
+	}
 
 	return err
 }
@@ -26,13 +50,6 @@ func (s *upgradeShop) useNewSetting(node string) error {
 func (s *upgradeShop) expectOlderFormat(node string) {
 	if err := s.useNewSetting(node); err == nil || !strings.Contains(err.Error(), "finalize") {
 		s.t.Errorf("a new setting before finalizing: error = %v, want one that says to finalize", err)
-	}
-
-	project, err := s.cluster.client(node).Project(s.t.Context())
-	s.ok(err)
-
-	if project.PricingCompatibility != "v1.6.0" || project.ImportCompatibility != "v1.6.0" {
-		s.t.Errorf("compatibility = %s and %s, want v1.6.0", project.PricingCompatibility, project.ImportCompatibility)
 	}
 }
 
@@ -44,8 +61,8 @@ func (s *upgradeShop) createProgram() {
 	s.ok(err)
 }
 
-// writeByFormat makes each node write what is stored differently from format 8: edits of a loyalty
-// program, a price list, and an order that is created as paid. Replicas would diverge if a node did so too early.
+// writeByFormat makes each node write what recent releases treat differently: edits of a loyalty program,
+// a price list, an order that is created as paid, and a refund to an expired card. The replicas must agree.
 func (s *upgradeShop) writeByFormat() {
 	for node := range upgradeNodes {
 		ctx, c := s.t.Context(), s.clientAt(node)
@@ -62,7 +79,31 @@ func (s *upgradeShop) writeByFormat() {
 
 		s.createdPaid++
 		s.listPrice(c)
+		s.refundExpiredCard(c)
 	}
+}
+
+func (s *upgradeShop) refundExpiredCard(c *client.Client) {
+	ctx := s.t.Context()
+	expireIn := func(year int) {
+		end := wire.Time(time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli())
+
+		_, err := c.UpdateVoucher(ctx, "EXPIRING", &wire.VoucherUpdate{ExpirationDate: wire.Some(end)})
+		s.ok(err)
+	}
+
+	var payment wire.RedeemRequest
+	s.ok(wire.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"EXPIRING"}],"order":{"amount":100}}`), &payment))
+
+	expireIn(2099)
+
+	paid, err := c.Redeem(ctx, &payment)
+	s.ok(err)
+
+	expireIn(2001)
+
+	_, err = c.Rollback(ctx, paid.Redemptions[0].ID, new(wire.RollbackRequest))
+	s.ok(err)
 }
 
 // listPrice replaces the price of a product that no cart has, and that the audit does not count.

@@ -64,6 +64,7 @@ func startUpgradeShop(cluster *shift) *upgradeShop {
 
 	s.createOffers()
 	s.createProgram()
+	s.createCards()
 	for worker := range upgradeNodes {
 		s.workers.Go(func() { s.work(worker) })
 	}
@@ -266,7 +267,7 @@ func (s *upgradeShop) audit(node string) {
 
 	check("codes", countListed(s.t, func(p client.Page) (*wire.List[wire.Voucher], error) {
 		return c.Vouchers(ctx, client.VoucherQuery{Page: p})
-	}), visits+int64(len(shared)))
+	}), visits+int64(len(shared)+len(upgradeCards)))
 
 	check("paid orders", countListed(s.t, func(p client.Page) (*wire.List[wire.OrderCalculated], error) {
 		return c.Orders(ctx, client.OrderQuery{Page: p, Status: wire.OrderPaid})

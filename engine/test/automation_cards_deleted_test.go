@@ -22,9 +22,9 @@ func TestDeletedCardReportsOnlyActualSpending(t *testing.T) {
 				w.shop().Redeem(code, fmt.Sprintf(`,"order":{"amount":%d}`, tc.spent))
 			}
 			if tc.deleted == "code" {
-				w.ok(w.DeleteVoucher(t.Context(), w.c, code))
+				w.ok(w.DeleteVoucher(t.Context(), w.forced(), code))
 			} else {
-				_, err := w.DeleteCampaign(t.Context(), w.c, "Presents")
+				_, err := w.DeleteCampaign(t.Context(), w.forced(), "Presents")
 				w.ok(err)
 			}
 			same(t, "spent_of_cards", w.comesBack(w.c, redemption, `{"items":[{"line":1}],"dry":true}`).SpentOfCards.Value, tc.spent)

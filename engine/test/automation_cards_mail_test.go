@@ -85,7 +85,7 @@ func TestCardEmailAfterRejection(t *testing.T) {
 		w.resend()
 	}
 	canceled := func(w rejectedCardMail) { w.ok(w.orderAs(w.c, `{"source_id":"17","status":"CANCELED"}`)) }
-	deleted := func(w rejectedCardMail) { w.ok(w.DeleteVoucher(w.t.Context(), w.c, w.card().Code)) }
+	deleted := func(w rejectedCardMail) { w.ok(w.DeleteVoucher(w.t.Context(), w.forced(), w.card().Code)) }
 	for _, tc := range []struct {
 		name, reply string
 		change      func(rejectedCardMail)

@@ -80,7 +80,7 @@ func TestPaidOrderIssuesCardsOnce(t *testing.T) {
 		first := w.cardsAre("17", "DELIVERED 5000, DELIVERED 5000")
 		w.writeOrder(bobs("17", "PAID", lines...))
 		w.passDays()
-		w.ok(w.DeleteVoucher(t.Context(), w.c, first[1].Code))
+		w.ok(w.DeleteVoucher(t.Context(), w.forced(), first[1].Code))
 		w.ok(w.Close())
 		w.Engine = open(t, w.fs, in.serves, func(c *Config) { c.Clock = w.clock })
 		w.writeOrder(`{"source_id":"17","status":"FULFILLED"}`)

@@ -12,12 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (w *world) forced() Call {
-	c := w.c
-	c.Force = true
-
-	return c
-}
+func (w *world) forced() Call { return w.shop().Forced() }
 
 // spendable returns what a card pays of a large order of Ann.
 func (w *world) spendable(code string) int64 {
@@ -182,6 +177,20 @@ func TestRefundNamesTheReplacementOrTheExtension(t *testing.T) {
 
 	same(t, "replacement", w.spendable(first.Code), 700)
 	same(t, "replacement in a retry", *w.returnLine("pot", redemption, 0).Redemptions[0].Replacement, *first)
+}
+
+func TestForcedDeletionForfeitsAnEarlierRefund(t *testing.T) {
+	t.Parallel()
+
+	w := newWorld(t, 1)
+	redemption := w.annPaysByCard(wire.OriginSold)
+
+	cardEndings["expired card"](w)
+	w.returnLine("pot", redemption, 0)
+	w.ok(w.DeleteVoucher(t.Context(), w.forced(), "CARD"))
+	w.settle()
+
+	same(t, "liability", w.owed().Closing, 0)
 }
 
 // Otherwise the buyer gets a full refund, and the recipient keeps the replacement.

@@ -308,7 +308,7 @@ func TestOnlyDeadCodesAreRetired(t *testing.T) {
 	w.shop().Redeem("USED", tenDollars)
 	w.shop().Redeem("SPENT", tenDollars)
 	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "DELETED"))
-	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "DELETED-CARD"))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.forced(), "DELETED-CARD"))
 
 	_, err := w.vouchers.SetVoucherEnabled(t.Context(), w.c, "DISABLED", false)
 	w.ok(err)

@@ -98,7 +98,7 @@ func (s *shown) take(i int) {
 }
 
 func (s *shown) remove(c *shownCode) {
-	s.ok(s.vouchers.DeleteVoucher(context.Background(), s.c, c.name))
+	s.ok(s.vouchers.DeleteVoucher(context.Background(), s.forced(), c.name))
 	s.codes = slices.DeleteFunc(s.codes, func(other *shownCode) bool { return other == c })
 	s.gone = append(s.gone, c.name)
 	s.now.living--

@@ -124,13 +124,13 @@ func (k *clerk) spend(c *card) {
 	}
 }
 
-// Return returns some of a payment, also to a card that is gone: nobody is owed that.
+// Return returns some of a payment, also to a card that is gone, whose replacement then gets it.
 func (k *clerk) giveBack(s *payment) {
 	if s.back == s.taken {
 		return
 	}
 	amount := 1 + k.rng.Int64N(s.taken-s.back)
-	_, err := k.orders.Rollback(context.Background(), k.c, s.id, &wire.RollbackRequest{Amount: wire.Some(amount)})
+	back, err := k.orders.Rollback(context.Background(), k.c, s.id, &wire.RollbackRequest{Amount: wire.Some(amount)})
 	k.ok(err)
 	s.back += amount
 	m := wire.CurrencyLiability{Refunded: amount}
@@ -138,6 +138,21 @@ func (k *clerk) giveBack(s *payment) {
 		m.Deleted = amount
 	}
 	k.write(s.card, m)
+	if s.gone {
+		k.write(k.replacement(back.Replacement.Code), wire.CurrencyLiability{Added: amount})
+	}
+}
+
+// replacement returns the books' card for a code, which is added on its first use.
+func (k *clerk) replacement(code string) *card {
+	if i := slices.IndexFunc(k.cards, func(c *card) bool { return c.code == code }); i >= 0 {
+		return k.cards[i]
+	}
+
+	issued := k.shop().Voucher(code)
+	k.issued(code, issued.Campaign, issued.Gift.Currency, 0)
+
+	return k.cards[len(k.cards)-1]
 }
 
 func (k *clerk) change(c *card) {
@@ -152,7 +167,7 @@ func (k *clerk) change(c *card) {
 
 func (k *clerk) remove(c *card) {
 	if !c.gone {
-		k.ok(k.vouchers.DeleteVoucher(context.Background(), k.c, c.code))
+		k.ok(k.vouchers.DeleteVoucher(context.Background(), k.forced(), c.code))
 		k.write(c, wire.CurrencyLiability{Deleted: c.balance})
 		c.gone = true
 	}
@@ -161,7 +176,7 @@ func (k *clerk) remove(c *card) {
 // end deletes the newest campaign with all its cards.
 func (k *clerk) end() {
 	name := k.campaigns[len(k.campaigns)-1]
-	_, err := k.Engine.campaigns.DeleteCampaign(context.Background(), k.c, name)
+	_, err := k.Engine.campaigns.DeleteCampaign(context.Background(), k.forced(), name)
 	k.ok(err)
 	k.campaigns = k.campaigns[:len(k.campaigns)-1]
 	for _, c := range k.cards {

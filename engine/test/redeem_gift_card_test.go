@@ -93,7 +93,7 @@ func TestPartialRollbacks(t *testing.T) {
 func TestRefundToExpiredCard(t *testing.T) {
 	w := newWorld(t, 1)
 	const goods = `,"order":{"items":[{"product_id":"x","quantity":2,"price":1000}]}`
-	f := func(change, want string) {
+	f := func(change string, wants ...string) {
 		t.Helper()
 		code := fmt.Sprint("G", w.keys.Add(1))
 		w.shop().Create(code, `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
@@ -107,13 +107,13 @@ func TestRefundToExpiredCard(t *testing.T) {
 		w.ok(err)
 		all, err := w.orders.Rollback(t.Context(), w.c, id, &wire.RollbackRequest{})
 		w.ok(err)
-		for _, notice := range []string{foretold.Redemptions[0].Notice, back.Redemptions[0].Notice, all.Notice} {
-			if (notice == "") != (want == "") || !strings.Contains(notice, want) {
+		for i, notice := range []string{foretold.Redemptions[0].Notice, back.Redemptions[0].Notice, all.Notice} {
+			if want := wants[min(i, len(wants)-1)]; (notice == "") != (want == "") || !strings.Contains(notice, want) {
 				t.Errorf("%s: %q, want %q", change, notice, want)
 			}
 		}
 	}
-	f(`{"expiration_date":"2001-01-01"}`, "it expired at 2001-01-0")
+	f(`{"expiration_date":"2001-01-01"}`, "the refund extends it", "is now valid until 2027-04-15")
 	f(`{"active":false}`, "it is disabled")
 	f(`{"metadata":{"a":1}}`, "")
 }

@@ -174,8 +174,10 @@ func TestKeysOfOtherChanges(t *testing.T) {
 		if got := w.shop().Voucher("NAMED").Gift.Balance.Value; got != 650-200+80 {
 			t.Errorf("balance %d", got)
 		}
+		forced := w.shop().Keyed("delete")
+		forced.Force = true
 		for range 2 {
-			w.ok(w.vouchers.DeleteVoucher(ctx, w.shop().Keyed("delete"), "NAMED"))
+			w.ok(w.vouchers.DeleteVoucher(ctx, forced, "NAMED"))
 		}
 		w.wants(w.vouchers.DeleteVoucher(ctx, w.shop().Keyed("delete again"), "NAMED"), wire.KeyNotFound)
 		_, err = add("key", "", 50) // the stored outcome, though the card is gone

@@ -105,7 +105,7 @@ await test(async () => {
   await fritz.getByRole('combobox', { name: 'Campaign' }).fill('') // an emptied filter is none
   await fritz.keyboard.press('Tab')
   await fritz.getByText('Total for all cards, USD').waitFor()
-  await asks(olga, 'DELETE', `/v1/vouchers/${blank.id}`)
+  await asks(olga, 'DELETE', `/v1/vouchers/${blank.id}?force=true`)
   await fritz.getByRole('button', { name: 'Search' }).first().click()
   await (await opened(fritz)).getByRole('combobox').fill('…3HY8')
   await fritz.getByRole('option', { name: /3HY8.*Deleted/ }).click()
@@ -156,7 +156,7 @@ await test(async () => {
   await fritz.goto(`${address}/console/gift-cards`)
   await fritz.getByRole('rowheader', { name: /^Store credit.*15\.00 of cards issued as store credit is under “Other cards issued”/ }).first().waitFor()
   expect('the file for the auditor lacks that goodwill', (await saved('Export summary')).lines.some((line) => line.includes('15.00 more is under')))
-  await asks(olga, 'DELETE', `/v1/vouchers/${sorry.id}`)
+  await asks(olga, 'DELETE', `/v1/vouchers/${sorry.id}?force=true`)
   await fritz.goto(`${address}/console/codes/${sorry.id}`)
   await fritz.getByRole('row', { name: /^\d+ \w+ Created.*\+US\$15\.00/ }).waitFor()
 

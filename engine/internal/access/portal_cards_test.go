@@ -83,7 +83,7 @@ func TestAddCardNormalizesInput(t *testing.T) {
 // Without it her page promises days on which a till refuses the code.
 func TestPortalClampsDatesToCampaign(t *testing.T) {
 	w := newPortal(t)
-	w.Campaign(`{"name":"Short","start_date":"2090-02-01T00:00:00Z","expiration_date":"2090-03-01T00:00:00Z","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1000}}}`)
+	w.Campaign(`{"name":"Short","start_date":"2090-02-01T00:00:00Z","expiration_date":"2090-03-01T00:00:00Z","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1000}}}`)
 	w.Add("Short", "LONG", `{"holder_id":"ann","start_date":"2090-01-01T00:00:00Z","expiration_date":"2091-01-01T00:00:00Z"}`)
 	owned := w.enters("ann").wallet().Codes[0].Voucher
 	from, until := time.Date(2090, 2, 1, 0, 0, 0, 0, time.UTC), time.Date(2090, 3, 1, 0, 0, 0, 0, time.UTC)

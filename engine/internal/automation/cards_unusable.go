@@ -90,7 +90,7 @@ func (p *project) deliverRefund(ctx context.Context, rollback *shard.Record) err
 		return err
 	}
 
-	if amount > 0 && p.domain.IsDeleted(card) {
+	if amount > 0 && p.wasDeletedAt(rollback) {
 		if card, err = p.creditReplacement(ctx, card, rollback, amount); err != nil {
 			return err
 		}
@@ -101,6 +101,22 @@ func (p *project) deliverRefund(ctx context.Context, rollback *shard.Record) err
 	}
 
 	return p.extendExpired(ctx, card, rollback)
+}
+
+// wasDeletedAt reports whether a rollback's card was already deleted. A later deletion has been forced, and
+// forfeits the refund with the rest of the balance.
+func (p *project) wasDeletedAt(rollback *shard.Record) bool {
+	if rollback.Flags&shard.RecordGone != 0 {
+		return true
+	}
+
+	campaign := p.core.Catalog.View().Campaign(rollback.Campaign)
+	if campaign == nil || campaign.Deleted == 0 {
+		return false
+	}
+
+	// The time covers a rollback from a node that had not seen the deletion yet.
+	return rollback.CatalogIndex >= campaign.Version || rollback.Stamp > campaign.Deleted
 }
 
 func refundActionName(rollback *shard.Record) string {

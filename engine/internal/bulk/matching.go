@@ -240,7 +240,7 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 	if err := r.Lookup(&l); err != nil || !l.View.Found || m.e.domain.IsDeleted(&l.View) {
 		return domain.WireError(m.c, err)
 	}
-	if err := vouchers.AuthorizeCardChange(m.c, &l.View, m.set); err != nil {
+	if err := m.e.vouchers.AuthorizeCardChange(m.c, &l.View, m.set); err != nil {
 		return err
 	}
 	found.Matched++

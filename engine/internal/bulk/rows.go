@@ -295,6 +295,6 @@ func (b *Bulk) authorizeCardChanges(ctx context.Context, c *core.Call, put *cata
 		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {
 			return vouchers.AuthorizeCardIssue(c, l.View.IsGift && l.View.Balance > 0)
 		}
-		return vouchers.AuthorizeCardChange(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
+		return b.vouchers.AuthorizeCardChange(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
 	})
 }

@@ -205,7 +205,7 @@ func TestTablesReflectCurrentState(t *testing.T) {
 		}
 		w.OK(w.Customers.DeleteCustomer(t.Context(), w.Call, "c1"))
 		gone := w.Voucher("CARD19").ID
-		w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Call, "CARD19"))
+		w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Forced(), "CARD19"))
 		same("all changes")
 		db.mu.Lock() // it is restored to when it was empty, and nothing happens here
 		db.place, db.codes = "", nil

@@ -58,7 +58,7 @@ func (w *world) disable(code string) {
 
 func (w *world) deleteCode(code string) {
 	w.Helper()
-	w.OK(w.Vouchers.DeleteVoucher(w.Context(), w.Call, code))
+	w.OK(w.Vouchers.DeleteVoucher(w.Context(), w.Forced(), code))
 }
 
 func TestReplayedReferralCreditsTheFriendOnce(t *testing.T) {

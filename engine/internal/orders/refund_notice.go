@@ -53,8 +53,16 @@ func (svc *Service) describeRefund(g *core.ShardGroup, rec *shard.Record) (notic
 		return "", nil
 	}
 
-	if !l.View.Found || svc.domain.IsDeleted(&l.View) {
+	isMoneyPreview := rec.Seq == 0 && rec.Money() > 0
+	isDeleted := !l.View.Found || svc.domain.IsDeleted(&l.View)
+
+	switch {
+	case isDeleted && isMoneyPreview:
+		return "The card was deleted, so the refund goes to a replacement.", nil
+	case isDeleted:
 		return "The balance cannot be spent: the card was deleted.", nil
+	case isMoneyPreview && domain.CodeExpiry(&l.View, svc.core.Catalog.View().Campaign(l.View.Campaign)) <= svc.core.Clock.UnixMilli():
+		return domain.JoinSentences(refund.Notice, "The card has expired, so the refund extends it."), nil
 	}
 
 	return domain.JoinSentences(refund.Notice, svc.UnspendableNotice(&l.View)), nil

@@ -19,11 +19,17 @@ func (svc *Service) ignoresPIN(c *core.Call) bool {
 
 // authorizeCardUpdate rejects an update that makes a card easier to spend, unless the caller may change
 // balances. Legacy rights cover every update except that of a PIN.
-func authorizeCardUpdate(c *core.Call, v *shard.CodeView, q *shard.Update) error {
+func (svc *Service) authorizeCardUpdate(c *core.Call, v *shard.CodeView, q *shard.Update) error {
 	if c.Caller.LegacyRights && !changesPIN(q) {
 		return nil
 	}
-	return domain.AuthorizeGrant(c, cardGrant(v, &shard.Update{}), cardGrant(v, q))
+
+	before := *v
+	if q.Set.Mask&shard.SpecUntil != 0 && domain.HoldsMoney(v) { // the new date overrides the campaign's
+		before.Until = domain.CodeExpiry(v, svc.core.Catalog.View().Campaign(v.Campaign))
+	}
+
+	return domain.AuthorizeGrant(c, cardGrant(&before, &shard.Update{}), cardGrant(v, q))
 }
 
 // LegacyRightsCover reports whether v1.1.0 accepted a command without the scope balances. It

@@ -74,7 +74,7 @@ func (svc *Service) authorizeTermsChange(c *core.Call, p *catalog.Project, previ
 }
 
 // AuthorizeCardChange is AuthorizeGrant for one card of a bulk update.
-func AuthorizeCardChange(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
+func (svc *Service) AuthorizeCardChange(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
 	if domain.CanGrantValue(c) {
 		return nil
 	}
@@ -84,7 +84,7 @@ func AuthorizeCardChange(c *core.Call, v *shard.CodeView, set wire.CodeFields) e
 	if on, ok := set.Active.Get(); ok && on {
 		q.Clear |= shard.SpecDisabled
 	}
-	return authorizeCardUpdate(c, v, &q)
+	return svc.authorizeCardUpdate(c, v, &q)
 }
 
 // AuthorizeCardRestore is AuthorizeCardChange for undoing an update.
@@ -101,5 +101,5 @@ func (svc *Service) AuthorizeCardRestore(c *core.Call, id, previous string) erro
 	if err := r.Lookup(&l); err != nil || !l.View.Found {
 		return domain.WireError(c, err)
 	}
-	return AuthorizeCardChange(c, &l.View, set)
+	return svc.AuthorizeCardChange(c, &l.View, set)
 }

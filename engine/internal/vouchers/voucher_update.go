@@ -134,7 +134,7 @@ func (svc *Service) checkVoucherUpdate(ctx context.Context, c *core.Call, v *sha
 	if !datesInOrder(v, q) {
 		return core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
 	}
-	if err := authorizeCardUpdate(c, v, q); err != nil {
+	if err := svc.authorizeCardUpdate(c, v, q); err != nil {
 		return err
 	}
 	if err := svc.checkDebtKeepsOwner(c, v, q); err != nil {
@@ -257,7 +257,7 @@ func (svc *Service) SetVoucherEnabled(ctx context.Context, c core.Call, ref stri
 		return nil, err
 	}
 	if on && !l.HasReceipt {
-		if err := authorizeCardUpdate(&c, &l.View, &shard.Update{Clear: shard.SpecDisabled}); err != nil {
+		if err := svc.authorizeCardUpdate(&c, &l.View, &shard.Update{Clear: shard.SpecDisabled}); err != nil {
 			return nil, err
 		}
 	}
@@ -304,7 +304,11 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 func (svc *Service) changeCode(ctx context.Context, c *core.Call, r *domain.CodeRef, l *shard.Look, kind shard.Kind, id core.Identity, body func([]byte) []byte) (*wire.Voucher, error) {
 	slot := l.View.Slot
 	reply, err := svc.domain.ProposeChange(ctx, c, r.Group, nil, func(index uint64) []byte {
-		return body(svc.core.Command(c, kind, slot, id, index))
+		h := svc.core.Header(c, kind, slot, id, index)
+		if kind == shard.KindDelete && domain.HoldsMoney(&l.View) && !c.Force { // the card must still be empty
+			h.BasisMask, h.BasisVersion = 1, l.View.Version
+		}
+		return body(core.StartCommand(&h))
 	})
 	if err != nil {
 		return nil, err

@@ -272,3 +272,11 @@ func CaseSensitive(c *bootstrap.Config) { c.CaseSensitive = true }
 
 // RecommendedDefaults gives the default project the defaults of the guides.
 func RecommendedDefaults(c *bootstrap.Config) { c.Defaults = wire.Defaults202701 }
+
+// Forced returns a call whose deletions may destroy gift card balances.
+func (w *World) Forced() core.Call {
+	c := w.Call
+	c.Force = true
+
+	return c
+}

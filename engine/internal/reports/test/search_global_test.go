@@ -136,9 +136,9 @@ func TestAnAccountantTracesADeletedCard(t *testing.T) {
 		w.OK(err)
 		ids[code] = list.Data[0].ID
 	}
-	w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, "ALONE-TRP9"))
-	w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, "OTHER-3HY8"))
-	_, err := w.Campaigns.DeleteCampaign(ctx, w.Call, "Cards")
+	w.OK(w.Vouchers.DeleteVoucher(ctx, w.Forced(), "ALONE-TRP9"))
+	w.OK(w.Vouchers.DeleteVoucher(ctx, w.Forced(), "OTHER-3HY8"))
+	_, err := w.Campaigns.DeleteCampaign(ctx, w.Forced(), "Cards")
 	w.OK(err)
 	w.OK(w.Customers.AwaitViews(ctx))
 
