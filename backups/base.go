@@ -23,6 +23,8 @@ type baseManifest struct {
 	Groups  []raftstore.BackupGroup `json:"groups"`
 	Folders []Folder                `json:"folders"`
 	Views   []Folder                `json:"views,omitempty"` // see B9
+	// OneOff is Config.OneOff. It is nil in bases of v1.7.0 and earlier.
+	OneOff *bool `json:"one_off,omitempty"`
 }
 
 // base is a set of snapshots being uploaded.
@@ -61,7 +63,7 @@ func (k *Keeper) begin(ctx context.Context) error {
 // openBase snapshots every group. The snapshots cover all segments written so far, so replay starts
 // at the next one.
 func (k *Keeper) openBase(ctx context.Context) (*base, error) {
-	b := &base{done: make(chan error, 1), info: baseManifest{Format: format, Line: k.line, Of: k.cfg.Of(), Secret: k.cfg.Secret}}
+	b := &base{done: make(chan error, 1), info: baseManifest{Format: format, Line: k.line, Of: k.cfg.Of(), Secret: k.cfg.Secret, OneOff: new(k.cfg.OneOff)}}
 	b.views = k.openViews()
 	for _, g := range k.cfg.Groups {
 		s, err := k.cfg.Host.OpenSnapshot(ctx, g.ID)

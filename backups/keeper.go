@@ -50,6 +50,8 @@ type Config struct {
 	// Stops means that the server is shutting down, so Open returns ErrGap instead of starting a
 	// chain.
 	Stops bool
+	// OneOff means that the backup ends at its first restore point, and gets no later erasure list.
+	OneOff bool
 	// Keep is the retention period; 0 means forever.
 	Keep  time.Duration
 	Clock func() int64 // unix ms

@@ -31,6 +31,8 @@ type Point struct {
 	Until int64
 	// Beyond is the time of the newest data made unrestorable by missing or corrupt objects, or 0.
 	Beyond int64
+	// OneOff is set if no server has kept the erasure list of the backup current.
+	OneOff bool
 	Secret []byte
 	Groups []raftstore.BackupGroup // the snapshots
 	Bytes  int64                   // the size of the snapshots, the archive, the views and the input of jobs
@@ -184,6 +186,16 @@ func outOfRangeError(store blobstore.Store, at, end, next int64) error {
 	return fmt.Errorf("%w: %s", ErrNone, text)
 }
 
+// isOneOff reports whether the point's base is from a one-off backup. Older bases do not record that,
+// but a one-off backup ends with the round that completes its only base.
+func (p *Point) isOneOff(base *baseManifest) bool {
+	if base.OneOff != nil {
+		return *base.OneOff
+	}
+
+	return len(p.stretch.bases) == 1 && p.Until <= base.Until
+}
+
 // open selects the point's base and segments.
 func (p *Point) open(ctx context.Context) error {
 	p.base = p.stretch.bases[0]
@@ -200,7 +212,7 @@ func (p *Point) open(ctx context.Context) error {
 	if p.Bytes, err = sizeOfFiles(ctx, p.store, info.Folders); err != nil {
 		return err
 	}
-	p.Views = info.Views
+	p.Views, p.OneOff = info.Views, p.isOneOff(info)
 	p.Bytes += listedBytes(info.Views)
 	for _, g := range info.Groups {
 		p.Bytes += g.Bytes

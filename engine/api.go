@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/engine/internal/automation"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
@@ -14,19 +12,13 @@ import (
 
 // These declarations adapt a name or signature. Plain forwarders are listed in api.txt.
 
-// Restore creates the data directory dir, which must not exist, from a backup. It verifies every
-// file and leaves nothing behind if one is corrupt. The directory opens in read-only recovery mode
-// until Config.EndRecovery is set.
-//
-// Writes after the restore point are lost (P2), except erasures: those listed in the backup or in
-// the given files or directories are reapplied before any request is served.
-func Restore(fsys vfs.FS, backup string, dir string, erasures ...string) (BackupInfo, error) {
-	return RestoreTo(context.Background(), RestoreConfig{FS: fsys, From: backup, Dir: dir, Erasures: erasures})
-}
-
 // RestoreTo creates a data directory from any backup, with point-in-time restore for continuous
 // backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
-// the latest point before the damage.
+// the latest point before the damage. The directory opens in read-only recovery mode until
+// Config.EndRecovery is set.
+//
+// Writes after the restore point are lost (P2), except erasures: those listed in the backup or in
+// cfg.Erasures are reapplied before any request is served.
 func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
 	return node.RestoreTo(ctx, cfg, bootstrap.MergeLogs(loyalty.Renumber, automation.Renumber))
 }

@@ -3160,8 +3160,14 @@ var ErrBackupBroken = node.ErrBackupBroken
 // peers.
 var ErrMember = node.ErrMember
 
+// ErrNeedsErasures means that a one-off backup was to be restored without an erasure list.
+var ErrNeedsErasures = node.ErrNeedsErasures
+
 // ErrNotMounted means that the data directory is empty but its backup destination is not.
 var ErrNotMounted = node.ErrNotMounted
+
+// ErrUnfinishedRestore means that a restore into the directory is running or was interrupted.
+var ErrUnfinishedRestore = node.ErrUnfinishedRestore
 
 // GroupDigests compares a group's state across nodes.
 type GroupDigests = node.GroupDigests

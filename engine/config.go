@@ -56,6 +56,8 @@ type Config struct {
 	// Reconcile opens a restored directory only for Engine.Reconcile. It stays in recovery mode,
 	// and no scheduled work runs.
 	Reconcile bool
+	// Restoring opens a directory whose restore has not finished. Only RestoreConfig.Complete may set it.
+	Restoring bool
 	// AcceptDataLoss opens a directory that has lost acknowledged writes, in recovery mode.
 	// Otherwise Open fails.
 	AcceptDataLoss bool
@@ -172,6 +174,7 @@ func (c *Config) withDefaults() error {
 	n.MemoryBudgetBytes, n.DiskLowBytes = c.MemoryBudgetBytes, c.DiskLowBytes
 	n.PurgeInterval = c.PurgeInterval
 	n.EndRecovery, n.Reconcile, n.AcceptDataLoss = c.EndRecovery, c.Reconcile, c.AcceptDataLoss
+	n.Restoring = c.Restoring
 	n.Archive = c.Archive
 	return errors.Join(append(errs, c.Archive.Validate(c.Dir, c.Backup, c.Cluster))...)
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/durable"
 )
 
 // Without it: a backup would miss what was acknowledged before it, or a restored node
@@ -87,9 +86,8 @@ func TestCorruptBackupIsRejected(t *testing.T) {
 	}
 }
 
-// Without it: a restore that was interrupted would start with half of its groups, and
-// one into a used directory would mix two.
-func TestUnfinishedRestoreIsRejected(t *testing.T) {
+// Without it: a restore into a used directory would mix two.
+func TestRestoreNeedsABackupAndAnEmptyDirectory(t *testing.T) {
 	fs := vfs.NewMem()
 	n := start(t, testConfig(t, fs, nil))
 	if _, err := Restore(fs, "nothing", fs, "elsewhere", nil); err == nil {
@@ -103,10 +101,4 @@ func TestUnfinishedRestoreIsRejected(t *testing.T) {
 		t.Error("restored over a data directory")
 	}
 	mustClose(t, n)
-	if err := durable.WriteFile(fs, "data/"+restoringFile, nil); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := Open(testConfig(t, fs, nil)); !errors.Is(err, ErrCorrupt) {
-		t.Errorf("opened: %v", err)
-	}
 }

@@ -137,9 +137,6 @@ func (h *Host) openDir() error {
 	if err := errors.Join(removeUnfinishedSnapshots(fs, fs.PathJoin(h.cfg.Dir, snapshotsDir)), h.cfg.Locked()); err != nil {
 		return err
 	}
-	if err := rejectUnfinishedRestore(fs, h.cfg.Dir); err != nil {
-		return err
-	}
 	if h.forceNewCluster, err = applyForcedIdentity(fs, h.cfg.Dir); err != nil {
 		return err
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
@@ -14,10 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/internal/guardfs"
 )
-
-// restoringFile marks a restore in progress. Open rejects the directory, which could otherwise look
-// complete.
-const restoringFile = "RESTORING"
 
 // Restore verifies a backup and restores it to dir on dst, which must be absent or empty. The node
 // is every group's only voter. It gets a new node ID, because backups omit votes, and a new cluster
@@ -56,20 +51,19 @@ func Restore(src vfs.FS, srcDir string, dst vfs.FS, dir string, last func(*Resto
 type Restoring struct {
 	host    *Host
 	failure error
-	mark    string
 	batch   *pebble.Batch
 	groups  map[uint32]*restoredGroup
 	order   []uint32 // of groups
 	closed  bool
 }
 
-// BeginRestore starts a restore into dir, which must be absent or empty. The directory cannot be
-// opened before Finish.
+// BeginRestore starts a restore into dir, which must be absent or empty. It can look complete before
+// Finish, so the caller must keep it from being opened until then.
 func BeginRestore(dst vfs.FS, dir string) (*Restoring, error) {
 	if err := makeEmptyDir(dst, dir); err != nil {
 		return nil, fmt.Errorf("restore: %w", err)
 	}
-	r := &Restoring{mark: dst.PathJoin(dir, restoringFile), groups: map[uint32]*restoredGroup{}}
+	r := &Restoring{groups: map[uint32]*restoredGroup{}}
 	if err := r.open(dst, dir); err != nil {
 		return nil, fmt.Errorf("restore: %w", err)
 	}
@@ -77,9 +71,6 @@ func BeginRestore(dst vfs.FS, dir string) (*Restoring, error) {
 }
 
 func (r *Restoring) open(dst vfs.FS, dir string) error {
-	if err := durable.WriteFile(dst, r.mark, nil); err != nil {
-		return err
-	}
 	cfg, err := Config{FS: dst, Dir: dir}.withDefaults()
 	if err != nil {
 		return err
@@ -163,14 +154,10 @@ func (r *Restoring) Finish() error {
 	if err := r.Close(); err != nil {
 		return err
 	}
-	fs := r.host.cfg.FS
-	if err := fs.Remove(r.mark); err != nil {
-		return err
-	}
-	return durable.SyncDir(fs, r.host.cfg.Dir)
+	return durable.SyncDir(r.host.cfg.FS, r.host.cfg.Dir)
 }
 
-// Close abandons an unfinished restore, leaving the directory unusable.
+// Close abandons an unfinished restore. The caller must remove the directory.
 func (r *Restoring) Close() error {
 	if r.closed {
 		return nil
@@ -187,15 +174,4 @@ func singleVoter(nodeID string) raft.Configuration {
 	return raft.Configuration{Servers: []raft.Server{{
 		Suffrage: raft.Voter, ID: raft.ServerID(nodeID), Address: raft.ServerAddress(nodeID),
 	}}}
-}
-
-func rejectUnfinishedRestore(fs vfs.FS, dir string) error {
-	_, err := fs.Stat(fs.PathJoin(dir, restoringFile))
-	switch {
-	case oserror.IsNotExist(err):
-		return nil
-	case err != nil:
-		return err
-	}
-	return fmt.Errorf("%w: a restore into %s did not finish; empty the directory and restore again", ErrCorrupt, dir)
 }

@@ -133,7 +133,7 @@ func TestFlashSaleIsRestoredFromBackup(t *testing.T) {
 	for _, backup := range []string{continuous, oneOff} {
 		dir := filepath.Join(t.TempDir(), "restored")
 		sale.scrip("backup", "verify", backup)
-		sale.scrip("restore", "--from", backup, "--data", dir)
+		sale.scrip("restore", "--from", backup, "--data", dir, "--erasures", s.dir)
 
 		restored := start(t, dir, flashSaleBudget, "--end-recovery")
 		sale.wantContinues(restored.client())

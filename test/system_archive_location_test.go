@@ -187,7 +187,7 @@ func (s *shift) testArchiveLocation(storage *archiveStorage) {
 	s.end("n1", syscall.SIGTERM)
 	sale.ok(storage.empty())
 
-	restored := s.run(fmt.Sprintf("rm -r n1; scrip restore --from %s-once --data n1 --on-demand %s", storage.backup, storage.flags))
+	restored := s.run(fmt.Sprintf("rm -r n1; scrip restore --from %s-once --data n1 --on-demand --without-erasures %s", storage.backup, storage.flags))
 	if !strings.Contains(restored, "stay in the backup") {
 		t.Errorf("the restore left nothing in the backup:\n%s", restored)
 	}

@@ -214,7 +214,7 @@ func (r *recoveryRound) restore(ctx context.Context, step string, flags ...strin
 		return err
 	}
 
-	restore.command, err = r.shop.command(ctx, append([]string{"restore", "--from", r.shop.backup, "--data", data}, flags...)...)
+	restore.command, err = r.shop.command(ctx, append([]string{"restore", "--from", r.shop.backup, "--data", data, "--erasures", r.shop.backup}, flags...)...)
 	if err != nil {
 		return err
 	}

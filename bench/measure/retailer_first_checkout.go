@@ -139,7 +139,7 @@ func (r *startRun) timeRestore(ctx context.Context) (startTimes, error) {
 	}
 
 	began := time.Now()
-	cpu, err := s.command(ctx, "restore", "--from", backup, "--data", s.data)
+	cpu, err := s.command(ctx, "restore", "--from", backup, "--data", s.data, "--erasures", backup)
 	if err != nil {
 		return startTimes{}, err
 	}

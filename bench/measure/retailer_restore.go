@@ -22,7 +22,7 @@ func (r *retailerRun) verifyRestored(ctx context.Context, sales []firstWeekSale)
 	if err := r.timeCommand(ctx, "backup", "--ops", r.aged.node.opsURL, "--data", r.aged.data, "--to", backup); err != nil {
 		return err
 	}
-	if err := r.timeCommand(ctx, "restore", "--from", backup, "--data", restored.data); err != nil {
+	if err := r.timeCommand(ctx, "restore", "--from", backup, "--data", restored.data, "--erasures", r.aged.data); err != nil {
 		return err
 	}
 

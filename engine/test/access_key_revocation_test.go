@@ -95,7 +95,7 @@ func TestRestoreKeepsKeysRevoked(t *testing.T) {
 	w.rotate(once)
 	w.rotate(half)
 	w.ok(w.Close())
-	info, err := Restore(w.fs, "old", "restored", "data")
+	info, err := restoreOneOff(w.fs, "old", "restored", "data")
 	w.ok(err)
 	if info.Erasures != 0 {
 		t.Errorf("%d customers were forgotten", info.Erasures)

@@ -75,7 +75,6 @@ var (
 	ErrPaidNothing = engine.ErrPaidNothing
 	ErrPanic       = engine.ErrPanic
 	OpenKeyring    = engine.OpenKeyring
-	Restore        = engine.Restore
 	RestoreTo      = engine.RestoreTo
 	VerifyBackup   = engine.VerifyBackup
 )

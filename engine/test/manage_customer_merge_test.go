@@ -243,7 +243,7 @@ func TestMergedCustomersStayErased(t *testing.T) {
 	w.ok(w.forget("", "ann"))
 	w.ok(w.Close())
 	for _, backup := range []string{"before", "after"} {
-		_, err := Restore(w.fs, backup, "restored-"+backup, "data/"+erasuresFile)
+		_, err := restoreOneOff(w.fs, backup, "restored-"+backup, "data/"+erasuresFile)
 		w.ok(err)
 		again := open(t, w.fs, func(c *Config) { c.Dir, c.Clock = "restored-"+backup, w.clock })
 		for _, ref := range []string{"ann", guest.ID} {

@@ -56,7 +56,7 @@ func TestArchiveIsCompressedOnceFinalized(t *testing.T) {
 		_, err := leader.node.Backup(c.ctx, name)
 		leader.ok(err)
 
-		_, err = RestoreTo(c.ctx, RestoreConfig{FS: leader.fs, From: name, Dir: name + "-restored"})
+		_, err = RestoreTo(c.ctx, RestoreConfig{FS: leader.fs, From: name, Dir: name + "-restored", WithoutErasures: true})
 		leader.ok(err)
 
 		restored := leader.openDir(name+"-restored", endingRecovery)

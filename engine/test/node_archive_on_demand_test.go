@@ -40,7 +40,7 @@ func TestRestoreOnDemand(t *testing.T) {
 			w.backUp(format)
 
 			restore := func(dir string) {
-				info, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: dir, OnDemand: true})
+				info, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: dir, OnDemand: true, WithoutErasures: true})
 				if err != nil || info.OnDemandBytes == 0 {
 					t.Fatalf("restore = %+v, %v; want segments left in the backup", info, err)
 				}
@@ -90,7 +90,7 @@ func TestRestoreOnDemandFillsANewLocation(t *testing.T) {
 	o := newArchivedShop(w, func() {})
 	w.backUp("continuous")
 
-	_, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "restored", OnDemand: true})
+	_, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "restored", OnDemand: true, WithoutErasures: true})
 	w.ok(errors.Join(err, w.fs.MkdirAll(locationDir, 0o700)))
 
 	restored := w.openDir("restored", endingRecovery, withLocation)
@@ -110,7 +110,7 @@ func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {
 			w.ok(w.Close())
 			w.ok(w.fs.RemoveAll("data"))
 
-			info, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "data", OnDemand: true})
+			info, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "data", OnDemand: true, WithoutErasures: true})
 			if err != nil || info.OnDemandBytes != 0 {
 				t.Fatalf("restore = %+v, %v; want nothing left in the backup", info, err)
 			}

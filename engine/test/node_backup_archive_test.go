@@ -129,7 +129,7 @@ func TestOneOffBackupRestoresEarlyArchive(t *testing.T) {
 			_, err := w.node.Backup(t.Context(), c.to)
 			w.ok(err)
 
-			from := RestoreConfig{FS: w.fs, From: c.to, Bucket: bucket, Dir: "restored"}
+			from := RestoreConfig{FS: w.fs, From: c.to, Bucket: bucket, Dir: "restored", WithoutErasures: true}
 			report, err := VerifyBackup(t.Context(), from)
 			w.ok(err)
 			w.ok(report.Err())

@@ -109,7 +109,7 @@ func TestABackupOfAClusterIsRestoredAndGrows(t *testing.T) {
 	}
 
 	disk := vfs.NewMem()
-	_, err = RestoreTo(c.ctx, RestoreConfig{FS: disk, From: "s3://shop/monday", Bucket: bucket, Dir: "data"})
+	_, err = RestoreTo(c.ctx, RestoreConfig{FS: disk, From: "s3://shop/monday", Bucket: bucket, Dir: "data", WithoutErasures: true})
 	other.ok(err)
 	between := faultnet.New(suite.Rand(t))
 	start := func(fs vfs.FS, id, joins string) *world {

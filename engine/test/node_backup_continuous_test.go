@@ -63,7 +63,7 @@ func (w *world) place(name string) blobstore.Store {
 // restored opens what a place has of a moment, for changes.
 func (w *world) restored(from, dir string, at wire.Time) *world {
 	w.t.Helper()
-	info, err := RestoreTo(context.Background(), RestoreConfig{FS: w.fs, From: from, Dir: dir, At: at})
+	info, err := RestoreTo(context.Background(), RestoreConfig{FS: w.fs, From: from, Dir: dir, At: at, WithoutErasures: true})
 	w.ok(err)
 	if at != 0 && info.At != at || len(info.Groups) != len(w.core.Shards)+1 {
 		w.t.Fatalf("restored to %+v, want %s", info, at)

@@ -102,7 +102,7 @@ func TestAnImportContinuesAfterARestore(t *testing.T) {
 	first := result()
 	w.ok(w.Close())
 
-	restored, err := Restore(fs, "/bak", "/restored")
+	restored, err := restoreOneOff(fs, "/bak", "/restored")
 	w.ok(err)
 	if len(restored.Spool) != 2 {
 		t.Fatalf("restored: %+v", restored.Spool)
@@ -155,7 +155,7 @@ func TestACorruptSpoolIsRejected(t *testing.T) {
 	_, err = f.WriteAt([]byte("B"), 5)
 	w.ok(err)
 	w.ok(f.Close())
-	if _, err := Restore(w.fs, "/bak", "/restored"); err == nil || !strings.Contains(err.Error(), "not the one") {
+	if _, err := restoreOneOff(w.fs, "/bak", "/restored"); err == nil || !strings.Contains(err.Error(), "not the one") {
 		t.Errorf("restored from a spoiled file: %v", err)
 	}
 	err = jobs.RestoreSpool(w.fs, "/bak/spool", "/other", []jobs.SpoolFile{{Name: "../cluster.secret"}})

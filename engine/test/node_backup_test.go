@@ -52,7 +52,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if _, key := redeem(e, "B", "after"); key != "" {
 		t.Fatal(key)
 	}
-	restored, err := Restore(fs, "backup", "restored")
+	restored, err := restoreOneOff(fs, "backup", "restored")
 	if err != nil || restored.At != info.At {
 		t.Fatalf("restore: %v %+v", err, restored)
 	}

@@ -59,7 +59,7 @@ func TestARestoredDirectoryBeginsAnotherCluster(t *testing.T) {
 	_, err := a.node.Backup(ctx, "old")
 	a.ok(err)
 	a.ok(a.Close())
-	_, err = Restore(a.fs, "old", "restored", "data")
+	_, err = restoreOneOff(a.fs, "old", "restored", "data")
 	a.ok(err)
 	a.Engine = open(t, a.fs, clustered("a", at[0]), func(c *Config) { c.Clock, c.Dir = a.clock, "restored" })
 	if s, err := a.node.ClusterStatus(ctx); err != nil || len(s.Nodes) != 1 || s.Nodes[0].Name != "a" || !s.Nodes[0].Reached {

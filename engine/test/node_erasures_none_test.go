@@ -27,7 +27,7 @@ func TestRestoreWithEmptyErasureList(t *testing.T) {
 	backup("older") // as backups were before they had it
 	w.ok(w.fs.Remove("older/" + erasuresFile))
 	for i, from := range []string{"backup", "older", "data"} {
-		_, err := Restore(w.fs, "backup", "restored-"+string(rune('0'+i)), from)
+		_, err := restoreOneOff(w.fs, "backup", "restored-"+string(rune('0'+i)), from)
 		w.ok(err)
 	}
 	// A list that was there and is not is still a mistake.
@@ -38,7 +38,7 @@ func TestRestoreWithEmptyErasureList(t *testing.T) {
 	w.ok(w.fs.Remove("newer/" + erasuresFile))
 	w.ok(w.fs.MkdirAll("elsewhere", 0o755))
 	for _, from := range []string{"newer", "elsewhere", "nowhere"} {
-		_, err := Restore(w.fs, "backup", "not-restored", from) // the same name again: a failure leaves none behind
+		_, err := restoreOneOff(w.fs, "backup", "not-restored", from) // the same name again: a failure leaves none behind
 		if _, exists := w.fs.Stat("not-restored"); err == nil || !errors.Is(exists, fs.ErrNotExist) {
 			t.Errorf("restored with a list from %s", from)
 		}

@@ -126,7 +126,7 @@ func TestRestoredDirectoriesHaveNoPendingPurge(t *testing.T) {
 	_, err := w.node.Backup(context.Background(), "backup")
 	w.ok(err)
 	w.ok(w.Close())
-	_, err = Restore(w.fs, "backup", "restored")
+	_, err = restoreOneOff(w.fs, "backup", "restored")
 	w.ok(err)
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, "restored" })
 	known := uint32(0)
@@ -191,7 +191,7 @@ func TestRestoreKeepsCustomersErased(t *testing.T) {
 			t.Fatalf("listed %v, want %v", got, all)
 		}
 		w.ok(w.Close())
-		restored, err := Restore(w.fs, "old", "restored", "newer", "data/"+erasuresFile, "newer")
+		restored, err := restoreOneOff(w.fs, "old", "restored", "newer", "data/"+erasuresFile, "newer")
 		w.ok(err)
 		if restored.Erasures != 4 {
 			t.Fatalf("restore: %+v", restored)
@@ -278,7 +278,7 @@ func TestListsThatAreRejected(t *testing.T) {
 	w.ok(err)
 	w.ok(durable.WritePrivateFile(w.fs, w.fs.PathJoin(".", "foreign"), whole))
 	for i, path := range []string{"foreign", "nowhere"} {
-		if _, err := Restore(w.fs, "backup", fmt.Sprint("r", i), path); err == nil || !strings.Contains(err.Error(), "erasures") {
+		if _, err := restoreOneOff(w.fs, "backup", fmt.Sprint("r", i), path); err == nil || !strings.Contains(err.Error(), "erasures") {
 			t.Errorf("restored with %s: %v", path, err)
 		}
 	}

@@ -18,7 +18,7 @@ func TestCreateKeyInRestoredDirectory(t *testing.T) {
 	lost := w.key(`{"role":"ADMIN"}`)
 	w.ok(w.access.RevokeKey(ctx, w.c, w.core.Catalog.View().Key(1).ID))
 	w.ok(w.Close())
-	_, err = Restore(w.fs, "old", "restored", "data")
+	_, err = restoreOneOff(w.fs, "old", "restored", "data")
 	w.ok(err)
 	restored := func(c *Config) { c.Clock, c.Dir = w.clock, "restored" }
 	w.Engine = open(t, w.fs, restored)

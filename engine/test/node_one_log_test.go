@@ -120,6 +120,7 @@ func (w *twoDays) asksAgain(name string, i int) string {
 func (w *world) opened(cfg RestoreConfig) (*world, BackupInfo) {
 	w.t.Helper()
 	cfg.FS = w.fs
+	cfg.WithoutErasures = true
 	info, err := RestoreTo(w.t.Context(), cfg)
 	w.ok(err)
 	out := &world{t: w.t, fs: w.fs, clock: w.clock}

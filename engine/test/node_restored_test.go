@@ -23,7 +23,7 @@ func TestARestoredClusterLeavesTheOldNodesAlone(t *testing.T) {
 	_, err := old.node.Backup(t.Context(), "monday")
 	old.ok(err)
 	gone.ok(gone.Close())
-	_, err = RestoreTo(t.Context(), RestoreConfig{FS: old.fs, From: "monday", Dir: "restored"})
+	_, err = RestoreTo(t.Context(), RestoreConfig{FS: old.fs, From: "monday", Dir: "restored", WithoutErasures: true})
 	old.ok(err)
 
 	var log locked

@@ -61,7 +61,7 @@ func (m *endedMailing) restoreWithViews(from string, at wire.Time, wantProjected
 	dir := fmt.Sprint("restored-", at)
 	m.ok(m.fs.RemoveAll(dir))
 
-	info, err := RestoreTo(m.t.Context(), RestoreConfig{FS: m.fs, From: from, Dir: dir, At: at})
+	info, err := RestoreTo(m.t.Context(), RestoreConfig{FS: m.fs, From: from, Dir: dir, At: at, WithoutErasures: true})
 	m.ok(err)
 
 	if got := m.projectedIn(dir); got != wantProjected {
@@ -245,7 +245,7 @@ func TestViewsAheadOfTheJournalAreRebuilt(t *testing.T) {
 	_, err = m.node.Backup(t.Context(), "later")
 	m.ok(errors.Join(err, vfs.Copy(m.fs, "later/views.checkpoint", "earlier/views.checkpoint")))
 
-	_, err = RestoreTo(t.Context(), RestoreConfig{FS: m.fs, From: "earlier", Dir: "restored"})
+	_, err = RestoreTo(t.Context(), RestoreConfig{FS: m.fs, From: "earlier", Dir: "restored", WithoutErasures: true})
 	m.ok(err)
 
 	restored := &endedMailing{m.openDir("restored", endingRecovery), m.redemption}

@@ -239,7 +239,7 @@ func TestBackupIncludesHistory(t *testing.T) {
 	}
 	p.advance(day)
 	p.archiveAll()
-	_, err = Restore(p.fs, "backup", "restored")
+	_, err = restoreOneOff(p.fs, "backup", "restored")
 	p.ok(err)
 	r := &past{world: &world{t: t, fs: p.fs, clock: p.clock}, redemptions: p.redemptions, rollbacks: p.rollbacks, codes: p.codes, strange: true}
 	for _, end := range []bool{false, true} {
@@ -257,7 +257,7 @@ func TestBackupIncludesHistory(t *testing.T) {
 	files, err := p.fs.List(name)
 	p.ok(err)
 	p.ok(p.fs.Remove(p.fs.PathJoin(name, files[0])))
-	if _, err := Restore(p.fs, "backup", "restored 2"); err == nil {
+	if _, err := restoreOneOff(p.fs, "backup", "restored 2"); err == nil {
 		t.Fatal("restored without the past")
 	}
 }

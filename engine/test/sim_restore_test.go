@@ -116,7 +116,7 @@ func (s *simulation) restoreContinuous(name string, baseSince int64) *simDeploym
 
 // restore verifies a backup in a bucket or on source, and returns a new disk with its data.
 func (s *simulation) restore(source vfs.FS, address string) (*vfs.MemFS, error) {
-	config := RestoreConfig{FS: source, From: address, Bucket: s.bucket, Dir: "restored"}
+	config := RestoreConfig{FS: source, From: address, Bucket: s.bucket, Dir: "restored", WithoutErasures: true}
 
 	// The new disk cannot reach a directory on source.
 	if config.OnDemand = s.plan.seed%5 < 3 && blobstore.IsBucket(address); config.OnDemand {

@@ -65,7 +65,7 @@ func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *resto
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	began := time.Now()
-	from.Dir = filepath.Join(dir, "data")
+	from.Dir, from.WithoutErasures = filepath.Join(dir, "data"), true // nothing is served from it
 	info, err := engine.RestoreTo(a.ctx, from)
 	if err != nil {
 		return nil, err

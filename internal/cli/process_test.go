@@ -328,10 +328,10 @@ func TestBackupAndRestore(t *testing.T) {
 	if code := srv.end(t); code != 0 {
 		t.Fatal(code, srv.err.String())
 	}
-	if r := call(t, "restore", "--from", backup, "--data", restored); r.code != 0 || !strings.Contains(r.out, "Restore point") {
+	if r := call(t, "restore", "--from", backup, "--data", restored, "--without-erasures"); r.code != 0 || !strings.Contains(r.out, "Restore point") {
 		t.Fatal(r)
 	}
-	if r := call(t, "restore", "--from", backup, "--data", restored); r.code == 0 {
+	if r := call(t, "restore", "--from", backup, "--data", restored, "--without-erasures"); r.code == 0 {
 		t.Error("a data directory was restored over")
 	}
 	stored, _, err := server.ReadCredentials(dir)

@@ -76,16 +76,12 @@ const noRedemption = "its redemption could not be restored"
 var doneStates = map[string]string{kindRedemption: "redeemed", kindRefund: "refunded", kindCredits: "credited"}
 
 // reconcile replays rows that are missing from a restored directory.
-func (c *restoreCmd) reconcile(a *app) (err error) {
-	var out reconciliation
-	if err := out.read(c.Reconcile, c.Project); err != nil {
-		return err
-	}
+func (c *restoreCmd) reconcile(a *app, out *reconciliation) (err error) {
 	if _, err := os.Stat(c.Data); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("there is no data directory %s: restore it first, with --from", c.Data)
 	}
 	log := slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))
-	e, err := engine.Open(engine.Config{Dir: c.Data, Reconcile: true, DiskLowBytes: uint64(c.DiskLow), Logger: log, Version: a.version})
+	e, err := engine.Open(engine.Config{Dir: c.Data, Reconcile: true, Restoring: c.From != "", DiskLowBytes: uint64(c.DiskLow), Logger: log, Version: a.version})
 	if err != nil {
 		return server.WithPermissionHint(err, c.Data)
 	}

@@ -21,7 +21,7 @@ func TestReconcileWarnsOfDuplicatesBeforeConsent(t *testing.T) {
 		t.Fatal(r)
 	}
 	s.stop(t)
-	if r := call(t, "restore", "--from", backup, "--data", restored); r.code != exitOK {
+	if r := call(t, "restore", "--from", backup, "--data", restored, "--without-erasures"); r.code != exitOK {
 		t.Fatal(r)
 	}
 	r := call(t, "restore", "--data", restored, "-o", "json", "--reconcile", write(t, "list.csv",

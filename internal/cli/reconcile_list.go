@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,6 +24,7 @@ const (
 	skipDeclined     = "were originally declined"
 	skipZeroAmount   = "have an amount of 0"
 	skipLedgerEntry  = "are redemptions and refunds in a card ledger: restore them from the redemptions file"
+	skipPromotion    = "are promotions, which have no code: resend their orders to count them"
 	skipDuplicate    = "are duplicates"
 	skipHistorical   = "predate the migration and consumed nothing: record them again with past once the server is running"
 	reconcileRowsMax = 1 << 24 // the whole file is held in memory
@@ -116,6 +118,8 @@ func (l *rowParser) row(line int) (row *reconcileRow, reason string) {
 		return nil, skipDeclined
 	case is(wire.CreditsRedemption, wire.PointsRedemption, wire.CreditsRefund, wire.PointsRefund, wire.PointsExpired):
 		return nil, skipLedgerEntry // ledger rows lack the order and customer
+	case l.isPromotion():
+		return nil, skipPromotion
 	case is("RETURN"):
 		row.Kind = kindRefund
 		row.fail("items were returned: submit the return once the server is running, so that discounts are recalculated")
@@ -146,6 +150,14 @@ func (l *rowParser) row(line int) (row *reconcileRow, reason string) {
 		reason = l.checkDuplicate(row)
 	}
 	return row, reason
+}
+
+// isPromotion reports whether the row is an exported redemption of a promotion. In a shop's own file, an
+// empty code is a mistake.
+func (l *rowParser) isPromotion() bool {
+	isExport := slices.ContainsFunc(l.columns.Read, func(c readColumn) bool { return c.Name == "voucher_code" || c.Name == "voucher_id" })
+
+	return isExport && l.cell("code") == "" && strings.HasPrefix(l.cell("id"), coupon.PrefixRedemption)
 }
 
 // isRedeemed reports whether status implies a redemption. For a canceled order, only the shop can

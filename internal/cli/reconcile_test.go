@@ -203,7 +203,7 @@ func TestCardsSoldOrEndedAfterRestorePoint(t *testing.T) {
 		t.Fatal(r)
 	}
 	s.stop(t)
-	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != exitOK {
+	if r := call(t, "restore", "--from", in("kept"), "--data", in("new"), "--erasures", in("data")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	key, err := os.ReadFile(in("data/" + server.CredentialsFile))
@@ -270,7 +270,7 @@ func TestListReportsOmissions(t *testing.T) {
 	}
 	changed := idOf(s.wants(t, 200, "POST", "/v1/orders/o1/changes", `{"order":{"amount":6000},"redeemables":[{"object":"voucher","id":"CHANGED"}]}`))
 	s.stop(t)
-	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != exitOK {
+	if r := call(t, "restore", "--from", in("kept"), "--data", in("new"), "--erasures", in("data")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	reconcile := func(rows string, code int, says string) {

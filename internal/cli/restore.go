@@ -14,7 +14,7 @@ import (
 
 type restoreCmd struct {
 	From string       `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"LOCATION"`
-	Data string       `help:"Data directory to create. If it exists, it must be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	Data string       `help:"Data directory to create. If it exists, it must be empty or hold an unfinished restore." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
 	To   restorePoint `help:"Point in time to restore, such as 2026-12-20T17:00:00Z. Requires a continuous backup (--backup-to)." default:"latest" placeholder:"TIME"`
 
 	Cluster string `help:"Cluster ID, if the location has backups of several clusters. See --list or scrip status." placeholder:"ID"`
@@ -30,7 +30,10 @@ type restoreCmd struct {
 
 	DiskLow server.ByteSize `help:"Minimum free disk space, as for scrip serve. Below it, restore warns and reconciliation applies nothing." default:"512MiB" env:"SCRIP_DISK_LOW"`
 
-	Erasures []string `help:"Erasure list newer than the backup's: the file, or its data or backup directory. Repeatable." placeholder:"PATH" sep:"none"`
+	Erasures []string `help:"Erasure list newer than the backup's: the file, or its data or backup directory. Repeatable. Required for a one-off backup." placeholder:"PATH" sep:"none" xor:"erasures"`
+
+	WithoutErasures bool `help:"Restore a one-off backup without a newer erasure list. Customers erased and API keys revoked since the backup come back." xor:"erasures"`
+
 	server.BucketSettings
 }
 
@@ -44,15 +47,20 @@ func (c *restoreCmd) Run(a *app) error {
 	if c.List {
 		return c.list(a)
 	}
-	if c.From != "" {
-		if err := c.restore(a); err != nil {
+
+	var rows *reconciliation
+	if c.Reconcile != "" { // before the restore, which can take hours
+		rows = new(reconciliation)
+		if err := rows.read(c.Reconcile, c.Project); err != nil {
 			return err
 		}
 	}
-	if c.Reconcile != "" {
-		return c.reconcile(a)
+
+	if c.From == "" {
+		return c.reconcile(a, rows)
 	}
-	return nil
+
+	return c.restore(a, rows)
 }
 
 func (c *restoreCmd) list(a *app) error {
@@ -107,20 +115,53 @@ func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 		c.Data, server.FormatBytes(free), needs, c.DiskLow, missing)
 }
 
-func (c *restoreCmd) restore(a *app) error {
-	info, err := engine.RestoreTo(a.ctx, engine.RestoreConfig{
-		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.Bucket(), KeepLogs: c.KeepLogs,
-		OnDemand: c.OnDemand,
+// restore restores the directory and, unless rows is nil, reconciles it before it can be started.
+func (c *restoreCmd) restore(a *app, rows *reconciliation) error {
+	cfg := engine.RestoreConfig{
+		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Bucket: c.Bucket(), KeepLogs: c.KeepLogs, OnDemand: c.OnDemand,
+		Erasures: c.Erasures, WithoutErasures: c.WithoutErasures,
 		OnBackup: func(found *engine.BackupInfo) {
 			if found.Cluster != "" {
 				a.notef("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
 			}
 		},
 		OnRoom: func(free, takes uint64) error { return c.checkDiskSpace(a, free, takes) },
-	})
-	if err != nil {
-		return err
 	}
+
+	// Rows that fail or are not confirmed leave a finished restore, in which they can be reconciled later.
+	var unreconciled error
+
+	if rows != nil {
+		cfg.Inputs = []string{c.Reconcile}
+		cfg.Complete = func(info *engine.BackupInfo) error {
+			if err := c.showRestored(a, *info); err != nil {
+				return err
+			}
+
+			err := c.reconcile(a, rows)
+			if errors.Is(err, errPartialFailure) {
+				unreconciled, err = err, nil
+			}
+
+			return err
+		}
+	}
+
+	info, err := engine.RestoreTo(a.ctx, cfg)
+
+	switch {
+	case errors.Is(err, engine.ErrNeedsErasures):
+		return usage(fmt.Errorf("%w. Pass --erasures with the newest erasure list (the file erasures in the server's data directory), or --without-erasures to accept that they come back", err))
+	case err != nil:
+		return err
+	case rows != nil:
+		return unreconciled
+	}
+
+	return c.showRestored(a, info)
+}
+
+func (c *restoreCmd) showRestored(a *app, info engine.BackupInfo) error {
 	info.Dir = c.Data
 	return a.show(info, func(t *table) {
 		t.field("Restored", info.Dir)

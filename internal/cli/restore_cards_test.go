@@ -34,7 +34,7 @@ func TestReconcileAfterReissuingCards(t *testing.T) {
 	}
 	reconcile(list, exitFailure, "Missing codes reissue them after leaving recovery mode, stop the server, and reconcile "+rest, "--from", in("kept"), "--to", at.String())
 	for _, from := range []string{"kept", "once"} { // a wrong disk may be mounted there
-		r := call(t, "restore", "--from", in(from), "--data", in("from-"+from))
+		r := call(t, "restore", "--from", in(from), "--data", in("from-"+from), "--without-erasures")
 		if want := ": projects default; written by the machine "; r.code != exitOK || !strings.HasPrefix(r.err, "This is the backup of the cluster c-") || !strings.Contains(r.err, want) || !strings.Contains(r.err, in("data")) {
 			t.Errorf("%s: %v, want %q", from, r, want)
 		}

@@ -105,7 +105,7 @@ func (b *Base) openShards() error {
 			return err
 		}
 	}
-	return b.Node.OpenErasures(b.Core.Running)
+	return b.Node.OpenErasures(b.Core.Running, b.Customers)
 }
 
 // fetchForSnapshot copies what accompanies a snapshot. The history comes first: it must be complete, and

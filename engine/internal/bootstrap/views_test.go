@@ -84,7 +84,7 @@ func (s *shop) restore() {
 	s.Close()
 
 	s.dir = "restored"
-	_, err = node.RestoreTo(s.Context(), node.RestoreConfig{FS: s.disk, From: "backup", Dir: s.dir}, bootstrap.MergeLogs())
+	_, err = node.RestoreTo(s.Context(), node.RestoreConfig{FS: s.disk, From: "backup", Dir: s.dir, WithoutErasures: true}, bootstrap.MergeLogs())
 	s.OK(err)
 }
 

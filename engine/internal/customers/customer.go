@@ -256,7 +256,7 @@ func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string)
 		if err != nil {
 			return noID, err
 		}
-		return customer, svc.recordErasure(c)
+		return customer, svc.recordErasure(ctx, c)
 	}
 	customer, ok := name.Find(g.State, c.Caller.Project)
 	if !ok {
@@ -278,7 +278,7 @@ func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string)
 	if reply.Outcome != coupon.OK {
 		return noID, core.Declined(c, reply.Outcome, "")
 	}
-	return customer, svc.recordErasure(c)
+	return customer, svc.recordErasure(ctx, c)
 }
 
 // checkErasable is CheckWritable plus a capacity check of the erasure list.
@@ -296,10 +296,11 @@ func (svc *Service) checkErasable(c *core.Call) error {
 }
 
 // recordErasure updates the erasure list. It must precede the acknowledgment.
-func (svc *Service) recordErasure(c *core.Call) error {
+func (svc *Service) recordErasure(ctx context.Context, c *core.Call) error {
 	if err := svc.node.Erasures.CatchUp(svc.core.Shards); err != nil {
 		svc.core.Log.Error("failed to add a customer to the erasure list", "error", err)
 		return core.Fail(c, wire.KeyOutcomeUnknown, "The customer was erased but is not on the erasure list yet; retry the request")
 	}
+	svc.node.ListErasedOrders(ctx)
 	return nil
 }

@@ -168,55 +168,36 @@ func describe(dir string, from raftstore.BackupInfo) BackupInfo {
 	return info
 }
 
-func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
-	fsys, backup, dir, erasures := cfg.FS, cfg.From, cfg.Dir, cfg.Erasures
-	manifest, err := durable.ReadFile(fsys, fsys.PathJoin(backup, manifestFile))
-	if err != nil {
-		return info, err
-	}
-	if err := json.Unmarshal(manifest, &info); err != nil {
-		return info, fmt.Errorf("%s: %w", manifestFile, err)
-	}
+// restoreSnapshots copies a snapshot-only backup into the empty cfg.Dir. info is its manifest.
+func restoreSnapshots(ctx context.Context, cfg *RestoreConfig, info *BackupInfo, last LastStep) error {
+	fsys, backup, dir := cfg.FS, cfg.From, cfg.Dir
 	secret, err := durable.ReadFile(fsys, fsys.PathJoin(backup, SecretFile))
 	if err != nil {
-		return info, err
+		return err
 	}
-	undo, err := makeEmpty(fsys, dir)
-	if err != nil {
-		return info, err
-	}
-	defer func() {
-		if err != nil { // clean up for a retry
-			err = errors.Join(err, undo())
-		}
-	}()
-	cfg.notify(&info)
-	if err := cfg.checkSpace(info.Bytes - cfg.omittableBytes(&info)); err != nil {
-		return info, err
-	}
-	// Write the marker first, so that a partial restore cannot serve.
-	if err := writeJSON(fsys, dir, recoveryFile, &info); err != nil {
-		return info, err
+	cfg.notify(info)
+	if err := cfg.checkSpace(info.Bytes - cfg.omittableBytes(info)); err != nil {
+		return err
 	}
 	// Pebble's in-memory FS may modify the buffer it writes, so it must get a copy.
 	if err := durable.WritePrivateFile(fsys, fsys.PathJoin(dir, SecretFile), secret); err != nil {
-		return info, err
+		return err
 	}
-	if info.Erasures, err = restoreErasures(fsys, backup, dir, secret, erasures); err != nil {
-		return info, err
+	if info.Erasures, err = restoreErasures(fsys, backup, dir, secret, cfg.Erasures); err != nil {
+		return err
 	}
 	if err := jobs.RestoreSpool(fsys, fsys.PathJoin(backup, SpoolDir), fsys.PathJoin(dir, SpoolDir), info.Spool); err != nil {
-		return info, err
+		return err
 	}
-	if err := restoreHistory(cfg, &info); err != nil {
-		return info, err
+	if err := restoreHistory(cfg, info); err != nil {
+		return err
 	}
-	if err := restoreSavedViews(ctx, cfg, &info); err != nil {
-		return info, err
+	if err := restoreSavedViews(ctx, cfg, info); err != nil {
+		return err
 	}
 	_, err = raftstore.Restore(fsys, fsys.PathJoin(backup, ReplicaDir), fsys, fsys.PathJoin(dir, ReplicaDir),
-		func(into *raftstore.Restoring) error { return last(ctx, cfg, into, &info) })
-	return info, err
+		func(into *raftstore.Restoring) error { return last(ctx, cfg, into, info) })
+	return err
 }
 
 func readJSON(fsys vfs.FS, dir, name string, v any) error {
@@ -240,6 +221,10 @@ func writeJSON(fsys vfs.FS, dir, name string, v any) error {
 
 // OpenRecovery reads the marker of a restored directory.
 func (n *Node) OpenRecovery() error {
+	if err := n.rejectUnfinishedRestore(); err != nil {
+		return err
+	}
+
 	path := n.FS.PathJoin(n.Settings.Dir, recoveryFile)
 	b, err := durable.ReadFile(n.FS, path)
 	if errors.Is(err, fs.ErrNotExist) {

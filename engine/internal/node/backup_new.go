@@ -21,9 +21,14 @@ import (
 // initProbeTimeout is how long an unresponsive backup destination can delay initialization.
 const initProbeTimeout = 5 * time.Second
 
-// MayBegin returns ErrNotMounted if the data directory is new but a backup exists. It creates
-// nothing. A joining node checks only if it finds no cluster; see Nodes.joinOrBootstrap.
+// MayBegin returns ErrNotMounted if the data directory is new but a backup exists, and
+// ErrUnfinishedRestore for an unfinished restore. It creates nothing. A joining node checks for a backup
+// only if it finds no cluster; see Nodes.joinOrBootstrap.
 func (n *Node) MayBegin(ctx context.Context) error {
+	if err := n.rejectUnfinishedRestore(); err != nil {
+		return err
+	}
+
 	m := &n.Settings.Membership
 	if m.Joins != "" || n.Settings.Cluster != nil && len(n.Settings.Cluster.Join) > 0 {
 		return nil

@@ -46,7 +46,7 @@ func (n *Node) writeOnce(ctx context.Context, store blobstore.Store) (Keeper, er
 	if err != nil {
 		return nil, err
 	}
-	cfg.Keep = 0
+	cfg.Keep, cfg.OneOff = 0, true
 	k, err := backups.Open(ctx, cfg)
 	if err != nil {
 		return nil, err

@@ -24,7 +24,7 @@ type RestoreConfig struct {
 	// From is a one-time or continuous backup: a directory or s3://BUCKET/PREFIX.
 	From   string
 	Bucket Bucket
-	// Dir is the data directory to create. It must be absent or empty.
+	// Dir is the data directory to create. It must be absent, empty, or an unfinished restore.
 	Dir string
 	// At is the time to restore; 0 means the latest. A one-time backup has only one restore point.
 	// A time up to a minute after a continuous backup's end selects its latest state, reported in
@@ -32,8 +32,16 @@ type RestoreConfig struct {
 	At wire.Time
 	// Cluster selects a cluster ID if From holds several clusters' backups.
 	Cluster string
-	// Erasures names newer erasure lists, or directories that contain them.
+	// Erasures names newer erasure lists, or directories that contain them. A one-off backup needs
+	// one, unless WithoutErasures is set.
 	Erasures []string
+	// WithoutErasures accepts that a one-off backup brings back the customers and API keys that were
+	// erased or revoked after it.
+	WithoutErasures bool
+	// Complete, if set, is the last step. It may open Dir with Config.Restoring. An error aborts the restore.
+	Complete func(*BackupInfo) error
+	// Inputs names the files that Complete reads. The restore fails instead of deleting them.
+	Inputs []string
 	// OnBackup, if set, is called before writing, and again if corruption forces an earlier restore
 	// point.
 	OnBackup func(*BackupInfo)
@@ -56,7 +64,7 @@ func (cfg *RestoreConfig) notify(info *BackupInfo) {
 	}
 }
 
-// checkSpace checks for free space once Dir exists and is still empty.
+// checkSpace checks for free space before anything is copied to Dir.
 func (cfg *RestoreConfig) checkSpace(bytes int64) error {
 	disk := diskspace.New(cfg.FS, cfg.Dir, restoreSpare, "")
 	if _, err := disk.Ask(bytes); err != nil || cfg.OnRoom == nil {
@@ -135,32 +143,67 @@ func (cfg *RestoreConfig) isSnapshotBackup() bool {
 	return err == nil
 }
 
+// ErrNeedsErasures means that a one-off backup was to be restored without an erasure list.
+var ErrNeedsErasures = errors.New("a one-off backup contains the customers and API keys that were erased or revoked after it")
+
 // RestoreTo creates a data directory from any backup, with point-in-time restore for continuous
 // backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
-// the latest point before the damage.
-func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info BackupInfo, err error) {
+// the latest point before the damage. After a crash, the directory does not open until the restore is
+// repeated.
+func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (BackupInfo, error) {
+	restore := restorePoint
 	if cfg = cfg.withDefaults(); cfg.isSnapshotBackup() {
-		return restoreSnapshotBackup(ctx, &cfg, last)
+		restore = restoreSnapshotBackup
 	}
-	if info, err = restorePoint(ctx, &cfg, last); err != nil {
+
+	info, err := restore(ctx, &cfg, last)
+	if err != nil {
 		return info, fmt.Errorf("restore %s into %s: %w", cfg.From, cfg.Dir, err)
 	}
+
 	return info, nil
 }
 
+// checkOneOff returns ErrNeedsErasures unless the restore has an erasure list or a waiver.
+func (cfg *RestoreConfig) checkOneOff() error {
+	if len(cfg.Erasures) == 0 && !cfg.WithoutErasures {
+		return ErrNeedsErasures
+	}
+
+	return nil
+}
+
+// complete puts the copied directory into recovery mode, and runs the caller's last step.
+func (cfg *RestoreConfig) complete(info *BackupInfo) error {
+	if err := writeJSON(cfg.FS, cfg.Dir, recoveryFile, info); err != nil || cfg.Complete == nil {
+		return err
+	}
+
+	return cfg.Complete(info)
+}
+
 func restoreSnapshotBackup(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
-	if cfg.At != 0 {
-		if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
-			return info, err
-		}
-		if info.At != cfg.At {
-			return info, fmt.Errorf("the backup %s has a single restore point, %s: omit --to, or restore from a continuous backup", cfg.From, info.At)
-		}
+	if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
+		return info, err
 	}
-	if info, err = restore(ctx, cfg, last); err != nil {
-		return info, fmt.Errorf("restore %s into %s: %w", cfg.From, cfg.Dir, err)
+
+	if cfg.At != 0 && cfg.At != info.At {
+		return info, fmt.Errorf("the backup has a single restore point, %s: omit --to, or restore from a continuous backup", info.At)
 	}
-	return info, nil
+
+	if err := cfg.checkOneOff(); err != nil {
+		return info, err
+	}
+
+	err = cfg.intoDir(func(*restoreDir) error {
+		if err := restoreSnapshots(ctx, cfg, &info, last); err != nil {
+			return err
+		}
+
+		return cfg.complete(&info)
+	})
+
+	return info, err
 }
 
 func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
@@ -168,34 +211,50 @@ func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info 
 	if err != nil {
 		return info, err
 	}
+
 	point, err := backups.Find(ctx, store, int64(cfg.At), cfg.Cluster)
-	for err == nil {
-		if info, err = restoreAt(ctx, cfg, store, point, last); err == nil {
-			return info, nil
+	if err == nil && point.OneOff {
+		err = cfg.checkOneOff()
+	}
+	if err != nil {
+		return info, err
+	}
+
+	err = cfg.intoDir(func(dir *restoreDir) (err error) {
+		if info, err = restoreNearest(ctx, cfg, dir, store, point, last); err != nil {
+			return err
 		}
+
+		return cfg.complete(&info)
+	})
+
+	return info, err
+}
+
+// restoreNearest restores point or, after finding damage, the nearest one without it.
+func restoreNearest(ctx context.Context, cfg *RestoreConfig, dir *restoreDir, store blobstore.Store, point *backups.Point, last LastStep) (BackupInfo, error) {
+	for {
+		info, err := restoreAt(ctx, cfg, store, point, last)
+
 		broken := new(backups.BrokenError)
 		if !errors.As(err, &broken) {
-			break
+			return info, err
 		}
+
 		nearest, failed := point.Without(ctx, broken)
 		if failed != nil || nearest == nil {
 			return info, errors.Join(err, failed)
 		}
-		point, err = nearest, nil
+
+		if err := dir.clear(); err != nil {
+			return info, err
+		}
+
+		point = nearest
 	}
-	return info, err
 }
 
 func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, point *backups.Point, last LastStep) (info BackupInfo, err error) {
-	undo, err := makeEmpty(cfg.FS, cfg.Dir)
-	if err != nil {
-		return info, err
-	}
-	defer func() {
-		if err != nil { // clean up for a retry
-			err = errors.Join(err, undo())
-		}
-	}()
 	info = BackupInfo{Dir: cfg.From, Cluster: point.ClusterID, Of: point.Of, At: wire.Time(point.At), Beyond: wire.Time(point.Beyond), Bytes: point.Bytes}
 	if point.Until > point.At {
 		info.Until = wire.Time(point.Until)
@@ -207,10 +266,6 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, p
 	if err := cfg.checkSpace(info.Bytes - info.OnDemandBytes); err != nil {
 		return info, err
 	}
-	// Write the marker first, so that a partial restore cannot serve.
-	if err := writeJSON(cfg.FS, cfg.Dir, recoveryFile, &info); err != nil {
-		return info, err
-	}
 	if err := durable.WritePrivateFile(cfg.FS, cfg.FS.PathJoin(cfg.Dir, SecretFile), point.Secret); err != nil {
 		return info, err
 	}
@@ -220,10 +275,8 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, p
 	if err := restorePointViews(ctx, cfg, point, &info); err != nil {
 		return info, err
 	}
-	if info.Erasures, err = restoreNewestErasures(ctx, cfg, store, point.Secret); err != nil {
-		return info, err
-	}
-	return info, writeJSON(cfg.FS, cfg.Dir, recoveryFile, &info)
+	info.Erasures, err = restoreNewestErasures(ctx, cfg, store, point.Secret)
+	return info, err
 }
 
 // restoreLogs restores the groups and their auxiliary files.

@@ -22,7 +22,7 @@ type Config struct {
 	DiskLowBytes      uint64
 	PurgeInterval     time.Duration
 
-	EndRecovery, Reconcile, AcceptDataLoss bool
+	EndRecovery, Reconcile, Restoring, AcceptDataLoss bool
 
 	// Memory is the process's memory limit.
 	Memory machine.Memory

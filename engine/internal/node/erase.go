@@ -78,7 +78,9 @@ func (n *Node) DriveErasures(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-n.eraseKick:
+			n.ListErasedOrders(ctx)
 		case <-poll.C:
+			n.ListErasedOrders(ctx)
 			n.Uploads.PruneRejects()
 			if !n.PurgePending() {
 				continue

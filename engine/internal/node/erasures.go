@@ -137,12 +137,12 @@ func mergeErasures(lists ...[]shard.Forgotten) []shard.Forgotten {
 	return all
 }
 
-// ReadErasures reads a list, treating a missing file as empty. It also sets torn for an older
-// format, which must be rewritten before appending.
+// ReadErasures reads a list, treating a missing file as empty. It also sets torn for a missing file or an
+// older format, which must be written before appending.
 func ReadErasures(fsys vfs.FS, path string, tag coupon.Hash) (list []shard.Forgotten, torn bool, err error) {
 	b, err := durable.ReadFile(fsys, path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, false, nil
+		return nil, true, nil
 	}
 	if err == nil {
 		list, torn, err = decodeErasures(b, tag)
@@ -160,11 +160,13 @@ type erasureList struct {
 	dir string
 	tag coupon.Hash
 
+	orders *erasedOrders
+
 	mu      sync.Mutex         // guards what follows, and orders the writes
-	file    vfs.File           // nil before the first erasure
+	file    vfs.File           // nil before the first append
 	count   int                // entries of the file
 	seen    []uint32           // erasures already written, per shard
-	revoked map[coupon.ID]bool // keys and secrets that are in the file
+	revoked map[coupon.ID]bool // keys, secrets and orders that are in the file
 	err     error
 }
 
@@ -222,15 +224,9 @@ func (l *erasureList) append(b []byte, seen []uint32) error {
 	return err
 }
 
-// open makes the file when there is none.
 func (l *erasureList) open() error {
 	if l.file != nil {
 		return nil
-	}
-	if l.count == 0 {
-		if err := durable.WritePrivateFile(l.fs, l.fs.PathJoin(l.dir, erasuresFile), EncodeErasures(l.tag, nil)); err != nil {
-			return err
-		}
 	}
 	f, err := l.fs.OpenReadWrite(l.fs.PathJoin(l.dir, erasuresFile), vfs.WriteCategoryUnspecified)
 	l.file = f

@@ -18,8 +18,9 @@ import (
 )
 
 // OpenErasures reconciles the erasure list with the shards before serving. It reapplies listed
-// erasures, as after a restore, and lists journaled ones, as after a crash.
-func (n *Node) OpenErasures(ctx context.Context) error {
+// erasures, as after a restore, and lists journaled ones, as after a crash. It creates a
+// missing list, so that an operator has one to copy from the first start on.
+func (n *Node) OpenErasures(ctx context.Context, finder OrderFinder) error {
 	l := &erasureList{fs: n.FS, dir: n.Settings.Dir, tag: ErasureTag(n.Secret), seen: make([]uint32, len(n.Shards)),
 		revoked: map[coupon.ID]bool{}}
 	listed, torn, err := ReadErasures(l.fs, l.fs.PathJoin(l.dir, erasuresFile), l.tag)
@@ -33,7 +34,12 @@ func (n *Node) OpenErasures(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if torn || len(all) != len(listed) {
+	isComplete := !torn && len(all) == len(listed)
+	all = withoutOldOrders(all)
+	if l.orders, err = n.loadErasedOrders(all, finder); err != nil {
+		return err
+	}
+	if !isComplete || len(all) != len(listed) {
 		if err := durable.WritePrivateFile(l.fs, l.fs.PathJoin(l.dir, erasuresFile), EncodeErasures(l.tag, all)); err != nil {
 			return fmt.Errorf("write the erasure list: %w", err)
 		}
@@ -162,6 +168,9 @@ func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten
 	info, err := fsys.Stat(path)
 	if err == nil && info.IsDir() {
 		dir := path
+		if err := checkRestoreFinished(fsys, dir); err != nil {
+			return nil, err
+		}
 		path = fsys.PathJoin(path, erasuresFile)
 		if _, err = fsys.Stat(path); errors.Is(err, fs.ErrNotExist) {
 			return nil, checkNoErasures(fsys, dir, tag, err)
@@ -174,8 +183,8 @@ func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten
 	return list, err
 }
 
-// checkNoErasures returns nil if dir belongs to this cluster and needs no list. Data directories
-// create one at the first erasure, and backups record the count in their manifest.
+// checkNoErasures returns nil if dir belongs to this cluster and needs no list. Until v1.7.0, data
+// directories created one at the first erasure. Backups record the count in their manifest.
 func checkNoErasures(fsys vfs.FS, dir string, tag coupon.Hash, missing error) error {
 	secret, err := durable.ReadFile(fsys, fsys.PathJoin(dir, SecretFile))
 	if err != nil {

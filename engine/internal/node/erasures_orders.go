@@ -1,0 +1,158 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// After a restore, a shop resends its checkouts with their customers' data. The erasure list therefore
+// also has the recent orders of erased customers, as keyed hashes of their numbers. It stores nothing
+// that identifies a person, so one who comes back with a new order is a new customer (docs/adr/0096).
+//
+// Such an entry has RevokedKeySlot, the time of the erasure, and a sequence with erasedOrderBit, which
+// the number of no API key has. Older releases retain it and ignore it.
+
+const (
+	erasedOrderBit = 1 << 63
+
+	// erasedOrderAge is how old an order can be at the erasure, and for how long it is then listed.
+	erasedOrderAge = 90 * 24 * time.Hour
+	// erasedOrdersRoom is the length of the list from which it takes no more orders.
+	erasedOrdersRoom = erasuresMax / 2
+	// erasedOrdersWait bounds one pass over new erasures.
+	erasedOrdersWait = time.Second
+)
+
+// OrderFinder finds the orders of erased customers.
+type OrderFinder interface {
+	// OrderKeysOf returns the core.OrderKey of a customer's orders since a time.
+	OrderKeysOf(ctx context.Context, customer coupon.ID, since int64) ([]coupon.Hash, error)
+}
+
+// erasedOrders is the part of the erasure list that concerns orders.
+type erasedOrders struct {
+	finder OrderFinder
+
+	// These describe the list at startup, and never change.
+	restored map[coupon.ID]bool // its orders, if the directory was ever restored
+	stamps   map[int64]bool     // the times of the erasures that have orders
+
+	turn chan struct{} // holds a token during a pass, which guards next
+	next []uint32      // the first erasure whose orders are not listed, per shard
+}
+
+func erasedOrderID(order coupon.Hash) coupon.ID {
+	return coupon.ID{Slot: RevokedKeySlot, Seq: order.Hi | erasedOrderBit}
+}
+
+func isErasedOrder(f shard.Forgotten) bool {
+	return f.ID.Slot == RevokedKeySlot && f.ID.Seq&erasedOrderBit != 0
+}
+
+// withoutOldOrders drops expired orders from a list in time order. The last entry serves as the clock.
+func withoutOldOrders(list []shard.Forgotten) []shard.Forgotten {
+	if len(list) == 0 {
+		return list
+	}
+
+	oldest := list[len(list)-1].Stamp - erasedOrderAge.Milliseconds()
+
+	return slices.DeleteFunc(list, func(f shard.Forgotten) bool { return isErasedOrder(f) && f.Stamp < oldest })
+}
+
+func (n *Node) loadErasedOrders(list []shard.Forgotten, finder OrderFinder) (*erasedOrders, error) {
+	err := n.wasRestored()
+	if err != nil && !errors.Is(err, errNotRestored) {
+		return nil, err
+	}
+
+	isRestored := err == nil || n.Recovery != nil
+	orders := &erasedOrders{
+		finder: finder, restored: map[coupon.ID]bool{}, stamps: map[int64]bool{},
+		turn: make(chan struct{}, 1), next: make([]uint32, len(n.Shards)),
+	}
+
+	for _, f := range list {
+		if !isErasedOrder(f) {
+			continue
+		}
+
+		orders.stamps[f.Stamp] = true
+		if isRestored {
+			orders.restored[f.ID] = true
+		}
+	}
+
+	return orders, nil
+}
+
+// IsOrderOfErased reports whether a restored directory has the order of an erased customer on its list.
+func (n *Node) IsOrderOfErased(project uint32, number string) bool {
+	restored := n.Erasures.orders.restored
+
+	return len(restored) > 0 && restored[erasedOrderID(n.OrderKey(project, number))]
+}
+
+// ListErasedOrders adds the orders of newly erased customers to the list. They come from the views, on
+// which an erasure must not depend, so DriveErasures continues after a failure or a timeout.
+func (n *Node) ListErasedOrders(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, erasedOrdersWait)
+	defer cancel()
+
+	select {
+	case n.Erasures.orders.turn <- struct{}{}:
+		defer func() { <-n.Erasures.orders.turn }()
+	case <-ctx.Done():
+		return
+	}
+
+	if err := n.listErasedOrders(ctx); err != nil && ctx.Err() == nil {
+		n.WarnThrottled("erased_orders", "an erased customer's orders are not on the erasure list yet", "error", err)
+	}
+}
+
+func (n *Node) listErasedOrders(ctx context.Context) error {
+	orders, oldest := n.Erasures.orders, n.Clock.UnixMilli()-erasedOrderAge.Milliseconds()
+
+	for i, g := range n.Shards {
+		for ; orders.next[i] < g.State.ForgottenCount(); orders.next[i]++ {
+			erased, _ := g.State.Forgotten(orders.next[i]) // the count never falls
+			if erased.Stamp < oldest || orders.stamps[erased.Stamp] && erased.Stamp < n.Opened.UnixMilli() {
+				continue
+			}
+
+			if err := n.listOrdersOf(ctx, erased); err != nil {
+				return err
+			}
+		}
+	}
+
+	return nil
+}
+
+func (n *Node) listOrdersOf(ctx context.Context, erased shard.Forgotten) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+
+	if n.Erasures.entries() >= erasedOrdersRoom {
+		return errErasuresFull
+	}
+
+	keys, err := n.Erasures.orders.finder.OrderKeysOf(ctx, erased.ID, erased.Stamp-erasedOrderAge.Milliseconds())
+	if err != nil {
+		return err
+	}
+
+	entries := make([]shard.Forgotten, len(keys))
+	for i, key := range keys {
+		entries[i] = shard.Forgotten{ID: erasedOrderID(key), Stamp: erased.Stamp}
+	}
+
+	return n.Erasures.addRevocations(entries)
+}
