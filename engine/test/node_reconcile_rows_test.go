@@ -65,13 +65,14 @@ func TestRowsOfAListAreDistinguished(t *testing.T) {
 		t.Errorf("the card has %d", got)
 	}
 	again, err := r.shop().Try("key-1", "CARD", `,"order":{"source_id":"o-1","amount":900,"items":[{"product_id":"p","amount":900}]},"metadata":{"a":"b"}`)
-	if err != nil || !again.Replayed || again.Amount != wire.Some[int64](300) {
+	if err != nil || again.Amount != wire.Some[int64](300) {
 		t.Errorf("the shop asks again: %+v, %v", again, err)
 	}
 	again, err = r.shop().Try("key-2", "EURO", `,"order":{"source_id":"o-2","amount":900,"currency":"EUR"}`)
-	if err != nil || !again.Replayed {
+	if err != nil || again.Amount != wire.Some[int64](300) {
 		t.Errorf("the shop asks again: %+v, %v", again, err)
 	}
+	r.cardHas(150)
 	_, err = r.shop().Try("key-1", "CARD", `,"order":{"source_id":"o-9","amount":900}`)
 	r.wants(err, wire.KeyIdempotencyKeyConflict)
 }

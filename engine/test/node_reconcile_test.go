@@ -67,9 +67,10 @@ func TestReconcileRestoresSpending(t *testing.T) {
 		t.Errorf("the card has %d", left)
 	}
 	again, err := r.shop().Try("key-b", "B", `,"order":{"source_id":"o-2","amount":500}`)
-	if err != nil || !again.Replayed {
+	if err != nil {
 		t.Errorf("the shop asks again: %+v, %v", again, err)
 	}
+	r.usedTimes(map[string]int64{"B": 1})
 }
 
 // Without it a shop that had to restore twice cannot refund what the first restored server has redeemed.

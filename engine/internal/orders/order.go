@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -28,14 +29,15 @@ func (svc *Service) UpdateOrder(ctx context.Context, c core.Call, ref string, re
 	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, RefKind: orderstate.ByPath, Req: req})
 }
 
-func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate.OrderWrite) (*wire.OrderCalculated, error) {
+func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate.OrderWrite) (_ *wire.OrderCalculated, err error) {
 	if err := svc.domain.MayEdit(ctx, c); err != nil {
 		return nil, err
 	}
-	var err error
-	if ch.Customer, err = svc.customers.IdentifyCustomer(c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req.Customer); err != nil {
+	number := cmp.Or(ch.Req.SourceID, ch.Ref)
+	if ch.Customer, err = svc.customers.IdentifyOwner(c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req, number); err != nil {
 		return nil, err
 	}
+	defer func() { err = svc.customers.EraseStandIn(c, number, err) }()
 	if ch.Guard, err = svc.orderState.OrderGuard(ctx, c); err != nil {
 		return nil, err
 	}

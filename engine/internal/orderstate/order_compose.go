@@ -59,6 +59,10 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		return nil, err
 	}
 	if customerID := ch.Customer.ID; customerID != (coupon.ID{}) {
+		// Each resent request for an erased customer has a new stand-in.
+		if svc.customers.NeedsStandIn(c, string(was.Name)) {
+			customer = svc.ExistingCustomer(customer)
+		}
 		if customer != (coupon.ID{}) && svc.domain.CanonicalCustomerID(customer) != svc.domain.CanonicalCustomerID(customerID) {
 			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order belongs to another customer, "+svc.domain.CustomerID(svc.domain.CanonicalCustomerID(customer)))
 		}

@@ -142,7 +142,7 @@ func (svc *Service) loadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 	if o.ID == (coupon.ID{}) && len(o.Redemptions) > 0 {
 		o.ID = o.Redemptions[0].Rec.ID
 	}
-	return domain.WireError(c, errors.Join(o.SettleCurrency(p), svc.markDraft(p, o)))
+	return domain.WireError(c, errors.Join(o.dropSuperseded(), o.SettleCurrency(p), svc.markDraft(p, o)))
 }
 
 // nameIfWritten returns the order's name, or nil if there are no writes to look up under it.

@@ -77,7 +77,7 @@ func (ld *loader) sameCustomer(rec *shard.Record) bool {
 		}
 	}
 	// the first request may have created them
-	now, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
+	now, err := ld.identifyCustomer()
 	return err == nil && ld.isCustomer(&now, rec.Customer)
 }
 

@@ -29,6 +29,7 @@ type loader struct {
 	id      core.Identity // idempotency key and fingerprint
 	anchor  anchor        // where the key is stored
 	receipt *shard.Record // the result of an earlier request with the same key
+	resend  resend
 
 	journalPos uint64 // journal position before the load
 	applied    uint64 // log index before the load

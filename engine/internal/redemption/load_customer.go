@@ -10,7 +10,7 @@ import (
 )
 
 func (ld *loader) resolveCustomer() error {
-	customer, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
+	customer, err := ld.identifyCustomer()
 	if err != nil {
 		return err
 	}

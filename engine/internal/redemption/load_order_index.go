@@ -131,6 +131,12 @@ func (ld *loader) loadOrderRedemptions(ctx context.Context) (*orderstate.ShopOrd
 		return nil, ld.checkUnindexedOrder()
 	}
 
+	if order != nil && len(ld.resend.hidden) > 0 {
+		if order.DropRedemptions(ld.resend.hidden); len(order.Redemptions) == 0 {
+			order = nil
+		}
+	}
+
 	return order, domain.WireError(ld.Call, err)
 }
 

@@ -68,7 +68,7 @@ func (r *Redemption) describeNewOrder(ctx context.Context, write *orderstate.Ord
 		Metadata: reported.Metadata,
 	}
 
-	write.Customer, err = r.Service.customers.IdentifyCustomer(r.Call, r.Project, r.req.Customer)
+	write.Customer, err = r.identifyCustomer()
 	if err != nil || write.Customer.Anonymous { // no later request could name that customer
 		return err
 	}

@@ -41,13 +41,20 @@ func (r *Redemption) Release() {
 
 // Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	if svc.needsStandIn(&c, req) {
+		return svc.redeemForStandIn(ctx, c, req, out)
+	}
+	return svc.redeem(ctx, &c, req, out)
+}
+
+func (svc *Service) redeem(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	if req.Dry || req.Now != 0 {
-		return svc.dryRun(ctx, &c, req, out)
+		return svc.dryRun(ctx, c, req, out)
 	}
 	if req.Sold {
-		return svc.redeemSold(ctx, &c, req, out)
+		return svc.redeemSold(ctx, c, req, out)
 	}
-	r := svc.NewRedemption(&c, req)
+	r := svc.NewRedemption(c, req)
 	defer r.Release()
 	if err := r.Begin(ctx); err != nil {
 		return r.failed(err)
@@ -114,9 +121,29 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.load(ctx); err != nil {
 		return 0, err
 	}
+	if err := r.loadReconciled(); err != nil {
+		return 0, err
+	}
 	if err := r.loadOlderReceipts(ctx); err != nil {
 		return 0, err
 	}
+	if err := r.skipReconciledReceipt(); err != nil {
+		return 0, err
+	}
+
+	action, err := r.decideLoaded(ctx)
+
+	// A report is recorded even if all its codes are declined.
+	isRecorded := err == nil && (action == ActionCommit || action == actionDecline && r.req.Sold)
+	if isRecorded && len(r.resend.superseded) > 0 {
+		return 0, r.supersede(ctx)
+	}
+
+	return action, err
+}
+
+// decideLoaded replays or evaluates the loaded request.
+func (r *Redemption) decideLoaded(ctx context.Context) (Action, error) {
 	if r.hasReceipt() && r.needsSeparateOrder() {
 		return 0, r.separateOrder(ctx)
 	}
@@ -141,6 +168,10 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := reloadIf(r.checkPINs(ctx)); err != nil {
 		return 0, err
 	}
+	if err := r.excludeSuperseded(); err != nil {
+		return 0, err
+	}
+	r.capPayments()
 	if err := r.evaluateInput(ctx); err != nil {
 		return 0, err
 	}

@@ -39,6 +39,9 @@ type async struct {
 // so when no log write is needed. Otherwise the engine owns req and out until it calls the
 // callback.
 func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
+	if svc.needsStandIn(&c, req) {
+		return false, svc.redeemForStandIn(ctx, c, req, out)
+	}
 	if req.Dry || req.Now != 0 {
 		return false, svc.dryRun(ctx, &c, req, out)
 	}

@@ -48,7 +48,7 @@ func (svc *Service) RedeemBatch(ctx context.Context, c core.Call, req *wire.Batc
 			r.Release()
 		}
 	}
-	return nil
+	return svc.eraseStandIns(&c, req)
 }
 
 // batch is an in-flight request with many independent redemptions.

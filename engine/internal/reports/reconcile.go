@@ -76,6 +76,10 @@ func (svc *Service) MatchRedemption(ctx context.Context, c core.Call, code, id, 
 // redemptionRecords returns the record of a redemption, or the children of a stacked one.
 func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coupon.ID) ([]shard.Record, error) {
 	reconciled, err := svc.redemption.ReconciledRecords(ctx, c, id)
+	isResentParent := len(reconciled) == 1 && reconciled[0].Kind == shard.KindOrder
+	if isResentParent {
+		id, reconciled = reconciled[0].ID, nil
+	}
 	if len(reconciled) > 0 || err != nil {
 		return reconciled, err
 	}
@@ -112,6 +116,13 @@ func (svc *Service) firstMatch(c *core.Call, among []shard.Record, code string, 
 		}
 		if redeemed != code {
 			continue // rendering reads the whole order
+		}
+		isSuperseded, err := svc.redemption.IsSuperseded(c, rec)
+		if err != nil {
+			return nil, err
+		}
+		if isSuperseded {
+			continue
 		}
 		r, err := svc.render.Redemption(c, svc.core.ShardOf(rec.ID.Slot), rec)
 		if err != nil {

@@ -1,0 +1,41 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// redeemForStandIn is Redeem for the resent order of an erased customer.
+func (svc *Service) redeemForStandIn(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	return svc.customers.EraseStandIn(&c, req.Order.SourceID, svc.redeem(ctx, &c, req, out))
+}
+
+func (svc *Service) needsStandIn(c *core.Call, req *wire.RedeemRequest) bool {
+	return req.Order != nil && svc.customers.NeedsStandIn(c, req.Order.SourceID)
+}
+
+// eraseStandIns ends a batch.
+func (svc *Service) eraseStandIns(c *core.Call, req *wire.BatchRequest) error {
+	for i := range req.Redemptions {
+		if order := req.Redemptions[i].Order; order != nil {
+			if err := svc.customers.EraseStandIn(c, order.SourceID, nil); err != nil {
+				return err
+			}
+		}
+	}
+
+	return nil
+}
+
+// identifyCustomer resolves the request's customer. Only a redemption gets a stand-in, since nothing else
+// would erase it.
+func (ld *loader) identifyCustomer() (customers.CustomerRef, error) {
+	if ld.req.Order == nil || ld.quote || ld.readOnly || ld.replaces != nil {
+		return ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
+	}
+
+	return ld.Service.customers.IdentifyBuyer(ld.Call, ld.Project, ld.req.Customer, ld.req.Order.SourceID)
+}
