@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
-
 )
 
 // Without it: a backup would miss what was acknowledged before it, or a restored node
