@@ -2,12 +2,17 @@ package test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -235,6 +240,49 @@ func TestResentCheckoutSupersedesARowWithOnlyItsKey(t *testing.T) {
 
 	if uses := r.shop().Voucher("CARD").Redemption.RedeemedQuantity; uses != 1 || len(r.order("o-1").Redemptions) != 1 {
 		t.Errorf("the card was used %d times for %s, want once", uses, r.jsonOf(r.order("o-1"), nil))
+	}
+}
+
+func TestResendIsRetriedAfterACrash(t *testing.T) {
+	w := newShopBeforeLoss(t)
+	w.backUp("backup")
+	w.ok(w.afterRestore("restored", lostRow("CARD", func(k *KnownRedemption) { k.Key = "pay" })).Close())
+
+	disk := vfs.NewCrashableMem()
+	_, err := vfs.Clone(w.fs, disk, "restored", "restored", vfs.CloneSync)
+	w.ok(errors.Join(err, durable.SyncDir(disk, "")))
+
+	const request = `{` + lostCard + `,"order":{"source_id":"o-1",` + lostLines + `}}`
+
+	var isSending atomic.Bool
+
+	disks := disksAtEachWrite(disk, isSending.Load, func(files vfs.FS) {
+		r := w.openIn(files, "restored", endingRecovery)
+		isSending.Store(true)
+		r.mustSend("pay", request)
+		isSending.Store(false)
+		w.ok(r.Close())
+	})
+
+	var wasFree bool
+
+	for _, crashed := range disks {
+		r := w.openIn(crashed, "restored", endingRecovery)
+		wasFree = wasFree || r.shop().Voucher("CARD").Gift.Balance.Value == 3000
+
+		r.ok(r.customers.AwaitViews(t.Context()))
+		r.mustSend("pay", request)
+		r.cardHas(0)
+
+		if order := r.order("o-1"); len(order.Items) != 2 || len(order.Redemptions) != 1 {
+			t.Errorf("order = %s, want two lines and one redemption", r.jsonOf(order, nil))
+		}
+
+		w.ok(r.Close())
+	}
+
+	if !wasFree {
+		t.Error("no crash fell between the rollback and the commit")
 	}
 }
 

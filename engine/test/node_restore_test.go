@@ -37,8 +37,8 @@ func (w *world) openIn(files vfs.FS, dir string, change func(*Config)) *world {
 }
 
 // disksAtEachWrite returns the disks that a kill or a power failure would leave before each change that
-// run makes, and after the last.
-func disksAtEachWrite(disk *vfs.MemFS, run func(vfs.FS)) (disks []*vfs.MemFS) {
+// run makes while isWatched, and at the end.
+func disksAtEachWrite(disk *vfs.MemFS, isWatched func() bool, run func(vfs.FS)) (disks []*vfs.MemFS) {
 	var mu sync.Mutex
 
 	random := rand.New(rand.NewPCG(1, 2))
@@ -52,7 +52,7 @@ func disksAtEachWrite(disk *vfs.MemFS, run func(vfs.FS)) (disks []*vfs.MemFS) {
 	}
 
 	run(errorfs.Wrap(disk, errorfs.InjectorFunc(func(op errorfs.Op) error {
-		if op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
+		if op.Kind.ReadOrWrite() == errorfs.OpIsWrite && isWatched() {
 			crash()
 		}
 
@@ -156,9 +156,11 @@ func TestCrashAtEveryStepOfARestore(t *testing.T) {
 
 			s, disk := newInterruptedShop(t, isContinuous)
 
+			always := func() bool { return true }
+
 			var unfinished []*vfs.MemFS
 
-			for _, crashed := range disksAtEachWrite(disk, s.restore) {
+			for _, crashed := range disksAtEachWrite(disk, always, s.restore) {
 				if s.isRejected(crashed) {
 					unfinished = append(unfinished, crashed)
 				}
@@ -172,7 +174,7 @@ func TestCrashAtEveryStepOfARestore(t *testing.T) {
 
 			// The last has the most files to remove. A repeat is a restore with these steps in front.
 			last := unfinished[len(unfinished)-1]
-			for _, crashed := range disksAtEachWrite(last, s.restore) {
+			for _, crashed := range disksAtEachWrite(last, always, s.restore) {
 				s.isRejected(crashed)
 			}
 
