@@ -20,7 +20,7 @@ import (
 // erasedOrdersMax bounds the orders of one customer ID on the erasure list. The newest are kept.
 const erasedOrdersMax = 1000
 
-// OrderKeysOf implements node.OrderFinder.
+// OrderKeysOf returns the keys of a customer's orders since a time, for the erasure list.
 func (svc *Service) OrderKeysOf(ctx context.Context, customer coupon.ID, since int64) ([]coupon.Hash, error) {
 	if err := svc.AwaitViews(ctx); err != nil {
 		return nil, err

@@ -28,15 +28,15 @@ const (
 	erasedOrdersWait = time.Second
 )
 
-// OrderFinder finds the orders of erased customers.
-type OrderFinder interface {
+// orderFinder finds the orders of erased customers.
+type orderFinder interface {
 	// OrderKeysOf returns the core.OrderKey of a customer's orders since a time.
 	OrderKeysOf(ctx context.Context, customer coupon.ID, since int64) ([]coupon.Hash, error)
 }
 
 // erasedOrders is the part of the erasure list that concerns orders.
 type erasedOrders struct {
-	finder OrderFinder
+	finder orderFinder
 
 	// These describe the list at startup, and never change.
 	restored map[coupon.ID]bool // its orders, if the directory was ever restored
@@ -65,7 +65,7 @@ func withoutOldOrders(list []shard.Forgotten) []shard.Forgotten {
 	return slices.DeleteFunc(list, func(f shard.Forgotten) bool { return isErasedOrder(f) && f.Stamp < oldest })
 }
 
-func (n *Node) loadErasedOrders(list []shard.Forgotten, finder OrderFinder) (*erasedOrders, error) {
+func (n *Node) loadErasedOrders(list []shard.Forgotten, finder orderFinder) (*erasedOrders, error) {
 	err := n.wasRestored()
 	if err != nil && !errors.Is(err, errNotRestored) {
 		return nil, err

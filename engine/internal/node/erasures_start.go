@@ -20,7 +20,7 @@ import (
 // OpenErasures reconciles the erasure list with the shards before serving. It reapplies listed
 // erasures, as after a restore, and lists journaled ones, as after a crash. It creates a
 // missing list, so that an operator has one to copy from the first start on.
-func (n *Node) OpenErasures(ctx context.Context, finder OrderFinder) error {
+func (n *Node) OpenErasures(ctx context.Context, finder orderFinder) error {
 	l := &erasureList{fs: n.FS, dir: n.Settings.Dir, tag: ErasureTag(n.Secret), seen: make([]uint32, len(n.Shards)),
 		revoked: map[coupon.ID]bool{}}
 	listed, torn, err := ReadErasures(l.fs, l.fs.PathJoin(l.dir, erasuresFile), l.tag)

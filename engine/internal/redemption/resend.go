@@ -197,6 +197,8 @@ func (r *Redemption) skipReconciledReceipt() error {
 		return nil
 	}
 
+	r.endSpeculation()
+
 	isSuperseded, err := r.isSuperseded(r.receipt)
 	if !isSuperseded || err != nil {
 		return domain.WireError(r.Call, err)
@@ -229,6 +231,12 @@ func (r *Redemption) isSuperseded(red *shard.Record) (bool, error) {
 
 // excludeSuperseded subtracts the superseded redemptions from the loaded state.
 func (r *Redemption) excludeSuperseded() error {
+	if len(r.resend.superseded) == 0 {
+		return nil
+	}
+
+	r.endSpeculation()
+
 	for i := range r.resend.superseded {
 		red := &r.resend.superseded[i]
 
@@ -255,6 +263,10 @@ func (r *Redemption) excludeSuperseded() error {
 // supersede rolls back the superseded redemptions in one proposal, and returns errReload. After a crash,
 // the request's retry finds them rolled back.
 func (r *Redemption) supersede(ctx context.Context) error {
+	if err := r.requireBarrier(); err != nil {
+		return err
+	}
+
 	engine := r.Service.core
 	if err := engine.CheckWritable(r.Call); err != nil {
 		return err
