@@ -234,8 +234,8 @@ func TestResentCheckoutSupersedesARowWithOnlyItsKey(t *testing.T) {
 	request := w.guideCheckout("o-1")
 	r := w.afterRestore("restored", KnownRedemption{Code: "CARD", Key: "pay", Credits: 3000})
 
-	if total := r.mustSend("pay", request).Order.TotalAmount; total != 11220 {
-		t.Errorf("total = %d, want 11220", total)
+	if out := r.mustSend("pay", request); out.Order.TotalAmount != 11220 || strings.Contains(r.jsonOf(out, nil), "beyond_limit") {
+		t.Errorf("response = %s, want a total of 11220 and nothing beyond a limit", r.jsonOf(out, nil))
 	}
 
 	if uses := r.shop().Voucher("CARD").Redemption.RedeemedQuantity; uses != 1 || len(r.order("o-1").Redemptions) != 1 {
