@@ -17,7 +17,7 @@ import (
 func TestBackupWithEarlyArchive(t *testing.T) {
 	suite.Parallel(t)
 
-	cfg := engine.RestoreConfig{From: t.TempDir(), Dir: filepath.Join(t.TempDir(), "data")}
+	cfg := engine.RestoreConfig{From: t.TempDir(), Dir: filepath.Join(t.TempDir(), "data"), WithoutErasures: true}
 	unpack(t, "testdata/archive/v1.3.0-early.tar.gz", cfg.From)
 
 	if report, err := engine.VerifyBackup(t.Context(), cfg); err != nil || report.Err() != nil {

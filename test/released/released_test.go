@@ -14,8 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -63,7 +61,7 @@ func (r *release) restored(t *testing.T, kind string) (dir string) {
 	t.Helper()
 	from, dir := filepath.Join(t.TempDir(), kind), filepath.Join(t.TempDir(), "data")
 	unpack(t, filepath.Join(r.folder, kind+".tar.gz"), from)
-	if _, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: from, Dir: dir}); err != nil {
+	if _, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: from, Dir: dir, WithoutErasures: true}); err != nil {
 		t.Fatal(err)
 	}
 	return dir
@@ -209,7 +207,7 @@ func (r *release) goesOn(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	n.stop()
-	if _, err := engine.Restore(vfs.Default, backup, copied); err != nil {
+	if _, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: backup, Dir: copied, Erasures: []string{dir}}); err != nil {
 		t.Fatal(err)
 	}
 	n = open(t, copied, later, func(c *engine.Config) { c.EndRecovery = true })

@@ -30,7 +30,7 @@ func TestRestoreMergesReleasedLogs(t *testing.T) {
 			t.Fatal(err)
 		}
 		n.stop()
-		if info, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: backup, Dir: one}); err != nil || info.Joined != 4 {
+		if info, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: backup, Dir: one, WithoutErasures: true}); err != nil || info.Joined != 4 {
 			t.Fatalf("%+v, %v", info, err)
 		}
 		r.askSome(t, open(t, one, r.stopped.Add(time.Second), func(c *engine.Config) { c.Shards, c.EndRecovery = 4, true }))
