@@ -11,8 +11,7 @@ x-settings: &settings
   SCRIP_DATA: /data
   SCRIP_STOP_AFTER: 5s # of stop_grace_period
   SCRIP_HTTP_ADDR: 0.0.0.0:8080
-  SCRIP_OPS_ADDR: 0.0.0.0:8081
-  SCRIP_OPS_TOKEN: auto # commands in the containers find it; SCRIP_OPS_CLIENT_CA asks for certificates, too
+  SCRIP_OPS_ADDR: 0.0.0.0:8081 # commands in the containers find its token
   SCRIP_CLUSTER_ADDR: 0.0.0.0:8082
   SCRIP_JOIN: n1:8082,n2:8082,n3:8082
   SCRIP_CLUSTER_INSECURE: "true" # on the network of these three containers alone

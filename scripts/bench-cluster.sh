@@ -32,6 +32,7 @@ stop_nodes() {
 trap 'stop_nodes "${!pids[@]}"; rm -rf "$dir"' EXIT
 
 export SCRIP_APP_ID=bench SCRIP_APP_TOKEN=token-of-the-cluster-that-is-measured
+export SCRIP_OPS_TOKEN=ops-token-of-the-cluster-that-is-measured
 at() { echo "127.0.0.1:$((port + $1 * 4 + $2))"; }                       # kind 0 to 2, node 0 to 3
 client() { bin/scrip "${@:2}" --ops "http://$(at 1 "$1")"; }              # node, command
 cpu_total() { awk '{print ($14 + $15) / 100}' "/proc/${pids[$1]}/stat"; } # CPU seconds used by a node

@@ -33,6 +33,7 @@ await() {
 	done
 }
 startup_field() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$dir/startup" | head -1; }
+ops_token() { sed -n 's/.*"ops_token": *"\([^"]*\)".*/\1/p' "$dir/data/credentials.json"; }
 
 # profile NAME SECONDS SCENARIO [FLAG...] profiles the server under a load, and stops the load
 # before its audit.
@@ -45,7 +46,8 @@ profile() {
 	load=$!
 
 	await "$load" "$log" "run 1 of 1: $3"
-	curl -fsS -o "$dir/$1.pprof" "$(startup_field ops_url)/debug/pprof/profile?seconds=$2"
+	curl -fsS -H "Authorization: Bearer $(ops_token)" -o "$dir/$1.pprof" \
+		"$(startup_field ops_url)/debug/pprof/profile?seconds=$2"
 	disown "$load"
 	kill -KILL "$load"
 }

@@ -39,21 +39,21 @@ func TestClusterPage(t *testing.T) {
 		"status": "",
 		"peak": fmt.Sprintf(`p1=$!
 until curl -fs http://%s/readyz; do sleep 0.2; done
-scrip cluster status --ops $ops | grep '^p1  *non-voting '
+scrip cluster status --data n2 --ops $ops | grep '^p1  *non-voting '
 kill $p1; wait $p1
-until ! scrip cluster status --ops $ops | grep -q '^p1 '; do sleep 0.2; done`, ports["127.0.0.1:8105"]),
+until ! scrip cluster status --data n2 --ops $ops | grep -q '^p1 '; do sleep 0.2; done`, ports["127.0.0.1:8105"]),
 		"stop":    "",
 		"join":    "",
-		"replace": "members 3; ! scrip cluster status --ops $ops | grep -q '^n3 '",
+		"replace": "members 3; ! scrip cluster status --data n2 --ops $ops | grep -q '^n3 '",
 		"certs":   "test -s certs/ca.crt -a -s certs/n3.key",
 		"openssl": fmt.Sprintf(`scrip serve --data tls --node-id n1 --cluster-addr 127.0.0.1:0 --http-addr 127.0.0.1:0 --ops-addr %s \
   --cluster-ca ca.crt --cluster-cert n1.crt --cluster-key n1.key &
-until scrip cluster status --ops http://%s 2>/dev/null | grep -q my-cluster; do sleep 0.2; done`, ports["127.0.0.1:7104"], ports["127.0.0.1:7104"]),
+until scrip cluster status --data tls --ops http://%s 2>/dev/null | grep -q my-cluster; do sleep 0.2; done`, ports["127.0.0.1:7104"], ports["127.0.0.1:7104"]),
 	}
 	script := fmt.Sprintf(`set -eu -o pipefail
 trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
 ops=http://%s
-members() { until [ "$(scrip cluster status --ops $ops -o json 2>/dev/null | grep -c '"state": "member"')" = "$1" ]; do sleep 0.2; done; }
+members() { until [ "$(scrip cluster status --data n2 --ops $ops -o json 2>/dev/null | grep -c '"state": "member"')" = "$1" ]; do sleep 0.2; done; }
 `, ports["127.0.0.1:9102"])
 	for _, m := range clusterFence.FindAllStringSubmatch(text, -1) {
 		then, known := after[m[1]]

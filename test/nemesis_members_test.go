@@ -46,8 +46,7 @@ func (s *strikes) state(name string) (state, id string) {
 
 // change asks a node for a change of the cluster, as scrip cluster does.
 func (s *strikes) change(at *node, change, node, by string) bool {
-	asks := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: eachMax}
-	res, err := asks.Post(fmt.Sprintf("%s/cluster/%s?node=%s&new=%s", at.opsURL, change, node, by), "", nil)
+	res, err := callOps(at.dir, http.MethodPost, fmt.Sprintf("%s/cluster/%s?node=%s&new=%s", at.opsURL, change, node, by), eachMax)
 	if err != nil {
 		return false
 	}

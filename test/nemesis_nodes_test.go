@@ -245,8 +245,7 @@ func (c *cluster) serving(n *node) {
 func (n *node) get(path string, into any) bool { return n.getWithin(2*time.Second, path, into) }
 
 func (n *node) getWithin(most time.Duration, path string, into any) bool {
-	asks := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: most}
-	res, err := asks.Get(n.opsURL + path)
+	res, err := callOps(n.dir, http.MethodGet, n.opsURL+path, most)
 	if err != nil {
 		return false
 	}

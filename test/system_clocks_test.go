@@ -48,7 +48,7 @@ func (s *shift) clocksApart(leader, other string) {
 	card := s.client(other)
 	s.firesWhile(func() { // another node may lead before anything was refused
 		s.clock(leader, "0s")
-		s.run(fmt.Sprintf("scrip cluster transfer %s --ops %s", leader, s.ops(other)))
+		s.run(fmt.Sprintf("scrip cluster transfer %s --data %s", leader, other))
 		s.clock(leader, "1h")
 		if _, err := card.RedeemCode(s.t.Context(), "KEPT", "", &wire.Order{Amount: wire.Some[int64](1)}); err != nil {
 			s.t.Errorf("while the clock of the leader is wrong: %v", err)

@@ -125,7 +125,7 @@ func TestSystemRunbooksCapacity(t *testing.T) {
 	}, "ScripMemoryEnds")
 	occupy(t, disk+"/other", mark/2+4<<20)
 	s.firesWhile(func() {
-		res, err := http.Post(s.ops("n1")+"/backup?to="+t.TempDir()+"/backup", "", nil)
+		res, err := callOps(disk+"/data", http.MethodPost, s.ops("n1")+"/backup?to="+t.TempDir()+"/backup", waitMax)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -122,7 +122,7 @@ func remove(t testing.TB, path string) {
 
 func (s *server) backup(dir string) (status int, answer string) {
 	s.t.Helper()
-	return s.post(s.opsURL+"/backup?to="+dir, nil)
+	return s.readResponse(callOps(s.dir, http.MethodPost, s.opsURL+"/backup?to="+dir, waitMax))
 }
 
 func (s *server) post(url string, body io.Reader) (status int, answer string) {
@@ -135,7 +135,11 @@ func (s *server) post(url string, body io.Reader) (status int, answer string) {
 	r.Header.Set("X-App-Token", appToken)
 	r.Header.Set("Content-Type", "text/csv")
 	h := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: waitMax}
-	res, err := h.Do(r)
+	return s.readResponse(h.Do(r))
+}
+
+func (s *server) readResponse(res *http.Response, err error) (status int, answer string) {
+	s.t.Helper()
 	if err != nil {
 		s.t.Fatal(err)
 	}

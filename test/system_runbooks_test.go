@@ -33,6 +33,7 @@ type shift struct {
 	ports  map[string]string
 	starts map[string]string // by node, the command that starts it
 	pids   map[string]int
+	data   map[string]string // by ops URL, the directory of the node last started there
 	log    *os.File
 	// program is the folder of the program that the pages call scrip.
 	program string
@@ -42,10 +43,11 @@ var (
 	marked    = regexp.MustCompile("(?ms)^<!-- ([a-z]+: [a-z]+) -->\n```sh\n(.*?)^```$")
 	localPort = regexp.MustCompile(`127\.0\.0\.1:\d+`)
 	serving   = regexp.MustCompile(`(?s)scrip serve --data ([\w./-]+) .*?&\n`)
+	opsFlag   = regexp.MustCompile(`--ops-addr[ =]([\d.:]+)`)
 )
 
 func newShift(t *testing.T) *shift {
-	s := &shift{t: t, dir: t.TempDir(), blocks: map[string]string{}, ports: map[string]string{}, starts: map[string]string{}, pids: map[string]int{}, program: filepath.Dir(binary(t))}
+	s := &shift{t: t, dir: t.TempDir(), blocks: map[string]string{}, ports: map[string]string{}, starts: map[string]string{}, pids: map[string]int{}, data: map[string]string{}, program: filepath.Dir(binary(t))}
 	for _, page := range []string{"high-availability.md", "runbooks.md", "upgrades.md"} {
 		text, err := os.ReadFile("../docs/operations/" + page)
 		if err != nil {
@@ -105,7 +107,7 @@ func (s *shift) run(text string) string {
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "bash", "-c", "set -eu -o pipefail\n"+text+"\njobs -p >pids")
 	cmd.Dir, cmd.Stderr = s.dir, s.log
-	cmd.Env = environment("PATH="+s.program+":"+os.Getenv("PATH"), "SCRIP_MEMORY_BUDGET=256MiB", "SCRIP_OPS_TOKEN=")
+	cmd.Env = environment("PATH="+s.program+":"+os.Getenv("PATH"), "SCRIP_MEMORY_BUDGET=256MiB")
 	// A pipe would stay open as long as the nodes run, and what a node of an earlier run still says must
 	// not get between what this one does.
 	said, err := os.CreateTemp(s.t.TempDir(), "said")
@@ -124,6 +126,9 @@ func (s *shift) run(text string) string {
 	}
 	for i, m := range serving.FindAllStringSubmatch(text, -1) {
 		s.starts[m[1]] = m[0]
+		if ops := opsFlag.FindStringSubmatch(m[0]); ops != nil {
+			s.data["http://"+ops[1]] = m[1]
+		}
 		if s.pids[m[1]], err = strconv.Atoi(strings.Fields(string(pids))[i]); err != nil {
 			s.t.Fatal(err)
 		}
@@ -155,9 +160,18 @@ func (s *shift) end(name string, by syscall.Signal) {
 // ops is the operators' address of a node, n1 to n4 in the pages.
 func (s *shift) ops(node string) string { return "http://" + s.port("127.0.0.1:910"+node[1:]) }
 
+// dataOf returns the data directory of the node whose ops port serves url.
+func (s *shift) dataOf(url string) string {
+	dir := s.data["http://"+localPort.FindString(url)]
+	if filepath.IsAbs(dir) {
+		return dir
+	}
+
+	return filepath.Join(s.dir, dir)
+}
+
 func (s *shift) get(url string, read func(io.Reader) error) bool {
-	h := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 5 * time.Second}
-	res, err := h.Get(url)
+	res, err := callOps(s.dataOf(url), http.MethodGet, url, 5*time.Second)
 	if err != nil {
 		return false
 	}
@@ -247,19 +261,19 @@ func TestSystemRunbooks(t *testing.T) {
 	}
 	s.watch("n1", "n2", "n3")
 	next := 1
-	s.firesWhile(func() { s.run(fmt.Sprintf("scrip cluster transfer n%d --ops %s", next, s.ops("n1"))); next = 3 - next }, "ScripElectionStorm")
+	s.firesWhile(func() { s.run(fmt.Sprintf("scrip cluster transfer n%d --data n1", next)); next = 3 - next }, "ScripElectionStorm")
 	s.clocksApart("n2", "n1")
-	s.run("scrip cluster transfer n2 --ops " + s.ops("n1"))
+	s.run("scrip cluster transfer n2 --data n1")
 
 	s.loseBit("n3", remark)
-	s.run("scrip cluster transfer n1 --ops " + s.ops("n1")) // who begins to lead compares the nodes after a minute
+	s.run("scrip cluster transfer n1 --data n1") // who begins to lead compares the nodes after a minute
 	s.fires("ScripReplicasDiffer")
-	s.run("scrip cluster transfer n2 --ops " + s.ops("n1"))
+	s.run("scrip cluster transfer n2 --data n1")
 	s.kill("n3") // as the runbook says
 	s.fires("ScripDown", "ScripQuorumInDanger", "ScripNodeSilent")
 	replace := s.take("cluster: replace")
 	s.run(serving.FindString(replace))
-	eventually(t, "n4 to ask", func() bool { return strings.Contains(s.run("scrip cluster status --ops "+s.ops("n1")), "n4 ") })
+	eventually(t, "n4 to ask", func() bool { return strings.Contains(s.run("scrip cluster status --data n1"), "n4 ") })
 	s.run(serving.ReplaceAllString(replace, ""))
 	s.well("n1", "n2", "n4")
 

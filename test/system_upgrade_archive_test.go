@@ -53,7 +53,7 @@ func TestSystemUpgradeOfTheArchive(t *testing.T) {
 	archiveMore()
 	u.same()
 
-	u.run(fmt.Sprintf("scrip backup --ops %s --to %s", u.ops("n2"), filepath.Join(u.dir, "backup")))
+	u.run(fmt.Sprintf("scrip backup --data n2 --to %s", filepath.Join(u.dir, "backup")))
 
 	t.Log("a non-voter reads the first segment from a peer")
 

@@ -3,6 +3,7 @@
 package test
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -47,14 +48,20 @@ func (u *upgrade) restart(node string, signal syscall.Signal, program string) {
 // lead makes a node the leader of every log.
 func (u *upgrade) lead(node string) {
 	u.t.Helper()
-	u.run("scrip cluster transfer " + node + " --ops " + u.ops(node))
+	u.run("scrip cluster transfer " + node + " --data " + node)
 }
 
 // same compares what all nodes hold, whatever program they run.
 func (u *upgrade) same() {
 	u.t.Helper()
 	eventually(u.t, "all nodes to hold the same", func() bool {
-		out := u.run("curl -sf " + u.ops("n1") + "/digests || true")
+		var digests strings.Builder
+		u.get(u.ops("n1")+"/digests", func(r io.Reader) error {
+			_, err := io.Copy(&digests, r)
+			return err
+		})
+
+		out := digests.String()
 		if strings.Contains(out, `"equal":false`) {
 			u.t.Fatalf("the nodes hold different things: %s", out)
 		}
@@ -72,7 +79,7 @@ func TestSystemUpgrade(t *testing.T) {
 	u.program = u.older
 	u.follow("cluster: start")
 	u.well(upgradeNodes...)
-	if out := u.run("scrip cluster status --ops " + u.ops("n2")); !strings.Contains(out, olderVersion) {
+	if out := u.run("scrip cluster status --data n2"); !strings.Contains(out, olderVersion) {
 		t.Fatalf("the cluster does not run the previous release, %s:\n%s", olderVersion, out)
 	}
 
@@ -87,7 +94,7 @@ func TestSystemUpgrade(t *testing.T) {
 	u.step("upgrade n3", func() { u.restart("n3", syscall.SIGTERM, u.newer) })
 
 	u.step("finalize", func() { u.follow("runbook: finalize") })
-	if out := u.run("scrip cluster status --ops " + u.ops("n2")); strings.Contains(out, olderVersion) {
+	if out := u.run("scrip cluster status --data n2"); strings.Contains(out, olderVersion) {
 		t.Errorf("after the upgrade:\n%s", out)
 	}
 

@@ -15,16 +15,18 @@ import (
 	"syscall"
 
 	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/server"
 )
 
 type scrip struct {
 	*process
-	data    string
-	url     string
-	opsURL  string
-	key     bench.Credentials
-	admin   bench.Admin
-	release func()
+	data     string
+	url      string
+	opsURL   string
+	opsToken string
+	key      bench.Credentials
+	admin    bench.Admin
+	release  func()
 }
 
 // startScrip starts a server with default settings and waits until it is ready.
@@ -75,7 +77,11 @@ func (s *scrip) parseStartup(first []byte) (err error) {
 	if err := json.Unmarshal(first, &startup); err != nil {
 		return fmt.Errorf("announcement: %w", err)
 	}
-	s.url, s.opsURL = startup.URL, startup.OpsURL
+	stored, _, err := server.ReadCredentials(s.data)
+	if err != nil {
+		return err
+	}
+	s.url, s.opsURL, s.opsToken = startup.URL, startup.OpsURL, stored.OpsToken
 	s.key = bench.Credentials{AppID: appID, AppToken: appToken}
 	s.admin, s.release, err = bench.NewHTTPAdmin(s.url, s.key)
 	return err
@@ -87,10 +93,17 @@ func (s *scrip) ready(ctx context.Context) error {
 }
 
 func (s *scrip) ops(ctx context.Context, path string) (string, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.opsURL+path, nil)
+	return s.callOps(ctx, http.MethodGet, path)
+}
+
+func (s *scrip) callOps(ctx context.Context, method, path string) (string, error) {
+	req, err := http.NewRequestWithContext(ctx, method, s.opsURL+path, nil)
 	if err != nil {
 		return "", err
 	}
+
+	req.Header.Set("Authorization", "Bearer "+s.opsToken)
+
 	return fetchText(req)
 }
 

@@ -149,12 +149,7 @@ func (s *scrip) clusterStatus(ctx context.Context) (*engine.ClusterStatus, error
 }
 
 func (s *scrip) transferLeadership(ctx context.Context, to string) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.opsURL+"/cluster/transfer?node="+to, nil)
-	if err != nil {
-		return err
-	}
-
-	_, err = fetchText(req)
+	_, err := s.callOps(ctx, http.MethodPost, "/cluster/transfer?node="+to)
 
 	return err
 }

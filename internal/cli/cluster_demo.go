@@ -121,7 +121,7 @@ func (d *clusterDemo) start(i int) error {
 	}
 	n.cmd = exec.Command(program, "serve", "--data", dir, "--node-id", n.name, "--memory-budget", "256MiB",
 		"--http-addr", strings.TrimPrefix(n.api, "http://"), "--ops-addr", strings.TrimPrefix(n.ops, "http://"),
-		"--cluster-addr", d.join[i], "--join", strings.Join(d.join, ","))
+		"--ops-token", "auto", "--cluster-addr", d.join[i], "--join", strings.Join(d.join, ","))
 	n.cmd.Stdout, n.cmd.Stderr = log, log
 	inOwnGroup(n.cmd)
 	if err := n.cmd.Start(); err != nil {
@@ -187,7 +187,7 @@ func (d *clusterDemo) status(ctx context.Context) (s engine.ClusterStatus, err e
 			continue
 		}
 		probeCtx, cancel := context.WithTimeout(ctx, 3*time.Second)
-		err = (&opsConnection{Ops: n.ops}).call(probeCtx, http.MethodGet, "/cluster", nil, &s)
+		err = (&opsConnection{Ops: n.ops, Data: filepath.Join(d.Data, n.name)}).call(probeCtx, http.MethodGet, "/cluster", nil, &s)
 		cancel()
 		if err == nil {
 			return s, nil

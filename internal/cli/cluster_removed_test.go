@@ -52,7 +52,7 @@ func TestRemovedNodeFailsFast(t *testing.T) {
 
 	// Cut off while it is removed: nothing in its own log says so.
 	n3.pause(t)
-	if r := call(t, "cluster", "remove", "n3", "--ops", "http://"+c.at(3, 0)); r.code != exitOK {
+	if r := call(t, "cluster", "remove", "n3", "--data", c.data(0)); r.code != exitOK {
 		t.Fatal(r)
 	}
 	n3.signal(t, syscall.SIGCONT)
@@ -88,7 +88,7 @@ func TestRemovedNodeFailsFast(t *testing.T) {
 	}
 
 	// The command ends also where it was given to the node itself.
-	own := []string{"--ops", "http://" + c.at(3, 2)}
+	own := []string{"--data", c.data(2)}
 	if r := call(t, append([]string{"cluster", "remove", "n3"}, own...)...); r.code != exitOK {
 		t.Error(r)
 	}

@@ -49,10 +49,12 @@ func (c *clusterOf) at(from, i int) string {
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(c.port+from+i))
 }
 
+func (c *clusterOf) data(i int) string { return filepath.Join(c.dir, strconv.Itoa(i)) }
+
 func (c *clusterOf) start(i int) {
 	c.t.Helper()
 	name, certs := fmt.Sprintf("n%d", i+1), filepath.Join(c.dir, "certs")
-	c.nodes[i] = start(c.t, nil, "serve", "--data", filepath.Join(c.dir, strconv.Itoa(i)), "--node-id", name,
+	c.nodes[i] = start(c.t, nil, "serve", "--data", c.data(i), "--node-id", name,
 		"--cluster-ca", filepath.Join(certs, "ca.crt"), "--cluster-cert", filepath.Join(certs, name+".crt"), "--cluster-key", filepath.Join(certs, name+".key"),
 		"--http-addr", c.at(0, i), "--ops-addr", c.at(3, i), "--cluster-addr", c.at(6, i), "--memory-budget", "64MiB",
 		"--join", strings.Join([]string{c.at(6, 0), c.at(6, 1), c.at(6, 2)}, ","))
@@ -63,7 +65,7 @@ func (c *clusterOf) ready() {
 	c.t.Helper()
 	for {
 		var s engine.ClusterStatus
-		err := (&opsConnection{Ops: "http://" + c.at(3, 0)}).call(c.t.Context(), http.MethodGet, "/cluster", nil, &s)
+		err := (&opsConnection{Ops: "http://" + c.at(3, 0), Data: c.data(0)}).call(c.t.Context(), http.MethodGet, "/cluster", nil, &s)
 		able := 0
 		for _, n := range s.Nodes {
 			if n.Ready && n.State == engine.NodeMember {

@@ -46,13 +46,13 @@ func (c *opsConnection) base() (string, error) {
 
 // token returns the ops token. A data directory's token is sent only to its own server.
 func (c *opsConnection) token(base string) (string, error) {
-	if c.OpsToken != "" && c.OpsToken != server.AutoToken {
+	if !c.OpsToken.IsAuto() {
 		token, err := c.OpsToken.Reveal("ops-token")
 		return token, usage(err)
 	}
 	local, _, err := server.UsableCredentials(c.Data)
 	if c.Data == "" || err != nil || local.OpsURL != base {
-		return "", nil // the server reports if one is required
+		return "", nil // the server may be starting, and otherwise explains the missing token
 	}
 	return local.OpsToken, nil
 }
@@ -173,7 +173,7 @@ func (c *opsConnection) setSize(a *app, setting string, size server.ByteSize, do
 // opsConnection holds the flags for reaching the ops port.
 type opsConnection struct {
 	Ops  string `help:"Ops URL. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
-	Data string `help:"Server data directory to read the ops URL from." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	Data string `help:"Server data directory to read the ops URL and token from." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
 
 	opsAuth
 }

@@ -10,79 +10,131 @@ import (
 	"github.com/scrip-engine/scrip/internal/server"
 )
 
-// Without this the operators' port of a package lets in whoever reaches it, its owner cannot use it, or an upgrade
-// stops the scripts of a server that asked for no token.
-func TestOpsToken(t *testing.T) {
-	t.Parallel()
-	serve := func(dir string, more ...string) (ops string, stop func()) {
-		t.Helper()
-		s := serveOn(t, dir, dir, more...)
-		local, _, err := server.ReadCredentials(dir)
+const chosenOpsToken = "a-token-of-more-than-32-characters"
+
+// serveGuarded serves dir, checks that only probes and metrics are open, and returns the stored
+// credentials and a function that stops the server.
+func serveGuarded(t *testing.T, dir string, flags ...string) (server.Credentials, func()) {
+	t.Helper()
+
+	process := serveOn(t, dir, dir, flags...)
+	stored := storedCredentials(t, dir)
+
+	for path, want := range map[string]int{
+		"/livez": 200, "/readyz": 200, "/metrics": 200,
+		"/status": 401, "/audit": 401, "/digests": 401, "/clock": 401, "/cluster": 401, "/debug/pprof/": 401,
+		"/backup": 401, "/access-key": 401, "/staff-link": 401, "/signing-key": 401,
+	} {
+		res, err := http.Get(stored.OpsURL + path)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return local.OpsURL, func() {
-			t.Helper()
-			s.signal(t, syscall.SIGINT)
-			if code := s.end(t); code != exitOK {
-				t.Errorf("it ends with %d", code)
-			}
+		if err := res.Body.Close(); err != nil || res.StatusCode != want {
+			t.Errorf("%s = %d, %v, want %d", path, res.StatusCode, err, want)
 		}
 	}
-	asks := func(ops string, want int) {
+
+	return stored, func() {
 		t.Helper()
-		for path, status := range map[string]int{"/status": want, "/livez": 200, "/metrics": 200} {
-			res, err := http.Get(ops + path)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if res.Body.Close(); res.StatusCode != status {
-				t.Errorf("%s: %d, want %d", path, res.StatusCode, status)
-			}
+
+		process.signal(t, syscall.SIGINT)
+		if code := process.end(t); code != exitOK {
+			t.Errorf("exit code = %d, want 0", code)
 		}
 	}
-	runs := func(want int, args ...string) {
-		t.Helper()
-		if r := call(t, append([]string{"status"}, args...)...); r.code != want {
-			t.Errorf("%v: %v", args, r)
-		}
+}
+
+func storedCredentials(t *testing.T, dir string) server.Credentials {
+	t.Helper()
+
+	stored, ok, err := server.ReadCredentials(dir)
+	if err != nil || !ok {
+		t.Fatalf("credentials of %s: %v, %v", dir, ok, err)
 	}
+
+	return stored
+}
+
+func expectStatusExit(t *testing.T, want int, flags ...string) {
+	t.Helper()
+
+	if r := call(t, append([]string{"status"}, flags...)...); r.code != want {
+		t.Errorf("status %v = %v, want exit code %d", flags, r, want)
+	}
+}
+
+func TestOpsTokenByDefault(t *testing.T) {
+	t.Parallel()
+
 	dir := filepath.Join(t.TempDir(), "data")
-	for range 2 { // the second start keeps the token
-		ops, stop := serve(dir, "--ops-token", "auto")
-		asks(ops, 401)
-		runs(exitOK, "--data", dir)
-		runs(exitUnauthorized, "--data", t.TempDir(), "--ops", ops)
+	first, stop := serveGuarded(t, dir)
+	expectStatusExit(t, exitOK, "--data", dir)
+	expectStatusExit(t, exitUnauthorized, "--data", t.TempDir(), "--ops", first.OpsURL)
+	stop()
+
+	for _, flag := range []string{"--ops-token=auto", "--ops-token="} {
+		again, stop := serveGuarded(t, dir, flag)
+		if again.OpsToken != first.OpsToken {
+			t.Errorf("a restart with %s replaced the token", flag)
+		}
 		stop()
 	}
-	if err := os.Remove(filepath.Join(dir, server.CredentialsFile)); err != nil { // as in a restored directory
+}
+
+func TestOpsTokenInExistingDirectory(t *testing.T) {
+	t.Parallel()
+
+	dir := filepath.Join(t.TempDir(), "data")
+	first, stop := serveGuarded(t, dir)
+	stop()
+
+	t.Run("credentials without a token", func(t *testing.T) {
+		if err := server.SaveCredentials(dir, server.Credentials{AppID: first.AppID, AppToken: first.AppToken}, os.Rename); err != nil {
+			t.Fatal(err)
+		}
+
+		upgraded, stop := serveGuarded(t, dir)
+		defer stop()
+
+		expectStatusExit(t, exitOK, "--data", dir)
+		if upgraded.AppID != first.AppID || upgraded.AppToken != first.AppToken {
+			t.Error("the API key was not kept")
+		}
+	})
+
+	t.Run("restored without credentials", func(t *testing.T) {
+		if err := os.Remove(filepath.Join(dir, server.CredentialsFile)); err != nil {
+			t.Fatal(err)
+		}
+
+		_, stop := serveGuarded(t, dir)
+		defer stop()
+
+		expectStatusExit(t, exitOK, "--data", dir)
+	})
+}
+
+func TestOpsTokenFromFile(t *testing.T) {
+	t.Parallel()
+
+	dir, file := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "token")
+	if err := os.WriteFile(file, []byte(chosenOpsToken+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	ops, stop := serve(dir, "--ops-token", "auto")
-	asks(ops, 401)
-	runs(exitOK, "--data", dir)
+
+	stored, stop := serveGuarded(t, dir, "--ops-token", "@"+file)
+	expectStatusExit(t, exitOK, "--ops", stored.OpsURL, "--ops-token", "@"+file)
+	expectStatusExit(t, exitUnauthorized, "--data", dir) // the generated token is not in use
 	stop()
-	file := filepath.Join(t.TempDir(), "token")
-	if err := os.WriteFile(file, []byte("a-token-of-more-than-25-characters\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	old := filepath.Join(t.TempDir(), "data")
-	ops, stop = serve(old)
-	asks(ops, 200)
-	stop()
-	ops, stop = serve(old, "--ops-token", "auto")
-	asks(ops, 200)
-	stop()
-	ops, stop = serve(old, "--ops-token", "@"+file)
-	asks(ops, 401)
-	runs(exitOK, "--ops", ops, "--ops-token", "@"+file)
-	stop()
-	for _, text := range []string{"", "short"} { // an emptied file would open the port to everybody
+
+	for _, text := range []string{"", "short", "auto"} {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if r := call(t, "serve", "--data", old, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--ops-token", "@"+file); r.code != exitUsage {
-			t.Errorf("%q: %v", text, r)
+
+		r := call(t, "serve", "--data", dir, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--ops-token", "@"+file)
+		if r.code != exitUsage {
+			t.Errorf("a file with %q: %v, want a usage error", text, r)
 		}
 	}
 }

@@ -54,7 +54,7 @@ func TestSIGHUPReloadsSettings(t *testing.T) {
 	}
 	f(mail, `"level":"ERROR"`, "--mail-password")
 	f(open+"ops-token: another-token-of-this-port-with-more-than-32\n", `"level":"INFO"`, `"taken":"ops-token,`)
-	f(open, `"level":"WARN"`, `"taken":""`, `"need_a_restart":"ops-token"`)
+	f(open, `"level":"INFO"`, `"taken":"ops-token"`)
 	f(open+"disk-low: 1GiB\nlog-level: warn\n", `"level":"WARN"`, "log-level")
 	p.signal(t, syscall.SIGTERM)
 	if code := p.end(t); code != exitOK || strings.Contains(p.err.String()[at:], `"INFO"`) {

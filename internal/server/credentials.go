@@ -18,7 +18,7 @@ import (
 // CredentialsFile is in the data directory, readable by its owner alone.
 const CredentialsFile = "credentials.json"
 
-// Credentials holds a data directory's first API key and its server's latest addresses.
+// Credentials holds a data directory's first API key, its ops token and its server's latest addresses.
 type Credentials struct {
 	AppID    string `json:"app_id"`
 	AppToken string `json:"app_token"`
@@ -89,14 +89,8 @@ func firstCredentials(ctx context.Context, s *Settings, log *slog.Logger) (Crede
 	if err != nil {
 		return given, err
 	}
-	if s.OpsToken == AutoToken {
-		given.OpsToken = rand.Text() + rand.Text()
-	}
 	if !fresh { // a restored directory, or one whose key is kept elsewhere
-		if given.OpsToken != "" {
-			err = SaveCredentials(s.Data, Credentials{OpsToken: given.OpsToken}, place)
-		}
-		return given, err
+		return given, nil
 	}
 	if given.AppID != "" && len(given.AppToken) < chosenCharsMin && len(s.Join) == 0 { // a cluster has its key already
 		return given, Usage(fmt.Errorf("the token of the first key (SCRIP_APP_TOKEN) can be guessed: it must have at least %d characters, preferably %d; generate one with openssl rand -hex 32",
@@ -108,12 +102,11 @@ func firstCredentials(ctx context.Context, s *Settings, log *slog.Logger) (Crede
 	switch {
 	case given.AppID != "":
 	case len(s.Join) > 0: // the cluster supplies or generates the key
-		if given.OpsToken == "" {
-			return given, nil
-		}
+		return given, nil
 	default:
-		given.AppID, given.AppToken = "app_"+strings.ToLower(rand.Text()[:16]), rand.Text()+rand.Text()
+		given.AppID, given.AppToken = "app_"+strings.ToLower(rand.Text()[:16]), newToken()
 	}
+	given.OpsToken = newToken()
 	if err := os.MkdirAll(s.Data, 0o700); err != nil {
 		return given, fmt.Errorf("data directory: %w", err)
 	}

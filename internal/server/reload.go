@@ -55,9 +55,6 @@ func (s *server) reloadSettings(p Process) (taken, later []string, err error) {
 	for i, flag := range next.Selected().Flags { // parallel to flags
 		switch {
 		case values[flag.Name] == s.values[flag.Name]:
-		// a mistake in the file must not disable authentication
-		case flag.Name == "ops-token" && settings.OpsToken == "":
-			later = append(later, flag.Name)
 		case slices.Contains(LiveSettings, flag.Name):
 			flags[i].Target.Set(flag.Target)
 			taken = append(taken, flag.Name)

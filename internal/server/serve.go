@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -129,10 +128,12 @@ func (s *server) open(ctx context.Context) (err error) {
 	if s.ops, err = httpapi.NewOps(httpapi.OpsConfig{Logger: s.log, Gatherer: reg, SampleContention: true}); err != nil {
 		return err
 	}
-	s.guardOps(rand.Text()) // until the credentials are read
 	taken := s.listenFirst()
 	if taken != nil && (s.settings.ClusterAddr != "" || !hasData(s.settings.Data)) {
 		return taken
+	}
+	if err := s.guardStartup(); err != nil {
+		return err
 	}
 	if taken == nil {
 		go func() { s.failed <- s.ops.Serve(s.opsLn) }()
@@ -146,10 +147,11 @@ func (s *server) open(ctx context.Context) (err error) {
 	if err != nil {
 		return Usage(err)
 	}
-	if s.engine, s.key, err = OpenEngine(ctx, s.settings, added, s.webhooks, s.log, reg, s.ops.Waits); err != nil {
+	var key Credentials
+	if s.engine, key, err = OpenEngine(ctx, s.settings, added, s.webhooks, s.log, reg, s.ops.Waits); err != nil {
 		return err
 	}
-	if err := s.applyOpsToken(); err != nil {
+	if err := s.useCredentials(key); err != nil {
 		return err
 	}
 	provider, err := s.settings.provider(s.settings.PublicURL)
@@ -223,19 +225,17 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 	return e, key, nil
 }
 
-// recordAddresses saves the listen addresses for other commands, since ports can change between
-// starts.
+// recordAddresses saves the ops token and the listen addresses for other commands, since ports can
+// change between starts.
 func (s *server) recordAddresses() error {
-	if s.key.AppID == "" && s.key.OpsToken == "" && s.settings.ClusterAddr == "" {
-		return nil // a directory whose key is kept elsewhere
-	}
 	s.key.URL, s.key.OpsURL = localURL(s.apiLn.Addr()), localURL(s.opsLn.Addr())
 	if s.opsCert != nil {
 		s.key.OpsURL = "https" + strings.TrimPrefix(s.key.OpsURL, "http")
 	}
 	err := SaveCredentials(s.settings.Data, s.key, os.Rename)
-	if diskspace.IsFull(err) { // the file is unchanged; other commands may need --server
-		s.log.Warn("the disk is full: cannot save the server addresses for other commands", "error", err)
+	if diskspace.IsFull(err) { // the file is unchanged
+		s.log.Warn("the disk is full: cannot save the server addresses for other commands; "+
+			"if credentials.json has no ops_token yet, set --ops-token to use the ops port", "error", err)
 		return nil
 	}
 	return err

@@ -18,11 +18,11 @@ type Settings struct {
 	HTTPSAddr       string        `name:"https-addr" help:"TLS listen address of the public API, in addition to --http-addr." placeholder:"HOST:PORT" env:"SCRIP_HTTPS_ADDR"`
 	TLSCert         string        `name:"tls-cert" help:"PEM certificate chain for --https-addr. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_TLS_CERT"`
 	TLSKey          string        `name:"tls-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_TLS_KEY"`
-	OpsAddr         string        `name:"ops-addr" help:"Listen address of the ops port: /metrics, /livez, /readyz, /status, pprof and backup. Unauthenticated unless --ops-token is set; keep it private." default:"127.0.0.1:8081" placeholder:"HOST:PORT" env:"SCRIP_OPS_ADDR"`
+	OpsAddr         string        `name:"ops-addr" help:"Listen address of the ops port: /metrics, /livez, /readyz, /status, pprof and backup. Its token grants full access; keep it private." default:"127.0.0.1:8081" placeholder:"HOST:PORT" env:"SCRIP_OPS_ADDR"`
 	OpsCert         string        `name:"ops-cert" help:"PEM certificate that enables TLS on --ops-addr. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_OPS_CERT"`
 	OpsKey          string        `name:"ops-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_OPS_KEY"`
 	OpsClientCA     string        `name:"ops-client-ca" help:"PEM CA for ops client certificates (mTLS). Clients without one can access only /livez, /readyz and /metrics. Requires --ops-cert. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CA"`
-	OpsToken        Secret        `name:"ops-token" help:"Token for --ops-addr, as @FILE; /livez, /readyz and /metrics are exempt. With auto, a token is generated for a new data directory, where commands find it." placeholder:"auto|@FILE" env:"SCRIP_OPS_TOKEN"`
+	OpsToken        Secret        `name:"ops-token" help:"Token for --ops-addr, as @FILE; /livez, /readyz and /metrics are exempt. With auto, the token is generated and kept in DATA/credentials.json, where commands find it." default:"auto" placeholder:"auto|@FILE" env:"SCRIP_OPS_TOKEN"`
 	Shards          int           `help:"Shard count of a data directory created by v1.0 or v1.1, or 0. Not needed for new directories." default:"0" env:"SCRIP_SHARDS"`
 	Currency        string        `help:"Currency of a new data directory, ISO 4217." default:"USD" env:"SCRIP_CURRENCY"`
 	TimeZone        string        `help:"Time zone of a new data directory, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
@@ -85,7 +85,7 @@ func (s *Settings) Check() error {
 	if (s.AppID == "") != (s.AppToken == "") {
 		errs = append(errs, errors.New("--app-id and --app-token must be set together"))
 	}
-	if s.OpsToken != "" && s.OpsToken != AutoToken && !s.OpsToken.IsFile() && len(s.OpsToken) < engine.TokenCharsMin {
+	if !s.OpsToken.IsAuto() && !s.OpsToken.IsFile() && len(s.OpsToken) < engine.TokenCharsMin {
 		errs = append(errs, fmt.Errorf("--ops-token must have at least %d characters", engine.TokenCharsMin))
 	}
 	if given := s.HTTPSAddr != ""; given != (s.TLSCert != "") || given != (s.TLSKey != "") {
@@ -110,19 +110,22 @@ func (s *Settings) checkPurgeInterval() error {
 	return nil
 }
 
-// AutoToken makes --ops-token use the credentials file.
-const AutoToken = "auto"
+// autoToken makes --ops-token use the credentials file.
+const autoToken = "auto"
 
 // Secret is a literal token or @FILE. Literals print as ***.
 type Secret string
 
 func (s Secret) String() string {
 	switch {
-	case s == "", s.IsFile():
+	case s.IsAuto(), s.IsFile():
 		return string(s)
 	}
 	return "***"
 }
+
+// IsAuto reports whether s leaves the ops token to the credentials file.
+func (s Secret) IsAuto() bool { return s == "" || s == autoToken }
 
 // IsFile reports whether s has the form @FILE.
 func (s Secret) IsFile() bool { return strings.HasPrefix(string(s), "@") }
