@@ -109,13 +109,15 @@ spec:
             - --cluster-ca=/certificates/ca.crt
             - --cluster-cert=/certificates/$(POD_NAME).crt
             - --cluster-key=/certificates/$(POD_NAME).key
-          envFrom: # SCRIP_BACKUP_TO and its credentials. Without this secret there is no backup.
+          envFrom: # the backup's credentials
             - secretRef:
                 name: "scrip-backup"
-                optional: true
+                optional: false
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: SCRIP_BACKUP_TO # an s3:// URL, or none to run without a backup
+              valueFrom: {secretKeyRef: {name: "scrip-backup", key: SCRIP_BACKUP_TO}}
             - name: SCRIP_APP_ID
               valueFrom: {secretKeyRef: {name: scrip-key, key: app-id}}
             - name: SCRIP_APP_TOKEN
@@ -214,13 +216,15 @@ spec:
             - --cluster-ca=/certificates/ca.crt
             - --cluster-cert=/certificates/$(POD_NAME).crt
             - --cluster-key=/certificates/$(POD_NAME).key
-          envFrom: # SCRIP_BACKUP_TO and its credentials. Without this secret there is no backup.
+          envFrom: # the backup's credentials
             - secretRef:
                 name: "scrip-backup"
-                optional: true
+                optional: false
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: SCRIP_BACKUP_TO # an s3:// URL, or none to run without a backup
+              valueFrom: {secretKeyRef: {name: "scrip-backup", key: SCRIP_BACKUP_TO}}
           ports:
             - {name: http, containerPort: 8080}
             - {name: ops, containerPort: 8081}

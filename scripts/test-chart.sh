@@ -77,10 +77,11 @@ test_defaults() {
 	kubectl apply -f packaging/kubernetes.yaml
 	expect pod/scrip-2 '{.spec.subdomain}' scrip-nodes
 	expect pod/scrip-peak-0 '{.spec.containers[0].args[1]}' --no-vote
+	expect pod/scrip-2 '{.spec.containers[0].env[1].valueFrom.secretKeyRef}' '{"key":"SCRIP_BACKUP_TO","name":"scrip-backup"}'
 
 	local before
 	before=$(kubectl get statefulsets -o 'jsonpath={.items[*].spec}')
-	helm install scrip "$chart" --take-ownership --server-side=false
+	helm install scrip "$chart" --set backup.to=secret --take-ownership --server-side=false
 	[ "$(kubectl get statefulsets -o 'jsonpath={.items[*].spec}')" = "$before" ] || fail "the chart differs from the manifest"
 }
 
@@ -122,9 +123,9 @@ test_values() {
 
 test_invalid_values() {
 	local value output
-	for value in voters=2 storage.size=1Ti backup.to=/data/backup autoscaling.maxReplica=3 \
+	for value in voters=2 storage.size=1Ti backup.to=/data/backup backup.to= autoscaling.maxReplica=3 \
 		pod.nodeSelector.pool=a pod.metadata.labels.app=a 'pod.spec.containers[0].name=a'; do
-		if output=$(helm template "$chart" --set "$value" 2>&1) || [[ $output != *"${value%%[.=]*}"* ]]; then
+		if output=$(helm template "$chart" --set backup.to=none --set "$value" 2>&1) || [[ $output != *"${value%%[.=]*}"* ]]; then
 			fail "$value is not rejected by name"
 		fi
 	done
@@ -133,7 +134,7 @@ test_invalid_values() {
 helm package packaging/chart --version 0.0.0 --destination "$work"
 chart=$work/scrip-0.0.0.tgz
 
-helm lint --strict "$chart"
+helm lint --strict "$chart" --set backup.to=none
 helm lint --strict "$chart" --values tools/packaging/testdata/values.yaml
 test_invalid_values
 

@@ -33,7 +33,7 @@ pod:
   spec: {}
 
 backup:
-  # An s3:// URL. Without it, or SCRIP_BACKUP_TO in the secret, there is no backup.
+  # Required: an s3:// URL, "secret" to read SCRIP_BACKUP_TO from the secret, or "none" for no backup.
   to: ""
   # The retention period, such as 720h. Defaults to one week.
   keep: ""

@@ -4,6 +4,9 @@
 {{- $values := .root.Values -}}
 {{- $archive := $values.archive | default dict -}}
 {{- $archiveCache := $archive.cache -}}
+{{- $backupTo := $values.backup.to -}}
+{{- $backupSecret := $values.backup.secret | default (print $name "-backup") -}}
+{{- if not $backupTo }}{{ fail "backup.to is required: an s3:// URL, secret to read SCRIP_BACKUP_TO from the backup's secret, or none to run without a backup" }}{{ end -}}
 {{- if and $archiveCache (not $archive.to) }}{{ fail "archive.cache needs archive.to" }}{{ end -}}
 {{- if not .isVoter }}{{ $archiveCache = $values.autoscaling.archiveCache | default $archiveCache }}{{ end -}}
 terminationGracePeriodSeconds: 60 # --stop-after, then --shutdown-timeout, then the end of a backup
@@ -50,8 +53,8 @@ containers:
       {{- with $archiveCache }}
       - {{ print "--archive-cache=" . | quote }}
       {{- end }}
-      {{- with $values.backup.to }}
-      - {{ print "--backup-to=" . | quote }}
+      {{- if ne $backupTo "secret" }}
+      - {{ print "--backup-to=" $backupTo | quote }}
       {{- end }}
       {{- with $values.backup.keep }}
       - {{ print "--backup-keep=" . | quote }}
@@ -59,13 +62,17 @@ containers:
       {{- range $values.extraArgs }}
       - {{ quote . }}
       {{- end }}
-    envFrom: # SCRIP_BACKUP_TO and its credentials. Without this secret there is no backup.
+    envFrom: # the backup's credentials
       - secretRef:
-          name: {{ $values.backup.secret | default (print $name "-backup") | quote }}
-          optional: {{ not (or $values.backup.secret (hasPrefix "s3://" $values.backup.to)) }}
+          name: {{ quote $backupSecret }}
+          optional: {{ not (or $values.backup.secret (ne $backupTo "none")) }}
     env:
       - name: POD_NAME
         valueFrom: {fieldRef: {fieldPath: metadata.name}}
+      {{- if eq $backupTo "secret" }}
+      - name: SCRIP_BACKUP_TO # an s3:// URL, or none to run without a backup
+        valueFrom: {secretKeyRef: {name: {{ quote $backupSecret }}, key: SCRIP_BACKUP_TO}}
+      {{- end }}
       {{- if .isVoter }}
       - name: SCRIP_APP_ID
         valueFrom: {secretKeyRef: {name: {{ $name }}-key, key: app-id}}
