@@ -4536,7 +4536,7 @@ paths:
       operationId: createToken
       tags: [API keys]
       summary: Create an access token
-      description: 'Send the API key in `X-App-Id` and `X-App-Token`, with HTTP Basic authentication, or as `client_id` and `client_secret` in the body. The token expires after 900 seconds and has all of the key''s permissions, regardless of `scope`.'
+      description: 'Send the API key in `X-App-Id` and `X-App-Token`, with HTTP Basic authentication, or as `client_id` and `client_secret` in the body. The token expires after 900 seconds. It has the key''s permissions, limited by `scope`: space-separated names such as `validations`, each of which opens the paths below `/v1/NAME`. `api`, the default, opens all paths. An unknown name returns `invalid_scope`.'
       security: [{basic: []}, {}]
       requestBody:
         required: false
@@ -5940,7 +5940,7 @@ paths:
       operationId: listProjects
       tags: [Projects]
       summary: List projects
-      description: 'Returns the projects that you can access. Management keys, signed-in users and `ADMIN` keys of the `default` project can access all projects.'
+      description: 'Returns the projects that you can access. Management keys, `ADMIN` keys of the `default` project, and signed-in users who are not limited to some projects can access all.'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -6032,7 +6032,7 @@ paths:
       operationId: inviteUser
       tags: [Managed users]
       summary: Invite a user
-      description: The user receives a link by email and has the same role in all projects.
+      description: The user receives a link by email, and can open only the listed projects.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -6553,7 +6553,7 @@ paths:
       operationId: updateUser
       tags: [Managed users]
       summary: Update a user's role
-      description: The role applies to all projects.
+      description: A user has one role in all their projects. If they have several, a role with further permissions returns `not_supported`.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -13274,6 +13274,7 @@ components:
         email: {type: string}
         name: {type: string}
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
+        projects: {type: array, items: {type: string}, description: 'The IDs of the only projects that the user can open. Absent means all.'}
         state: {type: string, enum: [invited, active, disabled]}
         second_factor: {type: boolean, description: 'Whether two-factor authentication is enabled.'}
         language: {type: string, description: 'The user''s most recent console language, also used for their emails.'}
@@ -13298,6 +13299,7 @@ components:
         email: {type: string}
         name: {type: string}
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
+        projects: {type: array, items: {type: string}, description: 'Limits the user to these projects, by ID or name. Absent means all. Not for owners.'}
     StaffMemberUpdate:
       description: 'Request body of `PUT /staff/v1/members/{staffId}`.'
       type: object
@@ -13305,6 +13307,7 @@ components:
         name: {type: string}
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
         disabled: {type: boolean}
+        projects: {type: [array, 'null'], items: {type: string}, description: 'Limits the user to these projects, by ID or name. `null` gives access to all.'}
     PortalLinkCreate:
       description: 'Request body of `POST /v1/customers/{customerId}/portal-link`. *Scrip extension.*'
       type: object

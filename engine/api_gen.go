@@ -256,7 +256,8 @@ func (e *Engine) EndStaffSession(ctx context.Context, c Call, id string) error {
 	return e.core.EndRequest(ctx, &c, failure)
 }
 
-// EnterPortal exchanges a link or emailed code for a portal session and its token.
+// EnterPortal exchanges a link or emailed code for a portal session and its token. A browser that
+// is signed in as the link's customer keeps its session, even if the link was used or has expired.
 func (e *Engine) EnterPortal(ctx context.Context, c Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -328,7 +329,7 @@ func (e *Engine) IntrospectToken(ctx context.Context, c Call, token string) (*wi
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// InviteManagedUser invites a team member, with one role across all projects.
+// InviteManagedUser invites a team member to the listed projects only, with one role in all of them.
 func (e *Engine) InviteManagedUser(ctx context.Context, c Call, req *wire.ManagedUserInvite) error {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -419,7 +420,7 @@ func (e *Engine) ManagedStacking(ctx context.Context, c Call) (*wire.ManagedStac
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// ManagedUser reads a member by id or e-mail address.
+// ManagedUser reads a member of the caller's project by id or e-mail address.
 func (e *Engine) ManagedUser(ctx context.Context, c Call, ref string) (*wire.ManagedUser, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -429,7 +430,7 @@ func (e *Engine) ManagedUser(ctx context.Context, c Call, ref string) (*wire.Man
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// ManagedUsers lists the team.
+// ManagedUsers lists the members who can open the caller's project.
 func (e *Engine) ManagedUsers(ctx context.Context, c Call) (*wire.List[wire.ManagedUser], error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -825,7 +826,7 @@ func (e *Engine) StaffLink(ctx context.Context, email string, create bool) (*wir
 	return r0, e.core.EndRequest(ctx, new(Call), failure)
 }
 
-// StaffMembers lists the team.
+// StaffMembers lists the team. A member who is limited to some projects sees those who share one.
 func (e *Engine) StaffMembers(ctx context.Context, c Call) (*wire.List[wire.StaffMember], error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -865,7 +866,8 @@ func (e *Engine) UpdateManagedStacking(ctx context.Context, c Call, req *wire.St
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// UpdateManagedUser gives a member another role.
+// UpdateManagedUser gives a member another role. The request names one project but a member has one
+// role, so it must not add permissions in their other projects.
 func (e *Engine) UpdateManagedUser(ctx context.Context, c Call, ref string, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -885,7 +887,8 @@ func (e *Engine) UpdateProject(ctx context.Context, c Call, req *wire.ProjectUpd
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// UpdateStaff updates a team member. Changing their role or disabling them revokes their sessions.
+// UpdateStaff updates a team member. Changing their role or projects, or disabling them, revokes
+// their sessions.
 func (e *Engine) UpdateStaff(ctx context.Context, c Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
@@ -4051,9 +4054,9 @@ func (e *Engine) MayDeny() error {
 	return e.access.MayDeny()
 }
 
-// OAuthToken exchanges an app id and token for a bearer token.
-func (e *Engine) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
-	return e.access.OAuthToken(appID, token)
+// OAuthToken exchanges an app id and token for a bearer token. scope is a space-separated list.
+func (e *Engine) OAuthToken(appID, token []byte, scope string) (wire.OAuthToken, error) {
+	return e.access.OAuthToken(appID, token, scope)
 }
 
 // OpensFrom reports whether a Bound caller's IP allowlist includes addr.

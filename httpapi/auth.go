@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"net/url"
+	"strings"
 
 	"github.com/valyala/fasthttp"
 
@@ -82,6 +83,11 @@ func (x *exchange) authenticate() error {
 		return reject(wire.KeyForbidden, "The key's role "+caller.Role+" does not allow this")
 	}
 	x.call.Caller = caller
+	if caller.Scopes != 0 {
+		if err := x.authorizeScopedToken(); err != nil {
+			return err
+		}
+	}
 	if caller.Limits != 0 || caller.Bound {
 		if err := x.authorizeScopedKey(); err != nil {
 			return err
@@ -174,7 +180,7 @@ func oauthToken(x *exchange) error {
 	if !plausible(appID) || !plausible(token) {
 		return x.server.unauthorizedError(appID)
 	}
-	granted, err := x.server.engine.OAuthToken(appID, token)
+	granted, err := x.server.engine.OAuthToken(appID, token, strings.Join(form["scope"], " "))
 	if err != nil {
 		if e, _ := toWireError(err); e.Key == wire.KeyUnauthorized {
 			return x.server.unauthorizedError(appID)
@@ -249,6 +255,8 @@ func oauthError(e *wire.Error) ([]byte, error) {
 		reason = "invalid_client"
 	case e.Field == "grant_type":
 		reason = "unsupported_grant_type"
+	case e.Field == "scope":
+		reason = "invalid_scope"
 	case e.Code >= 500:
 		reason = "temporarily_unavailable"
 	}

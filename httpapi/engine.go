@@ -54,7 +54,7 @@ type authenticator interface {
 	MayDeny() error
 	// OpensFrom reports whether a Bound caller may connect from addr.
 	OpensFrom(c engine.Caller, addr netip.Addr) bool
-	OAuthToken(appID, token []byte) (wire.OAuthToken, error)
+	OAuthToken(appID, token []byte, scope string) (wire.OAuthToken, error)
 	RevokeToken(ctx context.Context, c engine.Call, token string) error
 	IntrospectToken(ctx context.Context, c engine.Call, token string) (*wire.OAuthTokenState, error)
 	// Denied records an authentication failure (appID) or authorization failure (caller).

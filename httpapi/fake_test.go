@@ -115,7 +115,7 @@ func (f *fake) AuthenticateBearer(token []byte) (engine.Caller, bool) {
 	return engine.Caller{Project: 1, Key: 8, Role: engine.RoleUser}, string(token) == "bearer-of-the-test"
 }
 
-func (f *fake) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
+func (f *fake) OAuthToken(appID, token []byte, _ string) (wire.OAuthToken, error) {
 	if _, ok := f.Authenticate(appID, token); !ok {
 		return wire.OAuthToken{}, reject(wire.KeyUnauthorized, "")
 	}

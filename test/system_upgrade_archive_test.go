@@ -66,7 +66,7 @@ func TestSystemUpgradeOfTheArchive(t *testing.T) {
 
 	t.Log("a restored server reads it from the backup")
 
-	if restored := u.run("scrip restore --from backup --data n5 --on-demand"); !strings.Contains(restored, "stay in the backup") {
+	if restored := u.run("scrip restore --from backup --data n5 --on-demand --erasures n2"); !strings.Contains(restored, "stay in the backup") {
 		t.Errorf("the restore left nothing in the backup:\n%s", restored)
 	}
 

@@ -162,7 +162,7 @@ func TestRevokedKeys(t *testing.T) {
 		if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
 			t.Fatalf("verdict %d, %v", v, err)
 		}
-		token, err := w.access.OAuthToken([]byte(k.AppID), []byte(k.Secret))
+		token, err := w.access.OAuthToken([]byte(k.AppID), []byte(k.Secret), "")
 		w.ok(err)
 
 		w.ok(w.access.RevokeKey(ctx, w.c, k.ID))

@@ -142,7 +142,7 @@ func TestLaggingNodeRejectsARevokedBearerToken(t *testing.T) {
 	key, err := leader.CreateKey(c.ctx, leader.c, &wire.APIKeyCreate{Name: "shop"})
 	leader.ok(err)
 
-	token, err := leader.OAuthToken([]byte(key.AppID), []byte(key.Secret))
+	token, err := leader.OAuthToken([]byte(key.AppID), []byte(key.Secret), "")
 	leader.ok(err)
 	follower.ok(follower.core.Barrier(c.ctx, &follower.c))
 

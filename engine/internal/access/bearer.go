@@ -10,6 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,39 +19,47 @@ import (
 // verify them. The signature also covers the SHA-256 of the issuing secret, which is not sent, so a
 // token is revoked with that secret but not with the key's other one.
 //
-//	key ordinal u32 | expiry i64 | HMAC-SHA-256 32 bytes
-//
-// v1.0.0 tokens were signed with the cluster secret and invalidated by any change to their key.
-// They are accepted for one token lifetime after the first start of a newer version:
-//
-//	key ordinal u32 | key version u64 | expiry i64 | HMAC-SHA-256 32 bytes
+//	key ordinal u32 | scopes u64, only if restricted | expiry i64 | HMAC-SHA-256 32 bytes
 
 const (
 	bearerPrefix = "sat_"
 
-	bearerPayloadBytes   = 4 + 8
-	bearerBytes          = bearerPayloadBytes + sha256.Size
-	bearerV1PayloadBytes = 4 + 8 + 8
-	bearerV1Bytes        = bearerV1PayloadBytes + sha256.Size
+	bearerBytes       = 4 + 8 + sha256.Size
+	scopedBearerBytes = bearerBytes + 8
 )
 
-// OAuthToken exchanges an app id and token for a bearer token.
-func (p *Service) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
+// OAuthToken exchanges an app id and token for a bearer token. scope is a space-separated list.
+func (p *Service) OAuthToken(appID, token []byte, scope string) (wire.OAuthToken, error) {
 	caller, ok := p.Authenticate(appID, token)
+	c := &core.Call{Caller: caller}
 	if !ok {
-		return wire.OAuthToken{}, core.Fail((&core.Call{}), wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
+		return wire.OAuthToken{}, core.Fail(c, wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
 	}
-	if err := p.core.Allow(&core.Call{Caller: caller}, core.RoleViewer); err != nil {
+	if err := p.core.Allow(c, core.RoleViewer); err != nil {
 		return wire.OAuthToken{}, err
 	}
-	b := binary.LittleEndian.AppendUint32(nil, caller.Key)
+
+	scopes, err := staff.ParseTokenScopes(scope)
+	if err != nil {
+		return wire.OAuthToken{}, core.Field(c, wire.KeyInvalidPayload, "scope", err.Error())
+	}
+	if !p.core.Features().Has(feature.ScopedTokens) { // older nodes would reject the token
+		scopes = 0
+	}
+
 	until := p.core.Clock.UnixMilli() + core.BearerSeconds*1000
+	b := binary.LittleEndian.AppendUint32(nil, caller.Key)
+	if scopes != 0 {
+		b = binary.LittleEndian.AppendUint64(b, uint64(scopes))
+	}
 	b = binary.LittleEndian.AppendUint64(b, uint64(until))
+
 	secret := sha256.Sum256(token)
 	b = append(b, computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/2/bearer", b, secret[:])...)
+
 	return wire.OAuthToken{
 		AccessToken: bearerPrefix + base64.RawURLEncoding.EncodeToString(b),
-		TokenType:   "Bearer", ExpiresIn: core.BearerSeconds, ExpiresAt: until / 1000, ClientID: string(appID), Scope: "api",
+		TokenType:   "Bearer", ExpiresIn: core.BearerSeconds, ExpiresAt: until / 1000, ClientID: string(appID), Scope: scopes.String(),
 	}, nil
 }
 
@@ -78,19 +88,13 @@ func decodeBearer(token string) []byte {
 }
 
 func (p *Service) bearerCaller(v catalog.View, b []byte) (core.Caller, bool) {
-	var k *catalog.Key
-	var secret *catalog.Digest256
-	switch len(b) {
-	case bearerBytes:
-		k, secret = p.verifyBearer(v, b)
-	case bearerV1Bytes:
-		k, secret = p.verifyBearerV1(v, b)
-	}
+	k, secret := p.verifyBearer(v, b)
 	if k == nil || p.isRevoked(v, k.Project, b) {
 		return core.Caller{}, false
 	}
 
 	caller, ok := p.caller(v, k, secret, catalog.ServerKey)
+	caller.Scopes = bearerScopes(b)
 	if ok && !p.core.IsStandalone() {
 		core.CallerState(&caller).Bearer = &acceptedBearer{access: p, token: b, project: k.Project, catalogIndex: v.Index()}
 	}
@@ -114,9 +118,13 @@ func (b *acceptedBearer) IsRevoked(v catalog.View) bool {
 
 // verifyBearer returns a valid token's key and issuing secret, or nil.
 func (p *Service) verifyBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
-	payload, sum := b[:bearerPayloadBytes], b[bearerPayloadBytes:]
+	if len(b) != bearerBytes && len(b) != scopedBearerBytes {
+		return nil, nil
+	}
+
+	payload, sum := b[:len(b)-sha256.Size], b[len(b)-sha256.Size:]
 	k := v.Key(binary.LittleEndian.Uint32(payload))
-	if k == nil || p.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(payload[4:])) {
+	if k == nil || p.core.Clock.UnixMilli() >= bearerExpiry(b) {
 		return nil, nil
 	}
 	for _, secret := range []*catalog.Digest256{&k.Token, &k.Previous} {
@@ -128,21 +136,15 @@ func (p *Service) verifyBearer(v catalog.View, b []byte) (*catalog.Key, *catalog
 	return nil, nil
 }
 
-// verifyBearerV1 is verifyBearer for v1.0.0 tokens.
-func (p *Service) verifyBearerV1(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
-	payload, sum := b[:bearerV1PayloadBytes], b[bearerV1PayloadBytes:]
-	if p.core.ExpiryTime(v) >= v.Cluster().SecretSignsUntil || !hmac.Equal(sum, computeMAC(&v.Cluster().Secret, "scrip/1/bearer", payload)) {
-		return nil, nil
+func bearerScopes(b []byte) staff.TokenScopes {
+	if len(b) != scopedBearerBytes {
+		return 0
 	}
-	k := v.Key(binary.LittleEndian.Uint32(payload))
-	if k == nil || !k.Open(p.core.ExpiryTime(v)) || k.Version != binary.LittleEndian.Uint64(payload[4:]) ||
-		p.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(payload[12:])) {
-		return nil, nil
-	}
-	return k, &k.Token
+
+	return staff.TokenScopes(binary.LittleEndian.Uint64(b[4:]))
 }
 
-// computeMAC returns the MAC of parts, which must have fixed lengths.
+// computeMAC returns the MAC of parts, of which only one may vary in length.
 func computeMAC(key *catalog.Secret, use string, parts ...[]byte) []byte {
 	m := hmac.New(sha256.New, key[:])
 	m.Write([]byte(use))
@@ -159,7 +161,7 @@ func (p *Service) ChangeSigningKey(ctx context.Context) error {
 	if err := p.core.CheckWritable(&c); err != nil {
 		return err
 	}
-	if err := p.core.RotateSigningKey(ctx, 0); err != nil {
+	if err := p.core.RotateSigningKey(ctx); err != nil {
 		return core.CatalogError(&c, err)
 	}
 	p.core.Log.Info("bearer token signing key rotated; earlier tokens are revoked")

@@ -24,7 +24,7 @@ func (p *Service) IntrospectToken(ctx context.Context, c core.Call, token string
 	}
 	until := bearerExpiry(b)
 	return &wire.OAuthTokenState{Active: true, AccessToken: token, TokenType: "Bearer", ExpiresAt: until / 1000, ExpiresIn: (until - p.core.Clock.UnixMilli()) / 1000,
-		ClientID: p.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: "api"}, nil
+		ClientID: p.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: bearerScopes(b).String()}, nil
 }
 
 // RevokeToken revokes a bearer token of the caller's key. An invalid token is not an error.
@@ -74,7 +74,7 @@ func bearerFingerprint(b []byte) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// bearerExpiry reads the expiry, which precedes the signature in both formats.
+// bearerExpiry reads the expiry, which precedes the signature.
 func bearerExpiry(b []byte) int64 {
 	return int64(binary.LittleEndian.Uint64(b[len(b)-sha256.Size-8:]))
 }

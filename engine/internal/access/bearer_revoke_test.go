@@ -17,7 +17,7 @@ func TestKeyRevokesItsOwnTokens(t *testing.T) {
 		caller, _ := w.access.Authenticate([]byte(k.AppID), []byte(k.Secret))
 		return core.Call{Caller: caller}, func() string {
 			w.Advance(time.Millisecond)
-			token, err := w.access.OAuthToken([]byte(k.AppID), []byte(k.Secret))
+			token, err := w.access.OAuthToken([]byte(k.AppID), []byte(k.Secret), "")
 			w.OK(err)
 			return token.AccessToken
 		}

@@ -32,7 +32,7 @@ func (w *world) opens(k *wire.APIKey, secret string) bool {
 
 func (w *world) bearer(k *wire.APIKey, secret string) []byte {
 	w.Helper()
-	token, err := w.access.OAuthToken([]byte(k.AppID), []byte(secret))
+	token, err := w.access.OAuthToken([]byte(k.AppID), []byte(secret), "")
 	w.OK(err)
 	return []byte(token.AccessToken)
 }
@@ -166,8 +166,7 @@ func TestBearerTokensExpireWithSecret(t *testing.T) {
 }
 
 // Whoever has read cluster.secret could make a token of any key for ever. What signs is
-// a key of its own, can be changed, and does not come back from a backup; the tokens
-// that an older version gave out go on for as long as one lasts.
+// a key of its own, can be changed, and does not come back from a backup.
 func TestSigningKeyRotation(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
@@ -185,16 +184,8 @@ func TestSigningKeyRotation(t *testing.T) {
 	if w.passes(token) || !w.passes(w.bearer(k, k.Secret)) {
 		t.Error("the key that signs was not changed")
 	}
-	// A directory of v1.0.0 has no key for it.
 	cluster := *w.Core.Catalog.View().Cluster()
-	w.OK(w.Core.RotateSigningKey(ctx, w.Clock.UnixMilli()+core.BearerSeconds*1000))
-	if !w.passes(forged) {
-		t.Error("a token from before the upgrade ended with it")
-	}
-	w.Clock.Set(time.UnixMilli(w.Clock.UnixMilli() + core.BearerSeconds*1000))
-	if w.passes(forged) {
-		t.Error("the cluster's secret signs for longer than a token lasts")
-	}
+	w.OK(w.access.ChangeSigningKey(ctx))
 	w.reopen()
 	if now := w.Core.Catalog.View().Cluster(); now.SigningKey == cluster.SigningKey || now.SigningKey == (catalog.Secret{}) {
 		t.Error("the signing key is not kept")

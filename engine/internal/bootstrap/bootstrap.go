@@ -84,8 +84,7 @@ func (b *Base) bootstrapCluster(ctx context.Context) error {
 		return err
 	}
 	cluster := b.Core.Catalog.View().Cluster()
-	created := cluster == nil
-	if created {
+	if cluster == nil {
 		_, err := b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, &catalog.Init{
 			ID: b.Core.Host.ClusterID(), Secret: secret, Slots: coupon.Slots, Shards: uint32(max(b.cfg.Logs, 1)), Currency: b.cfg.Currency})
 		if err != nil {
@@ -100,7 +99,7 @@ func (b *Base) bootstrapCluster(ctx context.Context) error {
 		return fmt.Errorf("the data directory was created with %d shards, not %d; the number cannot be changed", cluster.Shards, b.cfg.Shards)
 	}
 	b.Core.Secret = cluster.Derived()
-	return b.bootstrapSigning(ctx, created)
+	return b.bootstrapSigning(ctx)
 }
 
 func (b *Base) bootstrapProject(ctx context.Context, name string) error {
@@ -177,19 +176,14 @@ func (b *Base) loadSecret() (catalog.Secret, error) {
 	return s, durable.WritePrivateFile(b.Core.FS, b.Core.FS.PathJoin(b.cfg.Dir, node.SecretFile), hex.AppendEncode(nil, s[:]))
 }
 
-// bootstrapSigning ensures a bearer token signing key. An upgraded directory keeps accepting its
-// outstanding tokens. A restored one gets a new key, since the old one was in a backup and may have
-// been rotated.
-func (b *Base) bootstrapSigning(ctx context.Context, created bool) error {
+// bootstrapSigning ensures a bearer token signing key. A restored directory gets a new one, since
+// the old one was in a backup and may have been rotated.
+func (b *Base) bootstrapSigning(ctx context.Context) error {
 	known := b.Core.Catalog.View().Cluster().SigningKey != catalog.Secret{}
 	if known && b.Node.Recovery == nil {
 		return nil
 	}
-	until := int64(0)
-	if !created && b.Node.Recovery == nil {
-		until = b.Core.NotAfter() + core.BearerSeconds*1000
-	}
-	if err := b.Core.RotateSigningKey(ctx, until); err != nil {
+	if err := b.Core.RotateSigningKey(ctx); err != nil {
 		return fmt.Errorf("create the bearer token signing key: %w", err)
 	}
 	return nil

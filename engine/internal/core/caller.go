@@ -2,6 +2,7 @@ package core
 
 import (
 	"net/netip"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -17,6 +18,8 @@ type Caller struct {
 	Staff staff.Role
 	// Limits are the API key's restrictions, or 0 for none.
 	Limits staff.Limits
+	// Scopes are the bearer token's restrictions, or 0 for none. The HTTP layer enforces them.
+	Scopes staff.TokenScopes
 	// Bound reports whether the key has a network allowlist; see Engine.OpensFrom.
 	Bound bool
 	// LegacyRights marks a key that keeps the wider rights its scopes had in v1.1.0.
@@ -186,6 +189,8 @@ type CheckedShopper struct {
 	Network       netip.Prefix
 	BruteForceKey BruteForceKey
 	InPortal      bool // in the customer portal rather than using a public key
+
+	Delay *time.Duration // see Shopper.Delay
 }
 
 // BruteForceKey is the subject of brute-force protection: an authenticated customer, or else a

@@ -23,8 +23,8 @@ func RandomText(n int) string {
 const BearerSeconds = 900
 
 // RotateSigningKey installs a new signing key for bearer tokens.
-func (co *Core) RotateSigningKey(ctx context.Context, secretUntil int64) error {
-	body := &catalog.SetSigningKey{SecretUntil: secretUntil}
+func (co *Core) RotateSigningKey(ctx context.Context) error {
+	body := new(catalog.SetSigningKey)
 	rand.Read(body.Key[:]) // never fails
 	_, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, body)
 	return err

@@ -158,6 +158,8 @@ const (
 	StoredCoverage
 
 	KeptCardExpiry
+	ScopedTokens
+	ProjectMembers
 
 	count
 )
