@@ -54,13 +54,13 @@ const (
 	networkBitsIPv6 = 56
 )
 
-// network returns the client's network, or the zero value if unknown. Without trusted proxies it is
-// always unknown, since any peer could be a proxy.
+// network returns the client's network, or the zero value if unknown. It is never that of a proxy,
+// whose limits would apply to everyone behind it.
 func (x *exchange) network() netip.Prefix {
-	if len(*x.server.proxies.Load()) == 0 {
+	addr := x.client()
+	if len(*x.server.proxies.Load()) == 0 && mayBeProxy(addr, &x.http.Request.Header) {
 		return netip.Prefix{}
 	}
-	addr := x.client()
 	bits := networkBitsIPv6
 	if addr.Is4() {
 		bits = networkBitsIPv4

@@ -38,17 +38,23 @@ func (x *exchange) authenticatePublic() error {
 		return rejectField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
 	}
 	x.call.Caller = caller
-	x.shopper = engine.Shopper{Token: string(h.Peek(headerCustomerToken)), Network: x.network()}
+	x.shopper = engine.Shopper{Token: string(h.Peek(headerCustomerToken)), Network: x.network(), Delay: new(time.Duration)}
 	return nil
 }
 
-// padLatency delays a declined public request to a multiple of declineLatencyStep.
+// padLatency delays a declined public request to a multiple of declineLatencyStep, plus the delay
+// that the engine imposes on guessing.
 func (x *exchange) padLatency() {
-	if !x.declined && (x.route.access != accessClient || x.http.Response.StatusCode() < 400) {
+	var penalty time.Duration
+	if x.shopper.Delay != nil {
+		penalty = *x.shopper.Delay
+	}
+
+	if penalty == 0 && !x.declined && (x.route.access != accessClient || x.http.Response.StatusCode() < 400) {
 		return
 	}
 	x.releaseSlot() // hold no slot while sleeping
-	next := time.NewTimer(declineLatencyStep - time.Since(x.started)%declineLatencyStep)
+	next := time.NewTimer(penalty + declineLatencyStep - time.Since(x.started)%declineLatencyStep)
 	defer next.Stop()
 	select {
 	case <-next.C:

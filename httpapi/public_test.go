@@ -29,13 +29,13 @@ func TestPublicKeys(t *testing.T) {
 		}
 	}
 	f("GET", "/client/v1/promotions/validation?amount=1000&code=undefined", "", `PublicValidatePromotions {"order":{"amount":1000}}`)
-	f("POST", "/client/v1/validations", redeemBody, "PublicValidate SPRING t invalid Prefix")
+	f("POST", "/client/v1/validations", redeemBody, "PublicValidate SPRING t 127.0.0.1/32")
 	f("POST", "/client/v1/redemptions", redeemBody, "PublicRedeem SPRING t")
 	f("POST", "/client/v1/redeem?code=SPRING", `{"customer":{"source_id":"ann"}}`, "PublicRedeem SPRING t")
-	f("GET", "/client/v1/validate?code=SPRING", "", `PublicValidateVoucher SPRING invalid Prefix {"redeemables":[{"object":"voucher","id":"SPRING"}]}`)
+	f("GET", "/client/v1/validate?code=SPRING", "", `PublicValidateVoucher SPRING 127.0.0.1/32 {"redeemables":[{"object":"voucher","id":"SPRING"}]}`)
 	f("GET", "/client/v1/validate?code=SPRING&amount=1999&item[0][product_id]=mug&item[0][quantity]=2&item[1][sku_id]=s"+
 		"&customer[source_id]=ann&customer[email]=undefined&metadata[size]=7&tracking_id=null", "",
-		`PublicValidateVoucher SPRING invalid Prefix {"redeemables":[{"object":"voucher","id":"SPRING"}],`+
+		`PublicValidateVoucher SPRING 127.0.0.1/32 {"redeemables":[{"object":"voucher","id":"SPRING"}],`+
 			`"order":{"amount":1999,"items":[{"product_id":"mug","quantity":2},{"sku_id":"s"}]},"customer":{"source_id":"ann"},"metadata":{"size":"7"}}`)
 	f("POST", "/client/v1/publish?campaign=Welcome", `{"channel":"page","customer":{"source_id":"ann"}}`, "PublicPublish Welcome t page")
 	f("POST", "/client/v1/publish", `{"campaign":"Welcome"}`, "PublicPublish Welcome t")

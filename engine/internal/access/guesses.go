@@ -18,7 +18,8 @@ import (
 )
 
 // A client that tries many codes through public keys is blocked temporarily. A public key is
-// shared, so its total only raises an alarm. API keys are not counted.
+// shared, so its total only raises an alarm. Clients that cannot be told apart are slowed down
+// together; see guesses_slowdown.go. API keys are not counted.
 //
 // Every code declined without a reason counts, whether or not it exists; otherwise the time of
 // blocking would reveal which codes exist. Repeats count once, since pages resend a code on every
@@ -48,6 +49,8 @@ type guesser struct {
 type keyGuesses struct {
 	count uint64
 	since int64
+
+	unidentified slowdown
 }
 
 // guesses tracks local and gossiped wrong guesses.
@@ -98,13 +101,12 @@ func (g *guesses) blockedCount() float64 {
 // admit rejects a blocked client before any code lookup.
 func (g *guesses) admit(c *core.Call) error {
 	key := core.AsShopper(c).BruteForceKey
-	if !key.Known() {
-		return nil
-	}
 	left := int64(0)
 	g.mu.Lock()
 	if client := g.guessers[key]; client != nil {
 		left = client.blockedUntil - g.now()
+	} else if shared := g.keys[c.Caller.Key]; shared != nil && !key.Known() {
+		left = shared.unidentified.fullFor(g.now())
 	}
 	g.mu.Unlock()
 	if left <= 0 {
@@ -133,6 +135,9 @@ func (g *guesses) record(c *core.Call, keyID string, code uint64) {
 	alarm := g.recordKey(c.Caller.Key, now)
 	client := core.AsShopper(c).BruteForceKey
 	stops := client.Known() && g.recordGuesser(client, code, now)
+	if delay := core.AsShopper(c).Delay; delay != nil && !client.Known() {
+		*delay = max(*delay, g.keys[c.Caller.Key].unidentified.record(code, now))
+	}
 	g.mu.Unlock()
 	if client.Known() {
 		g.gossip.add(gossipEvent{Project: client.Project, Customer: client.Customer, Network: client.Network, Guess: code})

@@ -9,6 +9,7 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -28,12 +29,15 @@ import (
 
 // Shopper holds the client details of a public key request.
 type Shopper struct {
-	// Token comes from CustomerToken and authenticates the customer. It may be empty.
+	// Token comes from CustomerToken and authenticates the customer, or is the portal session that
+	// the browser already has. It may be empty.
 	Token string
 	// Network is the client's network, or zero if unknown.
 	Network netip.Prefix
 	// Device is the token from CustomerDevice, if any.
 	Device string
+	// Delay, if not nil, receives how long the response must be held back to slow down guessing.
+	Delay *time.Duration
 }
 
 // AuthenticatePublic returns the caller for a public key.
@@ -88,7 +92,7 @@ func (p *Service) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, e
 		return nil, err
 	}
 	own := *c
-	core.CallerState(&own.Caller).Shopper = &core.CheckedShopper{Customer: proven, Network: s.Network, BruteForceKey: core.BruteForceKeyOf(c.Caller.Project, s.Network, proven)}
+	core.CallerState(&own.Caller).Shopper = &core.CheckedShopper{Customer: proven, Network: s.Network, BruteForceKey: core.BruteForceKeyOf(c.Caller.Project, s.Network, proven), Delay: s.Delay}
 	if proven != (coupon.ID{}) {
 		core.AsShopper(&own).ID = p.domain.CustomerID(proven)
 	}
