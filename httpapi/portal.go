@@ -107,16 +107,33 @@ func createPortalLink(x *exchange) error {
 	})
 }
 
-// portalSignIn handles POST /portal/v1/session.
+// portalSignIn handles POST /portal/v1/session. A rejected attempt signs the browser out, because its
+// session may be that of the previous user of a shared phone.
 func portalSignIn(x *exchange) error {
 	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
+
+	err := enterPortal(x)
+	if err == nil {
+		return nil
+	}
+
+	if failure, _ := toWireError(err); failure.Code < fasthttp.StatusInternalServerError {
+		x.setCookie(cookiePortal, "", 0)
+	}
+
+	return err
+}
+
+func enterPortal(x *exchange) error {
 	req, err := decode[wire.PortalEnter, noResponse](x)
 	if err != nil {
 		return err
 	}
-	token, session, err := x.server.engine.EnterPortal(x.ctx, x.call, x.anonymousShopper(), req)
+	shopper := x.anonymousShopper()
+	shopper.Token = string(x.http.Request.Header.Cookie(cookiePortal))
+	token, session, err := x.server.engine.EnterPortal(x.ctx, x.call, shopper, req)
 	if err != nil {
 		return err
 	}

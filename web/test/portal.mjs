@@ -242,6 +242,32 @@ await test(async () => {
   await cleo.getByText('Spring for everybody').first().waitFor()
   await cleo.getByText(/69\.14/).first().waitFor()
 
+  // On a shared phone, a failed link never shows the previous customer. Their own used link still works.
+  const annsBalance = cleo.getByText(/69\.14/).first()
+  await cleo.goto(address + way)
+  await cleo.waitForURL(`${address}/my/`)
+  await annsBalance.waitFor()
+
+  const usedByBob = await link('bob')
+  const bobsPhone = await person(phone)
+  await bobsPhone.goto(address + usedByBob)
+  await bobsPhone.getByRole('heading', { name: 'Your vouchers' }).waitFor()
+  for (const failed of [usedByBob, '/my/#undefined']) {
+    await cleo.goto(address + failed)
+    await cleo.getByRole('heading', { name: 'This link is no longer valid' }).waitFor()
+    await cleo.reload()
+    await cleo.getByRole('heading', { name: 'Sign in through the store' }).waitFor()
+    await cleo.goto(address + await link('ann'))
+    await annsBalance.waitFor()
+  }
+
+  await cleo.route('**/portal/v1/session', (route) => (route.request().method() === 'POST' ? route.abort() : route.continue()))
+  await cleo.goto(address + await link('bob'))
+  await cleo.getByRole('button', { name: 'Try again' }).waitFor()
+  expect("an unanswered link shows the previous customer's wallet", (await annsBalance.count()) === 0)
+  await cleo.unroute('**/portal/v1/session')
+  await cleo.getByText(/70\.00/).first().waitFor()
+
   // Deleting an account requires confirming that its balances are forfeited.
   await later.getByRole('button', { name: 'Delete my data' }).click()
   expect('a card can be forfeited without confirmation', await later.getByRole('button', { name: 'Delete permanently' }).isDisabled())

@@ -59,6 +59,16 @@ func (p *Service) portalToken(kind uint8, project uint32, customer string, ttl t
 
 // verifyPortalToken returns nil for an invalid or expired token.
 func (p *Service) verifyPortalToken(token string) *core.PortalClaims {
+	in := p.readPortalToken(token)
+	if in == nil || p.core.Clock.UnixMilli() >= in.ExpiresAt {
+		return nil
+	}
+
+	return in
+}
+
+// readPortalToken returns the claims of a correctly signed token, which may have expired, or nil.
+func (p *Service) readPortalToken(token string) *core.PortalClaims {
 	text, ours := strings.CutPrefix(token, portalTokenPrefix)
 	b, err := base64.RawURLEncoding.DecodeString(text)
 	if !ours || err != nil || len(b) <= portalPayloadBytes {
@@ -71,7 +81,7 @@ func (p *Service) verifyPortalToken(token string) *core.PortalClaims {
 	in := &core.PortalClaims{Kind: payload[0], Project: binary.LittleEndian.Uint32(payload[1:]), Began: int64(binary.LittleEndian.Uint64(payload[5:])),
 		ExpiresAt: int64(binary.LittleEndian.Uint64(payload[13:])), Mark: core.PortalTokenID(payload[21:29]), ID: string(payload[29:])}
 	var ok bool
-	if in.Customer, ok = p.core.Secret.ParseID(coupon.PrefixCustomer, in.ID); !ok || p.core.Clock.UnixMilli() >= in.ExpiresAt {
+	if in.Customer, ok = p.core.Secret.ParseID(coupon.PrefixCustomer, in.ID); !ok {
 		return nil
 	}
 	return in
@@ -139,8 +149,28 @@ func (p *Service) admitPortal(ctx context.Context, c *core.Call, s *Shopper) (*c
 	return p.portalCall(c, s)
 }
 
-// EnterPortal exchanges a link or emailed code for a portal session and its token.
+// EnterPortal exchanges a link or emailed code for a portal session and its token. A browser that
+// is signed in as the link's customer keeps its session, even if the link was used or has expired.
 func (p *Service) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
+	token, session, err = p.startPortalSession(ctx, c, s, req)
+	if !core.IsKey(err, wire.KeyUnauthorized) {
+		return token, session, err
+	}
+
+	link, current := p.readPortalToken(req.Token), p.verifyPortalToken(s.Token)
+	if link == nil || current == nil || current.Kind != portalIsSession || link.Customer != current.Customer {
+		return "", nil, err
+	}
+
+	c.Caller = customerCaller(current)
+	if session, err = p.PortalSession(ctx, c, s); err != nil {
+		return "", nil, err
+	}
+
+	return s.Token, session, nil
+}
+
+func (p *Service) startPortalSession(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	link := req.Token
 	if req.Ticket != "" {
 		if link, err = p.signInByCode(ctx, c, s, req.Ticket, req.Code); err != nil {

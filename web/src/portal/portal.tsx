@@ -21,19 +21,21 @@ export function Portal() {
   const now = useNow(loaded)
   const known = loaded && { ...loaded, wallet: aged(loaded.wallet, now) }
   const [auth, setAuth] = useState<AuthState>('opening')
-  const refresh = useCallback(async (fallback: AuthState = 'signed out') => {
+  const refresh = useCallback(async () => {
     try {
+      // Until a link is accepted, the cookie may be that of the previous customer.
+      if (await signIn()) return setAuth('link gone')
       setKnown(await load())
       setAuth('in')
     } catch (e) {
       if (!(e instanceof RequestError) || e.status !== 401) return setAuth('offline')
       remember(undefined)
       setKnown(undefined)
-      setAuth(fallback)
+      setAuth('signed out')
     }
   }, [])
   useEffect(() => {
-    void signIn().then((gone) => refresh(gone ? 'link gone' : 'signed out'), () => setAuth('offline'))
+    void refresh()
     const again = () => void refresh()
     addEventListener('online', again)
     return () => removeEventListener('online', again)

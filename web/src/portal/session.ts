@@ -33,7 +33,7 @@ export const project = () => new URLSearchParams(location.search).get('project')
 
 /** Returns the stored snapshot, for offline use. */
 export function remembered(): Snapshot | undefined {
-  if (inFrame) return undefined
+  if (inFrame || hasToken()) return undefined // a link may be for another customer
   return JSON.parse(localStorage.getItem(stored) ?? 'null') ?? undefined
 }
 
@@ -43,23 +43,37 @@ export function remember(known: Snapshot | undefined) {
   else localStorage.removeItem(stored)
 }
 
-export const hasToken = () => location.hash.startsWith('#sce_')
+/** Any fragment counts, so that a damaged link fails instead of showing the previous customer. */
+export const hasToken = () => location.hash.length > 1
 
-/** Signs in with the token in the URL fragment, and removes it from the URL. */
+/** The pending attempt. A concurrent one would find the link used. */
+let exchanging: Promise<'link used' | undefined> | undefined
+
+/**
+ * Signs in with the token in the URL fragment. If the server rejects it, it also ends another customer's session. Without
+ * such a verdict this throws, and the token stays in the URL for the next attempt.
+ */
 export async function signIn(): Promise<'link used' | undefined> {
   if (!hasToken()) return undefined
+
   const token = location.hash.slice(1)
+  remember(undefined) // it may belong to another customer
+
+  let outcome: 'link used' | undefined
+  if (inFrame) frameToken = token
+  else outcome = await (exchanging ??= exchange(token).finally(() => { exchanging = undefined }))
+
   history.replaceState(null, '', location.pathname)
-  if (inFrame) {
-    frameToken = token
-    return undefined
-  }
+
+  return outcome
+}
+
+async function exchange(token: string): Promise<'link used' | undefined> {
   try {
     await unwrap(api.POST('/portal/v1/session', { body: { token } }))
-    remember(undefined) // it may belong to another customer
     return undefined
   } catch (e) {
-    if (e instanceof RequestError && e.status === 401) return 'link used' // a session may already exist
+    if (e instanceof RequestError && (e.status === 400 || e.status === 401)) return 'link used'
     throw e
   }
 }
