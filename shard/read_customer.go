@@ -157,6 +157,14 @@ func (c *userCount) scan(place CodePlace, limit int) {
 	}
 }
 
+// ForgottenProject returns the project of an erased customer, or 0 if id is unknown.
+func (s *Shard) ForgottenProject(id coupon.ID) uint32 {
+	_, view := s.tables.ViewCustomer(id)
+	defer view.Close()
+
+	return s.tables.Customers.TombstoneProject(id)
+}
+
 // ForgottenCount returns the number of erasures.
 func (s *Shard) ForgottenCount() uint32 {
 	defer s.tables.ViewShared().Close()

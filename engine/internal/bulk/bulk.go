@@ -48,6 +48,7 @@ type Bulk struct {
 	makingRoom sync.RWMutex  // held while a job has its deleted codes retired
 
 	reconciled reconciledRows
+	erasures   erasureTally
 }
 
 // earningRules is the part of the loyalty service that imports need.

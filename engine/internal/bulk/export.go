@@ -24,7 +24,7 @@ var exportKind = core.DocumentKind{Kind: catalog.DocumentExport, Name: "export",
 const (
 	// exportLinkTTL is how long result.url works without an API key.
 	exportLinkTTL = time.Hour
-	// exportTTL is short because files contain customer data that may be erased later.
+	// exportTTL is short because files contain codes and customer data.
 	exportTTL = 24 * time.Hour
 	// exportsMax limits stored exports per project.
 	exportsMax = 100
@@ -42,6 +42,8 @@ type exportContent struct {
 	Bytes  int64  `json:"bytes,omitempty"`
 	Reason string `json:"reason,omitempty"`
 	AppID  string `json:"app_id,omitempty"` // the requester
+	// Erasures is the number of the project's erasures that the finished file reflects.
+	Erasures *int64 `json:"erasures,omitempty"`
 	// FreeOf restricts the file to this campaign's unassigned codes within Issued. Kept is the
 	// reservation ID.
 	FreeOf uint32      `json:"free_of,omitempty"`
@@ -178,7 +180,7 @@ func (b *Bulk) DeleteExport(ctx context.Context, c core.Call, id string) error {
 
 // renderExport returns a relative URL; the HTTP layer adds the host.
 func (b *Bulk) renderExport(d *catalog.Document) *wire.Export {
-	x := readExport(d)
+	x := b.currentExport(d)
 	out := &wire.Export{ID: d.ID, Object: "export", CreatedAt: wire.Time(d.Created), Status: x.Status, Channel: "API",
 		ExportedObject: x.Request.ExportedObject, Parameters: x.Request.Parameters, Format: x.Request.Format, Rows: x.Rows, Reason: x.Reason, KeptID: x.Kept}
 	b.describeExport(out, d.Project, &x)

@@ -28,6 +28,9 @@ type exportState struct {
 	Next   string  `json:"next,omitempty"` // cursor
 	Done   bool    `json:"done,omitempty"`
 	PINs   bool    `json:"pins,omitempty"` // pinColumn was added
+
+	// Erasures is the number of the project's erasures when the first chunk began.
+	Erasures int64 `json:"erasures,omitempty"`
 }
 
 func (s *exportState) bytes() (n int64) {
@@ -92,7 +95,10 @@ func (b *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportF
 	if err != nil {
 		return nil, err
 	}
-	x := readExport(d)
+	x := b.currentExport(d)
+	if x.Reason == erasedExportReason {
+		return nil, core.Fail(&c, wire.KeyNotFound, erasedExportReason)
+	}
 	if x.Status != wire.ExportDone {
 		return nil, core.Fail(&c, wire.KeyNotFound, "The export is not ready: its status is "+x.Status)
 	}
@@ -157,6 +163,10 @@ func (b *Bulk) copyChunk(w io.Writer, id string, chunk int, first, n int64) erro
 }
 
 func (b *Bulk) removeExportFiles(live map[string]bool) error {
+	return b.removeExportFilesIf(func(id string) bool { return !live[id] })
+}
+
+func (b *Bulk) removeExportFilesIf(isObsolete func(id string) bool) error {
 	dir := b.core.FS.PathJoin(b.node.Settings.Dir, exportsDir)
 	names, err := b.core.FS.List(dir)
 	if err != nil {
@@ -164,7 +174,7 @@ func (b *Bulk) removeExportFiles(live map[string]bool) error {
 	}
 	var errs []error
 	for _, name := range names {
-		if id, _, _ := strings.Cut(name, "."); !live[id] {
+		if id, _, _ := strings.Cut(name, "."); isObsolete(id) {
 			if err := b.core.FS.Remove(b.core.FS.PathJoin(dir, name)); !errors.Is(err, os.ErrNotExist) {
 				errs = append(errs, err)
 			}
@@ -174,15 +184,5 @@ func (b *Bulk) removeExportFiles(live map[string]bool) error {
 }
 
 func (b *Bulk) removeExportFile(id string) error {
-	names, err := b.core.FS.List(b.core.FS.PathJoin(b.node.Settings.Dir, exportsDir))
-	if err != nil {
-		return err
-	}
-	others := map[string]bool{}
-	for _, name := range names {
-		if other, _, _ := strings.Cut(name, "."); other != id {
-			others[other] = true
-		}
-	}
-	return b.removeExportFiles(others)
+	return b.removeExportFilesIf(func(other string) bool { return other == id })
 }

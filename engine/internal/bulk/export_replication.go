@@ -28,8 +28,10 @@ const (
 	exportRPCTimeout   = 5 * time.Second
 )
 
-// ShareExports registers the export RPC handlers and starts replicating export files.
+// ShareExports starts the upkeep of this node's export files and, in a cluster, their replication.
 func (b *Bulk) ShareExports() {
+	b.core.GoWork(b.sweepErasures)
+
 	if b.core.IsStandalone() {
 		return
 	}
@@ -140,6 +142,9 @@ func (b *Bulk) copyExports(ctx context.Context) error {
 	for _, id := range missing {
 		err = errors.Join(err, b.copyExport(ctx, id))
 	}
+	if len(missing) > 0 { // one may have been withdrawn meanwhile
+		err = errors.Join(err, b.removeWithdrawnExports())
+	}
 	return err
 }
 
@@ -150,7 +155,7 @@ func (b *Bulk) eachExport(visit func(*catalog.Document, *exportContent) error) e
 		for page := v.ListDocuments(catalog.DocumentExport, q); len(page.Items) > 0; page = v.ListDocuments(catalog.DocumentExport, q) {
 			for _, d := range page.Items {
 				q.After = d.Ordinal
-				x := readExport(d)
+				x := b.currentExport(d)
 				if err := visit(d, &x); err != nil {
 					return err
 				}

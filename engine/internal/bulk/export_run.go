@@ -95,7 +95,8 @@ func (b *Bulk) pruneExports(ctx context.Context) (next *catalog.Document, err er
 	return next, b.removeExportFiles(live)
 }
 
-// writeExport returns nil once the export has finished, failed permanently or been deleted.
+// writeExport returns nil once the export has finished, failed permanently, been deleted, or must
+// start over after an erasure.
 func (b *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 	b.exporting.Lock()
 	defer b.exporting.Unlock()
@@ -107,22 +108,19 @@ func (b *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 			return err
 		}
 	}
-	if err := b.customers.AwaitViews(ctx); err != nil {
-		return err
-	}
-	state, err := b.readExportState(d.ID)
+	state, err := b.resumeExport(ctx, d, &x)
 	if err != nil {
 		return err
 	}
 	err = b.writeChunks(ctx, c, d, &x, &state)
 	if errors.Is(err, errHasPIN) { // reset the checkpoint before overwriting chunks
-		state = exportState{PINs: true}
+		state = exportState{PINs: true, Erasures: state.Erasures}
 		if err = b.appendChunk(d.ID, &state, nil); err == nil {
 			err = b.writeChunks(ctx, c, d, &x, &state)
 		}
 	}
-	x.Rows, x.Bytes, x.Status = state.Rows, state.bytes(), wire.ExportDone
-	if errors.Is(err, errExportGone) {
+	x.Rows, x.Bytes, x.Status, x.Erasures = state.Rows, state.bytes(), wire.ExportDone, &state.Erasures
+	if errors.Is(err, errExportGone) || b.isWithdrawn(d, &x) { // which is still pending, and starts over
 		return nil
 	}
 	if err != nil {
@@ -131,9 +129,28 @@ func (b *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 			return err
 		}
 		x.Status, x.Reason = wire.ExportError, final.Error()
+		if err := b.removeExportFile(d.ID); err != nil { // no erasure would reach the partial file
+			return err
+		}
 	}
 	_, err = b.saveExport(ctx, &c, d, &x)
 	return err
+}
+
+// resumeExport returns an export's checkpoint. It discards the file if a customer was erased since it
+// began.
+func (b *Bulk) resumeExport(ctx context.Context, d *catalog.Document, x *exportContent) (exportState, error) {
+	erasures := b.erasuresFor(d, x) // before the views catch up with them
+	if err := b.customers.AwaitViews(ctx); err != nil {
+		return exportState{}, err
+	}
+
+	state, err := b.readExportState(d.ID)
+	if err != nil || state.Erasures == erasures {
+		return state, err
+	}
+
+	return exportState{Erasures: erasures}, b.removeExportFile(d.ID)
 }
 
 // permanentError returns err if it is not retryable, and nil otherwise.

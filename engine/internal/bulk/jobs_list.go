@@ -115,7 +115,11 @@ func (b *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	out.Progress, out.ProcessingTime = 100, j.FinishedAt-j.EnqueuedAt
 	out.Result = &wire.AsyncResult{Message: j.Error, DoneCount: created, FailedCount: failed,
 		Requested: wire.Some(j.Total), Failed: []wire.AsyncFailure{}, FailedTruncated: failed > int64(len(j.Failures))}
+	hidden := b.hidesFailedRows(j)
 	for _, f := range j.Failures {
+		if hidden {
+			f.Code = ""
+		}
 		out.Result.Failed = append(out.Result.Failed, wire.AsyncFailure{Code: f.Code, Row: f.Row, Reason: f.Reason})
 	}
 	return out

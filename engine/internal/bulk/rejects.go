@@ -43,9 +43,13 @@ func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 		reason, details, _ := strings.Cut(job.Error, ": ")
 		_ = out.Write([]string{"0", "", reason, details}) // checked after Flush
 	}
+	hidden := b.hidesFailedRows(job)
 	err := b.Jobs.Runner.Rejects(job.Ordinal, func(r jobs.Reject) bool {
 		if ctx.Err() != nil {
 			return false
+		}
+		if hidden {
+			r.Code, r.Details = "", ""
 		}
 		// csvout.Writer keeps the first error; Flush below reports it.
 		_ = out.Write([]string{strconv.FormatInt(r.Row, 10), r.Code, r.Reason, r.Details})

@@ -104,7 +104,7 @@ func HasStrings(metadata wire.Raw) bool {
 // mayHaveStrings is HasStrings for a record field. It keeps the common case cheap.
 func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
 	switch tag {
-	case shard.TagTexts:
+	case shard.TagTexts, shard.TagTracking:
 		return true
 	case shard.TagMetadata, shard.TagOrderMetadata:
 		return isPacked || HasStrings(v)
@@ -254,6 +254,19 @@ func (svc *Service) decryptOrRedact(rec *shard.Record) {
 	}
 }
 
+// withoutPersonalData returns the details of an erased customer's record. Shops commonly send an email
+// address as the tracking ID. A publication has its own source ID in that field.
+func (svc *Service) withoutPersonalData(rec *shard.Record) []byte {
+	details := shard.ChangeDetails(rec.Details, isMetadataOrLines, svc.Cipher(rec.Kind, rec.Project).redact)
+	if rec.Kind == shard.KindPublish {
+		return details
+	}
+
+	isTracking := func(tag shard.Tag) bool { return tag == shard.TagTracking }
+
+	return shard.ChangeDetails(details, isTracking, func(shard.Tag, []byte) []byte { return nil })
+}
+
 // decryptOwn is decryptOrRedact for the key of the record's own customer.
 func (svc *Service) decryptOwn(rec *shard.Record) {
 	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveStrings) {
@@ -267,7 +280,7 @@ func (svc *Service) decryptOwn(rec *shard.Record) {
 	}
 	owner, exists := svc.ownerOf(rec.Project, rec.Customer)
 	if !exists {
-		rec.Details, rec.Decrypted = shard.ChangeDetails(rec.Details, isMetadataOrLines, svc.Cipher(rec.Kind, rec.Project).redact), nil
+		rec.Details, rec.Decrypted = svc.withoutPersonalData(rec), nil
 		return
 	}
 	decrypted, err := decryptFor(&owner, encrypted)

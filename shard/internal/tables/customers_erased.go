@@ -2,6 +2,7 @@ package tables
 
 import (
 	"encoding/binary"
+	"sort"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
@@ -29,6 +30,18 @@ func (t *Customers) Erase(customer coupon.ID) {
 	for _, id := range ids {
 		t.addErasure(Forgotten{ID: id, Stamp: now})
 	}
+}
+
+// TombstoneProject returns the project of an erased customer, or 0 if id has no row.
+func (t *Customers) TombstoneProject(id coupon.ID) uint32 {
+	s := &t.slots[id.Slot]
+
+	ordinal := uint32(sort.Search(int(s.rows.n), func(i int) bool { return uint32(s.row(uint32(i)).seq()) >= eventNumber(id) }))
+	if ordinal == s.rows.n || s.row(ordinal).seq() != id.Seq {
+		return 0
+	}
+
+	return s.row(ordinal).project()
 }
 
 // erasureRowBytes holds an ID and a time. The table lets readers list erasures without scanning
