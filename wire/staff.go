@@ -6,6 +6,8 @@ type StaffMember struct {
 	Email string `json:"email"`
 	Name  string `json:"name"`
 	Role  string `json:"role"`
+	// Projects lists the IDs of the only projects that the member can open. Absent means all.
+	Projects *[]string `json:"projects,omitempty"`
 	// State is invited, active or disabled.
 	State        string `json:"state"`
 	SecondFactor bool   `json:"second_factor"` // an authenticator app
@@ -28,6 +30,8 @@ type StaffMemberCreate struct {
 	Email string `json:"email"`
 	Name  string `json:"name"`
 	Role  string `json:"role"`
+	// Projects limits the member to these projects, by ID or name. Absent means all.
+	Projects *[]string `json:"projects,omitempty"`
 }
 
 // StaffMemberUpdate is the body of PUT /staff/v1/members/{staffId}.
@@ -35,6 +39,8 @@ type StaffMemberUpdate struct {
 	Name     Opt[string] `json:"name,omitzero" null:"keep"`
 	Role     Opt[string] `json:"role,omitzero" null:"keep"`
 	Disabled Opt[bool]   `json:"disabled,omitzero" null:"keep"`
+	// Projects limits the member to these projects, by ID or name. Null lifts the limit.
+	Projects Opt[[]string] `json:"projects,omitzero" null:"keep"`
 }
 
 // StaffLink is a single-use token for the URL of the set-password page.

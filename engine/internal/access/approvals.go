@@ -158,7 +158,7 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 		return nil, err
 	}
 	out := p.renderRequest(c, d)
-	for _, member := range p.approvers(body.Person) {
+	for _, member := range p.approvers(c.Caller.Project, body.Person) {
 		p.sendApprovalMail(ctx, c, member, mails.RequestWaits, out.AskedBy.Name, out)
 	}
 	return out, nil
@@ -184,7 +184,7 @@ func (p *Service) checkRequestCapacity(c *core.Call, body *approvalRequest) erro
 		}
 	})
 	switch {
-	case len(p.approvers(body.Person)) == 0:
+	case len(p.approvers(c.Caller.Project, body.Person)) == 0:
 		return core.Fail(c, wire.KeyForbidden, "No approver is available: add another owner or admin")
 	case owned >= requestsWaitingMax || all >= requestsMax:
 		return core.Fail(c, wire.KeyForbidden, "Too many approval requests are pending: resolve or withdraw some")
@@ -236,18 +236,18 @@ func (p *Service) eachRequest(project uint32, visit func(*catalog.Document, *app
 	}
 }
 
-// approvers returns the active owners and admins, excluding one member.
-func (p *Service) approvers(except uint32) (all []*catalog.Document) {
+// approvers returns a project's active owners and admins, excluding one member.
+func (p *Service) approvers(project, except uint32) (all []*catalog.Document) {
 	p.core.Catalog.View().EachDocument(p.campaigns.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		if role := p.roleOf(d); d.Ordinal != except && (role == staff.Owner || role == staff.Admin) {
+		if role := p.roleIn(project, d); d.Ordinal != except && (role == staff.Owner || role == staff.Admin) {
 			all = append(all, d)
 		}
 	})
 	return all
 }
 
-// Deciders returns the number of approvers.
-func (p *Service) Deciders() int { return len(p.approvers(0)) }
+// Deciders returns the number of a project's approvers.
+func (p *Service) Deciders(project uint32) int { return len(p.approvers(project, 0)) }
 
 // roleOf returns 0 for a member who cannot sign in.
 func (p *Service) roleOf(member *catalog.Document) staff.Role {
@@ -264,7 +264,7 @@ func (p *Service) roleOf(member *catalog.Document) staff.Role {
 
 // sendApprovalMail notifies a member of a request, if email is available.
 func (p *Service) sendApprovalMail(ctx context.Context, c *core.Call, to *catalog.Document, template, actorName string, r *wire.Request) {
-	if !p.SendsMail() || p.roleOf(to) == 0 {
+	if !p.SendsMail() || p.roleIn(c.Caller.Project, to) == 0 {
 		return
 	}
 	own, page := p.campaigns.Default(), "/console/requests"
@@ -290,7 +290,7 @@ func (p *Service) Requests(ctx context.Context, c core.Call) (*wire.Requests, er
 		}
 	})
 	slices.Reverse(out.Data)
-	for _, member := range p.approvers(personOf(p.core.Catalog.View(), p.core.Actor(&c))) {
+	for _, member := range p.approvers(c.Caller.Project, personOf(p.core.Catalog.View(), p.core.Actor(&c))) {
 		out.Deciders = append(out.Deciders, p.renderActor(&c, member.Ordinal|catalog.ActorStaff))
 	}
 	return out, nil
@@ -382,7 +382,7 @@ func (p *Service) statusOf(d *catalog.Document, body *approvalRequest) string {
 		return wire.RequestExpired
 	case body.Status == wire.RequestWaiting && p.campaigns.IsStale(v, body.asWaiting(d)):
 		return wire.RequestStale
-	case body.Status == wire.RequestWaiting && body.Requester&catalog.ActorStaff != 0 && p.roleOf(v.Document(body.Person)) == 0:
+	case body.Status == wire.RequestWaiting && body.Requester&catalog.ActorStaff != 0 && p.roleIn(d.Project, v.Document(body.Person)) == 0:
 		return wire.RequestFailed
 	}
 	return body.Status

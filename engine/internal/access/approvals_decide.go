@@ -34,7 +34,7 @@ const approvalPollInterval = 5 * time.Second
 func (p *Service) authorizeDecision(c *core.Call, body *approvalRequest) error {
 	v := p.core.Catalog.View()
 	person := personOf(v, p.core.Actor(c))
-	switch role := p.roleOf(v.Document(person)); {
+	switch role := p.roleIn(c.Caller.Project, v.Document(person)); {
 	case c.Caller.Role != core.RoleAdmin || !c.Caller.May(staff.Project, staff.Change):
 		return core.Fail(c, wire.KeyForbidden, "Only owners and admins can approve or reject requests")
 	case person == 0:
@@ -214,7 +214,7 @@ func (p *Service) replayAsRequester(ctx context.Context, c *core.Call, body *app
 	if v := p.core.Catalog.View(); body.Requester&catalog.ActorStaff == 0 {
 		c.Caller, there = p.ActsAs(c.Caller.Project, v.Key(body.Requester).ID)
 	} else {
-		c.Caller.Staff, core.CallerState(&c.Caller).Actor = p.roleOf(v.Document(body.Person)), body.Requester
+		c.Caller.Staff, core.CallerState(&c.Caller).Actor = p.roleIn(c.Caller.Project, v.Document(body.Person)), body.Requester
 		there = c.Caller.Staff != 0
 	}
 	if !there {
@@ -325,7 +325,7 @@ func (p *Service) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdat
 			*b.from = 0
 		}
 	}
-	if slices.Contains(stricter, true) && p.Deciders() < 2 {
+	if slices.Contains(stricter, true) && p.Deciders(c.Caller.Project) < 2 {
 		return core.Field(c, wire.KeyInvalidPayload, "releases", "needs two owners or admins who can sign in")
 	}
 	if now != previous { // clients echo the setting, and older nodes cannot decode it

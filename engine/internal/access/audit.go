@@ -46,7 +46,11 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 	v, releasers := p.core.Catalog.View(), p.listAppliedApprovals(&c)
 	isBy := p.actorFilter(v, q.By)
 	legacy := !q.Readable && p.core.IsLegacy(domain.ProjectOf(&c, v))
+	hidesTeam := p.isLimitedMember(v, &c.Caller) // the first project's log has the team of all projects
 	v.AuditBefore(before, func(r *catalog.Record) bool {
+		if hidesTeam && strings.HasPrefix(r.Kind, "staff_member.") {
+			return true
+		}
 		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || q.Readable && isBookkeeping(r) {
 			return true
 		}

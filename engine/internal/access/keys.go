@@ -56,6 +56,9 @@ func (p *Service) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCr
 		Scopes: wire.Elements(req.Scopes), Networks: networks, Token: sha256.Sum256([]byte(token)), Expires: int64(req.ExpiresAt)}
 	var reply catalog.Reply
 	if err == nil {
+		err = p.authorizeKeyChange(&c, &catalog.Key{Project: body.Project, Class: class, Role: role, Scopes: body.Scopes})
+	}
+	if err == nil {
 		err = p.validateNewKey(&c, req)
 	}
 	if err == nil {
@@ -209,6 +212,7 @@ func (p *Service) RevokeKey(ctx context.Context, c core.Call, id string) error {
 	return p.core.RaiseFence(ctx, &c, reply.Fence)
 }
 
+// findKey finds a key that the caller may change.
 func (p *Service) findKey(ctx context.Context, c *core.Call, id string) (*catalog.Key, error) {
 	if err := p.campaigns.RequireAdmin(ctx, c); err != nil {
 		return nil, err
@@ -221,7 +225,7 @@ func (p *Service) findKey(ctx context.Context, c *core.Call, id string) (*catalo
 	if !ok || k.Project != c.Caller.Project {
 		return nil, core.Missing(c, "key", id)
 	}
-	return k, nil
+	return k, p.authorizeKeyChange(c, k)
 }
 
 func renderKey(k *catalog.Key) *wire.APIKey {

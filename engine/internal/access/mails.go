@@ -203,7 +203,7 @@ func (p *Service) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail]
 		return nil, err
 	}
 	v, out := p.core.Catalog.View(), lists.EmptyList[wire.Mail](wire.ListData)
-	showFull := p.mailQueue.shown && c.Caller.May(staff.Access, staff.Change)
+	showFull := p.mailQueue.shown && c.Caller.May(staff.Access, staff.Change) && !p.isLimitedMember(v, &c.Caller)
 	all := v.ListDocuments(catalog.DocumentMail, catalog.Query[catalog.Document]{Project: c.Caller.Project, Limit: mailListLimit, Descending: true})
 	for _, d := range all.Items {
 		out.Data = append(out.Data, p.renderMail(v, d, showFull))

@@ -16,13 +16,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Projects share only the cluster and the team. Signed-in members, management keys and ADMIN keys
-// of the first project have cross-project access.
+// Projects share only the cluster and the team. Management keys, ADMIN keys of the first project
+// and members who are not limited to some projects have cross-project access.
 
 // hasGlobalAccess reports whether a caller has cross-project access.
 func (p *Service) hasGlobalAccess(v catalog.View, c *core.Caller) bool {
 	if c.Staff != 0 || c.Key == 0 {
-		return true
+		return !p.isLimitedMember(v, c)
 	}
 	k := v.Key(c.Key)
 	first, ok := v.ProjectByRef(domain.DefaultProject)
@@ -36,6 +36,9 @@ func (p *Service) requireGlobalAccess(ctx context.Context, c *core.Call) error {
 		return err
 	}
 	v := p.core.Catalog.View()
+	if p.isLimitedMember(v, &c.Caller) {
+		return core.Fail(c, wire.KeyForbidden, limitedMemberMessage)
+	}
 	if !p.hasGlobalAccess(v, &c.Caller) {
 		return core.Fail(c, wire.KeyForbidden, "This affects all projects: use a key of the project "+domain.DefaultProject)
 	}
@@ -52,7 +55,7 @@ func (e *Service) InProject(c core.Caller, ref string) (core.Caller, bool) {
 		v = e.core.Catalog.View()
 		p, ok = v.ProjectByRef(ref)
 	}
-	if !ok || !p.Active || p.Ordinal != c.Project && !e.hasGlobalAccess(v, &c) {
+	if !ok || !e.opensProject(v, &c, p) {
 		return core.Caller{}, false
 	}
 	c.Project = p.Ordinal
@@ -69,7 +72,7 @@ func (e *Service) Projects(ctx context.Context, c core.Call) (*wire.List[wire.Ma
 		return nil, err
 	}
 	for _, p := range v.Projects() {
-		if p.Active && (p.Ordinal == c.Caller.Project || e.hasGlobalAccess(v, &c.Caller)) {
+		if e.opensProject(v, &c.Caller, p) {
 			out.Data = append(out.Data, *renderManagedProject(p))
 		}
 	}

@@ -68,7 +68,7 @@ func (e *Service) projectOfFilter(c *core.Call, id string) (*catalog.Project, er
 		return domain.ProjectOf(c, v), nil
 	}
 	p, ok := v.ProjectByRef(id)
-	if !ok {
+	if !ok || !e.opensProject(v, &c.Caller, p) {
 		return nil, core.MissingRef(c, "project", id, "project")
 	}
 	return p, nil
@@ -109,6 +109,7 @@ func (e *Service) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Sav
 	if count >= savedFiltersMax {
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d saved filters; delete some", count))
 	}
+	c.Caller.Project = member.Project // which stores the filters of all projects
 	d, err := e.domain.UpsertDocument(ctx, &c, savedFilterKind, domain.Upsert{Key: key, Request: req, Edit: func(old []byte) ([]byte, error) {
 		var previous savedFilter
 		if len(old) > 0 && domain.ReadContent(old, &previous) == nil && previous.Member != f.Member {
@@ -128,14 +129,16 @@ func (p *Service) DeleteSavedFilter(ctx context.Context, c core.Call, id string)
 	if err != nil {
 		return err
 	}
-	d, ok := p.core.Catalog.View().DocumentByRef(member.Project, savedFilterKind.Kind, id)
+	v := p.core.Catalog.View()
+	d, ok := v.DocumentByRef(member.Project, savedFilterKind.Kind, id)
 	var f savedFilter
-	if !ok || domain.ReadContent(d.Body, &f) != nil || !f.visibleTo(member) {
+	if !ok || domain.ReadContent(d.Body, &f) != nil || !f.visibleTo(member) || !p.opensProject(v, &c.Caller, v.Project(f.Project)) {
 		return core.Missing(&c, savedFilterKind.Name, id)
 	}
 	if f.Member != member.Ordinal && !c.Caller.May(staff.Access, staff.Change) {
 		return core.Fail(&c, wire.KeyForbidden, "The filter is shared by another user")
 	}
+	c.Caller.Project = member.Project
 	return p.core.DeleteDocument(ctx, &c, savedFilterKind, d.ID)
 }
 

@@ -29,6 +29,9 @@ type staffBody struct {
 	Provided bool        `json:"provided,omitempty"` // has used single sign-on
 	Link     staffSecret `json:"link,omitzero"`
 
+	// Projects has the IDs of the only projects that the member can open. Empty means all.
+	Projects []string `json:"projects,omitempty"`
+
 	// Language is the console language.
 	Language string `json:"language,omitempty"`
 
@@ -95,8 +98,12 @@ func (e *Service) sessionCaller(v catalog.View, token []byte) (core.Caller, bool
 	if !ok || member.Disabled {
 		return core.Caller{}, false
 	}
+	home := homeProject(v, member)
+	if home == nil {
+		return core.Caller{}, false
+	}
 	role, err := staff.ParseRole(member.Role)
-	caller := core.Caller{Project: p.Ordinal, Role: core.RoleAdmin, Staff: role}
+	caller := core.Caller{Project: home.Ordinal, Role: core.RoleAdmin, Staff: role}
 	core.CallerState(&caller).Session = d.Ordinal
 	return caller, err == nil
 }
@@ -121,11 +128,14 @@ func (p *Service) withDefaultCaller(c core.Call) core.Call {
 
 // putMember stores a member. On conflict the error satisfies IsReevaluate.
 func (p *Service) putMember(ctx context.Context, c *core.Call, d *catalog.Document, key string, body *staffBody) (*catalog.Document, error) {
+	if body.Role == staff.Owner.String() { // an owner is never limited, also after a promotion
+		body.Projects = nil
+	}
 	text, err := json.Marshal(body)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	put := &catalog.PutDocument{Project: c.Caller.Project, Kind: catalog.DocumentStaff, Key: key, Body: text}
+	put := &catalog.PutDocument{Project: p.teamProject(), Kind: catalog.DocumentStaff, Key: key, Body: text}
 	if d != nil {
 		put.Document, put.Basis = d.Ordinal, d.Version
 	}
@@ -193,6 +203,7 @@ func (p *Service) renderMember(d *catalog.Document) wire.StaffMember {
 		return out
 	}
 	out.Name, out.Role, out.SecondFactor, out.Language = body.Name, body.Role, body.Factor != "", body.Language
+	out.Projects = wire.ListOrNil(body.Projects)
 	switch {
 	case body.Disabled:
 		out.State = wire.StaffDisabled

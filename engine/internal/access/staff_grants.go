@@ -57,7 +57,7 @@ func (p *Service) reportGrant(ctx context.Context, c *core.Call, member wire.Sta
 }
 
 func (p *Service) mailOwners(ctx context.Context, mail Mail) error {
-	owners := slices.DeleteFunc(p.Admins(), func(m wire.StaffMember) bool { return m.Role != staff.Owner.String() })
+	owners := slices.DeleteFunc(p.Admins(p.teamProject()), func(m wire.StaffMember) bool { return m.Role != staff.Owner.String() })
 	if len(owners) == 0 || !p.SendsMail() {
 		return nil
 	}

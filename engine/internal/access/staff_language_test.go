@@ -41,7 +41,7 @@ func TestMailsToTheTeamAreInTheLanguageOfTheReader(t *testing.T) {
 
 	asked, err := w.access.AskForFile(w.ctx, ravi, w.withFreeCode())
 	f(err, "olga@de")
-	w.access.NotifyAdmins(w.ctx, mails.WebhookRefused, "/console/webhooks", map[string]string{})
+	w.access.NotifyAdmins(w.ctx, w.access.teamProject(), mails.WebhookRefused, "/console/webhooks", map[string]string{})
 	f(nil, "olga@de ravi@en")
 	_, err = w.access.InviteStaff(w.ctx, olga, &wire.StaffMemberCreate{Email: "mia@shop.example", Role: "marketer"})
 	f(err, "mia@de")

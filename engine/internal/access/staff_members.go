@@ -2,6 +2,7 @@ package access
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -56,16 +57,25 @@ func (p *Service) EndStaffSession(ctx context.Context, c core.Call, id string) e
 	return p.revokeSession(ctx, &c, d)
 }
 
-// StaffMembers lists the team.
+// StaffMembers lists the team. A member who is limited to some projects sees those who share one.
 func (p *Service) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wire.StaffMember], error) {
-	if err := p.requireGlobalAccess(ctx, &c); err != nil {
+	viewer, isSignedIn := p.signedInMember(p.core.Catalog.View(), &c.Caller)
+	authorize := p.campaigns.RequireAdmin
+	if !isSignedIn {
+		viewer, authorize = new(staffBody), p.requireGlobalAccess
+	}
+	if err := authorize(ctx, &c); err != nil {
 		return nil, err
 	}
+
 	out := lists.EmptyList[wire.StaffMember](wire.ListData)
-	p.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		out.Data = append(out.Data, p.renderMember(d))
+	p.core.Catalog.View().EachDocument(p.teamProject(), catalog.DocumentStaff, func(d *catalog.Document) {
+		if member, ok := p.staffMembers.Of(d); !ok || member.sharesProjectWith(viewer) {
+			out.Data = append(out.Data, p.renderMember(d))
+		}
 	})
 	out.Total = int64(len(out.Data))
+
 	return out, nil
 }
 
@@ -82,7 +92,13 @@ func (p *Service) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffM
 	if err != nil {
 		return nil, err
 	}
-	d, err := p.putMember(ctx, &c, nil, email, &staffBody{Name: name, Role: role.String()})
+	member := &staffBody{Name: name, Role: role.String()}
+	if req.Projects != nil {
+		if member.Projects, err = p.memberProjects(ctx, &c, member.Role, *req.Projects); err != nil {
+			return nil, err
+		}
+	}
+	d, err := p.putMember(ctx, &c, nil, email, member)
 	if err != nil {
 		return nil, err
 	}
@@ -173,7 +189,8 @@ func (p *Service) staffMember(ctx context.Context, c *core.Call, id string) (*ca
 	return d, nil
 }
 
-// UpdateStaff updates a team member. Changing their role or disabling them revokes their sessions.
+// UpdateStaff updates a team member. Changing their role or projects, or disabling them, revokes
+// their sessions.
 func (p *Service) UpdateStaff(ctx context.Context, c core.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
 	d, err := p.staffMember(ctx, &c, id)
 	if err != nil {
@@ -189,18 +206,14 @@ func (p *Service) UpdateStaff(ctx context.Context, c core.Call, id string, req *
 	}
 	before := p.renderMember(d)
 	d, err = p.editMember(ctx, &c, d.Ordinal, func(d *catalog.Document, body *staffBody) error {
-		previous := *body
-		body.Name, body.Role, body.Disabled = req.Name.Or(body.Name), req.Role.Or(body.Role), req.Disabled.Or(body.Disabled)
-		if previous.Role == staff.Owner.String() && (body.Role != previous.Role || body.Disabled) {
-			return p.requireOtherOwner(&c, d)
-		}
-		return nil
+		return p.patchMember(ctx, &c, d, body, req)
 	})
 	if err != nil {
 		return nil, err
 	}
 	out := p.renderMember(d)
-	if out.Role != before.Role || out.State != before.State {
+	sameProjects := slices.Equal(wire.Elements(out.Projects), wire.Elements(before.Projects))
+	if out.Role != before.Role || out.State != before.State || !sameProjects {
 		if out.State != wire.StaffDisabled {
 			p.reportGrant(ctx, &c, out)
 		}
@@ -211,6 +224,26 @@ func (p *Service) UpdateStaff(ctx context.Context, c core.Call, id string, req *
 		}
 	}
 	return &out, nil
+}
+
+// patchMember applies req to the body of the member d.
+func (p *Service) patchMember(ctx context.Context, c *core.Call, d *catalog.Document, body *staffBody, req *wire.StaffMemberUpdate) (err error) {
+	previous := *body
+	body.Name, body.Role, body.Disabled = req.Name.Or(body.Name), req.Role.Or(body.Role), req.Disabled.Or(body.Disabled)
+
+	if refs, ok := req.Projects.Get(); ok {
+		if body.Projects, err = p.memberProjects(ctx, c, body.Role, refs); err != nil {
+			return err
+		}
+	} else if req.Projects.Null {
+		body.Projects = nil
+	}
+
+	if previous.Role == staff.Owner.String() && (body.Role != previous.Role || body.Disabled) {
+		return p.requireOtherOwner(c, d)
+	}
+
+	return nil
 }
 
 // requireOtherOwner returns an error unless another active owner exists.

@@ -91,7 +91,7 @@ func (p *project) budgetMails(d *recordedAction) (letters []*core.Email, err err
 		}
 		return p.core.Languages.Forms(language).Money(in, n)
 	}
-	m, admins := p.core.Catalog.View().Campaign(d.Campaign), p.mail.Admins()
+	m, admins := p.core.Catalog.View().Campaign(d.Campaign), p.mail.Admins(p.ordinal)
 	for _, admin := range admins[:min(len(admins), adminsMax)] {
 		_, language, _, err := p.mail.LocalizedTemplate(p.ordinal, wire.AutomationBudget, admin.Language+","+p.loadAutomations(p.ordinal).Language)
 		if err != nil {

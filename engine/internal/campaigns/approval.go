@@ -59,7 +59,7 @@ func (svc *Service) pendingSettingsChange(p *catalog.Project, b *catalog.UpdateP
 	n.Changes = append(fieldChanges(approvalFields(previous), approvalFields(current)), fieldChanges(before, requested)...)
 	looser := func(previous, current int64) bool { return previous != 0 && (current == 0 || current > previous) }
 	if (previous.Campaigns && !current.Campaigns || looser(previous.BudgetFrom, current.BudgetFrom) || looser(previous.CardFrom, current.CardFrom) || looser(previous.CodesFrom, current.CodesFrom)) &&
-		svc.domain.Hooks.Team.Deciders() > 1 {
+		svc.domain.Hooks.Team.Deciders(p.Ordinal) > 1 {
 		n.Kind = wire.RequestSetting
 	}
 	return n

@@ -34,8 +34,8 @@ type teamControls interface {
 	// GiveGoodwill charges amount to a team member's daily goodwill allowance. The returned function
 	// refunds it.
 	GiveGoodwill(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, reason string, id core.Identity) (back func(), err error)
-	// Deciders counts the team members with the right to approve.
-	Deciders() int
+	// Deciders counts the team members with the right to approve in a project.
+	Deciders(project uint32) int
 	// MatchApprovedUpload reports whether a call resubmits an approved file.
 	MatchApprovedUpload(c *core.Call, n *core.PendingChange) bool
 	// JobBegun is called for every job that a caller starts.
@@ -75,7 +75,7 @@ type noFeatures struct{}
 
 func (noFeatures) UnknownCode(*core.Call)                                   {}
 func (noFeatures) WrongGuess(*core.Call, uint64)                            {}
-func (noFeatures) Deciders() int                                            { return 0 }
+func (noFeatures) Deciders(uint32) int                                      { return 0 }
 func (noFeatures) MatchApprovedUpload(*core.Call, *core.PendingChange) bool { return false }
 func (noFeatures) JobBegun(context.Context, *core.Call, string)             {}
 func (noFeatures) DropMailsTo(uint32, coupon.ID)                            {}

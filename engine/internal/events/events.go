@@ -49,8 +49,8 @@ type Events struct {
 
 // accessService resolves API keys and notifies administrators.
 type accessService interface {
-	// NotifyAdmins emails the admins a link to a console page.
-	NotifyAdmins(ctx context.Context, template, page string, values map[string]string)
+	// NotifyAdmins emails a project's admins a link to a console page.
+	NotifyAdmins(ctx context.Context, project uint32, template, page string, values map[string]string)
 	// ActsAs returns a caller with the permissions of an active API key.
 	ActsAs(project uint32, key string) (core.Caller, bool)
 }

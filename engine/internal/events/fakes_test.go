@@ -15,7 +15,7 @@ type fakeAccess struct {
 	actsAs func(project uint32, key string) (core.Caller, bool)
 }
 
-func (f *fakeAccess) NotifyAdmins(ctx context.Context, template, page string, values map[string]string) {
+func (f *fakeAccess) NotifyAdmins(ctx context.Context, _ uint32, template, page string, values map[string]string) {
 	if f.notify != nil {
 		f.notify(ctx, template, page, values)
 	}

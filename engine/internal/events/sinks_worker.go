@@ -267,7 +267,7 @@ func (l *sinkWorker) fail(ctx context.Context, err error) {
 	l.e.core.WarnThrottled("sink-failed", "sink failed; retrying", "sink", l.d.ID, "tries", l.state.Tries, "error", l.state.Error)
 	if now-l.state.Failing >= sinkNotifyAfter.Milliseconds() && now-l.state.Notified >= notifyInterval.Milliseconds() {
 		l.state.Notified = now
-		l.e.access.NotifyAdmins(ctx, mails.SinkFailing, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
+		l.e.access.NotifyAdmins(ctx, l.d.Project, mails.SinkFailing, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
 	}
 }
 

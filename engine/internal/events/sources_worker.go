@@ -269,7 +269,7 @@ func (l *sourceWorker) notifyAdmins(ctx context.Context) {
 		return
 	}
 	l.state.NotifiedAt = now
-	l.e.access.NotifyAdmins(ctx, mails.SourceStopped, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
+	l.e.access.NotifyAdmins(ctx, l.d.Project, mails.SourceStopped, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
 }
 
 // close disconnects and drops unprocessed messages, which are redelivered.

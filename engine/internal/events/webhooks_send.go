@@ -92,7 +92,7 @@ func (e *Events) disableWebhook(ctx context.Context, d *catalog.Document, body *
 	}
 	e.core.Log.Warn("webhook disabled", "webhook", d.ID, "error", cause)
 	e.webhookQueue.total.WithLabelValues("ended").Inc()
-	e.access.NotifyAdmins(ctx, mails.WebhookEnded, "/console/webhooks", map[string]string{"address": body.URL, "error": cause})
+	e.access.NotifyAdmins(ctx, d.Project, mails.WebhookEnded, "/console/webhooks", map[string]string{"address": body.URL, "error": cause})
 }
 
 func newWebhooksTotal(reg prometheus.Registerer) *prometheus.CounterVec {

@@ -347,7 +347,7 @@ func (l *webhookWorker) notifyAdmins(ctx context.Context) {
 		return
 	}
 	l.state.NotifiedAt, l.changed = now, true
-	l.e.access.NotifyAdmins(ctx, mails.WebhookRefused, "/console/webhooks", map[string]string{"address": l.body.URL, "error": l.state.Error})
+	l.e.access.NotifyAdmins(ctx, l.d.Project, mails.WebhookRefused, "/console/webhooks", map[string]string{"address": l.body.URL, "error": l.state.Error})
 }
 
 // maybeCheckpoint stores the state if a checkpoint is due.

@@ -1,9 +1,10 @@
-import { Button, CopyButton, Modal, NativeSelect, TextInput } from '@mantine/core'
+import { Button, Checkbox, CopyButton, Modal, NativeSelect, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Member } from '../api/client'
 import * as mails from '../api/mails'
 import * as approvals from '../api/approvals'
+import * as projects from '../api/projects'
 import * as team from '../api/team'
 import { ActionButton } from '../confirm'
 import { useFormat } from '../format'
@@ -23,9 +24,12 @@ export function Team() {
   const [way, setWay] = useState<AccessLink>()
   const list = useQuery(team.all)
   const follows = useConsequences()
+  const mayChange = may('access', 'change') && !me.projects
+  const visible = useQuery(projects.all).data?.data ?? []
+  const namesOf = (ids: string[]) => visible.filter((p) => ids.includes(p.id)).map((p) => p.name).join(', ')
   return (
     <>
-      <PageHead title={t.team}>{may('access', 'change') && <Button onClick={() => setInviting(true)}>{t.invite}</Button>}</PageHead>
+      <PageHead title={t.team}>{mayChange && <Button onClick={() => setInviting(true)}>{t.invite}</Button>}</PageHead>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       <table className="stack">
         <thead><tr><th>{t.name}</th><th>{t.role}</th><th>{t.state}</th><th><span className="hidden">{t.team}</span></th></tr></thead>
@@ -34,10 +38,10 @@ export function Team() {
           {list.data?.data.map((m) => (
             <tr key={m.id}>
               <td className="a1">{m.name || m.email}<span className="sub">{m.name && m.email}</span></td>
-              <td className="a2">{t.roles[m.role]}</td>
+              <td className="a2">{t.roles[m.role]}{m.projects && <span className="sub">{t.onlyInProjects(namesOf(m.projects))}</span>}</td>
               <td className="a3">{t[m.state]}{m.second_factor && <span className="sub">{t.withApp}</span>}</td>
               <td className="a5">
-                {may('access', 'change') && m.id !== me.id && (me.role === 'owner' || m.role !== 'owner') && (
+                {mayChange && m.id !== me.id && (me.role === 'owner' || m.role !== 'owner') && (
                   <div className="acts end of-member">
                     <RoleButton member={m} />
                     <ActionButton about={m.name || m.email} label={t.newLink} change={team.newLink(m.id)} then={setWay} />
@@ -84,22 +88,39 @@ function RolePick({ role, onPick }: { role: Role | undefined; onPick: (role: Rol
     description={role && t.roleMay[role]} descriptionProps={{ 'aria-live': 'polite' }} inputWrapperOrder={['label', 'input', 'description']} />
 }
 
+/** Selects the projects that a member is limited to. Owners have all. */
+function ProjectsPick({ role, picked, onPick }: { role: Role | undefined; picked: string[]; onPick: (ids: string[]) => void }) {
+  const { t } = useText()
+  const all = useQuery(projects.all).data?.data ?? []
+  if (role === 'owner' || (all.length < 2 && picked.length === 0)) return null
+
+  return (
+    <Checkbox.Group label={t.memberProjects} description={t.memberProjectsHelp} value={picked} onChange={onPick}>
+      {all.map((p) => <Checkbox key={p.id} value={p.id} label={p.name} mt="xs" />)}
+    </Checkbox.Group>
+  )
+}
+
+const limitOf = (role: Role | undefined, picked: string[]) => (role !== 'owner' && picked.length > 0 ? picked : undefined)
+
 function RoleButton({ member }: { member: Member }) {
   const { t } = useText()
   const [role, setRole] = useState<Role>()
+  const [picked, setPicked] = useState<string[]>([])
   const isLast = useIsLastApprover()
   const keysOf = useKeysOf()
   const change = useMutation({ ...team.setRole(member.id), onSuccess: () => setRole(undefined) })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    change.mutate(role)
+    change.mutate({ role, projects: limitOf(role, picked) ?? null })
   }
   return (
     <>
-      <Button variant="default" aria-label={`${t.role}: ${member.name || member.email}`} onClick={() => setRole(member.role)}>{t.role}</Button>
+      <Button variant="default" aria-label={`${t.role}: ${member.name || member.email}`} onClick={() => { setRole(member.role); setPicked(member.projects ?? []) }}>{t.role}</Button>
       <Modal opened={role !== undefined} onClose={() => setRole(undefined)} title={t.changeRole} centered closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <RolePick role={role} onPick={setRole} />
+          <ProjectsPick role={role} picked={picked} onPick={setPicked} />
           <p className="dim small">{t.signOutsThem(member.name || member.email)} {keysOf(member)}</p>
           {isLast(member) && role !== 'owner' && role !== 'admin' && <Note tone="warn">{t.rq.lastDecider}</Note>}
           {change.error && <Failed error={change.error} />}
@@ -121,16 +142,18 @@ function Invitation({ made }: { made: (link: AccessLink) => void }) {
   const [email, setEmail] = useState('')
   const [name, setName] = useState('')
   const [role, setRole] = useState<Role>('support')
+  const [picked, setPicked] = useState<string[]>([])
   const invite = useMutation({ ...team.invite, onSuccess: made })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    invite.mutate({ email, name, role })
+    invite.mutate({ email, name, role, projects: limitOf(role, picked) })
   }
   return (
     <form className="form" onSubmit={submit}>
       <TextInput type="email" pattern=".+@.+\..+" title={t.trace.wholeAddress} label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="off" required data-autofocus />
       <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} autoComplete="off" />
       <RolePick role={role} onPick={setRole} />
+      <ProjectsPick role={role} picked={picked} onPick={setPicked} />
       {invite.error && <Failed error={invite.error} />}
       <Button type="submit" loading={invite.isPending}>{t.invite}</Button>
     </form>
