@@ -85,7 +85,7 @@ func TestErasureReachesTrackingIDs(t *testing.T) {
 func TestErasureReachesFailedRows(t *testing.T) {
 	s := startShopWithZoe(t)
 
-	s.admin(post, "/management/v1/projects/default/metadata-schemas", `{"related_object":"customer","properties":{"age":{"type":"number","optional":true}}}`)
+	s.admin(post, "/management/v1/projects/"+s.admin(get, "/v1/project", "")["id"]+"/metadata-schemas", `{"related_object":"customer","properties":{"age":{"type":"number","optional":true}}}`)
 
 	job := "/v1/async-actions/" + s.admin(post, "/v1/customers/bulk/async", `[{"source_id":"`+zoesEmail+`","metadata":{"age":"old"}},{"source_id":"ann"}]`)["async_action_id"]
 	await.Until(t, "the job", func() bool { return s.admin(get, job, "")["status"] == "DONE" })

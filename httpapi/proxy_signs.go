@@ -13,9 +13,6 @@ var proxyHeaders = []string{
 	"Cf-Connecting-Ip", "True-Client-Ip", "Fastly-Client-Ip",
 }
 
-// sharedAddressSpace (RFC 6598) is used inside clouds and Kubernetes clusters.
-var sharedAddressSpace = netip.MustParsePrefix("100.64.0.0/10")
-
 // mayBeProxy guesses whether a peer forwards the requests of others, for a server that was not told
 // its proxies. It errs towards yes: a client that poses as a proxy is slowed down instead of blocked.
 func mayBeProxy(peer netip.Addr, h *fasthttp.RequestHeader) bool {
@@ -33,7 +30,9 @@ func mayBeProxy(peer netip.Addr, h *fasthttp.RequestHeader) bool {
 		return !isLoopbackHost(string(h.Host()))
 	}
 
-	// TCP load balancers and container networks add no header.
+	// TCP load balancers and container networks add no header. Clouds also use RFC 6598's addresses.
+	sharedAddressSpace := netip.PrefixFrom(netip.AddrFrom4([4]byte{100, 64}), 10)
+
 	return peer.IsPrivate() || peer.IsLinkLocalUnicast() || sharedAddressSpace.Contains(peer)
 }
 

@@ -184,7 +184,9 @@ func tellWhoGuessed(s *surface, key *wire.APIKey) {
 	s.Helper()
 	list, err := s.c.Guessers(s.ctx)
 	s.ok(err)
-	if len(list.Data) != 1 || list.Data[0].KeyID != key.ID || list.Data[0].WrongGuesses != 4 {
+	isKey := func(g wire.Guesser) bool { return g.KeyID == key.ID && g.WrongGuesses == 4 }
+	isVisitor := func(g wire.Guesser) bool { return g.Network == "127.0.0.1/32" }
+	if !slices.ContainsFunc(list.Data, isKey) || !slices.ContainsFunc(list.Data, isVisitor) {
 		s.Errorf("guessers: %+v", list)
 	}
 	s.ok(s.c.ForgetGuesser(s.ctx, key.ID))

@@ -27,14 +27,14 @@ func TestCreateKeyInStoppedDirectory(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	byOps := func(data string) result {
-		return call(t, "keys", "create", "--by-ops", "--role", "ADMIN", "--data", data, "--ops", first.OpsURL, "--server", s.url)
+	byOps := func(data string, more ...string) result {
+		return call(t, append([]string{"keys", "create", "--by-ops", "--role", "ADMIN", "--data", data, "--ops", first.OpsURL, "--server", s.url}, more...)...)
 	}
 	if r := byOps(dir); r.code != exitOK || strings.Contains(r.err, "has the new key") {
 		t.Errorf("at a server, with a key that opens it: %v", r)
 	}
 	elsewhere := t.TempDir()
-	if r := byOps(elsewhere); r.code != exitOK || !strings.Contains(r.err, "has the new key") {
+	if r := byOps(elsewhere, "--ops-token", first.OpsToken); r.code != exitOK || !strings.Contains(r.err, "has the new key") {
 		t.Errorf("at a server, without a key: %v", r)
 	}
 	if r := call(t, "keys", "ls", "--data", elsewhere, "--server", s.url); r.code != exitOK {

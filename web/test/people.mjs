@@ -93,6 +93,24 @@ await test(async () => {
   await olga.getByRole('menuitem').first().click()
   await olga.getByRole('button', { name: 'Project: default' }).first().waitFor()
 
+  // A user who is invited to one project starts there, and is offered no other.
+  await olga.goto(`${address}/console/team`)
+  await olga.getByRole('button', { name: 'Invite' }).click()
+  const limited = await opened(olga)
+  await limited.getByLabel('Email address').fill('nora@shop.example')
+  await limited.getByRole('checkbox', { name: 'Outlet' }).check()
+  await examine(olga, 'invitation to a project')
+  await limited.getByRole('button', { name: 'Invite' }).click()
+  const norasLink = await olga.getByRole('textbox', { name: /nora@shop\.example/ }).inputValue()
+  await olga.getByText('Only in Outlet').waitFor()
+  const nora = await person()
+  await nora.goto(norasLink)
+  await nora.getByLabel('New password').fill('yet another good password')
+  await nora.getByRole('button', { name: 'Set password and sign in' }).click()
+  await nora.getByRole('navigation', { name: 'Pages' }).first().waitFor()
+  expect('a limited user starts in another project', (await asks(nora, 'GET', '/v1/project')).name === 'Outlet')
+  expect('a limited user is offered another project', (await asks(nora, 'GET', '/management/v1/projects')).data.length === 1)
+
   // The audit log says who did it; a filter is in the address.
   await olga.goto(`${address}/console/audit?event=mail_text`)
   await olga.getByRole('cell', { name: 'olga@shop.example' }).waitFor()
