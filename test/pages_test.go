@@ -15,13 +15,13 @@ import (
 // TestPages runs the examples of each manual page on its own server. See readme_test.go for the markup.
 func TestPages(t *testing.T) {
 	t.Parallel()
-	runPages(t, currentManual)
+	runManualPages(t, currentManual)
 }
 
 // currentManual is the folder that has today's README.md and docs.
 const currentManual = ".."
 
-func runPages(t *testing.T, manual string) {
+func runManualPages(t *testing.T, manual string) {
 	pages, err := filepath.Glob(filepath.Join(manual, "docs/*/*.md"))
 	if err != nil {
 		t.Fatal(err)

@@ -68,7 +68,7 @@ func TestReleasedReadme(t *testing.T) {
 
 func TestReleasedPages(t *testing.T) {
 	t.Parallel()
-	runPages(t, releasedManual(t))
+	runManualPages(t, releasedManual(t))
 }
 
 func TestReleasedAPIExamples(t *testing.T) {
