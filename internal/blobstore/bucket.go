@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"strings"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
@@ -137,6 +138,12 @@ func (b *bucket) wrapError(operation, name string, err error) error {
 	var r minio.ErrorResponse
 	if errors.As(err, &r) && r.StatusCode == http.StatusNotFound && r.Code != minio.NoSuchBucket {
 		err = fmt.Errorf("%w: %w", fs.ErrNotExist, err)
+	}
+	if r.Code == "InvalidObjectState" {
+		err = fmt.Errorf("%w: %w", ErrOffline, err)
+	}
+	if r.Code != "" && !strings.Contains(err.Error(), r.Code) { // the message alone can be "Access Denied" or empty
+		err = fmt.Errorf("%w (%s)", err, r.Code)
 	}
 	return fmt.Errorf("%s %s in %s: %w", operation, name, b.address, err)
 }

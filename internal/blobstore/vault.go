@@ -24,7 +24,8 @@ type RangeReader interface {
 }
 
 // A Vault stores objects that never change, for several writers. Unlike a Store, it does not create its
-// directory, and a missing one is not fs.ErrNotExist: its disk may be unmounted.
+// directory, and a missing one is not fs.ErrNotExist: its disk may be unmounted. Every call returns
+// when its context ends, even if that disk hangs.
 type Vault interface {
 	RangeReader
 
@@ -46,7 +47,7 @@ func OpenVault(fsys vfs.FS, address string, o Options, writer func() string) (Va
 	}
 
 	if !IsBucket(address) {
-		return &directoryVault{files: directory{fs: fsys, root: address}, writer: writer}, nil
+		return detach(&directoryVault{files: directory{fs: fsys, root: address}, writer: writer}), nil
 	}
 
 	b, err := openBucket(address, o)
@@ -70,7 +71,7 @@ func (v *directoryVault) checkRoot() error {
 
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("the directory %s does not exist: mount or create it", v.files.root)
+		return fmt.Errorf("the directory %s does not exist: %w", v.files.root, errNoDirectory)
 	case err == nil && !info.IsDir():
 		return fmt.Errorf("%s is not a directory", v.files.root)
 	default:

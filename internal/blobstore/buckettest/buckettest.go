@@ -28,6 +28,7 @@ type Server struct {
 	uploads int
 	fails   bool
 	damages bool
+	denied  map[string]string // the error code for reads of an object
 }
 
 type object struct {
@@ -37,7 +38,7 @@ type object struct {
 
 // New runs a server until the test ends, and sets credentials in the environment.
 func New(t testing.TB) *Server {
-	s := &Server{objects: map[string]object{}, parts: map[string]map[int][]byte{}}
+	s := &Server{objects: map[string]object{}, parts: map[string]map[int][]byte{}, denied: map[string]string{}}
 	h := httptest.NewServer(http.HandlerFunc(s.serve))
 	t.Cleanup(h.Close)
 	s.URL = h.URL
@@ -55,6 +56,13 @@ func (s *Server) Fail(fails bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.fails = fails
+}
+
+// DenyReads makes reads of an object, which stays listed, fail with an error code. An empty code ends that.
+func (s *Server) DenyReads(name, code string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.denied[name] = code
 }
 
 // Damage sets whether uploads are corrupted in transit.
@@ -108,6 +116,8 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodDelete:
 		delete(s.objects, name)
 		w.WriteHeader(http.StatusNoContent)
+	case s.denied[name] != "":
+		writeError(w, http.StatusForbidden, s.denied[name])
 	default:
 		o, ok := s.objects[name]
 		if !ok {
