@@ -54,6 +54,15 @@ func (s *Store) LastRemote() uint64 {
 	return 0
 }
 
+// RemoteReads counts the reads of records in remote segments, including those that a cache has served.
+func (s *Store) RemoteReads() uint64 { return s.remoteReads.Load() }
+
+func (s *Store) countRead(g *segment) {
+	if !g.isLocal() {
+		s.remoteReads.Add(1)
+	}
+}
+
 func (g *segment) info() Info {
 	return Info{
 		Name: g.name, LastStamp: g.lastStamp, Digest: g.chain, Bytes: g.size, Compressed: g.format == compressed,

@@ -113,6 +113,9 @@ func (s *Store) observe(g *segment, err error) error {
 
 func (s *Store) lookup(g *segment, dst []byte, index int, key uint64, match func([]byte) bool) ([]byte, error) {
 	out, err := g.lookup(dst, index, key, s.cfg.Seq, match)
+	if !errors.Is(err, ErrNotFound) {
+		s.countRead(g)
+	}
 
 	return out, s.observe(g, err)
 }

@@ -3,7 +3,6 @@ package history
 import (
 	"errors"
 	"fmt"
-	"sort"
 	"sync/atomic"
 )
 
@@ -33,33 +32,12 @@ func (r *remoteRecords) bySequence(dst []byte, seq uint64, _ func([]byte) uint64
 }
 
 func (r *remoteRecords) byReference(dst []byte, reference uint32, seqOf func([]byte) uint64) ([]byte, error) {
-	if r.format == compressed {
-		return r.bySequence(dst, r.first+uint64(reference), seqOf)
-	}
-
-	seq, err := r.sequenceAt(reference)
+	seq, err := sequenceAt(r.format, r.index, r.first, r.last, reference)
 	if err != nil {
 		return dst, err
 	}
 
 	return r.bySequence(dst, seq, seqOf)
-}
-
-// sequenceAt returns the record at an offset of a plain segment. Offsets ascend with sequences.
-func (r *remoteRecords) sequenceAt(offset uint32) (seq uint64, err error) {
-	count := int(r.last - r.first + 1)
-
-	i := sort.Search(count, func(i int) bool {
-		found, failure := r.index.floor(r.first + uint64(i))
-		err = errors.Join(err, failure)
-
-		return failure != nil || found.value >= offset
-	})
-	if err == nil && i == count {
-		err = damaged("record offset")
-	}
-
-	return r.first + uint64(i), err
 }
 
 // from reports the offset of the first record, since those of the others are unknown.

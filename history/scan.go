@@ -37,6 +37,8 @@ func (s *Store) Scan(after, upTo uint64, visit func(record []byte) error) error 
 				return ErrNotFound
 			}
 
+			s.countRead(g)
+
 			if err := g.scan(after+1, min(upTo, g.last), advance); err != nil {
 				return fmt.Errorf("segment %s: %w", g.name, s.observe(g, err))
 			}

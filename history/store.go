@@ -45,8 +45,9 @@ type Store struct {
 	durable   atomic.Uint64
 	summaries atomic.Pointer[[]summary] // in order; replaced whole by the writer
 
-	files  *fileCache
-	probes atomic.Uint64 // see Stats
+	files       *fileCache
+	probes      atomic.Uint64 // see Stats
+	remoteReads atomic.Uint64 // see RemoteReads
 
 	// publishing serializes changes to segments and summaries by the writer and by repairs.
 	publishing sync.Mutex
@@ -223,6 +224,8 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 			return nil, ErrNotFound
 		}
 
+		s.countRead(g)
+
 		out, err := g.records.bySequence(dst, seq, s.cfg.Seq)
 		if err != nil {
 			return nil, s.observe(g, fmt.Errorf("segment %s: %w", g.name, err))
@@ -235,16 +238,12 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 // ByID appends the record with the given group and number to dst.
 func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
 	return s.find(dst, func(all []*segment) ([]byte, error) {
-		if group >= Groups {
+		g := segmentWithID(all, group, number)
+		if g == nil {
 			return nil, ErrNotFound
 		}
 
-		i := sort.Search(len(all), func(i int) bool { return all[i].groups[group] >= number })
-		if i == len(all) {
-			return nil, ErrNotFound
-		}
-
-		return s.lookup(all[i], dst, byID, idKey(group, number), nil)
+		return s.lookup(g, dst, byID, idKey(group, number), nil)
 	})
 }
 

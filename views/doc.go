@@ -24,6 +24,8 @@
 //     between two times equal the difference exactly.
 //   - V8 The index, which checkouts read, and the reports have separate versions. An outdated store
 //     serves its index while a replacement is built, and no query fails or goes back at the switch.
+//   - V9 Projecting a record reads an earlier one only if its command did. So no command that succeeds
+//     while old records are unreachable stalls the follower.
 //
 // # Throttling
 //

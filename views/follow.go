@@ -72,7 +72,8 @@ type follower struct {
 	mu        sync.Mutex
 	published watermark     // guarded by mu
 	verified  bool          // the journal matches up to published; guarded by mu
-	caughtUp  bool          // published has reached begun; guarded by mu
+	caughtUp  bool          // published has reached startSeq, or see serveDuringStall; guarded by mu
+	flushUpTo uint64        // newest uncommitted record that may have needed a remote one; guarded by mu
 	wanted    uint64        // lowest sequence awaited since changed was last closed; guarded by mu
 	hurried   uint64        // highest sequence whose projection was awaited; guarded by mu
 	changed   chan struct{} // closed when the fields above change; guarded by mu
@@ -320,6 +321,7 @@ func recordChecksum(r *shard.Record) uint64 {
 // project projects records up to last and commits when due (V2).
 func (f *follower) project(last uint64) (more bool, err error) {
 	whole, alone, until := true, false, time.Now().Add(slice)
+	remoteReads := f.remoteReads()
 	for n := 0; n < stepRecords && f.p.mark.seq < last; n++ {
 		if n%fullCheckRecords == fullCheckRecords-1 && f.p.full() {
 			break
@@ -350,6 +352,9 @@ func (f *follower) project(last uint64) (more bool, err error) {
 			break
 		}
 		f.p.advanceTo(&f.rec)
+	}
+	if f.remoteReads() != remoteReads {
+		f.flushWhenCommitted()
 	}
 	f.publishProjection()
 	if !whole || alone || f.due(last) {
@@ -401,6 +406,7 @@ func (f *follower) publish(mark watermark, verified bool) {
 	defer f.mu.Unlock()
 	f.published, f.verified = mark, verified
 	f.caughtUp = f.caughtUp || verified && f.published.seq >= f.startSeq
+	f.requestFlushLocked()
 	f.announceLocked()
 }
 
@@ -409,6 +415,7 @@ func (f *follower) unpublish() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.published, f.verified, f.caughtUp = watermark{}, false, false
+	f.flushUpTo = 0
 	f.announceLocked()
 }
 

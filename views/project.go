@@ -315,14 +315,14 @@ func (p *projector) erase(rec *shard.Record) error { return p.unlist(rec, rec.Cu
 // unlist records an erasure or merge in the customer's timeline and removes them from the project's
 // list.
 func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
-	var creation shard.Record
-	if !p.src.Event(id, &creation) {
+	creation, ok := seqOf(p.src, id)
+	if !ok {
 		return unreadable("the deleted customer")
 	}
-	if _, err := p.append(customerScope(creation.Project, id), classOther, entryOf(rec)); err != nil {
+	if _, err := p.append(customerScope(rec.Project, id), classOther, entryOf(rec)); err != nil {
 		return err
 	}
-	_, err := p.markSeq(projectScope(creation.Project), classCustomers, creation.Seq, 0)
+	_, err := p.markSeq(projectScope(rec.Project), classCustomers, creation, 0)
 	return err
 }
 

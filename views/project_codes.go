@@ -264,25 +264,27 @@ func (p *projector) delete(rec *shard.Record) error {
 // coupon.ImportChunkCodesMax. Both are immutable (V1).
 func (p *projector) issueOf(rec *shard.Record) (seq uint64, offset int64, err error) {
 	var look shard.Look
-	var issue shard.Record
 	place := placeOf(rec)
 	p.src.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &look)
-	if !look.View.Found || !p.src.Record(look.View.IssueSeq, &issue) {
+	if !look.View.Found {
 		return 0, 0, unreadable("the creation of the code")
 	}
-	if issue.Kind != shard.KindImport {
-		return issue.Seq, 0, nil
+
+	// The list has what is needed of that record (V9). The code of a promotion tier is not listed.
+	issue, isListed, err := p.find(projectScope(rec.Project), classCodes, look.View.IssueSeq)
+	if err != nil || !isListed || issue.count == 1 {
+		return look.View.IssueSeq, 0, err
 	}
 
 	// A job deletes codes roughly in order, so the search starts at the previous result.
-	for i := range outwardFrom(p.lastOffset, issue.Uses) {
-		slot, ordinal, ok := p.src.Place(issue.Ordinal + uint32(i))
+	for i := range outwardFrom(p.lastOffset, issue.count) {
+		slot, ordinal, ok := p.src.Place(uint32(issue.first) + uint32(i))
 		if !ok {
 			return 0, 0, unreadable("the position of an imported code")
 		}
 		if (Place{slot, ordinal}) == place {
 			p.lastOffset = i
-			return issue.Seq, i, nil
+			return issue.seq, i, nil
 		}
 	}
 	return 0, 0, fmt.Errorf("views: record %d is about a code that its record did not issue", rec.Seq)

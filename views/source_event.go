@@ -23,3 +23,25 @@ func readOrigin(src Source, sale, origin *shard.Record) (found bool, err error) 
 
 	return src.Event(sale.Ref, origin), nil
 }
+
+// remoteSource is a Source whose old records may be stored elsewhere, and be unreachable for hours.
+type remoteSource interface {
+	// SeqOf returns the sequence of the record with a public ID, without reading the record.
+	SeqOf(id coupon.ID) (seq uint64, ok bool)
+	// RemoteReads counts the reads of such records by all readers.
+	RemoteReads() uint64
+	// Untracked returns the newest record that a reader cannot know to wait for. It is constant.
+	Untracked() uint64
+}
+
+// seqOf returns the sequence of the record with a public ID.
+func seqOf(src Source, id coupon.ID) (seq uint64, ok bool) {
+	if archive, ok := src.(remoteSource); ok {
+		return archive.SeqOf(id)
+	}
+
+	var rec shard.Record
+	ok = src.Event(id, &rec)
+
+	return rec.Seq, ok
+}

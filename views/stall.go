@@ -58,7 +58,27 @@ func (f *follower) fail(err error) (retry bool) {
 	f.stall.backoff = min(max(2*f.stall.backoff, readBackoffMin), readBackoffMax)
 	f.stall.isDue = true
 
+	f.serveDuringStall(seq)
+
 	return true
+}
+
+// serveDuringStall lets views that are stalled while they catch up serve the records before seq, as they
+// would have without the restart. Their readers wait for any later record that they need.
+func (f *follower) serveDuringStall(seq uint64) {
+	archive, ok := f.src.(remoteSource)
+	if !ok {
+		return
+	}
+
+	f.mu.Lock()
+	defer f.mu.Unlock()
+
+	hasAllBefore := f.verified && f.published.seq+1 == seq
+	if hasAllBefore && !f.caughtUp && f.published.seq >= archive.Untracked() {
+		f.caughtUp = true
+		f.announceLocked()
+	}
 }
 
 // backOff sleeps after a failed read. Unlike pause, it ignores waiting callers, which would make the

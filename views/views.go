@@ -101,7 +101,8 @@ type Views struct {
 	lock      io.Closer
 	followers []*follower
 	rebuilds  atomic.Int64
-	damage    chan damage // rebuild requests; capacity 1
+	damage    chan damage   // rebuild requests; capacity 1
+	flushDue  chan struct{} // capacity 1
 	stop      context.CancelFunc
 	running   context.Context
 	work      sync.WaitGroup
@@ -140,6 +141,7 @@ func Open(cfg Config) (*Views, error) {
 		}
 	}
 	v := &Views{cfg: cfg, log: cfg.Logger, damage: make(chan damage, 1), storeBroken: make(chan struct{})}
+	v.flushDue = make(chan struct{}, 1)
 	v.upgrade.done = make(chan struct{})
 	v.running, v.stop = context.WithCancel(context.Background())
 	for i, src := range cfg.Sources {
@@ -154,8 +156,9 @@ func Open(cfg Config) (*Views, error) {
 			f.fail(err)
 		}
 	}
-	v.work.Add(1 + len(v.followers))
+	v.work.Add(2 + len(v.followers))
 	go v.runRebuilds()
+	go v.runFlushes()
 	for _, f := range v.followers {
 		go f.follow()
 	}

@@ -165,6 +165,11 @@ func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []views.Bu
 }
 
 //go:noinline
+func (v *Views) flush() error {
+	return unwrap(v).Flush()
+}
+
+//go:noinline
 func (v *Views) stalled() bool {
 	return unwrap(v).Stalled()
 }

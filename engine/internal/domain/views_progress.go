@@ -26,6 +26,16 @@ func (svc *Service) ViewsStalled() bool {
 	return opened != nil && opened.stalled()
 }
 
+// FlushViews makes the views durable as far as they are. It is safe to call during startup.
+func (svc *Service) FlushViews() error {
+	opened := svc.Follow.Load()
+	if opened == nil {
+		return nil
+	}
+
+	return opened.flush()
+}
+
 func canceledContext() context.Context {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()

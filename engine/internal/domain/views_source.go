@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,6 +36,27 @@ func (w *WholeJournal) ScanArchive(seq uint64, visit func(encoded []byte) bool) 
 func (w *WholeJournal) ReadEvent(id coupon.ID, rec *shard.Record) (bool, error) {
 	return storedEvent(w.Group, id, rec)
 }
+
+// SeqOf lets the views locate a record that may be remote. The record must exist.
+func (w *WholeJournal) SeqOf(id coupon.ID) (seq uint64, ok bool) {
+	var rec shard.Record
+	if w.Shard.Event(id, &rec) {
+		return rec.Seq, true
+	}
+
+	past, err := node.CaughtUpHistory(w.Group)
+	if err == nil {
+		seq, err = past.SequenceOf(id.Slot, uint32(id.Seq))
+	}
+
+	return seq, w.logError(err == nil, err)
+}
+
+// RemoteReads lets the views flush what they could not project again during an outage.
+func (w *WholeJournal) RemoteReads() uint64 { return w.Group.History.RemoteReads() }
+
+// Untracked returns the record from which stalled views can serve checkouts.
+func (w *WholeJournal) Untracked() uint64 { return w.Group.Untracked }
 
 var OriginNames = [...]string{shard.OriginSold: wire.OriginSold, shard.OriginGiven: wire.OriginGiven,
 	shard.OriginGoodwill: wire.OriginGoodwill, shard.OriginBrought: wire.OriginBrought}

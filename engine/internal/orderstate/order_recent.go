@@ -20,7 +20,7 @@ func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalo
 	}
 
 	found, ok := svc.domain.Views.RecentOrder(ctx, p.Ordinal, o.Name, svc.newestRecord(p, o.Name))
-	if !ok {
+	if !ok && !svc.isAbsent(ctx, p, o, first) {
 		return svc.FindOrderBy(ctx, c, p, kind, ref)
 	}
 
@@ -47,12 +47,22 @@ func (svc *Service) FindRecentOrder(ctx context.Context, c *core.Call, p *catalo
 	return o, nil
 }
 
-// newestRecord returns an upper bound on the sequence of the newest write or redemption with a source
-// ID. The shard's tables cover every record that is not archived.
-func (svc *Service) newestRecord(p *catalog.Project, sourceID []byte) uint64 {
-	state := svc.core.Shards[0].State
-	tracked := max(state.Written(p.Ordinal, sourceID), state.Paid(p.Ordinal, sourceID))
-	archived, _ := state.Archived()
+// isAbsent reports whether no order has a number. It needs the views only up to that number's bound, so new
+// orders can be written while they are stalled. After an error, the full lookup reports it.
+func (svc *Service) isAbsent(ctx context.Context, p *catalog.Project, o *ShopOrder, first *RedeemedOn) bool {
+	if isNamedByID := first.Rec.Seq != 0; isNamedByID {
+		return false
+	}
 
-	return max(tracked, archived)
+	exists, err := svc.hasNumber(ctx, p, o.Name)
+
+	return !exists && err == nil
+}
+
+// newestRecord returns an upper bound on the sequence of the newest write or redemption with a source
+// ID.
+func (svc *Service) newestRecord(p *catalog.Project, sourceID []byte) uint64 {
+	g := svc.core.Shards[0]
+
+	return max(g.State.Written(p.Ordinal, sourceID), g.State.Paid(p.Ordinal, sourceID), g.Untracked)
 }
