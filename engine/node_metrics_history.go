@@ -10,7 +10,7 @@ import (
 type historyDescs struct {
 	archived, early, permanent, journal, segments, records, disk, memory *prometheus.Desc
 
-	remote, missing, failing *prometheus.Desc
+	remote, missing, failing, cause *prometheus.Desc
 }
 
 func describeHistory(desc func(subsystem, name, help string, labels ...string) *prometheus.Desc) historyDescs {
@@ -27,11 +27,12 @@ func describeHistory(desc func(subsystem, name, help string, labels ...string) *
 		remote:  desc("history", "remote_bytes", "Bytes of the history that are not on this node's disk.", "shard"),
 		missing: desc("history", "missing_bytes", "Bytes of the history that this node still has to copy from a peer or a backup."),
 		failing: desc("history", "remote_failing", "1 while reads, copies or uploads of remote history segments are failing on this node."),
+		cause:   desc("history", "remote_failure_info", "1 with the cause of scrip_history_remote_failing, or 0 with an empty cause.", "cause"),
 	}
 }
 
 func (d *historyDescs) describe(ch chan<- *prometheus.Desc) {
-	for _, desc := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory, d.remote, d.missing, d.failing} {
+	for _, desc := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory, d.remote, d.missing, d.failing, d.cause} {
 		ch <- desc
 	}
 }
@@ -60,4 +61,5 @@ func (d *historyDescs) collectRemote(gauge gaugeFunc, status ArchiveStatus) {
 
 	gauge(d.missing, float64(status.MissingBytes))
 	gauge(d.failing, failing)
+	gauge(d.cause, failing, status.Cause)
 }

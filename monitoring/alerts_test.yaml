@@ -611,6 +611,8 @@ tests:
   - interval: 1m
     input_series:
       - {series: 'scrip_history_remote_failing{instance="a"}', values: '0x2 1x30'}
+      - {series: 'scrip_history_remote_failure_info{instance="a", cause="timeout"}', values: '_x3 1x12 stale'}
+      - {series: 'scrip_history_remote_failure_info{instance="a", cause="AccessDenied"}', values: '_x16 1x16'}
       - {series: 'scrip_history_remote_failing{instance="transient"}', values: '0x16 1x2 0x10'}
     alert_rule_test:
       - alertname: ScripArchiveUnreachable
@@ -618,7 +620,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: Old archive segments cannot be read, copied or uploaded
+              summary: 'Old archive segments cannot be read, copied or uploaded: AccessDenied'
               action: Restore access to the archive location, the backup or a peer
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchiveunreachable
   - interval: 1m

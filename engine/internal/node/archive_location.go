@@ -10,10 +10,12 @@ import (
 	"io/fs"
 	"maps"
 	"path"
+	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // The archive location holds copies of segment files, which are never changed or deleted:
@@ -21,7 +23,7 @@ import (
 //	CLUSTER/shard-0/SEGMENT-HASH
 //
 // HASH is the start of the file's SHA-256, so nodes with equal files share an object. A restored cluster
-// has a new ID. An object that replaces a damaged one has a version after its name.
+// has a new ID. An object that replaces a damaged or offline one has a version after its name.
 
 const (
 	// objectVersionsMax bounds the uploads of one segment to a location that damages them.
@@ -41,7 +43,7 @@ func (r *remoteArchive) list(ctx context.Context, prefix string) (map[string]int
 	defer cancel()
 
 	objects, err := r.location.List(ctx, prefix)
-	if err := r.locationReads.record(err); err != nil {
+	if err != nil {
 		return nil, fmt.Errorf("the archive location is unreachable: %w", err)
 	}
 
@@ -57,10 +59,10 @@ func (r *remoteArchive) prefixOf(g *core.ShardGroup) string {
 	return r.node.Host.ClusterID() + "/" + HistoryName(g) + "/"
 }
 
-// findLostObjects compares the location with the remote segments, if that is due. It also detects the
-// start and the end of an outage while no request reads an old record.
+// findLostObjects compares the location with the remote segments, if that is due. It also detects an
+// outage while no request reads an old record.
 func (r *remoteArchive) findLostObjects(ctx context.Context) error {
-	isDue := time.Since(r.lastListing()) >= listInterval || r.locationReads.err() != nil
+	isDue := time.Since(r.lastListing()) >= listInterval
 	if r.location == nil || !isDue {
 		return nil
 	}
@@ -95,9 +97,24 @@ func (r *remoteArchive) findLostObjects(ctx context.Context) error {
 		}
 	}
 
+	r.probeOldest(ctx, slices.Sorted(maps.Keys(wanted)))
 	r.recordListing(began)
 
 	return nil
+}
+
+// probeOldest checks that listed objects can be read. A lifecycle rule moves the oldest ones to cold
+// storage first, so it continues while it finds lost ones.
+func (r *remoteArchive) probeOldest(ctx context.Context, objects []string) {
+	for _, object := range objects {
+		if r.isLost(object) {
+			continue
+		}
+
+		if responds := r.probe(ctx, object); !responds || !r.isLost(object) {
+			return
+		}
+	}
 }
 
 // upload copies a local segment to the location, and returns its object once both that and the copy in
@@ -139,7 +156,8 @@ func (r *remoteArchive) upload(ctx context.Context, g *core.ShardGroup, s *histo
 			}
 		}
 
-		if err = r.compareObject(ctx, object, sum); !errors.Is(err, errObjectDiffers) {
+		err = r.compareObject(ctx, object, sum)
+		if isUnusable := errors.Is(err, errObjectDiffers) || errors.Is(err, blobstore.ErrOffline); !isUnusable {
 			break
 		}
 	}

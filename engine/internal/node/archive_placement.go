@@ -73,6 +73,9 @@ func (n *Node) PlaceArchive(ctx context.Context) error {
 	r.placing.Lock()
 	defer r.placing.Unlock()
 
+	// An unreadable object is in the status, but keeps no other segment from moving.
+	r.probeUnreadable(ctx)
+
 	for {
 		if r.hasFailedRead.Swap(false) {
 			for _, g := range n.Shards {
@@ -201,6 +204,11 @@ func (r *remoteArchive) drop(ctx context.Context, g *core.ShardGroup, seq uint64
 		if object, err = r.upload(ctx, g, &s); err != nil {
 			return err
 		}
+	}
+
+	// Otherwise a start after a crash could need this segment to index recent orders.
+	if err := r.node.Views.FlushViews(); err != nil {
+		return err
 	}
 
 	r.markIntact(object)

@@ -1,11 +1,7 @@
 package node
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"io"
-	"io/fs"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -42,14 +38,18 @@ type remoteArchive struct {
 	changed chan struct{} // wakes the placement
 	placing sync.Mutex    // serializes its passes
 
-	mu         sync.Mutex      // guards the fields below
-	lost       map[string]bool // objects that are missing or damaged
-	listedAt   time.Time       // of the last search for lost objects; zero if one is due
-	placingErr error           // of the last pass
+	mu         sync.Mutex       // guards the fields below
+	lost       map[string]bool  // objects that are missing or damaged
+	unreadable map[string]error // see archive_unreadable.go
+	listedAt   time.Time        // of the last search for lost objects; zero if one is due
+	placingErr error            // of the last pass
 }
 
 func newRemoteArchive(n *Node) *remoteArchive {
-	return &remoteArchive{node: n, demands: make(chan segmentDemand), changed: make(chan struct{}, 1), lost: map[string]bool{}}
+	return &remoteArchive{
+		node: n, demands: make(chan segmentDemand), changed: make(chan struct{}, 1),
+		lost: map[string]bool{}, unreadable: map[string]error{},
+	}
 }
 
 // readsOf returns the remote reads of a shard's history.
@@ -86,19 +86,7 @@ func (r *remoteArchive) readObject(object string, b []byte, at int64) error {
 		return r.lostError(object)
 	}
 
-	err := r.locationReads.do(func() error {
-		ctx, cancel := context.WithTimeout(r.node.Running, remoteReadTimeout)
-		defer cancel()
-
-		err := r.location.ReadAt(ctx, object, b, at)
-		if errors.Is(err, fs.ErrNotExist) || errors.Is(err, io.ErrUnexpectedEOF) {
-			r.markLost(object, err)
-
-			return nil // the location itself responds
-		}
-
-		return err
-	})
+	err := r.locationReads.do(func() error { return r.readFromLocation(r.node.Running, object, b, at) })
 	if err == nil && r.isLost(object) {
 		return r.lostError(object)
 	}

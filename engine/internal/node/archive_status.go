@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // ArchiveStatus describes where a node reads its archive. The four sizes add up to that of the archive.
@@ -25,6 +27,8 @@ type ArchiveStatus struct {
 	Origin string `json:"origin,omitempty"`
 	// Error explains why remote segments cannot be read, copied or uploaded now, or is empty.
 	Error string `json:"error,omitempty"`
+	// Cause is a short form of Error that names no segment, such as "AccessDenied" or "timeout".
+	Cause string `json:"cause,omitempty"`
 }
 
 // ArchiveStatus returns the state of the archive from memory.
@@ -51,6 +55,7 @@ func (n *Node) ArchiveStatus() ArchiveStatus {
 
 	if err := r.failure(); err != nil {
 		status.Error = strings.ReplaceAll(err.Error(), "\n", "; ")
+		status.Cause = cmp.Or(blobstore.Cause(err), causeOutsideLocation)
 
 		if n.Views.ViewsStalled() {
 			status.Error += ". Indexing waits for an old record, so requests for recent orders can fail too"
@@ -77,11 +82,16 @@ func (r *remoteArchive) remoteBytes() (inLocation, elsewhere int64) {
 	return inLocation, elsewhere
 }
 
+// causeOutsideLocation is the cause of an error that no store has reported.
+const causeOutsideLocation = "segment not copied"
+
 func (r *remoteArchive) failure() error {
+	_, readErr := r.firstUnreadable()
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
-	return cmp.Or(r.placingErr, r.locationReads.err(), r.otherReads.err())
+	return cmp.Or(readErr, r.placingErr, r.otherReads.err())
 }
 
 // errArchiveIncomplete is constant, since the leader logs every change of a node's trouble.

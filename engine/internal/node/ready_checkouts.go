@@ -1,7 +1,8 @@
 package node
 
-// viewsProgress is the state of the views that affects readiness.
+// viewsProgress is the state of the views that affects readiness and the archive.
 type viewsProgress interface {
+	FlushViews() error
 	ViewsBuilt() bool
 	ViewsStalled() bool
 }
