@@ -3,8 +3,12 @@ package test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"net/http"
+	"slices"
 
 	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
+	"github.com/scrip-engine/scrip/internal/dev/shopsim"
 )
 
 // With simArchiveLocation, every node keeps only its newest segment, and the location has outages. Nodes
@@ -17,6 +21,8 @@ const (
 	// The steps between two new segments, and between two outages.
 	simSegmentInterval = 4
 	simOutageInterval  = 3
+
+	simOutageCode = "OUTAGE"
 )
 
 // useArchiveLocation configures a member of the cluster.
@@ -29,7 +35,8 @@ func (s *simulation) useArchiveLocation(config *Config) {
 }
 
 // disturbArchive precedes a step's operation. During an outage, every node gets an attempt, whose effect
-// the twin would not have if an unreadable record counted as absent.
+// the twin would not have if an unreadable record counted as absent. New orders must then sell,
+// even on a node whose views that attempt has stalled.
 func (s *simulation) disturbArchive(step simStep) {
 	if s.stepsStarted%simSegmentInterval == 0 && s.episode == nil {
 		s.endLag()
@@ -40,12 +47,61 @@ func (s *simulation) disturbArchive(step simStep) {
 		return
 	}
 
+	// A node that is still rebuilding its views needs the location for that.
+	isCatchingUp := func(n *simNode) bool { return n.checkReady() != nil }
+	sellers := slices.DeleteFunc(s.cluster.healthy(), isCatchingUp)
+
 	s.coverage.CountFault(simLocationOutage)
 	s.location.Fail(true)
 	defer s.location.Fail(false)
 
 	for _, n := range s.cluster.healthy() {
 		s.sendAndForget(n, step.op)
+	}
+
+	for _, n := range sellers {
+		s.sellNewOrder(n)
+	}
+}
+
+// createOutageCode creates the code of the orders that are sold during outages.
+func (s *simulation) createOutageCode() {
+	const body = `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`
+
+	s.performOn(s.cluster.nodes[0], shopsim.Request{Method: http.MethodPost, Path: "/v1/vouchers/" + simOutageCode, Body: body, Key: simOutageCode})
+}
+
+// sellNewOrder requires that a node redeems for a paid order, and writes another.
+func (s *simulation) sellNewOrder(n *simNode) {
+	const (
+		order      = `{"source_id":%q,"amount":1000,"status":"PAID"}`
+		redemption = `{"options":{"automatic_promotions":false},"redeemables":[{"object":"voucher","id":%q}],"order":` + order + `}`
+	)
+
+	defer func(activity string) { s.activity = activity }(s.activity)
+	s.activity += "\nnew order on " + n.id + " during an " + simLocationOutage
+
+	redeemed := fmt.Sprintf("outage-%d-%s", s.stepsStarted, n.id)
+	written := redeemed + "-written"
+
+	s.performOn(n, shopsim.Request{Method: http.MethodPost, Path: "/v1/redemptions", Body: fmt.Sprintf(redemption, simOutageCode, redeemed), Key: redeemed})
+	s.performOn(n, shopsim.Request{Method: http.MethodPost, Path: "/v1/orders", Body: fmt.Sprintf(order, written), Key: written})
+}
+
+// performOn requires that a request succeeds on one node of the cluster, and repeats it on the twin.
+func (s *simulation) performOn(n *simNode, request shopsim.Request) {
+	for _, n := range []*simNode{n, s.twin.nodes[0]} {
+		var response shopsim.Response
+
+		s.eventually(func() (err error) {
+			response, err = n.send(n.process.Load(), request)
+
+			return err
+		})
+
+		if !response.Succeeded() {
+			s.must(fmt.Errorf("%s returned %s for %s", n.id, response, request))
+		}
 	}
 }
 

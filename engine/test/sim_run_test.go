@@ -96,6 +96,10 @@ func (s *simulation) setUp() {
 			s.t.Fatalf("%s: the cluster returned %s", op, response)
 		}
 	}
+
+	if s.plan.has(simArchiveLocation) {
+		s.createOutageCode()
+	}
 }
 
 func (s *simulation) runStep(step simStep) {
