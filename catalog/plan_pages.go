@@ -3,9 +3,11 @@ package catalog
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 )
 
@@ -40,21 +42,16 @@ type planPage struct {
 
 // PlanPages encodes a part. The caller sets the parent of the pages, and stores them in order.
 func PlanPages(part PlanPart, value any) ([]DocumentEntry, error) {
-	text, err := marshal(value)
-	if err != nil {
-		return nil, err
-	}
-
 	var stored bytes.Buffer
 
 	compressor := gzip.NewWriter(&stored)
-	_, err = compressor.Write(text)
+	size, err := encodePart(compressor, value)
 
 	if err := errors.Join(err, compressor.Close()); err != nil {
 		return nil, err
 	}
 
-	if len(text) > planJSONBytesMax || stored.Len() > planStoredBytesMax {
+	if size > planJSONBytesMax || stored.Len() > planStoredBytesMax {
 		return nil, ErrPlanTooLarge
 	}
 
@@ -64,6 +61,99 @@ func PlanPages(part PlanPart, value any) ([]DocumentEntry, error) {
 	}
 
 	return pages, nil
+}
+
+// encodePart writes the JSON of a part, and returns its size. It encodes a list element by element, since
+// the text of a price list would take several buffers of 10 MB and more.
+func encodePart(w io.Writer, value any) (size int, err error) {
+	write := func(before string, v any, after string) error {
+		text, err := marshal(v)
+		if err != nil {
+			return err
+		}
+
+		n, err := fmt.Fprintf(w, "%s%s%s", before, text, after)
+		size += n
+
+		return err
+	}
+
+	list := reflect.ValueOf(value)
+	if !isList(list) || list.Len() == 0 {
+		err = write("", value, "")
+
+		return size, err
+	}
+
+	for i, before, after := 0, "[", ""; i < list.Len() && err == nil; i, before = i+1, "," {
+		if i == list.Len()-1 {
+			after = "]"
+		}
+
+		err = write(before, list.Index(i).Addr().Interface(), after)
+	}
+
+	return size, err
+}
+
+// isList reports whether a value is a slice of structs without an encoding of its own.
+func isList(v reflect.Value) bool {
+	return v.Kind() == reflect.Slice && v.Type().Name() == "" && v.Type().Elem().Kind() == reflect.Struct
+}
+
+// decodePart is unmarshal for the output of encodePart.
+func decodePart(r io.Reader, value any) error {
+	dec := json.NewDecoder(r)
+	dec.DisallowUnknownFields()
+
+	var err error
+	if list := reflect.ValueOf(value).Elem(); isList(list) {
+		err = decodeList(dec, list)
+	} else {
+		err = dec.Decode(value)
+	}
+
+	switch {
+	case errors.Is(err, io.EOF): // which callers take for an absent part
+		return io.ErrUnexpectedEOF
+	case err != nil:
+		return err
+	}
+
+	// Reading to the end also verifies the checksum.
+	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
+		return errors.Join(errors.New("bytes after the value"), err)
+	}
+
+	return nil
+}
+
+func decodeList(dec *json.Decoder, list reflect.Value) error {
+	list.SetZero()
+
+	first, err := dec.Token()
+	if isNull := first == nil; err != nil || isNull {
+		return err
+	}
+
+	if first != json.Delim('[') {
+		return errors.New("the value is no list")
+	}
+
+	list.Set(reflect.MakeSlice(list.Type(), 0, 0))
+
+	for i := 0; dec.More(); i++ {
+		list.Grow(1)
+		list.SetLen(i + 1)
+
+		if err := dec.Decode(list.Index(i).Addr().Interface()); err != nil {
+			return err
+		}
+	}
+
+	_, err = dec.Token()
+
+	return err
 }
 
 // ReadPlan decodes a part into value. Its checksum detects a missing or repeated page.
@@ -86,12 +176,11 @@ func (v View) ReadPlan(plan *Document, part PlanPart, value any) error {
 		return fmt.Errorf("%s of plan %s: %w", part, plan.ID, err)
 	}
 
-	text, err := io.ReadAll(io.LimitReader(decompressor, planJSONBytesMax))
-	if err != nil {
+	if err := decodePart(io.LimitReader(decompressor, planJSONBytesMax), value); err != nil {
 		return fmt.Errorf("%s of plan %s: %w", part, plan.ID, err)
 	}
 
-	return unmarshal(text, value)
+	return nil
 }
 
 // KeptRows returns the PlanKept of a plan.

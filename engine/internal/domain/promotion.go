@@ -52,7 +52,10 @@ func DecodeTier(d *catalog.Document) (t offerterms.Tier, err error) {
 		return t, err
 	}
 	t.CompiledSchedule, err = ReadSchedule(t.Schedule)
-	t.Counted = offerterms.JoinLimits(TierCounters[:], t.Limits)
+	t.Counted = TierCounters[:] // shared, since each row of a price list has a tier
+	if len(t.Limits) > 0 {
+		t.Counted = offerterms.JoinLimits(t.Counted, t.Limits)
+	}
 	return t, err
 }
 

@@ -37,15 +37,16 @@ type Rule struct {
 // compileTier returns nil if the tier's terms are unreadable.
 func (ix *Index) compileTier(e *Entry, decoded *offerterms.Tier) *Tier {
 	project, code := ix.view.Project(ix.project), []byte(e.Document.ID)
-	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: withSharedNames(decoded.CountedIn(e.Campaign))}
+	t := &Tier{Tier: decoded, Code: ix.domain.RefByText(project, code), Counted: countedOf(decoded, e.Campaign)}
 
 	t.WithBenefit = &decoded.CompiledDiscount
-	if benefit := t.WithBenefit.BenefitIn(e.Campaign.Ordinal); benefit != (promo.Benefit{}) {
-		t.WithBenefit = t.WithBenefit.WithUse(promo.Use{Benefit: benefit})
-	}
-
 	if e.Campaign.Sale && t.WithBenefit.IsPerUnit() {
 		t.WithBenefit = t.WithBenefit.AsSale()
+	}
+
+	// This comes last, since a copy of its result would keep the result in memory too.
+	if benefit := decoded.CompiledDiscount.BenefitIn(e.Campaign.Ordinal); benefit != (promo.Benefit{}) {
+		t.WithBenefit = t.WithBenefit.WithUse(promo.Use{Benefit: benefit})
 	}
 
 	if d, hasTerms := ix.view.DocumentByRef(ix.project, catalog.DocumentTerms, ix.domain.TermsKey(project, code)); hasTerms {
@@ -63,6 +64,17 @@ func (ix *Index) compileTier(e *Entry, decoded *offerterms.Tier) *Tier {
 	}
 
 	return t
+}
+
+// onlyCounters is the Counted of all tiers without a limit.
+var onlyCounters = slices.Clip(withSharedNames(domain.TierCounters[:]))
+
+func countedOf(tier *offerterms.Tier, m *catalog.Campaign) []catalog.Limit {
+	if len(tier.Limits)+len(m.Limits) == 0 {
+		return onlyCounters
+	}
+
+	return withSharedNames(tier.CountedIn(m))
 }
 
 // withSharedNames returns a copy of limits whose scopes and measures all tiers share, so that comparing

@@ -19,6 +19,10 @@ import (
 // assumedPrice is the unit price, in minor units, of a product without one in the catalog.
 const assumedPrice = 10_000
 
+// cachedOffersMax bounds the loaded offers of a contest, at 2 KB each. A row of a price list is needed
+// only while its product is visited.
+const cachedOffersMax = 2048
+
 // Contest runs checkout's selection on single products, in a catalog that need not be in the log. It
 // reads no counters, and assumes that every contender is eligible. It is not safe for concurrent use.
 type Contest struct {
@@ -30,6 +34,9 @@ type Contest struct {
 
 	all     []*Contender
 	byEntry map[*offerindex.Entry]*Contender
+
+	loadOffer func(*offerindex.Entry) *pricing.Offer
+	offers    map[*Contender]*pricing.Offer // at most cachedOffersMax
 
 	// outcomes caches Select for the most recent item, by quantity and contenders.
 	outcomes   map[string]Outcome
@@ -61,8 +68,9 @@ type Contender struct {
 	// Limits are those of the campaign and the tier.
 	Limits []catalog.Limit
 
-	code     *pricing.Offer
-	position uint32 // in Contest.All
+	entry    *offerindex.Entry
+	local    *promo.Discount // within its rules' scopes, and in the contest's currency
+	position uint32          // in Contest.All
 }
 
 // KeyOf returns a map key for a number and some contenders of one contest.
@@ -89,6 +97,10 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 		index:     svc.redemption.OfferIndex(applied, project.Ordinal).UpdatedTo(planned),
 		byEntry:   map[*offerindex.Entry]*Contender{},
 		outcomes:  map[string]Outcome{},
+		offers:    map[*Contender]*pricing.Offer{},
+		loadOffer: func(entry *offerindex.Entry) *pricing.Offer {
+			return svc.redemption.PromotionOf(planned, project, entry)
+		},
 	}
 
 	t.input.Features = svc.core.Features()
@@ -102,15 +114,29 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 			continue
 		}
 
-		contender := newContender(entry, svc.redemption.PromotionOf(planned, project, entry))
-
-		if local, applies := contender.code.Discount.In(currency, currency); applies {
-			contender.code.Discount, contender.position = local, uint32(len(t.all))
+		if local, applies := t.loadOffer(entry).Discount.In(currency, currency); applies {
+			contender := newContender(entry)
+			contender.local, contender.position = local, uint32(len(t.all))
 			t.byEntry[entry], t.all = contender, append(t.all, contender)
 		}
 	}
 
 	return t
+}
+
+func (t *Contest) offerOf(c *Contender) *pricing.Offer {
+	if offer := t.offers[c]; offer != nil {
+		return offer
+	}
+
+	if len(t.offers) == cachedOffersMax {
+		clear(t.offers)
+	}
+
+	offer := t.loadOffer(c.entry)
+	offer.Discount, t.offers[c] = c.local, offer
+
+	return offer
 }
 
 // PreferNewestList sets the project's rule for price lists in this contest. Call it before Select.
@@ -124,7 +150,7 @@ func contestKinds() []offerindex.Kind {
 	return []offerindex.Kind{offerindex.AutomaticTier, offerindex.RegularPrice}
 }
 
-func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
+func newContender(entry *offerindex.Entry) *Contender {
 	m, tier := entry.Campaign, entry.Tier
 	discount := tier.CompiledDiscount.Wire()
 	hasRules := len(tier.Rules)+len(m.Schedule)+len(tier.Schedule) > 0
@@ -142,7 +168,7 @@ func newContender(entry *offerindex.Entry, offer *pricing.Offer) *Contender {
 		HasRules:      hasRules,
 		Limits:        slices.Concat(m.Limits, tier.Limits),
 
-		code: offer,
+		entry: entry,
 	}
 }
 
@@ -189,7 +215,7 @@ func (t *Contest) For(item *catalog.Document) (contenders []*Contender, hasPrice
 	defer trial.Release()
 
 	// The index also returns offers that turn out not to match.
-	return slices.DeleteFunc(contenders, func(c *Contender) bool { return !isPriced || !trial.Involves(c.code, 0) }), hasPrice
+	return slices.DeleteFunc(contenders, func(c *Contender) bool { return !isPriced || !trial.Involves(t.offerOf(c), 0) }), hasPrice
 }
 
 // Select returns the contenders that checkout would apply to some units of an item.
@@ -224,7 +250,7 @@ func (t *Contest) run(item *catalog.Document, quantity int64, contenders []*Cont
 
 	offers := make([]*pricing.Offer, len(contenders))
 	for i, c := range contenders {
-		offers[i] = c.code
+		offers[i] = t.offerOf(c)
 	}
 
 	for _, pick := range trial.Select(offers) {

@@ -3,6 +3,7 @@ package viewcache
 import (
 	"sync"
 	"sync/atomic"
+	"weak"
 
 	"github.com/scrip-engine/scrip/catalog"
 )
@@ -30,8 +31,21 @@ type Cache[T any, P Index[T]] struct {
 
 type slot[T any] struct {
 	newest   atomic.Pointer[T]
-	older    atomic.Pointer[T] // for requests that a write has overtaken
-	updating sync.Mutex        // lets concurrent requests share one update
+	updating sync.Mutex // lets concurrent requests share one update
+
+	// older is for requests that a write has overtaken. It is weak, since it would keep everything that a
+	// price list has replaced until the next write.
+	older atomic.Pointer[weak.Pointer[T]]
+}
+
+func (s *slot[T]) setOlder(ix *T) { s.older.Store(new(weak.Make(ix))) }
+
+func (s *slot[T]) loadOlder() *T {
+	if older := s.older.Load(); older != nil {
+		return older.Value()
+	}
+
+	return nil
 }
 
 // At returns a project's index for a view. A request waits for another only if both need an update.
@@ -61,7 +75,7 @@ func (c *Cache[T, P]) At(v catalog.View, project uint32) *T {
 	}
 
 	ix := P(base).UpdatedTo(v)
-	s.older.Store(base)
+	s.setOlder(base)
 	s.newest.Store(ix)
 
 	return ix
@@ -78,10 +92,10 @@ func (c *Cache[T, P]) reuse(s *slot[T], v catalog.View) *T {
 		return nil
 	}
 
-	older := s.older.Load()
+	older := s.loadOlder()
 	if older == nil || P(older).View() != v {
 		older = newest.UpdatedTo(v)
-		s.older.Store(older)
+		s.setOlder(older)
 	}
 
 	return older
@@ -100,7 +114,6 @@ func (c *Cache[T, P]) sweep(v catalog.View) {
 
 	c.projects.Range(func(_, stored any) bool {
 		s := stored.(*slot[T])
-		s.older.Store(nil)
 
 		switch ix := P(s.newest.Load()); {
 		case ix == nil || ix.View().Index() > last:
