@@ -62,10 +62,15 @@ func (m Memory) BorrowingHeapLimit(budget, used, live, scannable int64) int64 {
 
 	ceiling := m.ForGo(budget)
 	if needed > ceiling {
-		ceiling = min(needed, m.ForGo((budget+min(budget, used))/2))
+		ceiling = min(needed, m.borrowingCeiling(budget, used))
 	}
 
 	return min(limit, ceiling)
+}
+
+// borrowingCeiling is ForGo plus half of the unused budget.
+func (m Memory) borrowingCeiling(budget, used int64) int64 {
+	return m.ForGo((budget + min(budget, used)) / 2)
 }
 
 // ForGo returns the memory left for the Go heap after budget, or 0 if unlimited.

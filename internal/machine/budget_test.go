@@ -49,3 +49,19 @@ func TestPeakBytes(t *testing.T) {
 		}
 	}
 }
+
+func TestRoomAboveTheHeap(t *testing.T) {
+	t.Parallel()
+
+	const machine, budget = 3048, 2000 // in MiB
+
+	for _, c := range []struct{ used, heap, want int64 }{
+		{0, 800, 1068},
+		{2000, 800, 68},
+		{2000, 1600, -832},
+	} {
+		if got := (Memory{Bytes: machine << 20}).roomAbove(budget<<20, c.used<<20, c.heap<<20) >> 20; got != c.want {
+			t.Errorf("room with %d MiB used and a heap of %d MiB = %d, want %d", c.used, c.heap, got, c.want)
+		}
+	}
+}

@@ -24,14 +24,16 @@ type request struct {
 	selection string // from a preview, if any
 }
 
-// submit builds, stores and applies a plan.
-func (svc *Service) submit(ctx context.Context, c *core.Call, r request, fill func(*draft) error) (*wire.Accepted, error) {
+// submit builds, stores and applies a plan, for the call of a lease.
+func (svc *Service) submit(ctx context.Context, heap *lease, r request, fill func(*draft) error) (*wire.Accepted, error) {
+	c := heap.call
+
 	// A retry must not be compared with the state that its first attempt left.
 	if accepted, err := svc.replay(ctx, c, r.digest, errNoReceipt); !errors.Is(err, errNoReceipt) {
 		return accepted, err
 	}
 
-	d, err := svc.buildDraft(ctx, c, r.origin, fill)
+	d, err := svc.buildDraft(ctx, heap, r.origin, fill)
 	if err == nil {
 		err = d.checkApplicable(r)
 	}
@@ -57,7 +59,7 @@ func (d *draft) storeAndApply(ctx context.Context, r request) (*wire.Accepted, e
 		return nil, err
 	}
 
-	return d.apply(ctx, d.call, id)
+	return d.apply(ctx, d.call, d.heap, id)
 }
 
 var errNoReceipt = errors.New("plans: no earlier request has the key")
@@ -121,10 +123,13 @@ func (svc *Service) ApplyPromotionPlan(ctx context.Context, c core.Call, id stri
 		return nil, err
 	}
 
-	return svc.apply(ctx, &c, id)
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	return svc.apply(ctx, &c, heap, id)
 }
 
-func (svc *Service) apply(ctx context.Context, c *core.Call, id string) (*wire.Accepted, error) {
+func (svc *Service) apply(ctx context.Context, c *core.Call, heap *lease, id string) (*wire.Accepted, error) {
 	v := svc.core.Catalog.View().At(svc.core.Clock.UnixMilli())
 
 	plan, found := findPlan(v, c.Caller.Project, id)
@@ -135,6 +140,10 @@ func (svc *Service) apply(ctx context.Context, c *core.Call, id string) (*wire.A
 	if isApplied(plan) {
 		fence := catalog.Fence{Scope: catalog.ProjectFence, Ordinal: plan.Project, Index: plan.Version}
 		return svc.acknowledge(ctx, c, &catalog.Reply{JobID: plan.Key, Fence: fence, Replayed: true})
+	}
+
+	if err := holdForChanges(heap, plan, appliedBytes); err != nil {
+		return nil, err
 	}
 
 	h, changes, err := readChanges(v, plan)

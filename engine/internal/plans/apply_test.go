@@ -20,7 +20,7 @@ func (s *teaShop) restart() {
 func (s *teaShop) stage(file string) *catalog.Document {
 	s.Helper()
 
-	d, err := s.plans.buildDraft(s.Context(), &s.Call, wire.PlanOfFile, func(d *draft) error { return d.addFile(s.Context(), []byte(file), new(Upload)) })
+	d, err := s.plans.buildDraft(s.Context(), s.plans.heap.lease(&s.Call), wire.PlanOfFile, func(d *draft) error { return d.addFile(s.Context(), []byte(file), new(Upload)) })
 	s.OK(err)
 
 	id, err := d.store(s.Context(), request{digest: file})

@@ -68,7 +68,7 @@ func TestInterruptedStopIsCompletedByARetry(t *testing.T) {
 	s.plans.batchSize = 2
 
 	req := &wire.PromotionsChange{Action: wire.PromotionsEnd, All: true}
-	d, err := s.plans.buildDraft(t.Context(), new(s.Keyed(req.Action)), wire.PlanOfBulk, func(d *draft) error { return d.addMatching(t.Context(), req) })
+	d, err := s.plans.buildDraft(t.Context(), s.plans.heap.lease(new(s.Keyed(req.Action))), wire.PlanOfBulk, func(d *draft) error { return d.addMatching(t.Context(), req) })
 	s.OK(err)
 
 	s.apply("id,value\nP-103,9\n") // outdates the second batch

@@ -21,6 +21,7 @@ import (
 type draft struct {
 	shop // at the current time
 	call *core.Call
+	heap *lease
 
 	// These two are parallel to preview.Changes.
 	changes   []catalog.PromotionChange
@@ -44,13 +45,16 @@ type draft struct {
 	earlierJobs []string // see header.EarlierJobs
 }
 
-// buildDraft returns the draft with the edits that fill adds.
-func (svc *Service) buildDraft(ctx context.Context, c *core.Call, origin string, fill func(*draft) error) (*draft, error) {
+// buildDraft returns the draft with the edits that fill adds, for the call of a lease. fill reserves the
+// draft's memory in that lease.
+func (svc *Service) buildDraft(ctx context.Context, heap *lease, origin string, fill func(*draft) error) (*draft, error) {
+	c := heap.call
+
 	select {
 	case svc.drafting <- struct{}{}:
 		defer func() { <-svc.drafting }()
 	default:
-		return nil, core.Fail(c, wire.KeyTooManyRequests, "Other plans are being checked. Try again in a few seconds")
+		return nil, errBusy(c)
 	}
 
 	applied := svc.core.Catalog.View()
@@ -60,7 +64,7 @@ func (svc *Service) buildDraft(ctx context.Context, c *core.Call, origin string,
 		return nil, err
 	}
 
-	d := &draft{shop: s, call: c, names: map[string]bool{}, preview: wire.PromotionPlan{
+	d := &draft{shop: s, call: c, heap: heap, names: map[string]bool{}, preview: wire.PromotionPlan{
 		Object: wire.ObjectPromotionPlan, Origin: origin, Currency: s.project.Currency, Notes: []string{},
 		Changes: []wire.PlanChange{}, Errors: []wire.PlanProblem{}, Skipped: []wire.PlanProblem{},
 		Overlaps: []wire.PlanOverlap{}, NeverWins: []wire.PlanPromotion{},
@@ -123,6 +127,10 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return nil
 	}
 
+	if err := d.holdForPricing(); err != nil {
+		return err
+	}
+
 	if err := d.price(ctx, applied, trial); err != nil {
 		return err
 	}
@@ -130,6 +138,11 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 	d.preview.Notes = append(d.preview.Notes, comparePrices(d.comparedPromotions(trial), d.view.Time()).notes()...)
 
 	return nil
+}
+
+// holdForPricing reserves what pricing adds to a draft that exists. That of a file has reserved it already.
+func (d *draft) holdForPricing() error {
+	return d.heap.hold(int64(len(d.changes))*appliedBytes + runningBytesIn(d.view, d.project.Ordinal))
 }
 
 // price adds the overlaps and prices that result from a trial.
@@ -175,7 +188,7 @@ func (d *draft) addReview() error {
 
 	d.basis = basisWithKept(d.view, review.Basis, d.kept)
 	d.preview.NeedsApproval = review.Kind != ""
-	d.preview.Selection = digestOf(d.changes, d.basis)
+	d.preview.Selection = selectionOf(d.changes, d.basis)
 
 	return nil
 }

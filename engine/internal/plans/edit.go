@@ -90,7 +90,7 @@ func (d *draft) count(e *edit) string {
 // fieldsOf lists the columns that differ or have a value.
 func (d *draft) fieldsOf(e *edit) (fields []wire.PlanField) {
 	now := d.view.Time()
-	before, after := d.cellsOf(e.promotion, &e.terms), d.cellsOf(e.promotion, &e.after)
+	after := d.cellsOf(e.promotion, &e.after)
 
 	if e.endsNow {
 		after[planfile.End] = "now"
@@ -100,8 +100,9 @@ func (d *draft) fieldsOf(e *edit) (fields []wire.PlanField) {
 		}
 	}
 
-	if e.isNew() {
-		before = planfile.Cells{}
+	var before planfile.Cells
+	if !e.isNew() {
+		before = d.cellsOf(e.promotion, &e.terms)
 	}
 
 	for _, column := range planfile.Columns() {

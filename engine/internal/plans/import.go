@@ -1,6 +1,7 @@
 package plans
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -34,12 +35,15 @@ type Upload struct {
 
 // PreviewFile returns the effect of a file. Invalid content is part of the result.
 func (svc *Service) PreviewFile(ctx context.Context, c *core.Call, u *Upload) (*wire.PromotionPlan, error) {
-	file, err := svc.receive(ctx, c, u.File)
+	heap := svc.heap.lease(c)
+	defer heap.release()
+
+	file, err := svc.receive(ctx, heap, u.File)
 	if err != nil {
 		return nil, err
 	}
 
-	d, err := svc.buildDraft(ctx, c, wire.PlanOfFile, func(d *draft) error { return d.addFile(ctx, file, u) })
+	d, err := svc.buildDraft(ctx, heap, wire.PlanOfFile, func(d *draft) error { return d.addFile(ctx, file, u) })
 	if err != nil {
 		return nil, err
 	}
@@ -49,27 +53,44 @@ func (svc *Service) PreviewFile(ctx context.Context, c *core.Call, u *Upload) (*
 
 // ApplyFile applies all rows of a file, or none.
 func (svc *Service) ApplyFile(ctx context.Context, c *core.Call, u *Upload) (*wire.Accepted, error) {
-	file, err := svc.receive(ctx, c, u.File)
+	heap := svc.heap.lease(c)
+	defer heap.release()
+
+	file, err := svc.receive(ctx, heap, u.File)
 	if err != nil {
 		return nil, err
 	}
 
 	r := request{origin: wire.PlanOfFile, digest: digestOf(sha256.Sum256(file), u.PlanImport), selection: u.Selection}
 
-	return svc.submit(ctx, c, r, func(d *draft) error { return d.addFile(ctx, file, u) })
+	return svc.submit(ctx, heap, r, func(d *draft) error { return d.addFile(ctx, file, u) })
 }
 
-func (svc *Service) receive(ctx context.Context, c *core.Call, body io.Reader) ([]byte, error) {
+// receivedChunkBytes is how much of a file is read before its memory is reserved again.
+const receivedChunkBytes = 1 << 20
+
+func (svc *Service) receive(ctx context.Context, heap *lease, body io.Reader) ([]byte, error) {
+	c := heap.call
 	if err := svc.authorize(ctx, c); err != nil {
 		return nil, err
 	}
 
-	file, err := io.ReadAll(io.LimitReader(body, planfile.BytesMax+1))
-	if len(file) > planfile.BytesMax {
-		return nil, core.Fail(c, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can have at most %d rows and %d MiB", planfile.RowsMax, planfile.BytesMax>>20))
-	}
+	var file bytes.Buffer
 
-	return file, domain.WireError(c, err)
+	for {
+		n, err := file.ReadFrom(io.LimitReader(body, receivedChunkBytes))
+
+		switch {
+		case file.Len() > planfile.BytesMax:
+			return nil, core.Fail(c, wire.KeyPayloadTooLarge, fmt.Sprintf("A plan can have at most %d rows and %d MiB", planfile.RowsMax, planfile.BytesMax>>20))
+		case err != nil || n < receivedChunkBytes:
+			return file.Bytes(), domain.WireError(c, err)
+		}
+
+		if err := heap.hold(int64(file.Len()+receivedChunkBytes) * receivedByteBytes); err != nil {
+			return nil, err
+		}
+	}
 }
 
 func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
@@ -82,6 +103,10 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 	}
 
 	if err := d.setName(&u.PlanImport); err != nil {
+		return err
+	}
+
+	if err := d.heap.hold(int64(len(file)) * parsedByteBytes); err != nil {
 		return err
 	}
 
@@ -109,7 +134,26 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 		d.priceList, d.needs = digestOf(sha256.Sum256(file), u.Map), feature.PriceListOrder
 	}
 
+	if err := d.heap.hold(d.bytesOfRows(plan)); err != nil {
+		return err
+	}
+
 	return d.addRows(ctx, plan)
+}
+
+// bytesOfRows estimates the peak memory of the plan of a file that was read.
+func (d *draft) bytesOfRows(plan *mapping.Plan) int64 {
+	size := runningBytesIn(d.view, d.project.Ordinal)
+
+	for _, row := range slices.Concat(plan.Rows, plan.Blank) {
+		size += newRowBytes
+
+		for _, column := range [...]string{planfile.Products, planfile.Collections, planfile.Stores} {
+			size += int64(len(row.Cells.List(column))) * namedItemBytes
+		}
+	}
+
+	return size
 }
 
 // addRows adds the edits of a file that was read, or else the problems of its rows.

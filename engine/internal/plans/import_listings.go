@@ -130,9 +130,9 @@ func isUnconditional(t *terms) bool {
 }
 
 func isRegularPrice(t *terms) bool {
-	d := discountOf(t)
+	d, _, err := promo.DecodeDiscount(t.Tier.Discount)
 
-	return d != nil && d.PercentOff == wire.Some[wire.Percent](0)
+	return err == nil && d.Kind == promo.Percent && d.PercentOff == 0
 }
 
 func (s *shop) isBlankRow(m *catalog.Campaign) bool {

@@ -151,6 +151,11 @@ func (svc *Service) tiersWithoutCounter(v catalog.View, p *catalog.Project) (tie
 
 // Skipped returns the promotions that a job left alone, as long as its plan is stored.
 func (svc *Service) Skipped(job *catalog.Job) ([]wire.PlanProblem, error) {
+	var params jobParams
+	if err := json.Unmarshal(job.Params, &params); err != nil || params.Skipped == 0 {
+		return nil, err // the preview of a price list takes megabytes
+	}
+
 	v := svc.core.Catalog.View()
 
 	plan, found := findPlan(v, job.Project, job.ID)

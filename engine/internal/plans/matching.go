@@ -20,7 +20,10 @@ func (svc *Service) PreviewPromotionsChange(ctx context.Context, c core.Call, re
 		return nil, err
 	}
 
-	d, err := svc.buildDraft(ctx, &c, wire.PlanOfBulk, func(d *draft) error { return d.addMatching(ctx, req) })
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	d, err := svc.buildDraft(ctx, heap, wire.PlanOfBulk, func(d *draft) error { return d.addMatching(ctx, req) })
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +39,10 @@ func (svc *Service) ChangePromotions(ctx context.Context, c core.Call, req *wire
 
 	r := request{origin: wire.PlanOfBulk, digest: digestOf(req), selection: req.Selection}
 
-	return svc.submit(ctx, &c, r, func(d *draft) error { return d.addMatching(ctx, req) })
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	return svc.submit(ctx, heap, r, func(d *draft) error { return d.addMatching(ctx, req) })
 }
 
 func (d *draft) addMatching(ctx context.Context, req *wire.PromotionsChange) error {
@@ -51,7 +57,12 @@ func (d *draft) addMatching(ctx context.Context, req *wire.PromotionsChange) err
 
 	slices.SortFunc(matches, func(a, b *catalog.Campaign) int { return cmp.Compare(a.Ordinal, b.Ordinal) })
 
-	for _, m := range slices.Compact(matches) {
+	matches = slices.Compact(matches)
+	if err := d.heap.hold(int64(len(matches)) * stoppedBytes); err != nil {
+		return err
+	}
+
+	for _, m := range matches {
 		p := d.promotionOf(m)
 		e := &edit{promotion: p, after: p.terms}
 

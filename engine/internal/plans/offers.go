@@ -38,7 +38,7 @@ func (svc *Service) describeOffers(v catalog.View, changes []catalog.PromotionCh
 }
 
 // describeWaiting adds the current offers and prices to a stored plan, as long as it can be applied.
-func (svc *Service) describeWaiting(ctx context.Context, c *core.Call, v catalog.View, plan *catalog.Document, preview *wire.PromotionPlan) error {
+func (svc *Service) describeWaiting(ctx context.Context, heap *lease, v catalog.View, plan *catalog.Document, preview *wire.PromotionPlan) error {
 	if svc.IsStale(v, plan.Project, plan.ID) {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (svc *Service) describeWaiting(ctx context.Context, c *core.Call, v catalog
 	}
 
 	numberRows(changes, plan.Ordinal)
-	svc.refreshPrices(ctx, c, v, changes, preview)
+	svc.refreshPrices(ctx, heap, v, changes, preview)
 
 	return svc.describeOffers(v, changes, preview)
 }
@@ -66,13 +66,14 @@ func numberRows(changes []catalog.PromotionChange, list uint32) {
 
 // fullPreview returns the preview of a draft that will not be stored.
 func (d *draft) fullPreview() (*wire.PromotionPlan, error) {
+	preview := d.preview // a copy, so that the response does not keep the draft in memory
 	if !d.isValid() {
-		return &d.preview, nil
+		return &preview, nil
 	}
 
-	if err := d.describeOffers(d.view, d.changes, &d.preview); err != nil {
+	if err := d.describeOffers(d.view, d.changes, &preview); err != nil {
 		return nil, core.AsWire(d.call, err)
 	}
 
-	return &d.preview, nil
+	return &preview, nil
 }

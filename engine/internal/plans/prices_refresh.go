@@ -15,7 +15,7 @@ const refreshTimeout = 10 * time.Second
 
 // refreshPrices gives a waiting plan the prices that applying it now would set. They depend on the catalog
 // and on other promotions, whose edits do not make the plan stale.
-func (svc *Service) refreshPrices(ctx context.Context, c *core.Call, v catalog.View, changes []catalog.PromotionChange, plan *wire.PromotionPlan) {
+func (svc *Service) refreshPrices(ctx context.Context, heap *lease, v catalog.View, changes []catalog.PromotionChange, plan *wire.PromotionPlan) {
 	if len(plan.Prices) == 0 {
 		return
 	}
@@ -23,7 +23,7 @@ func (svc *Service) refreshPrices(ctx context.Context, c *core.Call, v catalog.V
 	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
 	defer cancel()
 
-	current, err := svc.priceAgain(ctx, c, v, changes)
+	current, err := svc.priceAgain(ctx, heap, v, changes)
 	if err != nil {
 		svc.core.WarnThrottled("plan-prices", "failed to price a waiting plan", "error", err)
 		plan.Notes = append(plan.Notes, "The prices are from the time of the request, and could not be checked again")
@@ -35,7 +35,7 @@ func (svc *Service) refreshPrices(ctx context.Context, c *core.Call, v catalog.V
 	plan.Prices = current
 }
 
-func (svc *Service) priceAgain(ctx context.Context, c *core.Call, applied catalog.View, changes []catalog.PromotionChange) ([]wire.PlanPrice, error) {
+func (svc *Service) priceAgain(ctx context.Context, heap *lease, applied catalog.View, changes []catalog.PromotionChange) ([]wire.PlanPrice, error) {
 	select {
 	case svc.refreshing <- struct{}{}:
 		defer func() { <-svc.refreshing }()
@@ -43,12 +43,17 @@ func (svc *Service) priceAgain(ctx context.Context, c *core.Call, applied catalo
 		return nil, ctx.Err()
 	}
 
+	c := heap.call
+
 	s, err := svc.shopOf(c, applied.At(svc.core.Clock.UnixMilli()))
 	if err != nil {
 		return nil, err
 	}
 
-	d := &draft{shop: s, call: c, changes: changes}
+	d := &draft{shop: s, call: c, heap: heap, changes: changes}
+	if err := d.holdForPricing(); err != nil {
+		return nil, err
+	}
 
 	trial := d.tryBatches()
 	if trial.Outcome != coupon.OK {

@@ -13,7 +13,7 @@ import (
 func (s *teaShop) storeWaiting(file string) string {
 	s.Helper()
 
-	d, err := s.plans.buildDraft(s.Context(), &s.Call, wire.PlanOfFile, func(d *draft) error { return d.addFile(s.Context(), []byte(file), upload("")) })
+	d, err := s.plans.buildDraft(s.Context(), s.plans.heap.lease(&s.Call), wire.PlanOfFile, func(d *draft) error { return d.addFile(s.Context(), []byte(file), upload("")) })
 	s.OK(err)
 
 	id, err := d.store(s.Context(), request{origin: wire.PlanOfFile, digest: digestOf(file)})

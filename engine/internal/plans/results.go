@@ -21,6 +21,13 @@ func (svc *Service) PromotionPlanResults(ctx context.Context, c core.Call, id st
 		return nil, core.Missing(&c, wire.ObjectPromotionPlan, id)
 	}
 
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	if err := holdForChanges(heap, plan, shownBytes); err != nil {
+		return nil, err
+	}
+
 	var reversals []reversal
 	if err := v.ReadPlan(plan, partReversals, &reversals); err != nil {
 		return nil, core.AsWire(&c, err)

@@ -38,6 +38,7 @@ type Service struct {
 	drafting   chan struct{} // semaphore
 	refreshing chan struct{} // semaphore, so that readers cannot block drafts
 	wake       chan struct{} // signals a new job
+	heap       heapLedger
 	freshness  core.Decoded[catalog.Document, freshness]
 }
 
@@ -49,6 +50,7 @@ func New(b *bootstrap.Base) *Service {
 		drafting:   make(chan struct{}, draftsMax),
 		refreshing: make(chan struct{}, 1),
 		wake:       make(chan struct{}, 1),
+		heap:       heapLedger{room: heapRoomOf(b.Node.Settings.Memory, b.Core)},
 	}
 }
 
@@ -70,4 +72,23 @@ func digestOf(values ...any) string {
 	sum := sha256.Sum256([]byte(domain.MustJSON(values)))
 
 	return hex.EncodeToString(sum[:16])
+}
+
+// selectionOf is digestOf(changes, basis) without the whole text in memory.
+func selectionOf(changes []catalog.PromotionChange, basis string) string {
+	if len(changes) == 0 {
+		return digestOf(changes, basis)
+	}
+
+	hash := sha256.New()
+
+	before := "[["
+	for i := range changes {
+		hash.Write([]byte(before + domain.MustJSON(&changes[i])))
+		before = ","
+	}
+
+	hash.Write([]byte("]," + domain.MustJSON(basis) + "]"))
+
+	return hex.EncodeToString(hash.Sum(nil)[:16])
 }

@@ -87,6 +87,16 @@ func readChanges(v catalog.View, plan *catalog.Document) (h header, changes []ca
 	return h, changes, err
 }
 
+// holdForChanges reserves some bytes for each change of a stored plan.
+func holdForChanges(heap *lease, plan *catalog.Document, bytesEach int64) error {
+	var h header
+	if err := json.Unmarshal(plan.Body, &h); err != nil {
+		return core.AsWire(heap.call, err)
+	}
+
+	return heap.hold(h.Job.Changed * bytesEach)
+}
+
 func readPreview(v catalog.View, plan *catalog.Document) (*wire.PromotionPlan, error) {
 	var h header
 	if err := json.Unmarshal(plan.Body, &h); err != nil {
@@ -124,12 +134,19 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 		return nil, core.Missing(&c, wire.ObjectPromotionPlan, id)
 	}
 
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	if err := holdForChanges(heap, plan, shownBytes); err != nil {
+		return nil, err
+	}
+
 	out, err := readPreview(v, plan)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 
-	if err := svc.describeWaiting(ctx, &c, v, plan, out); err != nil {
+	if err := svc.describeWaiting(ctx, heap, v, plan, out); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 

@@ -3,6 +3,7 @@ package plans
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -75,7 +76,10 @@ func (svc *Service) UndoPromotionPlan(ctx context.Context, c core.Call, id strin
 
 	r := request{origin: wire.PlanOfUndo, digest: digestOf(wire.PlanOfUndo, id)}
 
-	return svc.submit(ctx, &c, r, func(d *draft) error { return d.addReversals(id) })
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	return svc.submit(ctx, heap, r, func(d *draft) error { return d.addReversals(id) })
 }
 
 // PreviewPromotionPlanUndo returns the effect of UndoPromotionPlan.
@@ -84,7 +88,10 @@ func (svc *Service) PreviewPromotionPlanUndo(ctx context.Context, c core.Call, i
 		return nil, err
 	}
 
-	d, err := svc.buildDraft(ctx, &c, wire.PlanOfUndo, func(d *draft) error { return d.addReversals(id) })
+	heap := svc.heap.lease(&c)
+	defer heap.release()
+
+	d, err := svc.buildDraft(ctx, heap, wire.PlanOfUndo, func(d *draft) error { return d.addReversals(id) })
 	if err != nil {
 		return nil, err
 	}
@@ -135,6 +142,10 @@ func (d *draft) addReversalsOfBatch(job string) error {
 		return err
 	}
 
+	if err := d.holdForReversals(plan); err != nil {
+		return core.AsWire(d.call, err)
+	}
+
 	var reversals []reversal
 	if err := d.view.ReadPlan(plan, partReversals, &reversals); err != nil {
 		return core.AsWire(d.call, err)
@@ -152,6 +163,18 @@ func (d *draft) addReversalsOfBatch(job string) error {
 	}
 
 	return d.withdrawKept(plan, others)
+}
+
+// holdForReversals reserves the memory for undoing one more batch.
+func (d *draft) holdForReversals(plan *catalog.Document) error {
+	var h header
+
+	kept, err := d.view.KeptRows(plan)
+	if err := errors.Join(err, json.Unmarshal(plan.Body, &h)); err != nil {
+		return err
+	}
+
+	return d.heap.hold((int64(len(d.changes)+len(kept)) + h.Job.Changed) * stoppedBytes)
 }
 
 func (d *draft) addReversal(plan *catalog.Document, r reversal, others *listsInEffect) error {
