@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/internal/machine"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -25,6 +26,7 @@ type CapacityQuestion struct {
 	LivePromotions     int64   // running or scheduled
 	EndedPromotions    int64   // after Days, including deleted ones
 	MatchingPromotions float64 // automatic promotions per checkout, whether or not they win
+	PriceListRows      int64   // of the largest upload; LivePromotions includes its rows
 
 	// RetiredCodes have expired, or are used up or deleted, after Days. Codes and Cards count only the others.
 	RetiredCodes int64
@@ -59,6 +61,8 @@ type CapacityAnswer struct {
 	Disk int64 `json:"disk_bytes"`
 	// Catalog is the memory of products, promotions and their indexes. It is outside the budget.
 	Catalog int64 `json:"catalog_bytes,omitempty"`
+	// PriceList is the memory that an upload takes for a few seconds. It is outside the budget.
+	PriceList int64 `json:"price_list_bytes,omitempty"`
 	// Retired is the memory of the retired codes' filters and index. It is outside the budget.
 	Retired int64 `json:"retired_codes_bytes,omitempty"`
 
@@ -136,7 +140,11 @@ func (a *CapacityAnswer) estimateResident(q *CapacityQuestion) {
 		a.Retired = q.RetiredCodes*retiredCodeBytes + retiredIndexBytes
 	}
 
-	live := busyHeapBytes + a.filterBytes(q) + a.Retired + a.Catalog
+	if q.PriceListRows > 0 {
+		a.PriceList = plans.PriceListBytes(q.PriceListRows, q.LivePromotions)
+	}
+
+	live := busyHeapBytes + a.filterBytes(q) + a.Retired + a.Catalog + a.PriceList
 	summaries := a.HistoryMemoryDay // of the last day, if it is archived early
 
 	a.Resident = machine.PeakBytes(a.Budget, live, a.Catalog)

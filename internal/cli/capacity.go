@@ -28,9 +28,10 @@ type capacityCmd struct {
 	RetiredCodes int64 `help:"Codes that have expired, been used up or been deleted after --days." placeholder:"N"`
 
 	Products           int64   `help:"Products and SKUs." placeholder:"N"`
-	LivePromotions     int64   `help:"Running and scheduled promotions." placeholder:"N"`
+	LivePromotions     int64   `help:"Running and scheduled promotions, including the rows of price lists." placeholder:"N"`
 	EndedPromotions    int64   `help:"Promotions that have ended or been deleted after --days." placeholder:"N"`
 	MatchingPromotions float64 `help:"Average automatic promotions that match a checkout, whether or not they win. With these, --rate counts checkouts." placeholder:"N"`
+	PriceListRows      int64   `help:"Rows of the largest price list that you upload." placeholder:"N"`
 
 	CopyRate    server.ByteSize `help:"Bytes per second that a joining node receives, as set by scrip cluster copy-rate. Default: 64MiB." placeholder:"SIZE"`
 	RestoreRate server.ByteSize `help:"Bytes per second that a restore reads from its backup. Default: 100MiB, for a link of 1 Gbit/s." placeholder:"SIZE"`
@@ -47,10 +48,11 @@ func (c *capacityCmd) Run(a *app) error {
 	if c.Rate == nil {
 		c.modelSale()
 	}
+	c.LivePromotions = max(c.LivePromotions, c.PriceListRows)
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
 		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes),
 		Products: c.Products, LivePromotions: c.LivePromotions, EndedPromotions: c.EndedPromotions, MatchingPromotions: c.MatchingPromotions,
-		RetiredCodes: c.RetiredCodes, CopyRate: int64(c.CopyRate), RestoreRate: int64(c.RestoreRate)})
+		PriceListRows: c.PriceListRows, RetiredCodes: c.RetiredCodes, CopyRate: int64(c.CopyRate), RestoreRate: int64(c.RestoreRate)})
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
@@ -66,6 +68,9 @@ func (c *capacityCmd) Run(a *app) error {
 		}
 		if need.Catalog > 0 {
 			t.field("Products and promotions", formatEstimate(need.Catalog))
+		}
+		if need.PriceList > 0 {
+			t.field("Upload of a price list", formatEstimate(need.PriceList))
 		}
 		if need.Retired > 0 {
 			t.field("Retired codes", formatEstimate(need.Retired))
@@ -111,13 +116,18 @@ func (c *capacityCmd) warnOfLimits(a *app) {
 		a.notef("a server can have at most %d products and SKUs", catalog.ProductsMax)
 	}
 
-	if c.LivePromotions > catalog.LiveTiersMax {
-		a.notef("a project can have at most %d running and scheduled promotions", catalog.LiveTiersMax)
+	// The rows of price lists with precedence do not count against the limit on promotion tiers.
+	if c.LivePromotions > catalog.CampaignsMax {
+		a.notef("a server can have at most %d running and scheduled campaigns, including the rows of price lists", catalog.CampaignsMax)
+	}
+
+	if c.PriceListRows > catalog.PlanPricesMax {
+		a.notef("a price list can have at most %d rows", catalog.PlanPricesMax)
 	}
 }
 
 func (c *capacityCmd) hasNegative() bool {
-	counts := min(c.Codes, c.Cards, c.Customers, c.Limits, c.Sessions, c.Products, c.LivePromotions, c.EndedPromotions, c.RetiredCodes)
+	counts := min(c.Codes, c.Cards, c.Customers, c.Limits, c.Sessions, c.Products, c.LivePromotions, c.EndedPromotions, c.RetiredCodes, c.PriceListRows)
 
 	return counts < 0 || min(c.Days, c.Lines, c.MatchingPromotions) < 0 || c.Rate != nil && *c.Rate < 0
 }

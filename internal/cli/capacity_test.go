@@ -74,7 +74,7 @@ func TestCapacityPredictsTheRetailer(t *testing.T) {
 }
 
 func TestCapacityRejectsNegativeCatalogSizes(t *testing.T) {
-	for _, flag := range []string{"--products", "--live-promotions", "--ended-promotions", "--matching-promotions"} {
+	for _, flag := range []string{"--products", "--live-promotions", "--ended-promotions", "--matching-promotions", "--price-list-rows"} {
 		if r := call(t, "capacity", "--rate", "1", "--codes", "0", flag+"=-1"); !strings.Contains(r.err, "negative") {
 			t.Errorf("%s=-1: error = %q, want one about a negative value", flag, r.err)
 		}
@@ -92,7 +92,8 @@ func TestEstimatesAreRoundedUp(t *testing.T) {
 func TestCapacityWarnsAboveALimit(t *testing.T) {
 	for size, want := range map[string]bool{
 		"--products=1000000": false, "--products=1000001": true,
-		"--live-promotions=10000": false, "--live-promotions=10001": true,
+		"--live-promotions=100000": false, "--live-promotions=100001": true,
+		"--price-list-rows=20000": false, "--price-list-rows=20001": true,
 	} {
 		r := call(t, "capacity", "--rate", "1", "--codes", "0", size)
 		if got := strings.Contains(r.err, "at most"); got != want || r.code != 0 {
