@@ -59,7 +59,7 @@ func (d *draft) storeAndApply(ctx context.Context, r request) (*wire.Accepted, e
 		return nil, err
 	}
 
-	return d.apply(ctx, d.call, d.heap, id)
+	return d.apply(ctx, d.call, id)
 }
 
 var errNoReceipt = errors.New("plans: no earlier request has the key")
@@ -126,10 +126,17 @@ func (svc *Service) ApplyPromotionPlan(ctx context.Context, c core.Call, id stri
 	heap := svc.heap.lease(&c)
 	defer heap.release()
 
-	return svc.apply(ctx, &c, heap, id)
+	if plan, found := findPlan(svc.core.Catalog.View(), c.Caller.Project, id); found && !isApplied(plan) {
+		if err := holdForChanges(heap, plan, appliedBytes); err != nil {
+			return nil, err
+		}
+	}
+
+	return svc.apply(ctx, &c, id)
 }
 
-func (svc *Service) apply(ctx context.Context, c *core.Call, heap *lease, id string) (*wire.Accepted, error) {
+// apply applies a stored plan, for which the caller has reserved the memory.
+func (svc *Service) apply(ctx context.Context, c *core.Call, id string) (*wire.Accepted, error) {
 	v := svc.core.Catalog.View().At(svc.core.Clock.UnixMilli())
 
 	plan, found := findPlan(v, c.Caller.Project, id)
@@ -140,10 +147,6 @@ func (svc *Service) apply(ctx context.Context, c *core.Call, heap *lease, id str
 	if isApplied(plan) {
 		fence := catalog.Fence{Scope: catalog.ProjectFence, Ordinal: plan.Project, Index: plan.Version}
 		return svc.acknowledge(ctx, c, &catalog.Reply{JobID: plan.Key, Fence: fence, Replayed: true})
-	}
-
-	if err := holdForChanges(heap, plan, appliedBytes); err != nil {
-		return nil, err
 	}
 
 	h, changes, err := readChanges(v, plan)

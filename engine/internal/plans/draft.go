@@ -127,10 +127,6 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 		return nil
 	}
 
-	if err := d.holdForPricing(); err != nil {
-		return err
-	}
-
 	if err := d.price(ctx, applied, trial); err != nil {
 		return err
 	}
@@ -138,11 +134,6 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 	d.preview.Notes = append(d.preview.Notes, comparePrices(d.comparedPromotions(trial), d.view.Time()).notes()...)
 
 	return nil
-}
-
-// holdForPricing reserves what pricing adds to a draft that exists. That of a file has reserved it already.
-func (d *draft) holdForPricing() error {
-	return d.heap.hold(int64(len(d.changes))*appliedBytes + runningBytesIn(d.view, d.project.Ordinal))
 }
 
 // price adds the overlaps and prices that result from a trial.

@@ -143,7 +143,7 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 
 // bytesOfRows estimates the peak memory of the plan of a file that was read.
 func (d *draft) bytesOfRows(plan *mapping.Plan) int64 {
-	size := runningBytesIn(d.view, d.project.Ordinal)
+	size := d.bytesOfRunning()
 
 	for _, row := range slices.Concat(plan.Rows, plan.Blank) {
 		size += newRowBytes

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/machine"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,14 +36,17 @@ func PriceListBytes(rows, running int64) int64 {
 	return rows*(newRowBytes+namedItemBytes) + running*runningBytes
 }
 
-// runningBytesIn returns what the running and scheduled promotions add to a plan that is priced.
-func runningBytesIn(v catalog.View, project uint32) (bytes int64) {
-	for range v.LiveCampaigns(project) {
+// bytesOfRunning returns what the running and scheduled promotions add to a plan that is priced.
+func (s *shop) bytesOfRunning() (bytes int64) {
+	for range s.view.LiveCampaigns(s.project.Ordinal) {
 		bytes += runningBytes
 	}
 
 	return bytes
 }
+
+// bytesToPrice estimates the memory for trying and pricing compiled changes.
+func (s *shop) bytesToPrice(changes int64) int64 { return changes*appliedBytes + s.bytesOfRunning() }
 
 // heapLedger divides the room on the heap among the plans of a node. It is safe for concurrent use.
 type heapLedger struct {

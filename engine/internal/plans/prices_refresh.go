@@ -51,7 +51,7 @@ func (svc *Service) priceAgain(ctx context.Context, heap *lease, applied catalog
 	}
 
 	d := &draft{shop: s, call: c, heap: heap, changes: changes}
-	if err := d.holdForPricing(); err != nil {
+	if err := heap.hold(d.bytesToPrice(int64(len(changes)))); err != nil {
 		return nil, err
 	}
 

@@ -174,7 +174,14 @@ func (d *draft) holdForReversals(plan *catalog.Document) error {
 		return err
 	}
 
-	return d.heap.hold((int64(len(d.changes)+len(kept)) + h.Job.Changed) * stoppedBytes)
+	changes := int64(len(d.changes)+len(kept)) + h.Job.Changed
+
+	// An undo that may need approval is priced.
+	if rules, _ := d.vouchers.ApprovalSettings(d.call); rules != (catalog.Releases{}) {
+		return d.heap.hold(d.bytesToPrice(changes))
+	}
+
+	return d.heap.hold(changes * stoppedBytes)
 }
 
 func (d *draft) addReversal(plan *catalog.Document, r reversal, others *listsInEffect) error {
