@@ -76,18 +76,14 @@ type forgetful struct {
 
 func (f *forgetful) Look(q *shard.Query, l *shard.Look) {
 	f.Source.Look(q, l)
-	l.View.IssueSeq = 0
-}
-
-func (f *forgetful) Record(seq uint64, rec *shard.Record) bool {
-	if seq != 0 {
-		return f.Source.Record(seq, rec)
+	if isOfDeletion := q.Project != 0; !isOfDeletion {
+		return
 	}
+	l.View.Found = false
 	select {
 	case f.asked <- struct{}{}:
 	default:
 	}
-	return false
 }
 
 // Without this a disk that takes no more is tried again at once and for ever, while
