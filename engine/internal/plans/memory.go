@@ -96,7 +96,7 @@ func (l *lease) hold(bytes int64) error {
 	if bytes > smallPlanBytes {
 		switch room := h.room(others + bytes); {
 		case others+bytes <= room:
-		case others > smallPlanBytes:
+		case others > smallPlanBytes && bytes <= room+others: // it may fit once they have ended
 			return errBusy(l.call)
 		default:
 			return errNoRoom(l.call, bytes, room-others)
