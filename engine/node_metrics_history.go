@@ -27,7 +27,7 @@ func describeHistory(desc func(subsystem, name, help string, labels ...string) *
 		remote:  desc("history", "remote_bytes", "Bytes of the history that are not on this node's disk.", "shard"),
 		missing: desc("history", "missing_bytes", "Bytes of the history that this node still has to copy from a peer or a backup."),
 		failing: desc("history", "remote_failing", "1 while reads, copies or uploads of remote history segments are failing on this node."),
-		cause:   desc("history", "remote_failure_info", "1 with the cause of scrip_history_remote_failing, or 0 with an empty cause.", "cause"),
+		cause:   desc("history", "remote_failure_info", "Info about the failure of remote history segments: 1 for its cause, or 0 with an empty one.", "cause"),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 // allowedLabels describes the values of each allowed label (M3).
 var allowedLabels = map[string]string{
 	"campaign":  "ids of at most 20 campaigns, and empty where there is none",
+	"cause":     "one at a time: an S3 error code, a system error, `timeout`, `network error`, `no such directory` or `segment not copied`",
 	"class":     "classes of HTTP status, 1xx to 5xx",
 	"cluster":   "the cluster's id",
 	"consumer":  "`earnings`, `referrals`, `card_sales`, `automations`, `emails`",
