@@ -66,12 +66,10 @@ func (ix *Index) compileTier(e *Entry, decoded *offerterms.Tier) *Tier {
 	return t
 }
 
-// onlyCounters is the Counted of all tiers without a limit.
-var onlyCounters = slices.Clip(withSharedNames(domain.TierCounters[:]))
-
+// countedOf returns the same slice for all tiers without a limit, such as the rows of a price list.
 func countedOf(tier *offerterms.Tier, m *catalog.Campaign) []catalog.Limit {
 	if len(tier.Limits)+len(m.Limits) == 0 {
-		return onlyCounters
+		return domain.TierCounters[:]
 	}
 
 	return withSharedNames(tier.CountedIn(m))

@@ -132,7 +132,7 @@ func isUnconditional(t *terms) bool {
 func isRegularPrice(t *terms) bool {
 	d, _, err := promo.DecodeDiscount(t.Tier.Discount)
 
-	return err == nil && d.Kind == promo.Percent && d.PercentOff == 0
+	return err == nil && d.IsZeroPercent()
 }
 
 func (s *shop) isBlankRow(m *catalog.Campaign) bool {
