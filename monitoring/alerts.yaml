@@ -95,10 +95,10 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
+          summary: Old archive segments cannot be read, copied or uploaded
           # The cause is no label of the alert, since a change of it would restart the five minutes.
-          summary: >-
-            Old archive segments cannot be read, copied or uploaded
-            {{- with printf "scrip_history_remote_failure_info{instance=%q} > 0" $labels.instance | query }}: {{ . | first | label "cause" }}{{ end }}
+          description: >-
+            {{ with printf "scrip_history_remote_failure_info{instance=%q} > 0" $labels.instance | query }}Cause: {{ . | first | label "cause" }}{{ end }}
           action: Restore access to the archive location, the backup or a peer
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchiveunreachable
       - alert: ScripArchivingFails

@@ -620,7 +620,8 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: 'Old archive segments cannot be read, copied or uploaded: AccessDenied'
+              summary: Old archive segments cannot be read, copied or uploaded
+              description: 'Cause: AccessDenied'
               action: Restore access to the archive location, the backup or a peer
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scriparchiveunreachable
   - interval: 1m
