@@ -108,7 +108,7 @@ func (c *Client) try(ctx context.Context, q *call, into any) *Error {
 // shouldRetry allows retries of transient failures and of unknown outcomes, which the idempotency
 // key resolves.
 func (c *Client) shouldRetry(q *call, e *Error) bool {
-	if e.exceedsProductLimit() {
+	if e.exceedsLastingLimit() {
 		return false
 	}
 
@@ -116,16 +116,16 @@ func (c *Client) shouldRetry(q *call, e *Error) bool {
 	return (f == wire.FamilyRetry || f == wire.FamilyUnknown) && q.repeatable() && (!e.final || len(c.bases) > 1)
 }
 
-// exceedsProductLimit reports a rejection that waiting cannot clear, and whose retry could upload a
-// whole catalog again.
-func (e *Error) exceedsProductLimit() bool {
+// exceedsLastingLimit reports a rejection that waiting cannot clear, and whose retry could upload a
+// whole catalog or price list again.
+func (e *Error) exceedsLastingLimit() bool {
 	if e.Answer.KeyedDetails == nil {
 		return false
 	}
 
 	key := messages.Key(e.Answer.KeyedDetails.Key)
 
-	return key == messages.LimitProducts || key == messages.LimitProductBytes
+	return key == messages.LimitProducts || key == messages.LimitProductBytes || key == messages.PlanExceedsMemory
 }
 
 // nodeSpecific reports whether failover may help: the node is draining, leaderless or unresponsive.

@@ -274,7 +274,7 @@ func TestFailoverReusesKey(t *testing.T) {
 }
 
 func TestProductLimitsAreNotRetried(t *testing.T) {
-	for limit, want := range map[string]int{"limit_products": 1, "limit_product_bytes": 1, "limit_active_jobs": 2} {
+	for limit, want := range map[string]int{"limit_products": 1, "limit_product_bytes": 1, "plan_exceeds_memory": 1, "limit_active_jobs": 2} {
 		full := wire.NewError(wire.KeyCapacity, "")
 		full.KeyedDetails = &wire.KeyedMessage{Key: limit}
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -121,7 +122,5 @@ func errBusy(c *core.Call) error {
 }
 
 func errNoRoom(c *core.Call, needed, free int64) error {
-	return core.Fail(c, wire.KeyCapacity, fmt.Sprintf(
-		"The plan needs about %d MiB of memory, and %d MiB are free. Split it, give the server more memory, or lower --memory-budget",
-		needed>>20+1, max(free, 0)>>20))
+	return core.FailWith(c, wire.KeyCapacity, messages.PlanExceedsMemory, fmt.Sprint(needed>>20+1), fmt.Sprint(max(free, 0)>>20))
 }

@@ -19,6 +19,8 @@ export const en: Messages = {
     `Approval is required to change ${name}, because the active campaign ${campaign} uses it`,
   cart_deadline: 'The cart was not priced before the deadline; try again',
   once_needs_evaluation: 'One item discount per unit needs evaluation 3: set it in the project first',
+  plan_exceeds_memory: (needed: string, free: string) =>
+    `The plan needs about ${needed} MiB of memory, and ${free} MiB are free. Split it, give the server more memory, or lower --memory-budget`,
   promotions_need_one_log:
     'Automatic promotions need a data directory with one log: take a backup, and restore it into a new directory',
   promotions_on_older_order:
@@ -73,6 +75,8 @@ export const de: Messages = {
   cart_deadline: 'Der Warenkorb wurde nicht rechtzeitig berechnet. Versuchen Sie es erneut',
   once_needs_evaluation:
     'Ein Artikelrabatt pro Stück setzt Berechnung 3 voraus. Stellen Sie diese zuerst im Projekt ein',
+  plan_exceeds_memory: (needed: string, free: string) =>
+    `Der Plan braucht etwa ${needed} MiB Arbeitsspeicher, frei sind ${free} MiB. Teilen Sie ihn auf, geben Sie dem Server mehr Speicher oder verringern Sie --memory-budget`,
   promotions_need_one_log:
     'Automatische Aktionen setzen ein Datenverzeichnis mit einem Log voraus. Stellen Sie eine Sicherung in einem neuen Verzeichnis wieder her',
   promotions_on_older_order:

@@ -31,8 +31,6 @@ export const plans: Record<string, string> = {
   'The job changed nothing, so there is nothing to undo':
     'Der Auftrag hat nichts geändert, daher gibt es nichts rückgängig zu machen',
   'The memory is too full for new promotions. {}': 'Der Speicher ist zu voll für neue Aktionen. {1}',
-  'The plan needs about {} MiB of memory, and {} MiB are free. Split it, give the server more memory, or lower --memory-budget':
-    'Der Plan braucht etwa {1} MiB Arbeitsspeicher, frei sind {2} MiB. Teilen Sie ihn auf, geben Sie dem Server mehr Speicher oder verringern Sie --memory-budget',
   '{} cannot change promotions': '{1} darf keine Aktionen ändern',
   'Rows that make their products free: {}': 'Zeilen, die ihre Produkte kostenlos machen: {1}',
   'Rows that reduce a price by 90 percent or more: {}': 'Zeilen, die einen Preis um mindestens 90 Prozent senken: {1}',
