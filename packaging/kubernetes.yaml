@@ -93,7 +93,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: scrip
-          image: registry.example/scrip:v1.6.0
+          image: registry.example/scrip:v1.7.0
           args:
             - serve
             - --data=/data/scrip
@@ -199,7 +199,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: scrip
-          image: registry.example/scrip:v1.6.0
+          image: registry.example/scrip:v1.7.0
           args:
             - serve
             - --no-vote
