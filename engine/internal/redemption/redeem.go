@@ -175,6 +175,12 @@ func (r *Redemption) decideLoaded(ctx context.Context) (Action, error) {
 	if err := r.evaluateInput(ctx); err != nil {
 		return 0, err
 	}
+
+	return r.decideEvaluated(ctx)
+}
+
+// decideEvaluated chooses the action for the result of the evaluation.
+func (r *Redemption) decideEvaluated(ctx context.Context) (Action, error) {
 	if err := r.checkOvertakenQuote(); err != nil {
 		return 0, err
 	}
