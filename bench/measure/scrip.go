@@ -11,11 +11,11 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"syscall"
 
 	"github.com/scrip-engine/scrip/bench"
-	"github.com/scrip-engine/scrip/internal/server"
 )
 
 type scrip struct {
@@ -77,14 +77,29 @@ func (s *scrip) parseStartup(first []byte) (err error) {
 	if err := json.Unmarshal(first, &startup); err != nil {
 		return fmt.Errorf("announcement: %w", err)
 	}
-	stored, _, err := server.ReadCredentials(s.data)
-	if err != nil {
-		return err
+	if s.opsToken, err = readOpsToken(s.data); err != nil {
+		return fmt.Errorf("ops token: %w", err)
 	}
-	s.url, s.opsURL, s.opsToken = startup.URL, startup.OpsURL, stored.OpsToken
+	s.url, s.opsURL = startup.URL, startup.OpsURL
 	s.key = bench.Credentials{AppID: appID, AppToken: appToken}
 	s.admin, s.release, err = bench.NewHTTPAdmin(s.url, s.key)
 	return err
+}
+
+// readOpsToken returns the token that a server generated in its data directory.
+func readOpsToken(data string) (string, error) {
+	text, err := os.ReadFile(filepath.Join(data, "credentials.json"))
+	if err != nil {
+		return "", err
+	}
+
+	var stored struct {
+		OpsToken string `json:"ops_token"`
+	}
+
+	err = json.Unmarshal(text, &stored)
+
+	return stored.OpsToken, err
 }
 
 func (s *scrip) ready(ctx context.Context) error {
