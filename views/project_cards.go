@@ -73,7 +73,13 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 	case shard.KindCreate:
 		m.Issued = rec.Gift
 	case shard.KindRedeem:
-		m.Redeemed = rec.Gift
+		gone, err := p.isCardDeleted(rec, of)
+		if err != nil {
+			return err
+		}
+		if m.Redeemed = rec.Gift; gone {
+			m.Deleted = -rec.Gift // an order change charges part of its refund again
+		}
 	case shard.KindBalance, shard.KindExpire:
 		m = balanceChanged(rec)
 	case shard.KindRollback:

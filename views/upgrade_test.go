@@ -68,20 +68,26 @@ func (u upgradeTest) setReports(version byte) {
 
 // asV150 removes the keys that v1.5.0 does not write.
 func (u upgradeTest) asV150() {
+	u.setReports(reportsOfV150)
 	u.edit(func(db *pebble.DB) {
 		must(u.t, db.DeleteRange([]byte{keyStamp}, []byte{keyStamp + 1}, nil))
 		must(u.t, db.DeleteRange([]byte{keyItemsBack + 1}, []byte{0xff}, nil))
 	})
 }
 
-// asV160 removes the keys that v1.6.0 does not write.
-func (u upgradeTest) asV160() {
+// withIndexOfV160 removes the keys that v1.6.0 does not write.
+func (u upgradeTest) withIndexOfV160() {
 	u.edit(func(db *pebble.DB) {
 		for shard := range u.shards {
 			must(u.t, db.Delete(laterIndexStampKey(shard), nil))
 		}
 		must(u.t, db.DeleteRange([]byte{keyReversal}, []byte{0xff}, nil))
 	})
+}
+
+func (u upgradeTest) asV160() {
+	u.withIndexOfV160()
+	u.setReports(reportsOfV150)
 }
 
 func (u upgradeTest) asV140() {
@@ -177,8 +183,9 @@ func TestIndexServesThroughoutAnUpgrade(t *testing.T) {
 	}{
 		"v1.4.0":               {1, upgradeTest.asV140, ErrNotReady},
 		"v1.4.0, three shards": {3, upgradeTest.asV140, ErrNotReady},
-		"v1.5.0":               {1, upgradeTest.asV150, nil},
-		"v1.6.0":               {1, upgradeTest.asV160, nil},
+		"v1.5.0":               {1, upgradeTest.asV150, ErrNotReady},
+		"v1.6.0":               {1, upgradeTest.asV160, ErrNotReady},
+		"other index":          {1, upgradeTest.withIndexOfV160, nil},
 		"other reports":        {1, func(u upgradeTest) { u.setReports(reportsVersion + 1) }, ErrNotReady},
 	} {
 		t.Run(name, func(t *testing.T) {
