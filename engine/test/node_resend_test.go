@@ -365,6 +365,17 @@ func TestResendingRecreatesNoErasedCustomer(t *testing.T) {
 
 			return func(to *world) { to.mustSend("pay", request) }
 		},
+		"guide with its quote": func(w *world) func(*world) {
+			request, original := w.guideCheckout("o-1"), w
+
+			return func(to *world) {
+				if to != original {
+					to.shop().Validate("TEN", `,`+lostCustomer+`,"order":{"source_id":"o-1",`+lostLines+`},"session":{"key":"o-1","paying":true}`)
+				}
+
+				to.mustSend("pay", request)
+			}
+		},
 		"redemption": func(*world) func(*world) {
 			return func(to *world) { to.mustSend("pay", `{`+lostCodes+`,`+lostCustomer+`,"order":{`+order+`}}`) }
 		},

@@ -93,6 +93,13 @@ func (svc *Service) ValidateVoucher(ctx context.Context, c core.Call, code strin
 type validation struct{ *checkout }
 
 func (svc *Service) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
+	// A reservation would recreate the erased customer of a resent order, whose payment needs none.
+	if req.Session != nil && svc.needsStandIn(c, req) {
+		unreserved := *req
+		unreserved.Session = nil
+		req = &unreserved
+	}
+
 	val := validation{svc.newCheckout(c, req)}
 	val.quote = true
 	return val
