@@ -18,6 +18,7 @@ func TestAmbiguousMoneyStopsAnImport(t *testing.T) {
 		{"code,discount,usage_limit\nTEN,10%,k.A.\n", wire.QuestionLimit, wire.MeansUnlimited, `"quantity":null`},
 		{"code,discount,usage_limit\nTEN,10%,-1\n", wire.QuestionLimit, wire.MeansOnce, `"quantity":1`},
 		{"code,discount,usage_limit\nTEN,10%,-1\n", wire.QuestionLimit, wire.MeansUnlimited, `"quantity":null`},
+		{"Name,Value,Value Type,Times Used In Total,Usage Limit Per Code\nTEN,-10.0,percentage,0,-1\n", wire.QuestionLimit, wire.MeansUnlimited, `"quantity":null`},
 		{"code,discount,uses left\nTEN,10%,N/A\n", wire.QuestionLimit, wire.MeansOnce, `"quantity":1`},
 	} {
 		r := w.dry("", c.file, "")

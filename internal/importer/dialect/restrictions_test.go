@@ -23,6 +23,7 @@ func TestRestrictionsAreKept(t *testing.T) {
 		{"shopify", shopify + "Combines with Product Discounts", "A,-10,percentage", "true", "false", lost},
 		{"shopify", shopify + "Combines with Order Discounts,Combines with Shipping Discounts", "A,-10,percentage,1", "1", "", lost},
 		{"shopify", shopify + "Context", "A,-10,percentage", "all", "markets", lost},
+		{"shopify", shopify + "Usage Limit Per Code", "A,-10,percentage", "Unlimited", "-1", "Redemption Quantity=-1"},
 		{"shopify-gift-cards", "Code,Balance,Disabled At", "A,5", "", "2026-04-01", "Active=false"},
 		{"woocommerce", woo + "date_expires_gmt", "A,percent,10", "", "2026-06-30T22:00:00", "Expiration Date=2026-06-30T22:00:00Z"},
 		{"woocommerce", woo + "date_created,status", "A,percent,10,2031-01-01T09:00:00", "publish", "future", "Start Date=2031-01-01T09:00:00"},

@@ -269,6 +269,10 @@ func (r *row) read(c *column, i int, cell string) (rejection string) {
 	case count:
 		out, bad = parseCount(cell)
 	case limit:
+		if cell == "-1" || strings.EqualFold(cell, unlimited) { // the generic reader asks what -1 means
+			out = strings.ToLower(cell)
+			break
+		}
 		if before, after, both := strings.Cut(cell, "/"); both && c.to == uses { // "17 / 100", copied from a UI
 			if r.out[used], bad = parseCount(strings.TrimSpace(before)); bad == "" && strings.TrimSpace(after) == "∞" {
 				return ""
