@@ -59,6 +59,13 @@ func TestErasureCleansFiles(t *testing.T) {
 	w.OK(err)
 	job := w.rows(wire.AsyncCustomersUpdate, FormatJSON, `[{"source_id":"ann"},{"source_id":"`+erasedEmail+`","metadata":{"age":"old"}}]`)
 
+	await.Until(t, "the upload to be removed", func() bool {
+		names, err := w.core.FS.List(w.core.FS.PathJoin(w.node.Settings.Dir, node.SpoolDir))
+		w.OK(err)
+
+		return len(names) == 1 // the failed rows
+	})
+
 	if !w.filesMention(exportsDir) || !w.filesMention(node.SpoolDir) {
 		t.Fatal("the export or the failed rows lack the customer before the erasure")
 	}
