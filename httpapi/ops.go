@@ -188,7 +188,7 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 	}
 	if !o.checkToken(ctx, path) {
 		ctx.Response.Header.Set(fasthttp.HeaderWWWAuthenticate, "Bearer")
-		o.fail(ctx, wire.KeyUnauthorized, "The ops port requires its token as Authorization: Bearer. In the CLI, set --data to the directory of this node and run as a user who can read it, or set --ops-token")
+		o.fail(ctx, wire.KeyUnauthorized, "The ops port requires its token as Authorization: Bearer. In the CLI, set --data to the directory of this node, without --ops, and run as a user who can read it. Otherwise set --ops-token")
 		return
 	}
 	switch path {
