@@ -33,9 +33,9 @@ func (w *world) spendableByAnn() int64 {
 	total := w.spendable("CARD")
 
 	for _, created := range w.eventsOf(wire.EventVoucherCreated) {
-		if code := created.Code; code != "CARD" {
-			same(w.t, "owner", w.shop().Voucher(code).HolderID, w.shop().Customer(`{"source_id":"ann"}`).ID)
-			total += w.spendable(code)
+		if amount := w.spendable(created.Code); created.Code != "CARD" && amount > 0 {
+			same(w.t, "owner", w.shop().Voucher(created.Code).HolderID, w.shop().Customer(`{"source_id":"ann"}`).ID)
+			total += amount
 		}
 	}
 
@@ -74,6 +74,11 @@ var cardEndings = map[string]func(*world){
 		_, err := w.DeleteCampaign(w.t.Context(), w.c, "Cards")
 		w.ok(err)
 	},
+	"replaced card, whose replacement is deleted": func(w *world) {
+		_, err := w.ChangeBalance(w.t.Context(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1)})
+		w.ok(err)
+		w.ok(w.DeleteVoucher(w.t.Context(), w.forced(), w.replaceCard("CARD").Code))
+	},
 	"expired card": func(w *world) {
 		_, err := w.UpdateVoucher(w.t.Context(), w.c, "CARD", &wire.VoucherUpdate{ExpirationDate: wire.Some(wire.Time(epoch + anHour))})
 		w.ok(err)
@@ -107,7 +112,12 @@ func TestRefundToAnUnusableCardReachesTheCustomer(t *testing.T) {
 		},
 		"rollback":     (*world).givesBack,
 		"cancellation": func(w *world, _ string) { w.ok(w.orderAs(w.c, `{"source_id":"17","status":"CANCELED"}`)) },
-		"change":       func(w *world, _ string) { w.changesTo(w.c, "17", `,"redeemables":[]`, someTea) },
+		"change that keeps the card, and a rollback": func(w *world, redemption string) {
+			w.changesTo(w.c, "17", "", `{"source_id":"pot","price":700}`)
+			same(w.t, "liability after the change", w.owed().Closing, 300)
+			w.givesBack(redemption)
+		},
+		"change": func(w *world, _ string) { w.changesTo(w.c, "17", `,"redeemables":[]`, someTea) },
 	}
 
 	for ending, end := range cardEndings {
@@ -179,6 +189,20 @@ func TestRefundNamesTheReplacementOrTheExtension(t *testing.T) {
 	same(t, "replacement in a retry", *w.returnLine("pot", redemption, 0).Redemptions[0].Replacement, *first)
 }
 
+func TestRefundToALostCardNamesItsReplacement(t *testing.T) {
+	t.Parallel()
+
+	w := newWorld(t, 1)
+	w.shop().Create("LOST", `{"gift":{"amount":5000}}`)
+	redemption := w.paidByCard("LOST", "17")
+	next := w.replaceCard("LOST")
+
+	use := w.returnLine("pot", redemption, 0).Redemptions[0]
+	same(t, "notice", use.Notice, "The card was replaced, so the refund goes to its replacement, "+next.ID+".")
+	same(t, "reveals the new code", use.Replacement != nil, false)
+	same(t, "spendable", w.spendable(next.Code), 4700)
+}
+
 func TestForcedDeletionForfeitsAnEarlierRefund(t *testing.T) {
 	t.Parallel()
 
@@ -198,15 +222,37 @@ func TestCanceledSaleReachesTheReplacementOfADeletedCard(t *testing.T) {
 	t.Parallel()
 
 	w, _ := cardShop(t, 1)
-	w.writeOrder(bobs("sale", "PAID", present(1, 1000, "")))
+	w.writeOrder(bobs("sale", "PAID", present(1, 5000, "")))
 
-	code := w.cardsAre("sale", "DELIVERED 1000")[0].Code
+	code := w.cardsAre("sale", "DELIVERED 5000")[0].Code
 	redemption := w.paidByCard(code, "goods")
-	w.ok(w.DeleteVoucher(t.Context(), w.c, code))
+	w.ok(w.DeleteVoucher(t.Context(), w.forced(), code))
 
 	replacement := w.returnLine("pot", redemption, 0).Redemptions[0].Replacement
 	w.writeOrder(`{"source_id":"sale","status":"CANCELED"}`)
 
 	same(t, "replacement", w.spendable(replacement.Code), 0)
 	same(t, "spent_amount", w.eventsOf(wire.EventCardEnded)[0].SpentAmount.Value, 300)
+}
+
+func TestReconciledRefundToAnUnusableCardReachesTheCustomer(t *testing.T) {
+	t.Parallel()
+
+	for ending, end := range cardEndings {
+		t.Run(ending, func(t *testing.T) {
+			t.Parallel()
+
+			w := newWorld(t, 1)
+			redemption := w.annPaysByCard(wire.OriginGiven)
+			end(w)
+			w.backUp("one-off")
+
+			refund := KnownRedemption{ID: redemption, Code: "CARD", Order: "17", GivenBack: 1000}
+			r := w.afterRestore("restored", refund, refund)
+			r.settle()
+
+			same(t, "spendable", r.spendableByAnn(), 1000)
+			same(t, "liability", r.owed().Closing, 1000)
+		})
+	}
 }

@@ -190,13 +190,13 @@ func (p *project) transition(ctx context.Context, k *card) error {
 	case k.isActive():
 		err = p.cancel(ctx, k, code)
 	default:
-		err = p.renew(ctx, k, code)
+		err = p.renew(ctx, k, code.CodeView)
 	}
 	var rejection *wire.Error
 	// A rejected cancellation is a race with spending, and a conflict is a race with another
 	// leader.
 	if domain.IsPermanentError(err) && errors.As(err, &rejection) && !k.isActive() && !isTransient(rejection) {
-		failed := k.newAction(wire.EventCardFailed, k.Amount, code)
+		failed := k.newAction(wire.EventCardFailed, k.Amount, code.CodeView)
 		failed.Text = core.SendError(cmp.Or(rejection.Details, rejection.Message))
 		p.abandonedCards.Inc()
 		p.core.Log.Warn("failed to issue a paid gift card", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
@@ -241,12 +241,12 @@ func (p *project) load(ctx context.Context, k *card) error {
 
 // unspent returns how much of a card's purchase amount remains. Top-ups belong to the owner and
 // count as spent last. A deleted card keeps its last balance: deleting is not spending.
-func (p *project) unspent(k *card, code *shard.CodeView) int64 {
+func (p *project) unspent(k *card, code heldCard) int64 {
 	if !code.Found {
 		return 0
 	}
 	spent := code.Issued - code.Balance
-	return max(0, min(k.Amount-spent, code.Balance))
+	return max(0, min(k.Amount-spent, code.Balance+code.forfeited))
 }
 
 // SpentOfCards returns the amount spent from the given cards.
@@ -281,18 +281,19 @@ func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) erro
 }
 
 // cancel removes the unspent balance.
-func (p *project) cancel(ctx context.Context, k *card, code *shard.CodeView) error {
-	unspent := p.unspent(k, code)
+func (p *project) cancel(ctx context.Context, k *card, held heldCard) error {
+	code, unspent := held.CodeView, p.unspent(k, held)
 	action := k.newAction(wire.EventCardEnded, unspent, code)
 	if p.domain.IsDeleted(code) { // its balance can be neither spent nor changed
 		return p.recordAction(ctx, k.actionName(k.transitions), action)
 	}
-	if unspent > code.Balance-code.ReservedBalance {
+	deducted := min(unspent, code.Balance)
+	if deducted > code.Balance-code.ReservedBalance {
 		if err := p.redemption.ReleaseCard(ctx, &p.call, code); err != nil {
 			return err
 		}
 	}
-	return p.move(ctx, k, action, -unspent, "does not pay for the card any more")
+	return p.move(ctx, k, action, -deducted, "does not pay for the card any more")
 }
 
 // move applies a transition to an existing card. The reason follows the order ID in the ledger.

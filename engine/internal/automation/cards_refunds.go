@@ -61,13 +61,14 @@ func (p *project) consolidateBalance(ctx context.Context, k *card) error {
 // forwardBalance moves a replaced card's balance to its latest replacement, skipping deleted cards and
 // stopping at an enabled one.
 func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) error {
-	for at := from; at.Found && at.Disabled && !p.domain.IsDeleted(from); {
+	for at := from; at.Found && p.isOutOfUse(at) && !p.domain.IsDeleted(from); {
 		all, err := p.successorsOf(at)
 		if err != nil || len(all) == 0 {
 			return err
 		}
 		next := &all[len(all)-1]
-		if !next.Found || next.isEmpty() { // completing that replacement moves the balance
+		isUnfinished := next.isEmpty() && !p.domain.IsDeleted(at) // completing that replacement moves the balance
+		if !next.Found || isUnfinished {
 			return nil
 		}
 		if at = next.CodeView; p.domain.IsDeleted(at) {
@@ -88,6 +89,11 @@ func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) erro
 		at = from
 	}
 	return nil
+}
+
+// isOutOfUse reports whether a card is disabled or deleted, so that its replacement gets its refunds.
+func (p *project) isOutOfUse(card *shard.CodeView) bool {
+	return card.Disabled || p.domain.IsDeleted(card)
 }
 
 // wasReloaded reports whether a card was sold or topped up after its replacement, in which case it

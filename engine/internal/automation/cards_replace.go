@@ -162,22 +162,32 @@ func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error
 	}
 }
 
+// heldCard is the code that currently holds a sold card's balance.
+type heldCard struct {
+	*shard.CodeView
+	// forfeited is the last balance of its deleted predecessors, which was not spent either.
+	forfeited int64
+}
+
 // currentCode returns the code that currently holds a sold card's balance, with all earlier spending
 // attributed to it, so that cancellation reaches replacements. The page and email keep the original
 // code, since their finder must not learn the new one.
-func (p *project) currentCode(k *card) (*shard.CodeView, error) {
-	code, err := p.codeOf(k)
-	for err == nil && code.Found {
+func (p *project) currentCode(k *card) (held heldCard, err error) {
+	held.CodeView, err = p.codeOf(k)
+	for err == nil && held.Found {
 		var all []successor
-		if all, err = p.successorsOf(code); err != nil {
+		if all, err = p.successorsOf(held.CodeView); err != nil {
 			break
 		}
 		i := slices.IndexFunc(all, func(s successor) bool { return s.createdAt >= k.first.rec.Stamp && s.Found && !s.isEmpty() })
 		if i < 0 {
 			break
 		}
-		all[i].Issued += code.Issued - code.Balance
-		code = all[i].CodeView
+		if p.domain.IsDeleted(held.CodeView) {
+			held.forfeited += held.Balance
+		}
+		all[i].Issued += held.Issued - held.Balance
+		held.CodeView = all[i].CodeView
 	}
-	return code, err
+	return held, err
 }

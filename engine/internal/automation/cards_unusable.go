@@ -66,12 +66,12 @@ func (p *project) needsDelivery(card *shard.CodeView, at int64) bool {
 	return card.Found && (p.domain.IsDeleted(card) || p.expiryOf(card) <= at)
 }
 
-// DeliverRefund makes the money of a rollback spendable if its card is deleted or has expired.
+// DeliverRefund makes the money of a rollback spendable if its card was replaced or deleted, or has expired.
 func (s *Service) DeliverRefund(ctx context.Context, rollback *shard.Record) error {
 	p := s.project(rollback.Project)
 
 	card, err := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
-	if err != nil || !p.needsDelivery(card, rollback.Stamp) {
+	if err != nil || !card.Disabled && !p.needsDelivery(card, rollback.Stamp) {
 		return err
 	}
 
@@ -94,6 +94,10 @@ func (p *project) deliverRefund(ctx context.Context, rollback *shard.Record) err
 		if card, err = p.creditReplacement(ctx, card, rollback, amount); err != nil {
 			return err
 		}
+	}
+
+	if err := p.ensureLiveReplacement(ctx, card, rollback.Customer); err != nil {
+		return err
 	}
 
 	if err := p.forwardBalance(ctx, card); err != nil || amount <= 0 {
@@ -167,9 +171,35 @@ func (p *project) creditReplacement(ctx context.Context, deleted *shard.CodeView
 	return p.cardAt(card.Slot, card.Ordinal)
 }
 
+// ensureLiveReplacement gives a replaced card with a balance a new replacement, if its latest was deleted.
+func (p *project) ensureLiveReplacement(ctx context.Context, card *shard.CodeView, customer coupon.ID) error {
+	if card.Balance == 0 || p.domain.IsDeleted(card) {
+		return nil
+	}
+
+	latest, err := p.latestReplacement(card)
+	if err != nil || !p.domain.IsDeleted(latest) {
+		return err
+	}
+
+	_, err = p.replaceDeleted(ctx, latest, customer)
+
+	return err
+}
+
+// SuccessorOf returns the latest replacement of a disabled card, or nil if it has none.
+func (s *Service) SuccessorOf(card *shard.CodeView) (*shard.CodeView, error) {
+	latest, err := s.project(card.Project).latestReplacement(card)
+	if err != nil || latest == card {
+		return nil, err
+	}
+
+	return latest, nil
+}
+
 // latestReplacement follows a card's replacements up to one that is in use or has none.
 func (p *project) latestReplacement(card *shard.CodeView) (*shard.CodeView, error) {
-	for card.Disabled || p.domain.IsDeleted(card) {
+	for p.isOutOfUse(card) {
 		all, err := p.successorsOf(card)
 		if err != nil {
 			return nil, err

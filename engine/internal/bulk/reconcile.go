@@ -110,6 +110,9 @@ func (b *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (e
 		return false, err
 	}
 	v, err := b.reconcileVoucher(ctx, c, k.Code)
+	if errors.Is(err, ErrNoCode) {
+		return b.reconcileDeleted(ctx, c, k, apply, err)
+	}
 	if err != nil {
 		return false, err
 	}
@@ -138,6 +141,17 @@ func (b *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (e
 	}
 	_, err = b.replayRefund(ctx, c, k, found, true)
 	return false, err
+}
+
+// reconcileDeleted is Reconcile for a code that does not exist. If it was deleted, its earlier redemptions
+// can still be refunded. Otherwise the result is missing.
+func (b *Bulk) reconcileDeleted(ctx context.Context, c core.Call, k *KnownRedemption, apply bool, missing error) (exists bool, err error) {
+	found, err := b.findKnown(ctx, c, k, k.Code)
+	if found == nil {
+		return false, cmp.Or(err, missing)
+	}
+
+	return b.replayRefund(ctx, c, k, found, apply)
 }
 
 func (b *Bulk) reconcileVoucher(ctx context.Context, c core.Call, code string) (*wire.Voucher, error) {

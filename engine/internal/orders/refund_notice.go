@@ -43,7 +43,7 @@ func (svc *Service) describeRefund(g *core.ShardGroup, rec *shard.Record) (notic
 	}
 
 	refund := svc.orderState.DescribeCardRefund(rec)
-	if refund.Replacement != nil {
+	if refund.IsMoved {
 		return refund.Notice, refund.Replacement
 	}
 

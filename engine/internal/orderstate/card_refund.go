@@ -87,10 +87,11 @@ func rollbacksOfChange(g *core.ShardGroup, change *shard.Record) (rollbacks []sh
 // CardRefund describes what became of the money that a rollback put on a gift card.
 type CardRefund struct {
 	Notice      string
+	IsMoved     bool                  // to another card
 	Replacement *wire.ReplacementCard // nil unless the card was deleted
 }
 
-// DescribeCardRefund reports a refund to a card that was deleted, had expired, or whose sale was canceled.
+// DescribeCardRefund reports a refund to a card that was replaced or deleted, had expired, or whose sale was canceled.
 func (svc *Service) DescribeCardRefund(rollback *shard.Record) (out CardRefund) {
 	if rollback.Money() == 0 {
 		return out
@@ -111,7 +112,7 @@ func (svc *Service) DescribeCardRefund(rollback *shard.Record) (out CardRefund) 
 			out.Notice = domain.JoinSentences(out.Notice, "The card had expired, and is now valid until "+coupon.FormatInstant(l.View.Until)+".")
 		}
 
-		return out
+		return svc.describeForwarding(out, &l.View, rollback)
 	}
 
 	card, err := svc.Cards.ReplacementOf(rollback)
@@ -120,9 +121,32 @@ func (svc *Service) DescribeCardRefund(rollback *shard.Record) (out CardRefund) 
 	}
 
 	if card != nil {
+		out.IsMoved = true
 		out.Replacement = &wire.ReplacementCard{VoucherID: svc.domain.VoucherID(card.Slot, card.Ordinal), Code: string(card.Code)}
 		out.Notice = domain.JoinSentences(out.Notice,
 			"The card was deleted, so the refund is on its replacement, "+out.Replacement.VoucherID+". Give that card's code to the customer.")
+	}
+
+	return out
+}
+
+// describeForwarding adds that a refund follows a lost card to its replacement. It omits the new code, since
+// whoever paid may have stolen the old one.
+func (svc *Service) describeForwarding(out CardRefund, card *shard.CodeView, rollback *shard.Record) CardRefund {
+	isPreview := rollback.Seq == 0
+	if !card.Disabled || card.Balance > 0 && !isPreview {
+		return out
+	}
+
+	next, err := svc.Cards.SuccessorOf(card)
+	if err != nil {
+		svc.domain.LogOmitted(err)
+	}
+
+	if next != nil {
+		out.IsMoved = true
+		out.Notice = domain.JoinSentences(out.Notice,
+			"The card was replaced, so the refund goes to its replacement, "+svc.domain.VoucherID(next.Slot, next.Ordinal)+".")
 	}
 
 	return out
