@@ -198,7 +198,8 @@ func TestRefundToALostCardNamesItsReplacement(t *testing.T) {
 	next := w.replaceCard("LOST")
 
 	use := w.returnLine("pot", redemption, 0).Redemptions[0]
-	same(t, "notice", use.Notice, "The card was replaced, so the refund goes to its replacement, "+next.ID+".")
+	same(t, "notice", use.Notice, "The card was replaced, so the refund goes to its replacement, "+next.ID+
+		". Check that the card's owner has that code.")
 	same(t, "reveals the new code", use.Replacement != nil, false)
 	same(t, "spendable", w.spendable(next.Code), 4700)
 }

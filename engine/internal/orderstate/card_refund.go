@@ -146,7 +146,8 @@ func (svc *Service) describeForwarding(out CardRefund, card *shard.CodeView, rol
 	if next != nil {
 		out.IsMoved = true
 		out.Notice = domain.JoinSentences(out.Notice,
-			"The card was replaced, so the refund goes to its replacement, "+svc.domain.VoucherID(next.Slot, next.Ordinal)+".")
+			"The card was replaced, so the refund goes to its replacement, "+svc.domain.VoucherID(next.Slot, next.Ordinal)+
+				". Check that the card's owner has that code.")
 	}
 
 	return out
