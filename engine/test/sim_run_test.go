@@ -158,6 +158,7 @@ func (s *simulation) compareStep(step simStep) {
 
 		if step.lostResponse && op.IsScripted() && s.twin.ids.CanSend(op) {
 			s.loseResponse(node, op)
+			op.IsRetry = true
 		}
 	}
 

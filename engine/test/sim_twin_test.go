@@ -78,9 +78,15 @@ func (s *simulation) converge(d *simDeployment, node int, read shopsim.Operation
 
 // perform retries an operation until its outcome is definite.
 func (s *simulation) perform(d *simDeployment, node int, op shopsim.Operation) (response shopsim.Response) {
+	isRetry := op.IsRetry && d != s.twin
+
 	s.eventually(func() (err error) {
 		response, err = d.attempt(d.nodes[node], op)
-		node = d.failOver(node)
+		if isRetry {
+			response = op.Retried(response)
+		}
+
+		node, isRetry = d.failOver(node), true
 
 		return err
 	})

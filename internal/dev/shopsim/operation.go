@@ -57,6 +57,8 @@ type Operation struct {
 	DiscountsOnly bool
 	// IsPaid marks a redemption after which its order is paid, in one call or two; see AsPaid.
 	IsPaid bool
+	// IsRetry marks an operation whose first response was lost; see Retried.
+	IsRetry bool
 	// Completion is set if the operation may finish after its response. It reads the final result.
 	Completion *Request
 	// Job is set if the operation starts a job. It reads the status, which the driver must await.

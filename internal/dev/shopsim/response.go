@@ -124,6 +124,17 @@ func (r Response) EffectiveStatus() int {
 	return r.Status
 }
 
+// Retried returns the response to an operation whose earlier attempt had an unknown outcome. A deletion
+// has no idempotency key, so a missing code means that the earlier attempt succeeded.
+func (op Operation) Retried(r Response) Response {
+	deletesCode := op.Method == http.MethodDelete && strings.HasPrefix(op.Path, "/v1/vouchers/")
+	if deletesCode && r.Status == http.StatusNotFound {
+		return Response{Status: http.StatusNoContent}
+	}
+
+	return r
+}
+
 // Balance returns the balance of the gift or loyalty card in the response.
 func (r Response) Balance() string {
 	return cmp.Or(r.Fields["gift.balance"], r.Fields["loyalty_card.balance"])

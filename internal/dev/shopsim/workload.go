@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -187,9 +186,8 @@ func (g *generator) schedule(op Operation) Operation {
 func (op Operation) takesKey() bool {
 	isKeyedPost := op.Method == http.MethodPost && !slices.Contains([]Kind{kindValidate, kindReserve, kindBatch}, op.Kind)
 	deletesFromCatalog := op.Method == http.MethodDelete && op.editsTerms()
-	deletesCode := op.Method == http.MethodDelete && strings.HasPrefix(op.Path, "/v1/vouchers/")
 
-	return isKeyedPost || deletesFromCatalog || deletesCode
+	return isKeyedPost || deletesFromCatalog
 }
 
 func (g *generator) scheduleAll(operations []Operation) []Operation {
