@@ -66,10 +66,17 @@ func (r *Redemption) loadReconciled() error {
 	return nil
 }
 
+// mayBeResent reports whether the request is a shop's own checkout, rather than a past order, a
+// reconciled row or a request with a public key.
+func (r *Redemption) mayBeResent() bool {
+	return !r.req.Past && r.reconciled() == nil && !r.isPublic()
+}
+
 // reconciledRedemptions returns the reconciled redemptions that the request may repeat, oldest first.
 func (r *Redemption) reconciledRedemptions() (found []shard.Record) {
 	order := r.priorOrder.order
-	if order == nil && !r.isKeyedByOrder() || r.req.Past || r.reconciled() != nil || r.isPublic() {
+	mayFindRecords := order != nil || r.isKeyedByOrder()
+	if !mayFindRecords || !r.mayBeResent() {
 		return nil
 	}
 
