@@ -115,7 +115,8 @@ func (g *Group[R]) WaitApplied(ctx context.Context, index uint64) error {
 	return g.prog.wait(ctx, g.stop, index)
 }
 
-// RaiseVersion raises the active version to v for all later entries. Every member must support v.
+// RaiseVersion raises the active version to v for all later entries. Every voter must support v,
+// and so must every other member that responds.
 func (g *Group[R]) RaiseVersion(ctx context.Context, v uint32) error {
 	if err := g.host.failStop.err(); err != nil {
 		return err

@@ -360,6 +360,9 @@ func (g *Group[R]) checkMembersSupport(ctx context.Context, v uint32) error {
 			return fmt.Errorf("%w: node %s cannot be queried", ErrVersionNotSupported, o.Node)
 		}
 		s, err := g.host.peers.probe(ctx, o.Node, g.cfg.ID)
+		if err != nil && !o.Voter {
+			continue // it may never return, and no quorum depends on it
+		}
 		if err != nil {
 			return fmt.Errorf("%w: node %s is not responding: %w", ErrVersionNotSupported, o.Node, err)
 		}

@@ -265,6 +265,22 @@ func TestAVersionIsRaisedWhenEveryMemberSupportsIt(t *testing.T) {
 	within(t, "version 2 at c", func() bool { return c.nodes["c"].Status().ActiveVersion == 2 })
 }
 
+// A node that was scaled down while the cluster was stopped would otherwise block its upgrade.
+func TestStoppedLearnerDoesNotBlockAVersion(t *testing.T) {
+	c := grown(t, 20)
+	_, a := c.leader()
+
+	c.join("b")
+	within(t, "the learner", func() bool { return a.AddLearner(soon(t), "b", 0) == nil })
+	c.stop("b")
+
+	c.change = func(cfg *Config) { cfg.SupportedVersion = 2 }
+	c.stop("a")
+	a = c.start("a")
+
+	within(t, "version 2", func() bool { return a.RaiseVersion(t.Context(), 2) == nil })
+}
+
 // Without it: a node that comes for a sale loads an old snapshot, and applies the whole log since then, which takes ten
 // times as long.
 func TestJoiningNodeReplaysLittleLog(t *testing.T) {

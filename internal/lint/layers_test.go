@@ -39,7 +39,7 @@ var layers = [][]string{
 	{"engine/internal/orders", "engine/internal/qualification"},
 	{"engine/internal/vouchers"},
 	{"engine/internal/campaigns"},
-	{"engine/internal/reports"},
+	{"engine/internal/reports", "engine/internal/migrate"},
 	{"engine/internal/bootstrap"},
 	{"engine/internal/publications", "engine/internal/plans"},
 	{"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"},

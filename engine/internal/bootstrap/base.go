@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/migrate"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orderchange"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
@@ -74,7 +75,8 @@ type Base struct {
 
 	FirstKey *Credentials // set only for a new directory
 
-	cfg Config
+	cfg       Config
+	migration *migrate.Migration
 }
 
 // Credentials are an app id and its token.
@@ -85,7 +87,7 @@ func New(cfg Config) *Base {
 	c := core.New(cfg.FS, cfg.Logger, cfg.Clock, cfg.Registerer)
 	c.Languages = cfg.Languages
 	n := node.New(c, cfg.Config, cfg.Registerer)
-	b := &Base{Core: c, Node: n, cfg: cfg}
+	b := &Base{Core: c, Node: n, cfg: cfg, migration: migrate.New(n)}
 	b.Domain = domain.New(c, n, cfg.PublicURL)
 	b.Render = render.New(c, b.Domain)
 	b.Lists = lists.New(c, b.Domain, b.Render)

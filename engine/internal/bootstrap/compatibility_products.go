@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
@@ -38,7 +37,7 @@ func (b *Base) recordProductUpgrade(ctx context.Context) error {
 	}
 
 	// In a cluster that was not finalized, v1.6.0 priced products as v1.5.0 did.
-	if !served || !b.Core.Features().Has(feature.VariantFamilies) {
+	if !served || len(b.Node.Others()) > 0 {
 		record.LastPricingProject = lastProject
 	}
 

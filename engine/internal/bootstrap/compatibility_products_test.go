@@ -1,6 +1,7 @@
 package bootstrap_test
 
 import (
+	"sync"
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -74,12 +75,12 @@ func TestProductCompatibilityOfOneServer(t *testing.T) {
 	}
 }
 
-func TestProductCompatibilityInRollingUpgrade(t *testing.T) {
+func TestProductCompatibilityOfCluster(t *testing.T) {
 	t.Parallel()
 
 	for name, tc := range map[string]struct {
-		firstHasStamp bool
-		imports       string
+		hasStamp bool
+		imports  string
 	}{
 		"from v1.5.0":                {false, core.ReleaseV150},
 		"from v1.6.0, not finalized": {true, core.ReleaseV160},
@@ -96,11 +97,17 @@ func TestProductCompatibilityInRollingUpgrade(t *testing.T) {
 			c = bootstraptest.NewCluster(t, 3, bootstraptest.Older(catalog.Format6), reconnect)
 			forgetProductRecord(c.Lead(0))
 
-			// The second node follows the first, whatever its own views show.
-			restart(c.Nodes[1], tc.firstHasStamp)
-			restart(c.Nodes[2], !tc.firstHasStamp)
+			for _, w := range c.Nodes {
+				w.Close()
+			}
 
-			for _, w := range c.Nodes[1:] {
+			var starting sync.WaitGroup
+			for _, w := range c.Nodes {
+				starting.Go(func() { restart(w, tc.hasStamp) })
+			}
+			starting.Wait()
+
+			for _, w := range c.Nodes {
 				wantCompatibility(w, 1, core.ReleaseV150, tc.imports)
 			}
 		})

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/migrate"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
@@ -38,6 +39,9 @@ func (b *Base) openCatalog() error {
 	}
 	if err := b.recordProductUpgrade(ctx); err != nil {
 		return fmt.Errorf("record whether v1.6.0 served the data: %w", err)
+	}
+	if err := b.migration.Run(migrate.CatalogReplayed); err != nil {
+		return err
 	}
 	return b.bootstrap(ctx)
 }
@@ -96,6 +100,9 @@ func (b *Base) openShards() error {
 		}
 	}
 	if err := b.Core.Host.Settled(); err != nil {
+		return err
+	}
+	if err := b.migration.Run(migrate.ShardReplayed); err != nil {
 		return err
 	}
 	if !b.staysInRecovery() {

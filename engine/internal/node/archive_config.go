@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
@@ -82,15 +81,4 @@ func (n *Node) OpenArchiveLocation() (err error) {
 	}
 
 	return err
-}
-
-// checkArchiveSettings rejects a bounded archive in a cluster whose nodes may still return to v1.6.0.
-func (n *Node) checkArchiveSettings() error {
-	isBounded := n.Settings.Archive.limitBytes() > 0
-	if isBounded && !n.ActiveFeatures().Has(feature.RemoteArchive) && len(n.Others()) > 0 {
-		return errors.New("the cluster does not support --archive-to and --archive-cache yet: " +
-			"start without them, upgrade all nodes, then run scrip cluster finalize")
-	}
-
-	return nil
 }

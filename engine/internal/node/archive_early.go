@@ -2,11 +2,9 @@ package node
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -55,7 +53,7 @@ func holdsTooMuch(p shard.Pressure) bool { return p.Unfreed > p.Budget/2 }
 func (n *Node) relievePressure(ctx context.Context) (persists bool) {
 	for _, g := range n.Shards {
 		if n.UnderPressure(g.State.Pressure()) {
-			n.ArchiveDue(ctx) // old records may suffice, and need no format 4
+			n.ArchiveDue(ctx) // old records may suffice
 		}
 		if n.relieveEarly(ctx, g) {
 			persists = true
@@ -90,7 +88,7 @@ func (n *Node) relieveEarly(ctx context.Context, g *core.ShardGroup) (persists b
 	}
 
 	err := n.relieve(ctx, g)
-	if err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
+	if err != nil && ctx.Err() == nil {
 		n.recordArchiveFailure("the journal was not archived", g, err)
 	}
 
@@ -115,12 +113,8 @@ func (n *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
 	return n.ArchiveEarly(ctx, g, last-(last-archived)/tailShare)
 }
 
-// ArchiveEarly archives the records up to a sequence regardless of their age. It returns
-// core.ErrOlderNodes until every node checks idempotency keys against the archive.
+// ArchiveEarly archives the records up to a sequence regardless of their age.
 func (n *Node) ArchiveEarly(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
-	if err := n.Require(ctx, feature.EarlyArchiving); err != nil {
-		return err
-	}
 	began := time.Now()
 	announce, cancel := context.WithTimeout(ctx, announceWait)
 	n.writtenByAll(announce, g, upTo) // followers write the segment in parallel, and are not awaited

@@ -11,7 +11,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
@@ -42,7 +41,7 @@ func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (history.Dir
 // the shards in order. It supplies the location and the format in cfg.
 func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	if g.Index == 0 {
-		if err := errors.Join(n.checkArchiveSettings(), n.remote.loadOrigin()); err != nil {
+		if err := n.remote.loadOrigin(); err != nil {
 			return err
 		}
 	}
@@ -50,7 +49,7 @@ func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	stored, snapshotErr := storedArchive(n.FS, n.Settings.Dir, g)
 	cfg.FS, cfg.Dir = stored.FS, stored.Dir
 	cfg.OnDamage = func(name string) { n.archiveHealth.suspect(archiveSegment{g, name}) }
-	cfg.Compress = func() bool { return n.ActiveFeatures().Has(feature.CompressedArchive) }
+	cfg.Compress = func() bool { return true }
 	cfg.Remote = n.remote.readsOf(g)
 
 	if snapshotErr != nil && !errors.Is(snapshotErr, fs.ErrNotExist) {

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/history"
 )
 
@@ -100,10 +99,6 @@ func (r *remoteArchive) sendRecords(_ context.Context, _ string, request []byte)
 
 // fetchIndex appends the next segment of a snapshot's sender as a remote one, if the sender allows it.
 func (r *remoteArchive) fetchIndex(ctx context.Context, g *core.ShardGroup, sender string) (copied bool, err error) {
-	if !r.node.ActiveFeatures().Has(feature.RemoteArchive) {
-		return false, nil
-	}
-
 	g.Writing.Lock()
 	defer g.Writing.Unlock()
 

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/history"
 )
 
@@ -185,10 +184,6 @@ func (r *remoteArchive) newestMissing(g *core.ShardGroup) (s history.Info, exist
 
 // drop makes the local segment with a record remote.
 func (r *remoteArchive) drop(ctx context.Context, g *core.ShardGroup, seq uint64) (err error) {
-	if err := r.node.Require(ctx, feature.RemoteArchive); err != nil {
-		return err
-	}
-
 	r.node.archiveHealth.repairing.Lock()
 	defer r.node.archiveHealth.repairing.Unlock()
 

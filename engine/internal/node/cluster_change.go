@@ -155,16 +155,23 @@ func (n *Node) changeGroup(ctx context.Context, q groupChange) error {
 // eachLeader sends q to every group's leader.
 func (n *Node) eachLeader(ctx context.Context, q groupChange) error {
 	for _, g := range n.Groups() {
-		q.Group = g.Status().Name
-		request, err := json.Marshal(q)
-		if err != nil {
-			return err
-		}
-		if err := n.callLeader(ctx, g.Leader(), q.Group, core.RPCGroupChange, request); err != nil {
+		if err := n.changeAtLeader(ctx, g, q); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// changeAtLeader sends q to g's leader.
+func (n *Node) changeAtLeader(ctx context.Context, g core.RaftGroup, q groupChange) error {
+	q.Group = g.Status().Name
+
+	request, err := json.Marshal(q)
+	if err != nil {
+		return err
+	}
+
+	return n.callLeader(ctx, g.Leader(), q.Group, core.RPCGroupChange, request)
 }
 
 // notReady rejects a cluster operation for a reason other than quorum. It keeps the error key that

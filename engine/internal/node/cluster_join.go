@@ -35,7 +35,7 @@ type discoveryResponse struct {
 	Member  bool           `json:"member,omitempty"`
 	Removed bool           `json:"removed,omitempty"`
 	Nodes   []MemberRecord `json:"nodes,omitempty"`
-	// NoVote means that the responder supports non-voting joins.
+	// NoVote is always true. A non-voter that runs v1.7.0 does not join without it.
 	NoVote bool `json:"no_vote"`
 }
 
@@ -217,11 +217,6 @@ func (n *Nodes) query(ctx context.Context, address string, q *discoveryRequest) 
 	if err != nil {
 		r.err = err
 		return r
-	}
-	if q.Join && q.NoVote {
-		if r.err = n.checkNoVoteSupport(ctx, address); r.err != nil {
-			return r
-		}
 	}
 	var response []byte
 	if r.peer, response, r.err = n.listener.Discover(ctx, address, request); r.err == nil {

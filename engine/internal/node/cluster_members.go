@@ -69,27 +69,21 @@ func (n *Nodes) Admit(ctx context.Context, peer MemberRecord) (member bool, err 
 	case known >= 0 && all[known].State == memberRemoved:
 		err = errRemoved
 	case named >= 0 && known < 0 && n.isEvictable(all[named]):
-		if err = n.checkCanJoin(ctx, peer); err == nil {
-			old := all[named]
-			old.Name, old.State = old.Node, memberGone // the name is free
-			err = n.Write(ctx, old, peer)
-		}
+		old := all[named]
+		old.Name, old.State = old.Node, memberGone // the name is free
+		err = n.Write(ctx, old, peer)
 	case named >= 0:
 		err = fmt.Errorf("node %s already exists with another data directory. If it is running, give this node another name. "+
 			"If its disk is lost, so is its voting record: replace it with scrip cluster replace %s %s", peer.Name, peer.Name, peer.Name)
 	case known < 0:
-		if err = n.checkCanJoin(ctx, peer); err == nil {
-			err = n.Write(ctx, peer)
-		}
+		err = n.Write(ctx, peer)
 	default:
 		o := all[known]
 		o.Name, o.Address, o.NoVote = peer.Name, peer.Address, peer.NoVote && !n.votes(peer.Node)
 		if o == all[known] {
 			break
 		}
-		if err = n.checkCanJoin(ctx, o); err == nil {
-			err = n.Write(ctx, o)
-		}
+		err = n.Write(ctx, o)
 		if err == nil && all[known].Name != peer.Name {
 			n.node.Log.Warn("node renamed after starting with a different name", "was", all[known].Name, "is", peer.Name, "node", peer.Node)
 		}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -148,27 +147,6 @@ func (n *Nodes) signedOff(ctx context.Context, node string) error {
 		return nil
 	}
 	return n.mark(ctx, all[i], memberGone)
-}
-
-// checkCanJoin rejects a non-voter until the cluster supports them. Older nodes would promote it.
-func (n *Nodes) checkCanJoin(ctx context.Context, peer MemberRecord) error {
-	if !peer.NoVote {
-		return nil
-	}
-	err := n.node.Require(ctx, feature.NonVoters)
-	if errors.Is(err, core.ErrOlderNodes) {
-		return errors.New("the cluster does not support --no-vote yet: upgrade all nodes, then run scrip cluster finalize")
-	}
-	return err
-}
-
-// checkNoVoteSupport checks that the peer supports non-voting joins. An older one would add a voter.
-func (n *Nodes) checkNoVoteSupport(ctx context.Context, address string) error {
-	r := n.query(ctx, address, &discoveryRequest{First: n.first()})
-	if r.err == nil && !r.response.NoVote {
-		r.err = errors.New("that node is too old to support --no-vote: upgrade it first")
-	}
-	return r.err
 }
 
 // withoutVote explains why a node is a non-voter, or returns "" for a current or future voter.

@@ -29,7 +29,7 @@ type MemberRecord struct {
 	Replaces string `json:"replaces,omitempty"`
 	// CopyRate is the cluster-wide transfer rate limit; 0 means the default.
 	CopyRate int64 `json:"copy_rate,omitempty"`
-	// NoVote mirrors Cluster.NoVote and requires feature.NonVoters.
+	// NoVote mirrors Cluster.NoVote.
 	NoVote bool `json:"no_vote,omitempty"`
 }
 

@@ -43,9 +43,6 @@ func (n *Node) ProposeSettings(ctx context.Context, restored bool) error {
 		if q == (shard.Settings{}) || !leads(g, n) {
 			continue
 		}
-		if err := n.RequireFormat(ctx, shard.BudgetNeeds(q.Budget)); err != nil {
-			return fmt.Errorf("a memory budget of %d GiB: %w", n.Settings.MemoryBudgetBytes>>30, err)
-		}
 		cmd := shard.AppendSettings(n.Command(&core.Call{}, shard.KindSettings, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q)
 		reply, err := n.Propose(ctx, g, cmd)
 		if err == nil && reply.Outcome != coupon.OK {
@@ -105,9 +102,6 @@ func (n *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 	shards := int64(len(n.Shards))
 	if bytes < memoryBudgetMin || bytes > shard.BudgetBytesMax*shards {
 		return core.Field(c, wire.KeyInvalidQueryParams, "bytes", fmt.Sprintf("must be from %d MiB to %d MiB", memoryBudgetMin>>20, shard.BudgetBytesMax*shards>>20))
-	}
-	if err := n.RequireFormat(ctx, shard.BudgetNeeds(bytes/shards)); err != nil {
-		return core.Replication(c, err)
 	}
 	for _, node := range n.Host.Nodes() {
 		shortfall, err := n.Host.Ask(ctx, node, core.RPCMemory, binary.LittleEndian.AppendUint64(nil, uint64(bytes)))

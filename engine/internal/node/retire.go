@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -93,7 +92,7 @@ func (n *Node) retireUnderPressure(ctx context.Context, g *core.ShardGroup) (pau
 
 // canRetire is false for a directory with several logs, which could then not be merged.
 func (n *Node) canRetire() bool {
-	return len(n.Shards) == 1 && n.Features().Has(feature.RetiredCodes) && !n.Disk.Low.Load() && n.InRecovery() == ""
+	return len(n.Shards) == 1 && !n.Disk.Low.Load() && n.InRecovery() == ""
 }
 
 // measureDead sums the sizes of the codes that cannot be redeemed now.

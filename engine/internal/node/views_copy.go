@@ -9,7 +9,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/checkpoint"
 )
 
@@ -66,7 +65,7 @@ func (n *Node) ShareViews(stores []checkpoint.Store) {
 
 // copiesViews is false for a directory with several logs, which a restore merges and renumbers.
 func (n *Node) copiesViews() bool {
-	return len(n.Shards) == 1 && n.Features().Has(feature.ViewCopies)
+	return len(n.Shards) == 1
 }
 
 var errNoRoomForCheckpoint = errors.New("the disk is too full to keep a checkpoint")

@@ -1,0 +1,62 @@
+package migrate
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/raftstore"
+)
+
+// Stage is a point during startup at which steps run.
+type Stage int
+
+const (
+	// CatalogReplayed precedes the opening of the shard and its archive.
+	CatalogReplayed Stage = iota
+	// ShardReplayed precedes the first command to the shard, and the opening of the views.
+	ShardReplayed
+)
+
+// steps run in this order.
+var steps = []struct {
+	stage Stage
+	name  string
+	run   func(*Migration, context.Context) error
+}{
+	{CatalogReplayed, "raise the format of the catalog", (*Migration).raiseCatalog},
+	{ShardReplayed, "raise the format of the shard", (*Migration).raiseShard},
+	{ShardReplayed, "take snapshots", (*Migration).takeSnapshots},
+}
+
+// Migration converts the data of a node that is starting.
+type Migration struct {
+	node *node.Node
+	// raised are the logs that were in an old format when this start replayed them.
+	raised []raftLog
+}
+
+// raftLog is a log with any reply type.
+type raftLog interface {
+	core.RaftGroup
+	Snapshot(ctx context.Context) (raftstore.SnapshotInfo, error)
+}
+
+// New returns the migration for one start of n.
+func New(n *node.Node) *Migration { return &Migration{node: n} }
+
+// Run runs the steps of a stage. In a cluster it can wait for the other nodes, until n stops.
+func (m *Migration) Run(stage Stage) error {
+	for _, step := range steps {
+		if step.stage != stage {
+			continue
+		}
+
+		if err := step.run(m, m.node.Running); err != nil {
+			return fmt.Errorf("%s: %w", step.name, err)
+		}
+	}
+
+	return nil
+}
