@@ -12,7 +12,7 @@ type CreateCampaign struct {
 	Project       uint32          `json:"project"`
 	Name          string          `json:"name"`
 	Description   string          `json:"description,omitempty"`
-	SourceID      string          `json:"source_id,omitempty" since:"6"`
+	SourceID      string          `json:"source_id,omitempty"`
 	CampaignType  string          `json:"campaign_type"`
 	Type          string          `json:"type"`
 	Category      string          `json:"category,omitempty"`
@@ -32,16 +32,16 @@ type CreateCampaign struct {
 
 	Schedule    json.RawMessage `json:"schedule,omitempty"`
 	PublicCodes bool            `json:"public_codes,omitempty"`
-	AskPIN      string          `json:"ask_pin,omitempty" since:"3"`
-	Branches    []string        `json:"branch_ids,omitempty" since:"3"`
+	AskPIN      string          `json:"ask_pin,omitempty"`
+	Branches    []string        `json:"branch_ids,omitempty"`
 	Publishing
-	DisplayName  string          `json:"display_name,omitempty" since:"3"`
-	DisplayNames json.RawMessage `json:"display_names,omitempty" since:"3"`
-	Exclusive    bool            `json:"exclusive,omitempty" since:"3"`
-	InStore      bool            `json:"in_store,omitempty" since:"4"`
-	Automatic    bool            `json:"automatic,omitempty" since:"5"`
-	Sale         bool            `json:"sale,omitempty" since:"6"`
-	JoinBy       int64           `json:"join_by,omitempty" since:"5"`
+	DisplayName  string          `json:"display_name,omitempty"`
+	DisplayNames json.RawMessage `json:"display_names,omitempty"`
+	Exclusive    bool            `json:"exclusive,omitempty"`
+	InStore      bool            `json:"in_store,omitempty"`
+	Automatic    bool            `json:"automatic,omitempty"`
+	Sale         bool            `json:"sale,omitempty"`
+	JoinBy       int64           `json:"join_by,omitempty"`
 	// Draft marks the campaign as a draft, inactive until SetCampaignEnabled.
 	Draft bool `json:"draft,omitempty"`
 	// Rule is the ordinal of a validation rule to assign, or 0.
@@ -57,7 +57,7 @@ type SetCampaignEnabled struct {
 	Campaign uint32 `json:"campaign"`
 	Enabled  bool   `json:"enabled"`
 	// Basis, if nonzero, is the expected version. A mismatch returns Reevaluate.
-	Basis uint64 `json:"basis,omitempty" since:"3"`
+	Basis uint64 `json:"basis,omitempty"`
 }
 
 // DeleteCampaign leaves a tombstone, freeing the name but never the ID or ordinal. An optional Job
@@ -67,7 +67,7 @@ type DeleteCampaign struct {
 	Campaign uint32  `json:"campaign"`
 	Job      *NewJob `json:"job,omitempty"`
 	// DraftOnly returns Reevaluate if the campaign has been launched.
-	DraftOnly bool `json:"draft_only,omitempty" since:"4"`
+	DraftOnly bool `json:"draft_only,omitempty"`
 }
 
 func (*CreateCampaign) kind() Kind     { return KindCreateCampaign }

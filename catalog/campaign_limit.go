@@ -2,7 +2,6 @@ package catalog
 
 import (
 	"encoding/binary"
-	"encoding/json"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -24,27 +23,6 @@ func (l *Limit) AppendIdentity(dst []byte) []byte {
 		dst = append(binary.AppendUvarint(dst, uint64(len(word))), word...)
 	}
 	return dst
-}
-
-// sinceLimits returns the first version that counts every measure in a command's limits.
-func sinceLimits(b Body) uint32 {
-	var terms struct{ Limits []Limit }
-	switch b := b.(type) {
-	case *CreateCampaign:
-		terms.Limits = b.Limits
-	case *UpdateCampaign:
-		terms.Limits = b.Limits.value
-	case *PutDocument:
-		if b.Kind != DocumentTier || json.Unmarshal(b.Body, &terms) != nil {
-			return firstVersion
-		}
-	}
-	for _, l := range terms.Limits {
-		if l.Measure == "units" || l.Measure == "customers" || l.Measure == "duration_in_months" {
-			return Format4
-		}
-	}
-	return firstVersion
 }
 
 func (c *checker) limits(field string, limits []Limit) {

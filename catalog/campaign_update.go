@@ -20,7 +20,7 @@ type UpdateCampaign struct {
 	Dated       bool                   `json:"dated,omitempty"`
 	Name        Patch[string]          `json:"name,omitzero"`
 	Description Patch[string]          `json:"description,omitzero"`
-	SourceID    Patch[string]          `json:"source_id,omitzero" since:"6"`
+	SourceID    Patch[string]          `json:"source_id,omitzero"`
 	Type        Patch[string]          `json:"type,omitzero"`
 	Category    Patch[string]          `json:"category,omitzero"`
 	CategoryID  Patch[string]          `json:"category_id,omitzero"`
@@ -37,21 +37,21 @@ type UpdateCampaign struct {
 	// Schedule is replaced as a whole.
 	Schedule     Patch[json.RawMessage] `json:"schedule,omitzero"`
 	PublicCodes  Patch[bool]            `json:"public_codes,omitzero"`
-	AskPIN       Patch[string]          `json:"ask_pin,omitzero" since:"3"`
-	Branches     Patch[[]string]        `json:"branch_ids,omitzero" since:"3"`
+	AskPIN       Patch[string]          `json:"ask_pin,omitzero"`
+	Branches     Patch[[]string]        `json:"branch_ids,omitzero"`
 	JoinOnce     Patch[bool]            `json:"join_once,omitzero"`
-	AutoJoin     Patch[bool]            `json:"auto_join,omitzero" since:"3"`
-	Tiers        Patch[json.RawMessage] `json:"tiers,omitzero" since:"3"`
-	Claimable    Patch[bool]            `json:"claimable,omitzero" since:"2"`
+	AutoJoin     Patch[bool]            `json:"auto_join,omitzero"`
+	Tiers        Patch[json.RawMessage] `json:"tiers,omitzero"`
+	Claimable    Patch[bool]            `json:"claimable,omitzero"`
 	PublishedFor Patch[string]          `json:"published_for,omitzero"`
-	DisplayName  Patch[string]          `json:"display_name,omitzero" since:"3"`
-	DisplayNames Patch[json.RawMessage] `json:"display_names,omitzero" since:"3"`
-	Exclusive    Patch[bool]            `json:"exclusive,omitzero" since:"3"`
-	InStore      Patch[bool]            `json:"in_store,omitzero" since:"4"`
-	Archived     Patch[bool]            `json:"archived,omitzero" since:"4"`
-	Automatic    Patch[bool]            `json:"automatic,omitzero" since:"5"`
-	Sale         Patch[bool]            `json:"sale,omitzero" since:"6"`
-	JoinBy       Patch[int64]           `json:"join_by,omitzero" since:"5"`
+	DisplayName  Patch[string]          `json:"display_name,omitzero"`
+	DisplayNames Patch[json.RawMessage] `json:"display_names,omitzero"`
+	Exclusive    Patch[bool]            `json:"exclusive,omitzero"`
+	InStore      Patch[bool]            `json:"in_store,omitzero"`
+	Archived     Patch[bool]            `json:"archived,omitzero"`
+	Automatic    Patch[bool]            `json:"automatic,omitzero"`
+	Sale         Patch[bool]            `json:"sale,omitzero"`
+	JoinBy       Patch[int64]           `json:"join_by,omitzero"`
 	// KeepsCards leaves existing gift cards their expiration if End is earlier; see EarlierEnd.
 	KeepsCards bool `json:"keeps_cards,omitempty" since:"9"`
 	// Rules replaces the assigned validation rules, by ordinal.

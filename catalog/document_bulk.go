@@ -14,7 +14,7 @@ type PutDocuments struct {
 	Fence     FenceScope      `json:"fence,omitempty"`
 
 	// Itemized adds a journal record for each document, as PutDocument does, instead of one for all.
-	Itemized bool `json:"itemized,omitempty" since:"7"`
+	Itemized bool `json:"itemized,omitempty"`
 }
 
 // DocumentEntry is one document of a PutDocuments; see PutDocument for the fields.

@@ -71,9 +71,6 @@ func TestRunsNeedFormat7(t *testing.T) {
 		t.Errorf("v1.5.0 cannot read the fence: %v", err)
 	}
 
-	if got := Since(&EndChangeRun{Project: 1}); got != Format7 {
-		t.Errorf("Since(EndChangeRun) = %d, want %d", got, Format7)
-	}
 }
 
 func everyRunCommand() []Body { return []Body{&EndChangeRun{Project: 1}} }

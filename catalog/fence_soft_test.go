@@ -22,7 +22,7 @@ func (m *machine) wantSoftFence(index uint64, importing bool) {
 func TestSoftFenceCoversWhatEvaluationsRead(t *testing.T) {
 	m := newShop(t)
 
-	m.version = Format5
+	m.version = Format6 - 1
 	product := m.putEmpty(DocumentProduct)
 	m.wantSoftFence(0, false)
 

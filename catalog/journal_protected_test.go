@@ -90,7 +90,7 @@ func TestItemizedDocumentsRecordTheirValues(t *testing.T) {
 	}
 
 	want := []string{`product.created[{"field":"price","after":3}]`, `product.updated[{"field":"price","before":1,"after":2}]`}
-	if !slices.Equal(got, want) || Since(put) != Format7 {
-		t.Errorf("records = %v since format %d, want %v since 7", got, Since(put), want)
+	if !slices.Equal(got, want) {
+		t.Errorf("records = %v, want %v", got, want)
 	}
 }

@@ -36,7 +36,7 @@ type Key struct {
 	Version uint64 `json:"version"`
 	// Maker is the document of the team member who created the key, directly or through another
 	// key, or 0 if unknown.
-	Maker uint32 `json:"maker,omitempty" since:"3"`
+	Maker uint32 `json:"maker,omitempty"`
 }
 
 // Accepts reports whether the token hash is valid at now, in Unix milliseconds. It compares in
@@ -77,11 +77,11 @@ type CreateKey struct {
 	Class   KeyClass `json:"class"`
 	Role    string   `json:"role"`
 	// Scopes is version-gated, because older nodes would ignore it and grant full access.
-	Scopes   []string  `json:"scopes,omitempty" since:"2"`
-	Networks []string  `json:"networks,omitempty" since:"2"`
+	Scopes   []string  `json:"scopes,omitempty"`
+	Networks []string  `json:"networks,omitempty"`
 	Token    Digest256 `json:"token"`
 	Expires  int64     `json:"expires,omitempty"`
-	Maker    uint32    `json:"maker,omitempty" since:"3"`
+	Maker    uint32    `json:"maker,omitempty"`
 }
 
 // RotateKey installs a new token. The current one is accepted before PreviousUntil: 0 revokes it
@@ -94,7 +94,7 @@ type RotateKey struct {
 	// NoteEnded stores that older token in Key.Ended.
 	NoteEnded bool `json:"note_ended,omitempty"`
 	// Unmade clears Key.Maker, because another user receives the token.
-	Unmade bool `json:"unmade,omitempty" since:"3"`
+	Unmade bool `json:"unmade,omitempty"`
 }
 
 // RevokeKey permanently revokes a key or, with PreviousOnly, its previous token.

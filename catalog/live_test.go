@@ -132,7 +132,7 @@ func checkLiveIndexes(t *testing.T, v View) {
 	used[QuotaLiveTiers] = int64(len(tiers))
 	used[QuotaProducts] = int64(v.CountDocuments(1, DocumentProduct))
 
-	for _, q := range v.Quotas(Format6, 1) {
+	for _, q := range v.Quotas(1) {
 		if want, ok := used[q.Quota]; ok && q.Used != want {
 			t.Fatalf("entry %d: %s = %d, want %d", v.Index(), q.Quota, q.Used, want)
 		}

@@ -70,38 +70,38 @@ type Project struct {
 	CancelRollsBack bool `json:"cancel_rolls_back,omitempty"`
 	// GoodwillADay is the daily amount that a support member may credit to gift cards; 0 allows
 	// none.
-	GoodwillADay int64 `json:"goodwill_a_day,omitempty" since:"2"`
+	GoodwillADay int64 `json:"goodwill_a_day,omitempty"`
 	// CardSalesADay is the daily gift card sales limit of a key or member without the balances
 	// permission; 0 allows none.
-	CardSalesADay int64 `json:"card_sales_a_day,omitempty" since:"3"`
+	CardSalesADay int64 `json:"card_sales_a_day,omitempty"`
 	// QuestionsStop blocks imports that have unresolved questions.
-	QuestionsStop bool `json:"questions_stop_imports,omitempty" since:"3"`
+	QuestionsStop bool `json:"questions_stop_imports,omitempty"`
 	// DisplayName is the shop's public name.
-	DisplayName string `json:"display_name,omitempty" since:"3"`
+	DisplayName string `json:"display_name,omitempty"`
 	// SessionsTakeOver lets a session take over the same customer's other reservations.
-	SessionsTakeOver bool     `json:"sessions_take_over,omitempty" since:"3"`
-	Releases         Releases `json:"releases,omitzero" since:"3"`
+	SessionsTakeOver bool     `json:"sessions_take_over,omitempty"`
+	Releases         Releases `json:"releases,omitzero"`
 	// Evaluation is the default evaluation version of new discounts; 0 means 1.
-	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
+	Evaluation uint8 `json:"evaluation,omitempty"`
 	// Defaults is the API name of the defaults for omitted request fields. Empty selects Scrip's.
-	Defaults string `json:"defaults,omitempty" since:"3"`
+	Defaults string `json:"defaults,omitempty"`
 	// Compatibility is the release whose behaviour an administrator has chosen. Empty means the
 	// one that the engine determined from the data.
-	Compatibility string `json:"compatibility,omitempty" since:"4"`
+	Compatibility string `json:"compatibility,omitempty"`
 	// PricingCompatibility and ImportCompatibility are the same for the differences between v1.5.0
 	// and v1.6.0.
-	PricingCompatibility string `json:"pricing_compatibility,omitempty" since:"8"`
-	ImportCompatibility  string `json:"import_compatibility,omitempty" since:"8"`
+	PricingCompatibility string `json:"pricing_compatibility,omitempty"`
+	ImportCompatibility  string `json:"import_compatibility,omitempty"`
 	// Repricing is the API name of the policy that new sales record for their changes and returns.
 	// Empty means "fresh".
-	Repricing string `json:"repricing,omitempty" since:"6"`
+	Repricing string `json:"repricing,omitempty"`
 	// NewestPriceList lets the newest price list set a product's price, instead of the lowest.
-	NewestPriceList bool `json:"newest_price_list,omitempty" since:"8"`
+	NewestPriceList bool `json:"newest_price_list,omitempty"`
 	// SessionSeconds limits reservations of offers without a maximum of their own; 0 means unset.
-	SessionSeconds int64 `json:"session_ttl_max,omitempty" since:"7"`
+	SessionSeconds int64 `json:"session_ttl_max,omitempty"`
 	// Shipping and Fees identify order lines that are not merchandise.
-	Shipping []string `json:"shipping,omitempty" since:"3"`
-	Fees     []string `json:"fees,omitempty" since:"3"`
+	Shipping []string `json:"shipping,omitempty"`
+	Fees     []string `json:"fees,omitempty"`
 	// PublicKeys configures browser access with ClientKey keys.
 	PublicKeys PublicKeys `json:"public_keys,omitzero"`
 	Active     bool       `json:"active"`
@@ -184,7 +184,7 @@ type Campaign struct {
 	// Sale makes an automatic promotion set the unit prices that all other offers start from.
 	Sale bool `json:"sale,omitempty"`
 	// Listing is set for a row of a price list.
-	Listing *Listing `json:"listing,omitempty" since:"8"`
+	Listing *Listing `json:"listing,omitempty"`
 	// JoinBy is the time from which only customers who have already joined can redeem, or 0.
 	JoinBy int64 `json:"join_by,omitempty"`
 	// EarlierEnd is set once the end of a campaign with gift cards has been brought forward.
@@ -210,11 +210,11 @@ type Publishing struct {
 	// JoinOnce allows one code per customer.
 	JoinOnce bool `json:"join_once,omitempty"`
 	// AutoJoin issues a card to a customer who earns points without one.
-	AutoJoin bool `json:"auto_join,omitempty" since:"3"`
+	AutoJoin bool `json:"auto_join,omitempty"`
 	// Tiers is the opaque loyalty tier expiration policy.
-	Tiers json.RawMessage `json:"tiers,omitempty" since:"3"`
+	Tiers json.RawMessage `json:"tiers,omitempty"`
 	// Claimable lets customers claim a code in the customer portal.
-	Claimable bool `json:"claimable,omitempty" since:"2"`
+	Claimable bool `json:"claimable,omitempty"`
 	// PublishedFor is a code's ISO 8601 lifetime after assignment. Empty means the campaign's.
 	PublishedFor string `json:"published_for,omitempty"`
 	// Referral is the opaque reward configuration of a referral campaign.
@@ -241,9 +241,9 @@ type VoucherSpec struct {
 	// PointsEnd is the opaque points expiration policy.
 	PointsEnd json.RawMessage `json:"points_end,omitempty"`
 	// SharesSchema means that the campaign's metadata follows the voucher schema.
-	SharesSchema bool `json:"shares_schema,omitempty" since:"3"`
+	SharesSchema bool `json:"shares_schema,omitempty"`
 	// EffectUnsaid means that the discount's effect was defaulted, so responses omit it.
-	EffectUnsaid bool `json:"effect_unsaid,omitempty" since:"3"`
+	EffectUnsaid bool `json:"effect_unsaid,omitempty"`
 }
 
 // FenceScope selects the evaluations that a fence invalidates.

@@ -35,11 +35,11 @@ type PromotionChange struct {
 	Tier *TierChange `json:"tier,omitempty"`
 
 	// Listing marks the promotion as a row of a price list, and Adopts the earlier rows of its subject.
-	Listing Patch[Listing] `json:"listing,omitzero" since:"8"`
-	Adopts  []Adoption     `json:"adopts,omitempty" since:"8"`
+	Listing Patch[Listing] `json:"listing,omitzero"`
+	Adopts  []Adoption     `json:"adopts,omitempty"`
 
 	// Withdrawn is the only change to such a row, which Update identifies.
-	Withdrawn Patch[bool] `json:"withdrawn,omitzero" since:"8"`
+	Withdrawn Patch[bool] `json:"withdrawn,omitzero"`
 }
 
 // ChangesAllowed returns the most changes that a plan with these may have.

@@ -36,10 +36,4 @@ func storedGzip(text string) []byte {
 func TestPlanGoldens(t *testing.T) {
 	goldenCommands(t, "plan.txt", everyPlan())
 	goldenSnapshotOf(t, Format6, "plan.bin", append(everyCommand()[:3], everyPlan()...))
-
-	for _, command := range everyPlan() {
-		if got := Since(command); got != Format6 {
-			t.Errorf("%T needs format %d, want %d", command, got, Format6)
-		}
-	}
 }

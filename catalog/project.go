@@ -21,14 +21,14 @@ type CreateProject struct {
 	RollbackWindow    int64  `json:"rollback_window,omitempty"`
 	NoEffect          string `json:"redeemables_no_effect_rule,omitempty"` // see StackingRules
 	WholeDays         bool   `json:"whole_days,omitempty"`
-	Evaluation        uint8  `json:"evaluation,omitempty" since:"3"` // see Project
-	GiftCards         string `json:"gift_cards,omitempty" since:"3"` // see StackingRules
-	Defaults          string `json:"defaults,omitempty" since:"3"`   // see Project
-	SessionsTakeOver  bool   `json:"sessions_take_over,omitempty" since:"3"`
-	QuestionsStop     bool   `json:"questions_stop_imports,omitempty" since:"4"`
-	Conflict          string `json:"conflict_rule,omitempty" since:"4"` // see StackingRules
-	Repricing         string `json:"repricing,omitempty" since:"7"`     // see Project
-	CancelRollsBack   bool   `json:"cancel_rolls_back,omitempty" since:"7"`
+	Evaluation        uint8  `json:"evaluation,omitempty"` // see Project
+	GiftCards         string `json:"gift_cards,omitempty"` // see StackingRules
+	Defaults          string `json:"defaults,omitempty"`   // see Project
+	SessionsTakeOver  bool   `json:"sessions_take_over,omitempty"`
+	QuestionsStop     bool   `json:"questions_stop_imports,omitempty"`
+	Conflict          string `json:"conflict_rule,omitempty"` // see StackingRules
+	Repricing         string `json:"repricing,omitempty"`     // see Project
+	CancelRollsBack   bool   `json:"cancel_rolls_back,omitempty"`
 }
 
 // UpdateProject patches a project's settings and raises its fence.
@@ -45,45 +45,26 @@ type UpdateProject struct {
 	CancelRollsBack     Patch[bool]     `json:"cancel_rolls_back,omitzero"`
 	Stacking            StackingPatch   `json:"stacking_rules,omitzero"`
 	PublicKeys          PublicKeysPatch `json:"public_keys,omitzero"`
-	GoodwillADay        Patch[int64]    `json:"goodwill_a_day,omitzero" since:"2"`
-	Evaluation          Patch[uint8]    `json:"evaluation,omitzero" since:"3"`
-	Shipping            Patch[[]string] `json:"shipping,omitzero" since:"3"`
-	Fees                Patch[[]string] `json:"fees,omitzero" since:"3"`
-	CardSalesADay       Patch[int64]    `json:"card_sales_a_day,omitzero" since:"3"`
-	Defaults            Patch[string]   `json:"defaults,omitzero" since:"3"`
-	QuestionsStop       Patch[bool]     `json:"questions_stop_imports,omitzero" since:"3"`
-	SessionsTakeOver    Patch[bool]     `json:"sessions_take_over,omitzero" since:"3"`
-	Releases            Patch[Releases] `json:"releases,omitzero" since:"3"`
-	DisplayName         Patch[string]   `json:"display_name,omitzero" since:"3"`
-	Compatibility       Patch[string]   `json:"compatibility,omitzero" since:"4"`
-	Repricing           Patch[string]   `json:"repricing,omitzero" since:"6"`
-	SessionSeconds      Patch[int64]    `json:"session_ttl_max,omitzero" since:"7"`
+	GoodwillADay        Patch[int64]    `json:"goodwill_a_day,omitzero"`
+	Evaluation          Patch[uint8]    `json:"evaluation,omitzero"`
+	Shipping            Patch[[]string] `json:"shipping,omitzero"`
+	Fees                Patch[[]string] `json:"fees,omitzero"`
+	CardSalesADay       Patch[int64]    `json:"card_sales_a_day,omitzero"`
+	Defaults            Patch[string]   `json:"defaults,omitzero"`
+	QuestionsStop       Patch[bool]     `json:"questions_stop_imports,omitzero"`
+	SessionsTakeOver    Patch[bool]     `json:"sessions_take_over,omitzero"`
+	Releases            Patch[Releases] `json:"releases,omitzero"`
+	DisplayName         Patch[string]   `json:"display_name,omitzero"`
+	Compatibility       Patch[string]   `json:"compatibility,omitzero"`
+	Repricing           Patch[string]   `json:"repricing,omitzero"`
+	SessionSeconds      Patch[int64]    `json:"session_ttl_max,omitzero"`
 
-	PricingCompatibility Patch[string] `json:"pricing_compatibility,omitzero" since:"8"`
-	ImportCompatibility  Patch[string] `json:"import_compatibility,omitzero" since:"8"`
-	NewestPriceList      Patch[bool]   `json:"newest_price_list,omitzero" since:"8"`
+	PricingCompatibility Patch[string] `json:"pricing_compatibility,omitzero"`
+	ImportCompatibility  Patch[string] `json:"import_compatibility,omitzero"`
+	NewestPriceList      Patch[bool]   `json:"newest_price_list,omitzero"`
 
 	// Currency is rejected with Reevaluate if View.HasData. The proposer checks the shards.
-	Currency Patch[string] `json:"currency,omitzero" since:"8"`
-}
-
-// sinceDefaults returns the version that a command's defaults need. Older nodes could store any name, but
-// would not apply it.
-func sinceDefaults(b Body) uint32 {
-	var name string
-
-	switch b := b.(type) {
-	case *CreateProject:
-		name = b.Defaults
-	case *UpdateProject:
-		name = b.Defaults.value
-	}
-
-	if name == "2027-01" {
-		return Format7
-	}
-
-	return firstVersion
+	Currency Patch[string] `json:"currency,omitzero"`
 }
 
 func (*Init) kind() Kind          { return KindInit }

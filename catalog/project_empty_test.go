@@ -11,9 +11,6 @@ func TestCurrencyChangeNeedsAnEmptyProject(t *testing.T) {
 	m := newShop(t)
 
 	toYen := &UpdateProject{Project: 1, Currency: Set("JPY")}
-	if got := Since(toYen); got != Format8 {
-		t.Errorf("version = %d, want %d", got, Format8)
-	}
 
 	m.ok(toYen)
 	m.ok(&UpdateProject{Project: 1, GoodwillADay: Set[int64](5000)})

@@ -16,11 +16,11 @@ type StackingRules struct {
 	// NoEffect is empty in projects created by the first release, which had no such option.
 	NoEffect string `json:"redeemables_no_effect_rule,omitempty"`
 	// GiftCards selects when cards are charged; empty means request order.
-	GiftCards string `json:"gift_cards,omitempty" since:"3"`
+	GiftCards string `json:"gift_cards,omitempty"`
 	// Conflict chooses among discounts that cannot be combined; empty means the first.
-	Conflict string `json:"conflict_rule,omitempty" since:"4"`
+	Conflict string `json:"conflict_rule,omitempty"`
 	// Products limits the item discounts per unit; empty means no limit.
-	Products string `json:"products_mode,omitempty" since:"5"`
+	Products string `json:"products_mode,omitempty"`
 }
 
 // StackingPatch updates StackingRules. Clearing a rule restores its default.
@@ -36,19 +36,9 @@ type StackingPatch struct {
 	Sorting              Patch[string]   `json:"redeemables_sorting_rule,omitzero"`
 	Hierarchy            Patch[[]string] `json:"category_hierarchy,omitzero"`
 	NoEffect             Patch[string]   `json:"redeemables_no_effect_rule,omitzero"`
-	GiftCards            Patch[string]   `json:"gift_cards,omitzero" since:"3"`
-	Conflict             Patch[string]   `json:"conflict_rule,omitzero" since:"4"`
-	Products             Patch[string]   `json:"products_mode,omitzero" since:"5"`
-}
-
-// sinceStacking returns the version that a command's sorting rule needs. Older nodes could store any
-// rule, but would not apply it.
-func sinceStacking(b Body) uint32 {
-	if update, ok := b.(*UpdateProject); ok && update.Stacking.Sorting.value == "ITEMS_FIRST" {
-		return Format5
-	}
-
-	return firstVersion
+	GiftCards            Patch[string]   `json:"gift_cards,omitzero"`
+	Conflict             Patch[string]   `json:"conflict_rule,omitzero"`
+	Products             Patch[string]   `json:"products_mode,omitzero"`
 }
 
 func (p *StackingPatch) check(c *checker) {

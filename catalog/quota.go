@@ -35,8 +35,8 @@ type QuotaUsage struct {
 // reserveShare lets administration exceed a quota by one part in this many.
 const reserveShare = 5
 
-// Quotas returns the quotas that a log version sets for a project's commands.
-func (v View) Quotas(version, project uint32) []QuotaUsage { return v.r.quotas(version, project) }
+// Quotas returns the quotas of a project's commands.
+func (v View) Quotas(project uint32) []QuotaUsage { return v.r.quotas(NewestVersion, project) }
 
 func (r *root) quotas(version, project uint32) []QuotaUsage {
 	if version < Format6 {

@@ -103,7 +103,7 @@ func TestOlderFormatsKeepTheirLimits(t *testing.T) {
 		QuotaRules: emptyRule(), QuotaKeys: newKey("new"),
 	}
 
-	m.version = Format5
+	m.version = Format6 - 1
 	for quota, b := range commands {
 		m.exceeds(quota, b)
 	}

@@ -59,7 +59,7 @@ type UpdateRule struct {
 	Name       string          `json:"name,omitempty"`
 	Definition json.RawMessage `json:"definition"`
 	// Keep retains the old version. Otherwise all earlier versions are dropped.
-	Keep bool `json:"keep,omitempty" since:"3"`
+	Keep bool `json:"keep,omitempty"`
 }
 
 // DeleteRule leaves a tombstone, since ordinals are never reused. It returns Reevaluate for an
@@ -83,7 +83,7 @@ type UnassignRule struct {
 	Assignment string `json:"assignment"`
 	// Rule selects one of the assignments that share an ID because one command created them.
 	// Zero selects them all.
-	Rule uint32 `json:"rule,omitempty" since:"4"`
+	Rule uint32 `json:"rule,omitempty"`
 }
 
 // Removes reports whether the command removes a from its campaign.

@@ -1,107 +1,72 @@
 package catalog
 
-import (
-	"reflect"
-	"strconv"
-)
+import "reflect"
 
-// During a rolling upgrade, committing a command that older nodes cannot read would stop them.
-// Since returns the log version that a command requires, and proposers wait for it (see
-// RaiseVersion in raftstore).
-//
-// New kinds require the newest version automatically. A new field needs a tag such as `since:"9"`
-// and must be omitted from JSON when empty.
+// The formats of the log, which raftstore calls versions. Nodes serve in Format8 or later, and the older
+// ones matter only to the replay of old logs.
 const (
-	// NewestVersion is the newest active version that this package can read.
+	// NewestVersion is the newest format that this package can read.
 	NewestVersion = Format9
-	// Format9 gates everything that v1.7.0 cannot read or would apply differently.
+	// Format9 has everything that v1.7.0 cannot read or would apply differently.
 	Format9 = 9
-	// Format8 gates everything that v1.6.0 cannot read or would apply differently.
+	// Format8 is that of v1.7.0.
 	Format8 = 8
-	// Format7 gates everything that v1.5.0 cannot read or would apply differently.
+	// Format7 is that of v1.6.0.
 	Format7 = 7
-	// Format6 gates everything that v1.4.0 cannot read or would apply differently.
+	// Format6 is that of v1.5.0.
 	Format6 = 6
-	// Format5 gates everything that v1.3.0 cannot read or would apply differently.
-	Format5 = 5
-	// Format4 gates everything that v1.2.0 cannot read or would apply differently.
-	Format4 = 4
-	// AuditVersion is the first version with the audit log.
+	// AuditVersion is the first format with the audit log.
 	AuditVersion = 2
-	// OrdersVersion is the first version that prevents paying an order twice under different keys.
-	OrdersVersion = 3
-	firstVersion  = 1
+	firstVersion = 1
 )
 
-// newestKinds has, for each released version, the newest kind of a command and the newest kind of a document.
-var newestKinds = [NewestVersion]struct {
-	command  Kind
-	document DocumentKind
-}{
-	firstVersion:  {KindPutDocuments, DocumentStaffSession},
-	AuditVersion:  {KindCancelJob, DocumentWebhookState},
-	OrdersVersion: {KindCancelJob, DocumentTill},
-	Format4:       {KindCancelJob, DocumentBacktestReport},
-	Format5:       {KindCancelJob, DocumentBacktestReport},
-	Format6:       {KindApplyPlan, DocumentPlanPage},
-	Format7:       {KindEndChangeRun, DocumentPlanPage},
-	Format8:       {KindEndChangeRun, DocumentPlanPage},
-}
+// The last kinds that v1.7.0 can read.
+const (
+	lastKindOfFormat8     = KindEndChangeRun
+	lastDocumentOfFormat8 = DocumentPlanPage
+)
 
-// sinceKind returns the first version that satisfies the predicate, or NewestVersion.
-func sinceKind(newest func(version int) bool) uint32 {
-	for version := firstVersion; version < NewestVersion; version++ {
-		if newest(version) {
-			return uint32(version)
-		}
-	}
-	return NewestVersion
-}
-
-// Since returns the first active version in which every node can read the command.
+// Since returns the format that a command needs. During a rolling upgrade, a command that older nodes
+// cannot read would stop them, so proposers wait for it.
+//
+// A new kind needs the newest format automatically. A new field needs the tag `since:"9"`, and must be
+// omitted from JSON when empty.
 func Since(b Body) uint32 {
-	need := sinceKind(func(version int) bool { return b.kind() <= newestKinds[version].command })
-	return max(need, sinceLimits(b), sinceStacking(b), sinceDefaults(b), sinceOf(reflect.ValueOf(b).Elem()))
+	if b.kind() > lastKindOfFormat8 || hasNewValue(reflect.ValueOf(b)) {
+		return Format9
+	}
+
+	return Format8
 }
 
-func sinceOf(v reflect.Value) uint32 {
-	need := uint32(firstVersion)
+// hasNewValue reports whether v has a field or a kind of document that format 8 lacks.
+func hasNewValue(v reflect.Value) bool {
 	switch t := v.Type(); t.Kind() {
 	case reflect.Uint8:
-		if t == reflect.TypeFor[DocumentKind]() {
-			need = sinceKind(func(version int) bool { return DocumentKind(v.Uint()) <= newestKinds[version].document })
-		}
+		return t == reflect.TypeFor[DocumentKind]() && DocumentKind(v.Uint()) > lastDocumentOfFormat8
 	case reflect.Pointer:
-		if !v.IsNil() {
-			need = sinceOf(v.Elem())
-		}
+		return !v.IsNil() && hasNewValue(v.Elem())
 	case reflect.Slice:
-		if t.Elem().Kind() != reflect.Struct {
-			break
-		}
-		for i := range v.Len() {
-			need = max(need, sinceOf(v.Index(i)))
-		}
+		return t.Elem().Kind() == reflect.Struct && hasNewElement(v)
 	case reflect.Struct:
-		for i := range t.NumField() {
-			if !v.Field(i).IsZero() {
-				need = max(need, sinceField(t.Field(i)))
+		for field, value := range v.Fields() {
+			if isNewField(field) && !value.IsZero() || hasNewValue(value) {
+				return true
 			}
-			need = max(need, sinceOf(v.Field(i)))
 		}
 	}
-	return need
+
+	return false
 }
 
-// sinceField returns the version in a field's since tag, or firstVersion.
-func sinceField(f reflect.StructField) uint32 {
-	tag := f.Tag.Get("since")
-	if tag == "" {
-		return firstVersion
+func hasNewElement(slice reflect.Value) bool {
+	for i := range slice.Len() {
+		if hasNewValue(slice.Index(i)) {
+			return true
+		}
 	}
-	version, err := strconv.ParseUint(tag, 10, 32)
-	if err != nil || version > NewestVersion {
-		panic("catalog: the tag of " + f.Name + " is not a version: " + tag)
-	}
-	return uint32(version)
+
+	return false
 }
+
+func isNewField(f reflect.StructField) bool { return f.Tag.Get("since") == "9" }

@@ -24,7 +24,7 @@ func (d limitDescs) collect(gauge gaugeFunc, e *Engine, v catalog.View) {
 		gauge(d.max, float64(q.Max), string(q.Quota), project)
 	}
 
-	for _, q := range e.core.Quotas(v, 0) {
+	for _, q := range v.Quotas(0) {
 		if q.Quota != catalog.QuotaLiveTiers {
 			report(q, "")
 		}
@@ -39,7 +39,7 @@ func (d limitDescs) collect(gauge gaugeFunc, e *Engine, v catalog.View) {
 }
 
 func (e *Engine) tierUsage(v catalog.View, project uint32) catalog.QuotaUsage {
-	for _, q := range e.core.Quotas(v, project) {
+	for _, q := range v.Quotas(project) {
 		if q.Quota == catalog.QuotaLiveTiers {
 			return q
 		}

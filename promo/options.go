@@ -9,9 +9,6 @@ const (
 	optionFamilies         = 0b1000 // they follow the byte, and need data format 7
 )
 
-// NeedsFormat6 reports whether the discount has a field that v1.4.0 cannot read.
-func (d *Discount) NeedsFormat6() bool { return d.options() != 0 }
-
 func (d *Discount) options() byte {
 	return byte(d.Same) | flagOf(d.ExcludeSaleItems)*optionExcludeSaleItems | flagOf(len(d.families) > 0)*optionFamilies
 }

@@ -16,7 +16,6 @@ type Rules struct {
 	logicText  string // source of the logic expression
 	scope      *Scope // nil: all lines
 
-	hasCurrencies bool
 	codeCampaigns []string // see CodeCampaigns
 }
 

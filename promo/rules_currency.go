@@ -19,7 +19,6 @@ func (r *rulesReader) amounts(field string, c *condition, text json.RawMessage) 
 	if text == nil {
 		return nil
 	}
-	r.rules.hasCurrencies = true // older nodes reject even an empty value
 	var amounts []ruleAmount
 	switch err := decodeStrictly(text, &amounts); {
 	case err != nil:
@@ -47,9 +46,6 @@ func (r *rulesReader) amounts(field string, c *condition, text json.RawMessage) 
 	}
 	return nil
 }
-
-// HasCurrencies reports whether any rule has the amounts field, which needs format 4.
-func (r *Rules) HasCurrencies() bool { return r.hasCurrencies }
 
 // testsIn returns the condition's tests for an order in the given currency.
 func (c *condition) testsIn(currency coupon.Currency) []test {

@@ -3,11 +3,12 @@
 package shard
 
 import (
+	"io"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
 	"github.com/scrip-engine/scrip/shard/internal/tables"
-	"io"
 )
 
 // ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
@@ -141,9 +142,6 @@ const CauseSale = record.CauseSale
 const CauseSaleEnded = record.CauseSaleEnded
 
 const CauseUnsaid = record.CauseUnsaid
-
-// CauseVersion is the first log version that supports TagCause.
-const CauseVersion = record.CauseVersion
 
 // ChangeDetails copies details, passing the selected fields through change. A nil result drops the
 // field. Copying stops at malformed data.

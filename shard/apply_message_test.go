@@ -112,7 +112,4 @@ func TestInnerCommandIsVerified(t *testing.T) {
 	if err := Verify(AppendAnswered(nil, &Header{Epoch: 1}, m)); err != nil {
 		t.Error(err)
 	}
-	if got := Since(AppendHeader(nil, &Header{Kind: KindSale, Message: m})); got != 3 {
-		t.Errorf("a message needs version %d", got)
-	}
 }

@@ -12,8 +12,6 @@ import (
 // be compared before the first failure was counted.
 
 const (
-	// PINVersion is the first log version that supports PINs.
-	PINVersion = 3
 	// Every pinTriesMax consecutive failures lock the card, for pinWaitMillis at first and doubling
 	// each time. The lockout is never permanent, or anyone could disable a card. At the maximum,
 	// guessing four digits takes years.

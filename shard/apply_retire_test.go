@@ -204,15 +204,3 @@ func TestReadWithoutAnIndexIsUndecided(t *testing.T) {
 		t.Errorf("a resident code: found = %v, error = %v", l.View.Found, l.Err)
 	}
 }
-
-func TestRetirementNeedsFormat8(t *testing.T) {
-	t.Parallel()
-
-	carrying := new(carriedCodes).appendTo(lateHeader(KindRedeem, 0))
-
-	for _, cmd := range [][]byte{lateHeader(KindRetire, 0), lateHeader(KindTrimCreations, 0), carrying} {
-		if got := Since(cmd); got != 8 {
-			t.Errorf("Since(%x) = %d, want 8", cmd[:4], got)
-		}
-	}
-}

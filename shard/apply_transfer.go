@@ -9,9 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
-// TransferVersion is the first log version that supports Transfer.
-const TransferVersion = 3
-
 // Transfer moves points to the loyalty card at (Header.Slot, Ordinal) from another card of the same
 // program and customer. It specifies a target balance, so it is idempotent without a key.
 //

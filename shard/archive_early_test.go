@@ -80,8 +80,8 @@ func TestKeyCheckFormat(t *testing.T) {
 	t.Parallel()
 	cmd := AppendClaim(AppendHeader(nil, &Header{Kind: KindClaim}), &Claim{Project: 1})
 	cmd = WithKeyCheck(cmd, 7, &Record{Kind: KindClaim, Seq: 3})
-	if err := Verify(cmd); err != nil || Since(cmd) != 4 {
-		t.Fatalf("version %d, %v", Since(cmd), err)
+	if err := Verify(cmd); err != nil {
+		t.Fatal(err)
 	}
 	for n := range len(cmd) {
 		if err := Verify(cmd[:n]); !errors.Is(err, ErrFormat) {

@@ -6,9 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/shard/internal/record"
 )
 
-// WithdrawVersion is the first log version that supports Withdraw.
-const WithdrawVersion = 3
-
 // Withdraw suspends codes ahead of their deletion, or reinstates them.
 type Withdraw struct {
 	Project uint32

@@ -14,8 +14,8 @@ import (
 var constants = regexp.MustCompile(`(?m)^(?:\s+|const )((?:Kind|Tag|Flag|Record|Spec|Basis)[A-Z]\w*)\s+(?:Kind|Tag|uint16|uint32)?\s*=\s*(?:\d+|1 << \d+)\b`)
 
 // Without it: somebody adds a field, a flag or a tag, and the first upgrade of a cluster ends its older
-// nodes. testdata/since/version1.txt has what the first version of the cluster knows, and the
-// others what is written only after Core.Require has allowed that version.
+// nodes. testdata/since/version8.txt has what v1.7.0 reads, and version9.txt what is written only
+// after Core.Require has allowed it.
 func TestFormatAdditionsAreVersioned(t *testing.T) {
 	names := map[string]bool{}
 	files, err := filepath.Glob("*.go")
@@ -48,7 +48,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 		}
 	}
 	var known []string
-	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt", "testdata/since/version4.txt", "testdata/since/version5.txt", "testdata/since/version6.txt", "testdata/since/version7.txt", "testdata/since/version8.txt", "testdata/since/version9.txt"} {
+	for _, file := range []string{"testdata/since/version8.txt", "testdata/since/version9.txt"} {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -86,14 +86,6 @@ func TestNewKindsWaitForAllNodes(t *testing.T) {
 			t.Errorf("%v needs version %d, want %d", kind, got, want)
 		}
 	}
-	for _, c := range formatCommands() {
-		if c.h.Kind <= lastKindOfFormat2 {
-			f(c.h.Kind, 1)
-		}
-	}
-	f(KindWithdraw, 3)
-	f(KindTakeOver, 3)
-	f(KindTakeOver+1, 8)
 	f(KindTrimCreations, 8)
 	f(KindTrimCreations+1, 9)
 }

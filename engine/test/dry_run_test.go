@@ -2,47 +2,13 @@ package test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 const twoMugs = `,"order":{"source_id":"o-1","items":[{"product_id":"mug","quantity":2,"price":500}]}`
-
-func TestDryRunsBeforeFinalize(t *testing.T) {
-	for _, format := range []uint32{catalog.AuditVersion, catalog.OrdersVersion} {
-		t.Run(fmt.Sprint("format ", format), func(t *testing.T) {
-			c := newCluster(t, 2, func(cfg *Config) {
-				if nodeConfig(cfg).Membership.Node == "a" {
-					nodeConfig(cfg).Supports = format
-				}
-			})
-			w := c.nodes[1]
-			w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
-			w.shop().Redeem("TEN", twoMugs)
-			change, rejected := "450 0", int64(0)
-			if format < catalog.OrdersVersion {
-				change, rejected = wire.KeyUnavailable, 1
-			}
-			w.changes("o-1", `{"order":`+items(goodsLine("mug", 3, 500))+`}`, change)
-
-			report, err := w.TryRows(c.ctx, w.c, wire.AsyncOrdersImport, FormatJSON, strings.NewReader(`[{"source_id":"o-2","amount":100,"past":true}]`))
-			w.ok(err)
-			if report.Rejected != rejected {
-				t.Errorf("past order: %+v, want %d rejected", report, rejected)
-			}
-			const card = `[{"code":"CARD","type":"GIFT_VOUCHER","gift":{"amount":100},"pin":"482913"}]`
-			_, report, err = w.ImportFile(c.ctx, w.c, &ImportRequest{Format: FormatJSON, DryRun: true}, strings.NewReader(card))
-			w.ok(err)
-			if report.Rejected != rejected {
-				t.Errorf("card with a PIN: %+v, want %d rejected", report, rejected)
-			}
-		})
-	}
-}
 
 func TestDryRunsFailWhenWritesDo(t *testing.T) {
 	w := newWorld(t, 1)

@@ -1,7 +1,6 @@
 package test
 
 import (
-	"errors"
 	"fmt"
 	"math"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -202,35 +200,6 @@ func TestEarlyArchiveFailsClosed(t *testing.T) {
 		broken.Store(false)
 		w.wants(err, wire.KeyInternalError)
 		w.usedTimes(map[string]int64{code: 1})
-	}
-}
-
-func TestEarlyArchiveWaitsForFinalization(t *testing.T) {
-	supports := uint32(3)
-	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
-	a := c.lead(0)
-	a.shop().Create("CARD", largeGiftCard)
-	first, err := a.shop().Try("k", "CARD", tenDollars)
-	a.ok(err)
-	supports = catalog.Format4
-	for i := range c.nodes {
-		c.stop(i)
-		w := c.start(i)
-		if err := w.node.ArchiveEarly(c.ctx, w.core.Shards[0], 1); !errors.Is(err, core.ErrOlderNodes) {
-			t.Fatalf("with %d nodes upgraded: %v", i+1, err)
-		}
-	}
-	a = c.lead(0)
-	for _, g := range a.core.Groups() {
-		a.ok(g.RaiseVersion(c.ctx, catalog.Format4))
-	}
-	c.stop(2)
-	a.archiveEarly()
-	c.start(2)
-	for i, w := range c.nodes {
-		if again, err := w.shop().Try("k", "CARD", tenDollars); err != nil || again.ID != first.ID {
-			t.Errorf("node %d: %+v, %v", i, again, err)
-		}
 	}
 }
 

@@ -1,10 +1,11 @@
 package test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/catalog"
 )
 
 // wantCompressed checks which segments of the archive are compressed.
@@ -24,84 +25,63 @@ func (w *world) wantCompressed(want ...bool) {
 	}
 }
 
-func TestArchiveIsCompressedOnceFinalized(t *testing.T) {
-	format := feature.CompressedArchive.Format()
+func TestPlainSegmentsStayBesideCompressedOnes(t *testing.T) {
+	supports := uint32(catalog.Format7)
+	w := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+	sale := newArchivedSale(w, 1)
 
-	supports := format - 1
-	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+	supports = catalog.NewestVersion
+	w.reopen()
 
-	supports = format
-	for i := range c.nodes {
-		c.stop(i)
-		c.start(i)
+	sale.addSegment()
+	w.wantCompressed(false, true)
+	sale.wantReplays(w, len(sale.ids))
+
+	_, err := w.node.Backup(t.Context(), "backup")
+	w.ok(err)
+
+	_, err = RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "restored", WithoutErasures: true})
+	w.ok(err)
+
+	restored := w.openDir("restored", endingRecovery)
+	restored.wantCompressed(false, true)
+	sale.wantRecovered(restored, len(sale.ids))
+}
+
+func TestRepairKeepsTheFormatOfASegment(t *testing.T) {
+	t.Parallel()
+
+	for format, isCompressed := range map[uint32]bool{catalog.Format7: false, catalog.NewestVersion: true} {
+		t.Run(fmt.Sprint("format ", format), func(t *testing.T) {
+			c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = format })
+			leader := c.lead(0)
+			newArchivedSale(leader, 1)
+
+			for _, w := range c.nodes {
+				w.catchUpWithLeader()
+			}
+
+			leader.flipSegmentBit(0, firstRecordAt)
+			leader.ok(leader.node.ScanArchive(c.ctx))
+			leader.ok(leader.verifyArchiveFiles())
+			leader.wantCompressed(isCompressed)
+		})
 	}
-
-	leader := c.lead(0)
-	sale := newArchivedSale(leader, 0)
-
-	addSegment := func(want ...bool) {
-		t.Helper()
-
-		sale.addSegment()
-		for _, w := range c.nodes {
-			w.catchUpWithLeader()
-			w.wantCompressed(want...)
-			sale.wantReplays(w, len(sale.ids))
-		}
-	}
-
-	backUpAndRestore := func(name string, want ...bool) {
-		t.Helper()
-
-		_, err := leader.node.Backup(c.ctx, name)
-		leader.ok(err)
-
-		_, err = RestoreTo(c.ctx, RestoreConfig{FS: leader.fs, From: name, Dir: name + "-restored", WithoutErasures: true})
-		leader.ok(err)
-
-		restored := leader.openDir(name+"-restored", endingRecovery)
-		restored.wantCompressed(want...)
-		sale.wantRecovered(restored, len(sale.ids))
-	}
-
-	t.Log("upgraded nodes write, repair and back up plain segments")
-	addSegment(false)
-	leader.flipSegmentBit(0, firstRecordAt)
-	leader.ok(leader.node.ScanArchive(c.ctx))
-	leader.wantCompressed(false)
-	backUpAndRestore("before", false)
-
-	t.Log("after finalization, only new segments are compressed")
-	for _, g := range leader.core.Groups() {
-		leader.ok(g.RaiseVersion(c.ctx, format))
-	}
-	for _, w := range c.nodes {
-		w.catchUpWithLeader()
-	}
-
-	addSegment(false, true)
-	backUpAndRestore("after", false, true)
-
-	t.Log("a repair keeps the format of each segment")
-	leader.flipSegmentBit(0, firstRecordAt)
-	leader.flipSegmentBit(1, firstRecordAt)
-	leader.ok(leader.node.ScanArchive(c.ctx))
-	leader.ok(leader.verifyArchiveFiles())
-	leader.wantCompressed(false, true)
 }
 
 func TestContinuousBackupSpansSegmentFormats(t *testing.T) {
-	supports := feature.CompressedArchive.Format() - 1
+	supports := uint32(catalog.Format7)
 	server := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+
+	sale := newArchivedSale(server, 1)
 
 	supports++
 	server.reopen()
 
-	sale, w := newArchivedSale(server, 1), server.keepIn(server.place("kept"))
+	w := server.keepIn(server.place("kept"))
 	before := w.round()
 	w.advance(1000)
 
-	w.ok(w.core.Require(t.Context(), feature.CompressedArchive))
 	sale.addSegment()
 	w.nextBase()
 	after := w.round()

@@ -4,14 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"strings"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -380,27 +378,6 @@ func TestArchiveSettingsAreValidated(t *testing.T) {
 		if (err == nil) != (c.wantErr == "") || err != nil && !strings.Contains(err.Error(), c.wantErr) {
 			t.Errorf("%s: error = %v, want %q", name, err, c.wantErr)
 		}
-	}
-}
-
-func TestArchiveLocationWaitsForFinalization(t *testing.T) {
-	supports := feature.RemoteArchive.Format() - 1
-	c := newCluster(t, 2, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
-
-	cfg := *c.nodes[1].cfg
-	c.stop(1)
-
-	cfg.Registerer = nil
-	nodeConfig(&cfg).Supports = supports + 1
-	nodeConfig(&cfg).Membership.Network = c.net.Node()
-	withLocation(&cfg)
-
-	if _, err := Open(cfg); err == nil || !strings.Contains(err.Error(), "scrip cluster finalize") {
-		t.Errorf("error = %v, want the advice to finalize", err)
-	}
-
-	if _, err := cfg.FS.Stat(locationDir); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("the location was written: %v", err)
 	}
 }
 

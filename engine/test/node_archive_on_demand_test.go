@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -104,7 +104,7 @@ func TestRestoreOnDemandFillsANewLocation(t *testing.T) {
 func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {
 	for _, format := range []string{"one-off", "continuous"} {
 		t.Run(format, func(t *testing.T) {
-			w := newWorld(t, 1, func(c *Config) { nodeConfig(c).Supports = feature.RemoteArchive.Format() - 1 })
+			w := newWorld(t, 1, func(c *Config) { nodeConfig(c).Supports = catalog.Format7 })
 			newArchivedSale(w, 3)
 			w.backUp(format)
 			w.ok(w.Close())

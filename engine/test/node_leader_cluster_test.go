@@ -88,7 +88,7 @@ func TestAnotherNodeRaisesPendingFences(t *testing.T) {
 // P1. Without it: one node says that a campaign is off, and another one, which has not heard of that yet,
 // redeems its code a moment later.
 func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
-	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = catalog.Format5 }) // without soft fences
+	c := newCluster(t, 3)
 	a, b, late := c.lead(0), c.nodes[1], c.nodes[2]
 	camp := a.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
 	a.shop().Add(camp.ID, "OLD", `{}`)

@@ -117,13 +117,3 @@ func TestUnlistedNodeLeavesAndRejoins(t *testing.T) {
 	})
 	a.until(ctx, "it has its place again", hasPlace)
 }
-
-// Without it: older nodes of a cluster that is being upgraded give the node a vote.
-func TestNonVoterWaitsForFinalization(t *testing.T) {
-	c := newCluster(t, 2, func(c *Config) { nodeConfig(c).Supports = 2 })
-	a := c.lead(0)
-	_, err := a.node.Nodes.Admit(c.ctx, node.MemberRecord{Node: "x", Name: "x", NoVote: true})
-	if err == nil || !strings.Contains(err.Error(), "--no-vote") || len(a.node.Nodes.Listed()) != 2 {
-		t.Errorf("%v, %+v", err, a.node.Nodes.Listed())
-	}
-}

@@ -436,9 +436,8 @@ func TestBulkDeleteContinuesInTheRoomOfItsDeletedCodes(t *testing.T) {
 	})
 }
 
-func TestNothingIsRetiredBeforeFormat8OrWithSeveralLogs(t *testing.T) {
+func TestNothingIsRetiredWithSeveralLogs(t *testing.T) {
 	for name, change := range map[string]func(*Config){
-		"format 7":     func(c *Config) { nodeConfig(c).Supports = 7 },
 		"several logs": func(c *Config) { nodeConfig(c).Logs = 2 },
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -2,8 +2,10 @@ package test
 
 import (
 	"errors"
+	"math"
 	"testing"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
@@ -12,15 +14,15 @@ import (
 // Without it: what an upgraded node can do would stop those that are not upgraded yet, and a majority
 // with them.
 func TestNewFeaturesWaitForAllNodes(t *testing.T) {
-	supports := uint32(1)
+	supports := uint32(catalog.NewestVersion - 1)
 	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
 	f := func(i int, want error) {
 		t.Helper()
-		if err := c.nodes[i].core.RequireFormat(c.ctx, 3); !errors.Is(err, want) {
+		if err := c.nodes[i].core.RequireFormat(c.ctx, catalog.NewestVersion); !errors.Is(err, want) {
 			t.Errorf("node %d: %v, want %v", i, err, want)
 		}
 		// A kind that nobody knows yet: whoever adds it finds it refused until the upgrade is over.
-		next := shard.AppendHeader(nil, &shard.Header{Kind: shard.KindWithdraw + 1})
+		next := shard.AppendHeader(nil, &shard.Header{Kind: math.MaxUint8})
 		if want == nil {
 			want = core.ErrInvalidCommand
 		}
@@ -28,7 +30,7 @@ func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 			t.Errorf("node %d: a new kind: %v, want %v", i, err, want)
 		}
 	}
-	supports = 3
+	supports = catalog.NewestVersion
 	for i := range c.nodes {
 		c.stop(i)
 		c.start(i)
@@ -36,7 +38,7 @@ func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 	}
 	leader := c.lead(0) // after the restarts, each group may have another leader
 	for _, g := range leader.core.Groups() {
-		leader.ok(g.RaiseVersion(c.ctx, 3))
+		leader.ok(g.RaiseVersion(c.ctx, catalog.NewestVersion))
 	}
 	for i, w := range c.nodes {
 		w.ok(w.core.CatLog.WaitApplied(c.ctx, c.leader().core.CatLog.Status().Applied))
@@ -45,33 +47,19 @@ func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 }
 
 // Without it: a server that is alone could not use what its new version brings.
-func TestStandaloneServerUpgradesImmediately(t *testing.T) {
-	w := newWorld(t, 4, func(cfg *Config) { nodeConfig(cfg).Supports = 1 })
-	w.reopen()
-	w.ok(w.core.RequireFormat(t.Context(), 1))
-	if got := w.core.CatLog.Status().ActiveVersion; got != 1 {
-		t.Errorf("version %d: there is no way back, and nothing needed it", got)
-	}
-	w.ok(w.core.RequireFormat(t.Context(), 2))
-	for _, g := range w.core.Groups() {
-		if got := g.Status(); got.ActiveVersion != 2 {
-			t.Errorf("%s: version %d", got.Name, got.ActiveVersion)
-		}
-	}
-}
+func TestStandaloneServerUpgradesOnDemand(t *testing.T) {
+	const f = feature.ProjectMembers
 
-func TestFeatureIsAvailableBeforeItIsActive(t *testing.T) {
-	w := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = feature.SaleTerms.Format() })
+	w := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = f.Format() - 1 })
 	w.reopen()
-	w.wantFeature(feature.LargeSales, featureState{isAvailable: true})
+	w.wantFeature(f, featureState{isAvailable: true})
 
-	w.ok(w.core.Require(t.Context(), feature.LargeSales))
-	w.wantFeature(feature.LargeSales, featureState{isAvailable: true, isActive: true})
-	w.wantFeature(feature.RefundAmounts, featureState{isAvailable: true})
+	w.ok(w.core.Require(t.Context(), f))
+	w.wantFeature(f, featureState{isAvailable: true, isActive: true})
 }
 
 func TestAvailableFeaturesFollowMembership(t *testing.T) {
-	const f = feature.RefundAmounts
+	const f = feature.ScopedTokens
 
 	supports := f.Format() - 1
 	c := newCluster(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
@@ -101,7 +89,7 @@ func (w *world) wantFeature(f feature.Feature, want featureState) {
 		w.t.Errorf("format %d: available = %t, want %t", f.Format(), got, want.isAvailable)
 	}
 
-	if got := w.core.ActiveFeatures().Has(f); got != want.isActive {
+	if got := w.core.CatLog.ActiveVersion() >= f.Format(); got != want.isActive {
 		w.t.Errorf("format %d: active = %t, want %t", f.Format(), got, want.isActive)
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
@@ -96,8 +95,6 @@ func (w *world) verified(backup string) *node.BackupReport {
 }
 
 func TestBackupCarriesTheViews(t *testing.T) {
-	olderFormat := func(c *Config) { nodeConfig(c).Supports = feature.ViewCopies.Format() - 1 }
-
 	t.Run("one-off", func(t *testing.T) {
 		m, want := newRetiredMailing(t, copyingViews)
 
@@ -112,19 +109,17 @@ func TestBackupCarriesTheViews(t *testing.T) {
 		}
 	})
 
-	for name, change := range map[string][]func(*Config){"small views": nil, "older format": {copyingViews, olderFormat}} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, change...)
-			newArchivedSale(w, 1)
+	t.Run("small views", func(t *testing.T) {
+		w := newWorld(t, 1)
+		newArchivedSale(w, 1)
 
-			info, err := w.node.Backup(t.Context(), "backup")
-			w.ok(err)
+		info, err := w.node.Backup(t.Context(), "backup")
+		w.ok(err)
 
-			if _, err := w.fs.Stat("backup/views.checkpoint"); info.ViewsBytes != 0 || err == nil {
-				t.Errorf("the backup has views of %d bytes, want none", info.ViewsBytes)
-			}
-		})
-	}
+		if _, err := w.fs.Stat("backup/views.checkpoint"); info.ViewsBytes != 0 || err == nil {
+			t.Errorf("the backup has views of %d bytes, want none", info.ViewsBytes)
+		}
+	})
 }
 
 func TestRestoreOfAnEarlierPointUsesEarlierViews(t *testing.T) {

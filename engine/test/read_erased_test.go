@@ -17,11 +17,7 @@ import (
 // redemptions and events; or a return no longer knows that goods were in a sale.
 func TestTextsAboutAnErasedCustomerAreGone(t *testing.T) {
 	suite.Parallel(t)
-	for _, version := range []uint32{2, 3} { // up to 2 the texts are written down in the open
-		t.Run(fmt.Sprint("version ", version), func(t *testing.T) {
-			textsAreGone(t, newWorld(t, 4, func(c *Config) { nodeConfig(c).Supports = version }))
-		})
-	}
+	textsAreGone(t, newWorld(t, 1))
 }
 
 func textsAreGone(t *testing.T, w *world) {

@@ -35,7 +35,7 @@ func compareQuotas(applied *catalog.Catalog) error {
 	}
 
 	for _, p := range v.Projects() {
-		got, want := v.Quotas(catalog.Format6, p.Ordinal), joined.View().Quotas(catalog.Format6, p.Ordinal)
+		got, want := v.Quotas(p.Ordinal), joined.View().Quotas(p.Ordinal)
 		if !slices.Equal(got, want) {
 			return fmt.Errorf("quotas at entry %d = %v, but %v after a restore", v.Index(), got, want)
 		}

@@ -26,20 +26,19 @@ const (
 	PromotionsOnOlderOrder  Key = "promotions_on_older_order"
 	UnexpectedTotal         Key = "unexpected_total"
 
-	LimitProjects       Key = "limit_projects"
-	LimitKeys           Key = "limit_api_keys"
-	LimitCampaigns      Key = "limit_campaigns"
-	LimitLiveTiers      Key = "limit_promotion_tiers"
-	LimitRules          Key = "limit_validation_rules"
-	LimitDocuments      Key = "limit_documents"
-	LimitBytes          Key = "limit_catalog_bytes"
-	LimitProducts       Key = "limit_products"
-	LimitProductBytes   Key = "limit_product_bytes"
-	LimitHistoryBytes   Key = "limit_history_bytes"
-	LimitDocumentIDs    Key = "limit_document_ids"
-	LimitActiveJobs     Key = "limit_active_jobs"
-	LimitReceipts       Key = "limit_catalog_idempotency_keys"
-	LimitBeforeFinalize Key = "limit_before_finalize"
+	LimitProjects     Key = "limit_projects"
+	LimitKeys         Key = "limit_api_keys"
+	LimitCampaigns    Key = "limit_campaigns"
+	LimitLiveTiers    Key = "limit_promotion_tiers"
+	LimitRules        Key = "limit_validation_rules"
+	LimitDocuments    Key = "limit_documents"
+	LimitBytes        Key = "limit_catalog_bytes"
+	LimitProducts     Key = "limit_products"
+	LimitProductBytes Key = "limit_product_bytes"
+	LimitHistoryBytes Key = "limit_history_bytes"
+	LimitDocumentIDs  Key = "limit_document_ids"
+	LimitActiveJobs   Key = "limit_active_jobs"
+	LimitReceipts     Key = "limit_catalog_idempotency_keys"
 )
 
 // english holds each message, with {1}, {2}, … for its parameters.
@@ -59,20 +58,19 @@ var english = map[Key]string{
 	PromotionsOnOlderOrder:  "Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead",
 	UnexpectedTotal:         "The order's total is now {1}, not {2}. Nothing was redeemed: validate the cart again",
 
-	LimitProjects:       "A server can have at most {1} projects. Reuse a project, or start another server",
-	LimitKeys:           "A server can have at most {1} API keys. Revoke unused and expired keys",
-	LimitCampaigns:      "A server can have at most {1} campaigns that have not ended. End, archive or delete some",
-	LimitLiveTiers:      "A project can have at most {1} running and scheduled promotion tiers. End, pause or delete some promotions",
-	LimitRules:          "A server can have at most {1} validation rules, apart from those of ended campaigns. Delete unused rules",
-	LimitDocuments:      "A server can have at most {1} tiers, collections, segments, code rules and similar documents. End or archive campaigns, or delete unused collections and segments",
-	LimitBytes:          "Campaigns, rules, collections and segments can take at most {1} MiB. End or archive campaigns, or delete large collections and segments",
-	LimitProducts:       "A server can have at most {1} products and SKUs, and this would make {2}. Delete discontinued products, or add fewer",
-	LimitProductBytes:   "Products and SKUs can take at most {1} MiB, and this would make {2} MiB. Delete discontinued products, or store less metadata",
-	LimitHistoryBytes:   "Ended campaigns can take at most {1} MiB. Delete old campaigns; their orders can still be returned",
-	LimitDocumentIDs:    "The server has used all {1} IDs for products, tiers and similar documents. Export your data, and import it into a new server",
-	LimitActiveJobs:     "A server can have at most {1} unfinished jobs. Wait for some to finish, or cancel them",
-	LimitReceipts:       "Changes to campaigns, products and settings can use at most {1} idempotency keys a day. Wait, omit the key, or use an import",
-	LimitBeforeFinalize: "Until the upgrade is finalized, the limit on {1} is {2}, including products and ended campaigns. Upgrade all nodes, then run: scrip cluster finalize",
+	LimitProjects:     "A server can have at most {1} projects. Reuse a project, or start another server",
+	LimitKeys:         "A server can have at most {1} API keys. Revoke unused and expired keys",
+	LimitCampaigns:    "A server can have at most {1} campaigns that have not ended. End, archive or delete some",
+	LimitLiveTiers:    "A project can have at most {1} running and scheduled promotion tiers. End, pause or delete some promotions",
+	LimitRules:        "A server can have at most {1} validation rules, apart from those of ended campaigns. Delete unused rules",
+	LimitDocuments:    "A server can have at most {1} tiers, collections, segments, code rules and similar documents. End or archive campaigns, or delete unused collections and segments",
+	LimitBytes:        "Campaigns, rules, collections and segments can take at most {1} MiB. End or archive campaigns, or delete large collections and segments",
+	LimitProducts:     "A server can have at most {1} products and SKUs, and this would make {2}. Delete discontinued products, or add fewer",
+	LimitProductBytes: "Products and SKUs can take at most {1} MiB, and this would make {2} MiB. Delete discontinued products, or store less metadata",
+	LimitHistoryBytes: "Ended campaigns can take at most {1} MiB. Delete old campaigns; their orders can still be returned",
+	LimitDocumentIDs:  "The server has used all {1} IDs for products, tiers and similar documents. Export your data, and import it into a new server",
+	LimitActiveJobs:   "A server can have at most {1} unfinished jobs. Wait for some to finish, or cancel them",
+	LimitReceipts:     "Changes to campaigns, products and settings can use at most {1} idempotency keys a day. Wait, omit the key, or use an import",
 }
 
 // English returns the message with its parameters filled in.

@@ -14,7 +14,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/staff"
@@ -131,9 +130,6 @@ func (p *Service) AskForFile(ctx context.Context, c core.Call, req *wire.FileReq
 func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRequest) (*wire.Request, error) {
 	if body.Reason = strings.TrimSpace(body.Reason); !utf8.ValidString(body.Reason) || utf8.RuneCountInString(body.Reason) > reasonCharsMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "reason", fmt.Sprintf("must be a string of at most %d characters", reasonCharsMax))
-	}
-	if err := p.core.Require(ctx, feature.Approvals); err != nil {
-		return nil, core.Replication(c, err)
 	}
 	body.Status, body.Requester = wire.RequestWaiting, p.core.Actor(c)
 	body.Person = personOf(p.core.Catalog.View(), body.Requester)

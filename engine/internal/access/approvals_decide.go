@@ -333,15 +333,3 @@ func (p *Service) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdat
 	}
 	return nil
 }
-
-// keyCreator returns the member to record as a new key's creator, or 0 while older nodes remain.
-func (p *Service) keyCreator(ctx context.Context, c *core.Call) (uint32, error) {
-	person := personOf(p.core.Catalog.View(), p.core.Actor(c))
-	switch err := p.core.RequireFormat(ctx, catalog.Since(&catalog.CreateKey{Maker: person})); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return 0, nil
-	case err != nil:
-		return 0, core.Replication(c, err)
-	}
-	return person, nil
-}

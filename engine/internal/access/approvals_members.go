@@ -8,25 +8,22 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// From format 8, a request that lists a collection's products stores its core.MemberEdit in pages, as a
+// A request that lists a collection's products stores its core.MemberEdit in pages, as a
 // plan does, and its call without a body. The pages are written and deleted with the request.
 
 const partMembers catalog.PlanPart = "members"
 
 // createRequest stores a new request under its key.
 func (p *Service) createRequest(ctx context.Context, c *core.Call, key string, r *approvalRequest) (*catalog.Document, error) {
-	pages, err := p.moveMembersToPages(ctx, c, r)
+	pages, err := moveMembersToPages(c, r)
 	if err != nil {
 		return nil, err
 	}
 
-	if err := p.dropUnstorableTerms(ctx, c, r); err != nil {
-		return nil, err
-	}
+	r.dropUnstorableTerms()
 
 	if pages == nil {
 		return p.putRequest(ctx, c, &catalog.Document{Key: key}, r)
@@ -52,18 +49,9 @@ func (p *Service) createRequest(ctx context.Context, c *core.Call, key string, r
 }
 
 // moveMembersToPages returns the pages that replace the body of the request's call, if any.
-func (p *Service) moveMembersToPages(ctx context.Context, c *core.Call, r *approvalRequest) ([]catalog.DocumentEntry, error) {
+func moveMembersToPages(c *core.Call, r *approvalRequest) ([]catalog.DocumentEntry, error) {
 	if r.Need.Members == nil {
 		return nil, nil
-	}
-
-	// A node of v1.6.0 can apply only a call that has its body.
-	if !p.core.Features().Has(feature.LargeCollectionApprovals) && len(domain.MustJSON(r)) <= waitingBytesMax {
-		return nil, nil
-	}
-
-	if err := p.core.Require(ctx, feature.LargeCollectionApprovals); err != nil {
-		return nil, core.Replication(c, err)
 	}
 
 	call := *r.Call

@@ -1,13 +1,10 @@
 package access
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,26 +17,12 @@ func (r *approvalRequest) asWaiting(d *catalog.Document) campaigns.WaitingReques
 	return waiting
 }
 
-// dropUnstorableTerms lets an offer of any size be requested, in a cluster of any version. The approver
-// still sees all of its terms; see termsOf.
-func (p *Service) dropUnstorableTerms(ctx context.Context, c *core.Call, r *approvalRequest) (err error) {
-	offer := r.Need.Offer
-	if offer == nil {
-		return nil
-	}
-
-	isStorable := len(domain.MustJSON(r)) <= waitingBytesMax
-
-	// A node of v1.5.0 computes no such terms, and would close the approved request as outdated.
-	if isStorable && offer.HasCampaignFields() {
-		isStorable, err = p.core.TryActivate(ctx, c, feature.ReopenedOfferTerms)
-	}
-
-	if !isStorable {
+// dropUnstorableTerms lets an offer of any size be requested. The approver still sees all of its terms; see
+// termsOf.
+func (r *approvalRequest) dropUnstorableTerms() {
+	if offer := r.Need.Offer; offer != nil && len(domain.MustJSON(r)) > waitingBytesMax {
 		r.Need.Offer = &core.ReviewedOffer{Digest: offer.Digest}
 	}
-
-	return err
 }
 
 // termsOf returns the terms of a request's offer. If they are not stored, they are available only while

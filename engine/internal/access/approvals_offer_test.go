@@ -67,29 +67,27 @@ func (w *crew) askToRestart(c core.Call, r restart) (*core.PendingChange, *catal
 	return core.PendingChangeOf(&c), d, stored
 }
 
-// Before format 7, a request is stored as by v1.5.0, and its terms are derived from its call.
-func TestStartingOfferIsShownInEveryFormat(t *testing.T) {
+// A request that is too large, or older than format 7, has no stored terms. They are derived from its call.
+func TestStartingOfferIsShownWithoutStoredTerms(t *testing.T) {
 	t.Parallel()
 
-	for _, version := range []uint32{catalog.Format6, catalog.Format7} {
-		for name, r := range restartCalls() {
-			t.Run(fmt.Sprint(name, " in format ", version), func(t *testing.T) {
-				w := newCrew(t, func(c *config) { c.Supports = version })
-				change, d, stored := w.askToRestart(w.as(w.invited(w.owner(), "mia@shop.example", "marketer")), r)
+	for name, r := range restartCalls() {
+		t.Run(name, func(t *testing.T) {
+			w := newCrew(t)
+			change, d, stored := w.askToRestart(w.as(w.invited(w.owner(), "mia@shop.example", "marketer")), r)
+
+			for _, offer := range []*core.ReviewedOffer{stored.Need.Offer, {Digest: stored.Need.Offer.Digest}} {
+				stored.Need.Offer = offer
 
 				got, want := domain.MustJSON(w.access.termsOf(d, stored, wire.RequestWaiting)), domain.MustJSON(change.Offer.Terms)
 				if got != want || !strings.Contains(got, "percent_off") {
 					t.Errorf("terms = %s, want %s with a discount", got, want)
 				}
 
-				if isStored := stored.Need.Offer.Terms != nil; isStored != (version == catalog.Format7) {
-					t.Errorf("terms stored = %t", isStored)
-				}
-
 				if !vouchers.SamePendingChange(&stored.Need, change) {
 					t.Error("the stored request does not match its change")
 				}
-			})
-		}
+			}
+		})
 	}
 }

@@ -52,14 +52,3 @@ func TestRequesterAndApproverAreEmailed(t *testing.T) {
 		t.Errorf("told of the answer: %v", to)
 	}
 }
-
-// Without it a request, or the setting that asks for them, is committed while an older node is left, which stops.
-func TestApprovalsWaitForOlderNodes(t *testing.T) {
-	w := newCrew(t, func(c *config) { c.Supports = 2 })
-	olga := w.owner()
-	ravi := w.as(w.invited(olga, "ravi@shop.example", "admin"))
-	_, err := w.access.AskForFile(w.ctx, ravi, w.withFreeCode())
-	w.Wants(err, wire.KeyUnavailable)
-	_, err = w.access.UpdateProject(w.ctx, ravi, &wire.ProjectUpdate{Releases: wire.Some(wire.ReleasesUpdate{CardAbove: wire.Some[int64](1000)})})
-	w.Wants(err, wire.KeyUnavailable)
-}

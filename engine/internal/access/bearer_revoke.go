@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,9 +37,6 @@ func (p *Service) RevokeToken(ctx context.Context, c core.Call, token string) er
 			return core.Field(&c, wire.KeyForbidden, "access_token", "can only be revoked by the key that it was issued to")
 		}
 		return nil
-	}
-	if err := p.core.Require(ctx, feature.TokenRevocation); err != nil { // older nodes would still accept it
-		return core.Replication(&c, err)
 	}
 	mark := bearerFingerprint(b)
 	return p.updateRevocations(ctx, &c, mark, catalog.ProjectFence, func(ends *revocationBucket) error {

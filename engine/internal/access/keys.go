@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/staff"
@@ -39,17 +38,8 @@ func (p *Service) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCr
 	switch role {
 	case core.RoleClient:
 		class = catalog.ClientKey
-	case core.RoleManagement:
+	case core.RoleManagement, core.RoleManagementRestricted:
 		class = catalog.ManagementKey
-	case core.RoleManagementRestricted:
-		class = catalog.ManagementKey
-		if err := p.core.Require(ctx, feature.RestrictedManagementKeys); err != nil { // older nodes would not restrict it
-			return nil, core.Replication(&c, err)
-		}
-	case core.RoleShop:
-		if err := p.core.Require(ctx, feature.ShopRole); err != nil { // older nodes would reject its requests
-			return nil, core.Replication(&c, err)
-		}
 	}
 	networks, err := parseNetworks(&c, wire.Elements(req.Networks))
 	body := &catalog.CreateKey{Project: c.Caller.Project, Name: req.Name, Class: class, Role: role,
@@ -62,7 +52,7 @@ func (p *Service) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCr
 		err = p.validateNewKey(&c, req)
 	}
 	if err == nil {
-		body.Maker, err = p.keyCreator(ctx, &c)
+		body.Maker = personOf(p.core.Catalog.View(), p.core.Actor(&c))
 	}
 	if err != nil {
 		reply, err = p.core.ReplayOrReject(ctx, err, &c, core.OpCreate, req, body)

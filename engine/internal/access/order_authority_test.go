@@ -5,17 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 const cardOrder = `,"customer":"ann","order":{"source_id":%q,"status":%q,"items":[{"source_id":"mug","price":1000},{"source_id":"card","price":5000}]}`
-
-func format7(c *config) { c.Supports = catalog.Format7 }
 
 func (w *world) callOfRole(role string) core.Call {
 	w.Helper()
@@ -38,44 +33,6 @@ func (w *world) recordedBy(key core.Call) core.Call {
 	return c
 }
 
-// wantOnlyFormat7 fails if a record has a field that older nodes do not know.
-func (w *world) wantOnlyFormat7() {
-	w.Helper()
-
-	g := w.Core.Shards[0]
-
-	for seq := range g.State.LastSeq() {
-		var rec shard.Record
-		_, err := domain.StoredRecord(g, seq+1, &rec)
-		w.OK(err)
-
-		if shard.HasField(rec.Details, shard.TagProvisional) || shard.HasField(rec.Details, shard.TagCopiedTexts) {
-			w.Errorf("record %d needs format 8", rec.Seq)
-		}
-	}
-}
-
-func TestFormat7RecordsNoStatusThatOlderNodesWouldInherit(t *testing.T) {
-	w := newWorld(t, 1, format7)
-	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
-	checkout := w.callOfRole(core.RoleCheckout)
-
-	redeemed, err := w.TryAs(checkout, "TEN", paidOrder)
-	w.OK(err)
-
-	var changed wire.RedeemResponse
-	w.OK(w.Changes.ChangeOrder(t.Context(), checkout, "o", bootstraptest.Decode[wire.OrderChange](w, `{"order":{"status":"PAID"}}`), &changed))
-
-	if redeemed.Order.Status != wire.OrderCreated || changed.Order.Status != wire.OrderCreated {
-		t.Errorf("statuses = %s and %s, want CREATED", redeemed.Order.Status, changed.Order.Status)
-	}
-
-	w.PutOrder(`{"source_id":"ring","customer":"ann","items":[{"source_id":"ring","price":900,"metadata":{"engraving":"A"}}]}`)
-	w.Redeem("TEN", `,"order":{"source_id":"ring"}`)
-
-	w.wantOnlyFormat7()
-}
-
 func TestWriteInheritsNoStatusFromAnOlderRecordOfAWeakKey(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -95,8 +52,6 @@ func TestWriteInheritsNoStatusFromAnOlderRecordOfAWeakKey(t *testing.T) {
 			t.Errorf("status after the %s key = %s, want %s", number, got, c.want)
 		}
 	}
-
-	w.wantOnlyFormat7()
 }
 
 func TestOlderRecordOfAPublicKeyReplacesNoLines(t *testing.T) {
@@ -156,12 +111,4 @@ func TestCardHoldSurvivesARestart(t *testing.T) {
 	w.OK(w.quoteCard(shop, "first"))
 	w.reopen()
 	w.Wants(w.quoteCard(shop, "second"), wire.KeyForbidden)
-}
-
-func TestQuoteHoldsNoCardsBeforeFormat8(t *testing.T) {
-	w := newWorld(t, 1, recommended, format7)
-	shop := w.sellCards()
-
-	w.OK(w.quoteCard(shop, "first"))
-	w.OK(w.quoteCard(shop, "second"))
 }

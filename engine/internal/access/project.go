@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,11 +38,6 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	body := &catalog.UpdateProject{Project: c.Caller.Project}
 	if err := p.patchCurrency(ctx, &c, req.Currency, body); err != nil {
 		return nil, err
-	}
-	if req.IdempotencySource == core.SourceOrder {
-		if err := p.core.Require(ctx, feature.OncePerOrder); err != nil {
-			return nil, core.Replication(&c, err)
-		}
 	}
 	if req.IdempotencySource != "" {
 		body.IdempotencySource = catalog.Set(req.IdempotencySource)
@@ -72,7 +66,7 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
-	if err := p.patchEvaluation(ctx, &c, domain.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
+	if err := p.patchEvaluation(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
 		return nil, err
 	}
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)

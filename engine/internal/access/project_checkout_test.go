@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
@@ -33,18 +32,13 @@ func TestRecommendedDefaultsYieldToSettings(t *testing.T) {
 	}
 }
 
-func TestCheckoutSettingsNeedFormat7(t *testing.T) {
-	w := newWorld(t, 1, func(c *config) { c.Supports = catalog.Format6 })
-	w.setProject(`{"defaults":"scrip","session_ttl_max":900}`)
+func TestSessionTTLMaxIsBounded(t *testing.T) {
+	w := newWorld(t, 1)
+	w.setProject(`{"session_ttl_max":86400}`)
 
-	for body, key := range map[string]string{
-		`{"defaults":"2027-01"}`:    wire.KeyUnavailable,
-		`{"session_ttl_max":86400}`: wire.KeyUnavailable,
-		`{"session_ttl_max":86401}`: wire.KeyInvalidPayload,
-		`{"session_ttl_max":0}`:     wire.KeyInvalidPayload,
-	} {
+	for _, body := range []string{`{"session_ttl_max":86401}`, `{"session_ttl_max":0}`} {
 		_, err := w.access.UpdateProject(w.Context(), w.Call, bootstraptest.Decode[wire.ProjectUpdate](t, body))
-		w.Wants(err, key)
+		w.Wants(err, wire.KeyInvalidPayload)
 	}
 }
 

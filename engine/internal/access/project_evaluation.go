@@ -1,29 +1,22 @@
 package access
 
 import (
-	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// patchEvaluation adds discount evaluation settings to body. Unchanged values are omitted: clients
-// echo them, and older nodes cannot decode them.
-func (e *Service) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
+// patchEvaluation adds discount evaluation settings to body. Unchanged values are omitted, since
+// clients echo them.
+func (e *Service) patchEvaluation(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
 	switch n, ok := req.Evaluation.Get(); {
 	case !ok || n == domain.EvaluationOf(p):
 	case n < wire.EvaluationOfAll || n > wire.Evaluation3:
 		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1, 2 or 3")
-	case n == wire.Evaluation3:
-		if err := e.core.Require(ctx, feature.Evaluation3); err != nil {
-			return core.Replication(c, err)
-		}
-		fallthrough
 	default:
 		body.Evaluation = catalog.Set(uint8(n))
 	}

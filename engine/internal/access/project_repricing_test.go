@@ -3,7 +3,6 @@ package access
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,14 +23,4 @@ func TestRepricingSetting(t *testing.T) {
 
 	_, err := w.access.UpdateProject(w.Context(), w.Call, &wire.ProjectUpdate{Repricing: wire.Some("AS_SOLD")})
 	w.Wants(err, wire.KeyInvalidPayload)
-}
-
-func TestAsSoldNeedsFormat6(t *testing.T) {
-	t.Parallel()
-
-	w := newWorld(t, 1, func(c *config) { c.Supports = catalog.Format5 })
-	w.setProject(`{"repricing":"fresh"}`)
-
-	_, err := w.access.UpdateProject(w.Context(), w.Call, &wire.ProjectUpdate{Repricing: wire.Some(wire.RepricingAsSold)})
-	w.Wants(err, wire.KeyUnavailable)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
@@ -108,9 +109,7 @@ func (p *Service) CreateProject(ctx context.Context, c core.Call, req *wire.Mana
 	}
 	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value,
 		Defaults: cmp.Or(req.Defaults, domain.ProjectOf(&c, v).Defaults)}
-	if err := p.campaigns.ApplyProjectDefaults(ctx, project); err != nil {
-		return nil, core.Replication(&c, err)
-	}
+	campaigns.ApplyProjectDefaults(project)
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
 		return nil, core.Field(&c, wire.KeyDuplicateFound, "name", "is already used by another project")

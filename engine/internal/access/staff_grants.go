@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -60,10 +59,6 @@ func (p *Service) mailOwners(ctx context.Context, mail Mail) error {
 	owners := slices.DeleteFunc(p.Admins(p.teamProject()), func(m wire.StaffMember) bool { return m.Role != staff.Owner.String() })
 	if len(owners) == 0 || !p.SendsMail() {
 		return nil
-	}
-
-	if err := p.core.Require(ctx, feature.RoleGrantEmails); err != nil { // an older leader lacks the template
-		return err
 	}
 
 	c := p.campaigns.Default()

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/staff"
@@ -52,10 +51,6 @@ func TestRestrictedManagementKeyCannotChangeTheTeam(t *testing.T) {
 	w.OK(err)
 	admin, _ := w.access.Authenticate([]byte(project.ServerSideKey.AppID), []byte(project.ServerSideKey.AppToken))
 	w.Wants(w.access.InviteManagedUser(w.ctx, core.Call{Caller: admin}, invitationAs("admin")), wire.KeyForbidden)
-
-	if got := w.Core.CatLog.ActiveVersion(); got < catalog.Format5 {
-		t.Errorf("format = %d, want at least 5: older nodes ignore the restriction", got)
-	}
 }
 
 func TestGrantsByKeyAreAuditedAndMailed(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -86,9 +85,6 @@ func (s *Service) authorizeReplacement(ctx context.Context, c *core.Call) error 
 	}
 	if len(s.core.Shards) > 1 {
 		return core.Fail(c, wire.KeyNotSupported, "Balances cannot be moved between cards in a data directory with several logs. Back up and restore it to merge the logs")
-	}
-	if err := s.core.Require(ctx, feature.CardReplacement); err != nil {
-		return core.Replication(c, err)
 	}
 	return nil
 }

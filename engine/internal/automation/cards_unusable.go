@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -38,9 +37,6 @@ func (s *Service) ExpectRefunds(ctx context.Context, project uint32, redemptions
 		}
 
 		if card != nil && p.needsDelivery(card, latestCommit) {
-			if err := s.core.Require(ctx, feature.CardReplacement); err != nil {
-				return err
-			}
 
 			return s.ensureCursors(ctx, project, refundsCursor)
 		}

@@ -6,12 +6,9 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
-	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
@@ -65,25 +62,4 @@ func (f *fileSource) preview(ctx context.Context) (*wire.ImportReport, error) {
 	}
 
 	return report, err
-}
-
-// checkFormat rejects a request that an older node could not apply once it leads.
-func (s *Service) checkFormat(ctx context.Context, c *core.Call, req *wire.BacktestRequest) error {
-	var need feature.Feature
-	switch {
-	case mapping.NeedsFormat6(req.Map):
-		need = feature.TimeAndFeeMappings
-	case req.AutomaticPromotions:
-		need = feature.AutomaticBacktests
-	case slices.ContainsFunc(req.Map, mapping.IsCartEntry):
-		need = feature.CartMappings
-	default:
-		return nil
-	}
-
-	if err := s.core.RequireOrCheck(ctx, c, need); err != nil {
-		return core.Replication(c, err)
-	}
-
-	return nil
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -185,12 +184,6 @@ func TestCancel(t *testing.T) {
 	w.OK(w.service.complete(w.Context(), &w.Call, id, new(wire.BacktestReport), r))
 	w.equal("status after a late result", w.finish(id).Status, wire.BacktestCancelled)
 	w.equal("files", w.filesAfterCleanup(), 0)
-}
-
-func TestBacktestsNeedFormat4(t *testing.T) {
-	w := newWorld(t, bootstraptest.Older(catalog.OrdersVersion))
-	_, err := w.create(w.Call, w.draft(tenPercent, ""), `{}`, fiveOrders)
-	w.Wants(err, wire.KeyUnavailable)
 }
 
 // The first leader receives the file, its successor runs the job, and the first serves the results.

@@ -200,13 +200,3 @@ func TestDiscountsOnTheWholeOrder(t *testing.T) {
 		w.equal(discount, w.backtest(w.draft(discount, ""), `{}`, exportsOfOneOrder["Shopify"]).Report.GrossCost, want)
 	}
 }
-
-func TestCartMappingNeedsFormat5(t *testing.T) {
-	w := newWorld(t, bootstraptest.Older(catalog.Format4))
-	campaign := w.draft(tenPercent, "")
-
-	for entry, accepted := range map[string]bool{"Total=amount": true, "Total=goods_amount": false, "@decimal=point": false} {
-		_, err := w.create(w.Call, campaign, `{"map":["`+entry+`"]}`, fiveOrders)
-		w.equal(entry+" is accepted", err == nil, accepted)
-	}
-}

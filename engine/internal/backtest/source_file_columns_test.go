@@ -3,8 +3,6 @@ package backtest
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,14 +40,4 @@ func TestHoursUseTheTimeColumn(t *testing.T) {
 
 	mapped := w.backtest(lunch, `{"map":["Rung up=created_time"]}`, "Order,Date,Rung up,Total"+rows).Report
 	w.equal("mapped", mapped.GrossCost, 405)
-}
-
-func TestTimeAndFeeMappingsNeedFormat6(t *testing.T) {
-	w := newWorld(t, bootstraptest.Older(catalog.Format5))
-	campaign := w.draft(tenPercent, "")
-
-	for _, entry := range []string{"Total=fee_amount", "Date=created_time"} {
-		_, err := w.create(w.Call, campaign, `{"map":["`+entry+`"]}`, fiveOrders)
-		w.Wants(err, wire.KeyUnavailable)
-	}
 }

@@ -103,7 +103,7 @@ func New(cfg Config) *Base {
 	c.Policy = b.Campaigns
 	n.WakeReaders = b.notifyViews
 	n.Views = b.Domain
-	n.Rollbacks, n.Encryption = &b.Orders.GiveBacks, b.Domain
+	n.Rollbacks = &b.Orders.GiveBacks
 	return b
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
@@ -106,11 +107,8 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 	project, ok := b.Core.Catalog.View().ProjectByRef(name)
 	if !ok {
 		created := &catalog.CreateProject{Name: name, Currency: b.cfg.Currency, CaseSensitive: b.cfg.CaseSensitive, Defaults: b.cfg.Defaults}
-		err := b.Campaigns.ApplyProjectDefaults(ctx, created)
-		if err == nil {
-			_, err = b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, created)
-		}
-		if err != nil {
+		campaigns.ApplyProjectDefaults(created)
+		if _, err := b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, created); err != nil {
 			return fmt.Errorf("create the project: %w", err)
 		}
 		if project, ok = b.Core.Catalog.View().ProjectByRef(name); !ok {

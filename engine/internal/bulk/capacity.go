@@ -3,7 +3,6 @@ package bulk
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -72,13 +70,6 @@ func (b *Bulk) withChunks(need, codes int64, campaigns int) int64 {
 }
 
 func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20)) }
-
-// enableReserve activates the redemption reserve once all nodes support it.
-func (b *Bulk) enableReserve(ctx context.Context) {
-	if err := b.core.Require(ctx, feature.RedemptionReserve); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		b.core.Log.Debug("failed to reserve memory for redemptions", "error", err)
-	}
-}
 
 // checkUpdateCapacity returns why the updates do not fit, or "". Their records stay in memory for a day,
 // and the final reserve is for manual actions.

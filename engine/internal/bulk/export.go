@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -73,11 +72,6 @@ func (b *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("The limit of %d exports is reached. Delete some, or wait for them to expire after a day", exportsMax))
 	}
 	x.Status, x.AppID = wire.ExportScheduled, b.render.Channel(&c, v, c.Caller.Key).ID
-	if req.SingleUse {
-		if err := b.core.Require(ctx, feature.ReservedExports); err != nil {
-			return nil, core.Replication(&c, err)
-		}
-	}
 	input := *x // fingerprint excludes the selection, which may differ on retry
 	if selectsUnassigned(req) {
 		if err := b.selectUnassigned(ctx, &c, x); err != nil {

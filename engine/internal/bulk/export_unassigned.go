@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,9 +22,6 @@ func (b *Bulk) selectUnassigned(ctx context.Context, c *core.Call, x *exportCont
 		return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign_id", "is required to export unassigned codes, and exported_object must be voucher")
 	case req.KeepCodes && (len(req.Parameters.Filters) > 0 || req.KeptID != ""):
 		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "reserves all unassigned codes of the campaign and cannot be combined with filters or kept_id")
-	}
-	if err := b.core.Require(ctx, feature.ReservedExports); err != nil {
-		return core.Replication(c, err)
 	}
 	m, err := b.domain.FindCampaign(ctx, c, req.Parameters.CampaignID, core.RoleUser)
 	if err != nil {

@@ -14,10 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
-	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
@@ -28,11 +26,8 @@ import (
 // ImportHistory starts a job that imports historical orders or redemptions from another system. It
 // uses only the Dates and Answers hints.
 func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
-	if err := b.authorizeHistoryImport(ctx, &c, opts.Map); err != nil {
+	if err := b.authorizeHistoryImport(ctx, &c); err != nil {
 		return nil, err
-	}
-	if err := b.core.Require(ctx, historyFeature(opts.Map)); err != nil {
-		return nil, core.Replication(&c, err)
 	}
 	put, read, learned, err := b.spoolHistory(ctx, &c, opts, body)
 	if err != nil {
@@ -54,7 +49,7 @@ func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportH
 
 // TryHistory is a dry run of ImportHistory.
 func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
-	if err := b.authorizeHistoryImport(ctx, &c, opts.Map); err != nil {
+	if err := b.authorizeHistoryImport(ctx, &c); err != nil {
 		return nil, err
 	}
 	put, report, _, err := b.spoolHistory(ctx, &c, opts, body)
@@ -72,24 +67,14 @@ func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHint
 
 // authorizeHistoryImport checks permissions up front, because the job runs as the system. The balances
 // scope is needed since rolling back an imported card payment credits the card.
-func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call, entries []string) error {
+func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call) error {
 	if err := b.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}
 	if !domain.CanGrantValue(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
-	return b.core.CheckWrite(c, historyFeature(entries))
-}
-
-// historyFeature returns the feature that an import needs. Its mapping is saved, and an older node
-// would ignore the fields that it lacks.
-func historyFeature(entries []string) feature.Feature {
-	if mapping.NeedsFormat6(entries) {
-		return feature.TimeAndFeeMappings
-	}
-
-	return feature.HistoryImports
+	return b.core.CheckWritable(c)
 }
 
 // spoolHistory parses an upload and spools its orders. The report is valid even on error; learned

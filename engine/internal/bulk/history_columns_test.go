@@ -4,8 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,16 +20,4 @@ func TestHistoryOfItemSales(t *testing.T) {
 
 	w.history(file)
 	w.hasAll(w.pastOrder("T1"), `"amount":4000`, `"total_amount":3600`, "2025-03-01T12:30")
-}
-
-func TestHistoryTimeMappingNeedsFormat6(t *testing.T) {
-	w := newWorld(t, 1, bootstraptest.Older(catalog.Format5))
-	hints := wire.ImportHints{Map: []string{"Rung up=created_time"}}
-	const file = "Order,Date,Rung up,Email,Total\n1,2025-03-01,12:30,ann@x.example,5.00\n"
-
-	_, err := w.TryHistory(w.Context(), w.Call, hints, strings.NewReader(file))
-	w.Wants(err, wire.KeyUnavailable)
-
-	_, err = w.ImportHistory(w.Context(), w.Call, hints, strings.NewReader(file))
-	w.Wants(err, wire.KeyUnavailable)
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
@@ -67,7 +66,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	if err := b.core.CheckWritable(&c); err != nil {
 		return nil, nil, err
 	}
-	if err := b.checkKeepOptions(ctx, c, req); err != nil {
+	if err := b.checkKeepOptions(c, req); err != nil {
 		return nil, nil, err
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: wire.AsyncVoucherImport}}
@@ -254,9 +253,7 @@ func (b *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (reject
 		rejection = core.Fail(c, wire.KeyInvalidPayload, text)
 	}
 	if rejection == nil {
-		if err := b.withQuestions(ctx, c, &i.Params, i.Report.Questions); err != nil {
-			return nil, err
-		}
+		storeQuestions(&i.Params, i.Report.Questions)
 	}
 	i.put.Params, err = i.Params.Encode()
 	if err != nil {
@@ -335,9 +332,6 @@ func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		}
 		target := b.campaignFor(p, campaign, row)
 		terms, err := b.checkRow(c, p, target, row)
-		if err == nil && row.PIN != "" {
-			err = b.core.CheckWrite(c, feature.PINs)
-		}
 		r := b.domain.ResolveText(p, row.Code, nil)
 		var l shard.Look
 		if err := r.Lookup(&l); err != nil {

@@ -3,7 +3,6 @@ package bulk
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/jobs"
@@ -102,31 +100,18 @@ func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 	}
 }
 
-// withQuestions stores open questions in p if all nodes support them. It fails if p has answers
-// that they do not support.
-func (b *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
-	if p.Reading != nil && len(p.Reading.Map) > 0 {
-		if err := b.core.RequireOrCheck(ctx, c, feature.RewritingMappings); err != nil {
-			return core.Replication(c, err)
-		}
-	}
+// storeQuestions stores open questions in p, and shortens p to fit a job.
+func storeQuestions(p *jobs.ImportParams, open []wire.ImportQuestion) {
 	answered := p.Reading != nil && p.Reading.Answered()
 	if len(open)+len(p.There) == 0 && p.File == nil && !answered {
-		return nil
+		return
 	}
-	switch err := b.core.RequireOrCheck(ctx, c, feature.ImportAnswers); {
-	case err == nil:
-		file, corrected := p.File, p.Corrected
-		p.File, p.Corrected = nil, nil // questions have priority for the space
-		p.Ask(mapping.ForJob(open))
-		p.File, p.Corrected = file, corrected
-		p.Fit()
-	case answered || !errors.Is(err, core.ErrOlderNodes):
-		return core.Replication(c, err)
-	default:
-		p.There, p.File, p.Corrected = nil, nil, nil
-	}
-	return nil
+
+	file, corrected := p.File, p.Corrected
+	p.File, p.Corrected = nil, nil // questions have priority for the space
+	p.Ask(mapping.ForJob(open))
+	p.File, p.Corrected = file, corrected
+	p.Fit()
 }
 
 func copyReport(to *wire.Accepted, r *wire.ImportReport) {

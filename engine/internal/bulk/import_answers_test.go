@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
@@ -222,24 +221,6 @@ func TestImportedPINIsRequired(t *testing.T) {
 		w.hasAll(w.Voucher(code), "!0778")
 		if _, err := w.Try(code, code, `,"order":{"amount":100}`); core.IsKey(err, wire.KeyPINRequired) != asks {
 			t.Errorf("%s: %v", code, err)
-		}
-	}
-}
-
-// Without this an older node takes over a job whose parameters it cannot read, and fails it.
-func TestQuestionsWaitForOlderNodes(t *testing.T) {
-	w := newWorld(t, 1, func(c *bootstrap.Config) { c.Config.Supports = 2 })
-	const file = "Code,Discount,Done,PIN\nO-1,10%,x,7788\nO-2,10%,,1234\n"
-	accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file)
-	job, _ := w.Core.Catalog.View().JobByID(w.Call.Caller.Project, accepted.AsyncActionID)
-	w.hasAll(job.Params, "!questions", "!meanings", "!answers")
-	w.hasAll(accepted, `"column":"Done"`)
-	w.hasAll(w.Voucher("O-1").Metadata, "!7788")
-	answers := newWorld(t, 1).answersTo("", strings.ReplaceAll(file, "O-", "P-"), "empty", "skip it")
-	for _, dry := range []bool{true, false} {
-		_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, DryRun: dry, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
-		if err == nil || !strings.Contains(err.Error(), "older nodes") {
-			t.Errorf("dry %t: %v", dry, err)
 		}
 	}
 }

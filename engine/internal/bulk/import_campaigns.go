@@ -220,7 +220,7 @@ func definitionOf(req *wire.ValidationRuleCreate) *offerterms.RuleDefinition {
 
 // ensureRule returns the ID of an identical rule, creating one if needed.
 func (b *Bulk) ensureRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) (id string, err error) {
-	text, err := b.campaigns.DefineRule(ctx, c, req)
+	text, err := b.campaigns.DefineRule(c, req)
 	if err != nil {
 		return "", err
 	}

@@ -198,7 +198,7 @@ func (b *Bulk) ruleOfRow(ctx context.Context, c *core.Call, p *catalog.Project, 
 	}
 	rule, err := ruleOf(row.Conditions, p)
 	if err == nil {
-		if definition, err = b.campaigns.DefineRule(ctx, c, rule); err == nil {
+		if definition, err = b.campaigns.DefineRule(c, rule); err == nil {
 			return rule.Name, definition
 		}
 	}

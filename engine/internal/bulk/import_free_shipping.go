@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,26 +15,20 @@ import (
 // their own, and an automatic promotion gives free shipping with the codes of that campaign.
 
 // checkKeepOptions checks keep_free_shipping and keep_sale_exclusion before the file is read.
-func (b *Bulk) checkKeepOptions(ctx context.Context, c core.Call, req *ImportRequest) error {
-	option, need := "keep_free_shipping", feature.KeepFreeShipping
+func (b *Bulk) checkKeepOptions(c core.Call, req *ImportRequest) error {
+	option := "keep_free_shipping"
 
 	switch {
 	case req.KeepFreeShipping && (req.Campaign != "" || req.Create != nil):
 		return core.Field(&c, wire.KeyInvalidQueryParams, option, "cannot be combined with a campaign, because those codes need one of their own")
 	case req.KeepSaleExclusion:
-		option, need = "keep_sale_exclusion", feature.KeepSaleExclusion
+		option = "keep_sale_exclusion"
 	case !req.KeepFreeShipping:
 		return nil
 	}
 
 	if domain.EvaluationOf(domain.ProjectOf(&c, b.core.Catalog.View())) < wire.Evaluation3 {
 		return core.Field(&c, wire.KeyInvalidQueryParams, option, "needs evaluation 3: set it in the project first")
-	}
-
-	core.CallerState(&c.Caller).DryRun = req.DryRun
-
-	if err := b.core.RequireOrCheck(ctx, &c, need); err != nil {
-		return core.Replication(&c, err)
 	}
 
 	return nil

@@ -161,8 +161,8 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if err != nil {
 		return spec, err
 	}
-	if err := j.e.checkRowPIN(ctx, &c, row); err != nil {
-		return spec, err
+	if row.DrawPIN {
+		return spec, drawPINError(&c)
 	}
 	if err := j.e.vouchers.CompileOpening(ctx, &c, p, campaign, row, &spec); err != nil {
 		return spec, err
@@ -228,9 +228,6 @@ func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	}
 	if count < 1 || count > coupon.GenerateCountMax {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "vouchers_count", fmt.Sprintf("must be from 1 to %d", coupon.GenerateCountMax))
-	}
-	if err := b.vouchers.AuthorizePINWrite(ctx, &c, req.DrawPIN); err != nil {
-		return nil, err
 	}
 	b.domain.ResolveDates(domain.ProjectOf(&c, b.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)
 	input := struct {
@@ -300,7 +297,6 @@ func (b *Bulk) putJob(ctx context.Context, c *core.Call, rejection error, req an
 	if err := b.replicateUpload(ctx, c, body.Spool); err != nil {
 		return catalog.Reply{}, err
 	}
-	b.enableReserve(ctx)
 	reply, err := b.core.ChangeCatalog(ctx, c, core.OpJob, req, body)
 	if err == nil {
 		b.domain.Hooks.Team.JobBegun(ctx, c, reply.ID)

@@ -18,7 +18,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
@@ -126,15 +125,7 @@ func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any
 		return nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: kind, Spool: name, Digest: digest, Total: total}}
-	opts := &jobs.ImportParams{Format: FormatCSV, Rows: total}
-	if kind == wire.AsyncVouchersMatchingDelete {
-		if err := b.core.Require(ctx, feature.CodeWithdrawal); err == nil {
-			opts.Listed = true
-		} else if !errors.Is(err, core.ErrOlderNodes) {
-			// older nodes delete without withdrawing first
-			return nil, core.Replication(c, err)
-		}
-	}
+	opts := &jobs.ImportParams{Format: FormatCSV, Rows: total, Listed: kind == wire.AsyncVouchersMatchingDelete}
 	if put.Params, err = opts.Encode(); err != nil {
 		return nil, core.AsWire(c, err)
 	}
@@ -405,7 +396,7 @@ func (m *matching) audit(ctx context.Context, job string) {
 		}
 	}
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: job, Of: "matching " + job, Changes: changes}
-	if err := e.vouchers.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := e.vouchers.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil {
 		e.core.Log.Error("failed to record a bulk change in the audit log", "job", job, "error", err)
 	}
 }

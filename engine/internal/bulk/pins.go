@@ -46,13 +46,6 @@ func drawPINError(c *core.Call) error {
 	return core.Field(c, wire.KeyNotSupported, "draw_pin", "is only for generated codes and single codes. In an import, provide each PIN as pin")
 }
 
-func (b *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherImport) error {
-	if row.DrawPIN {
-		return drawPINError(c)
-	}
-	return b.vouchers.AuthorizePINWrite(ctx, c, row.PIN != "")
-}
-
 // PINsCSV streams the codes and PINs that a job generated, omitting cards since deleted or given a
 // new PIN.
 func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {

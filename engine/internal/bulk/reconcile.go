@@ -13,7 +13,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/messages"
@@ -105,7 +104,7 @@ func (l *reconciledRows) isFree(record, row string) bool {
 // Reconcile reports whether a redemption and its refunds exist. If not, apply recreates them
 // idempotently; without apply, an error explains why that would fail. It requires Config.Reconcile.
 func (b *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (exists bool, err error) {
-	c, err := b.reconcileCall(ctx, k.Project, k.OrderAmount, k.ID, k.Stack)
+	c, err := b.reconcileCall(k.Project, k.OrderAmount, k.ID, k.Stack)
 	if err != nil {
 		return false, err
 	}
@@ -168,7 +167,7 @@ func (b *Bulk) reconcileVoucher(ctx context.Context, c core.Call, code string) (
 func isCard(v *wire.Voucher) bool { return v.Gift != nil || v.LoyaltyCard != nil }
 
 // reconcileCall returns a call under which the original IDs remain valid.
-func (b *Bulk) reconcileCall(ctx context.Context, project string, orderAmount int64, ids ...string) (core.Call, error) {
+func (b *Bulk) reconcileCall(project string, orderAmount int64, ids ...string) (core.Call, error) {
 	c := b.campaigns.Default()
 	if project != "" {
 		p, ok := b.core.Catalog.View().ProjectByRef(project)
@@ -182,7 +181,7 @@ func (b *Bulk) reconcileCall(ctx context.Context, project string, orderAmount in
 		listed.Former[i], _ = b.reports.ParseRedemptionID(id) // non-Scrip IDs are never looked up here
 	}
 	core.CallerState(&c.Caller).Reconciled = listed
-	return c, b.core.Require(ctx, feature.Reconciliation)
+	return c, nil
 }
 
 // findKnown finds a redemption by ID or order, or returns nil.
@@ -296,7 +295,7 @@ func (b *Bulk) replayRefund(ctx context.Context, c core.Call, k *KnownRedemption
 
 // ReconcileCredits is Reconcile for a balance change.
 func (b *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (exists bool, err error) {
-	c, err := b.reconcileCall(ctx, k.Project, 0, k.ID)
+	c, err := b.reconcileCall(k.Project, 0, k.ID)
 	if err != nil {
 		return false, err
 	}

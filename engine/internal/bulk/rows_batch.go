@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,12 +36,7 @@ func (j *jobRunner) WriteProducts(ctx context.Context, job *catalog.Job, rows []
 		return done, nil
 	}
 
-	canItemize, err := j.e.core.TryActivate(ctx, &c, feature.ItemizedProductAudit)
-	if err != nil {
-		return nil, err
-	}
-
-	itemized := canItemize && fitsAuditLog(len(writes), len(rows), job.Total)
+	itemized := fitsAuditLog(len(writes), len(rows), job.Total)
 
 	for len(writes) > 0 {
 		put := &catalog.PutDocuments{Project: job.Project, Documents: entriesOfCommand(writes), Itemized: itemized}

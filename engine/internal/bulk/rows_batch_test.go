@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -66,23 +65,14 @@ func TestSmallProductImportAuditsEachChange(t *testing.T) {
 }
 
 func TestSmallProductImportIsOneCommand(t *testing.T) {
-	t.Parallel()
+	w := newWorld(t, 1)
+	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
 
-	for version, want := range map[uint32]map[string]int{
-		catalog.Format6: {"product.put": 1},
-		catalog.Format7: {"product.created": 2},
-	} {
-		t.Run(fmt.Sprint("format ", version), func(t *testing.T) {
-			w := newWorld(t, 1, bootstraptest.Older(version))
-			w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
+	commands := map[uint64]bool{}
+	w.Core.Catalog.View().EachDocument(w.Call.Caller.Project, catalog.DocumentProduct, func(d *catalog.Document) { commands[d.Version] = true })
 
-			commands := map[uint64]bool{}
-			w.Core.Catalog.View().EachDocument(w.Call.Caller.Project, catalog.DocumentProduct, func(d *catalog.Document) { commands[d.Version] = true })
-
-			if got := w.productRecords(0); len(commands) != 1 || !maps.Equal(got, want) {
-				t.Errorf("%d commands wrote the audit records %v, want 1 and %v", len(commands), got, want)
-			}
-		})
+	if got, want := w.productRecords(0), map[string]int{"product.created": 2}; len(commands) != 1 || !maps.Equal(got, want) {
+		t.Errorf("%d commands wrote the audit records %v, want 1 and %v", len(commands), got, want)
 	}
 }
 

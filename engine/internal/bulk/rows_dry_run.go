@@ -44,9 +44,6 @@ func (b *Bulk) dryRunRows(ctx context.Context, c core.Call, req *ImportRequest, 
 	if len(file.report.Refused) > 0 {
 		return file.report, nil
 	}
-	if err := b.checkParamsFormat(ctx, c, file.params); err != nil {
-		return nil, err
-	}
 	if err := b.checkProductRoom(ctx, c, kind, name, file); err != nil {
 		return nil, err
 	}

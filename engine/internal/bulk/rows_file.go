@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -74,14 +73,7 @@ func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 	if err := b.checkProductRoom(ctx, *c, put.Kind, put.Spool, file); err != nil {
 		return err
 	}
-	if err := b.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
-		return err
-	}
-	if file.params.Variants {
-		if err := b.core.Require(ctx, feature.InheritingVariants); err != nil {
-			return core.Replication(c, err)
-		}
-	}
+	storeQuestions(&file.params, file.report.Questions)
 	put.Total = file.params.Rows
 	if put.Params, err = file.params.Encode(); err != nil {
 		return core.AsWire(c, err)
@@ -120,7 +112,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: opts}).Meant(header))
 		list.BasicHeadersOnly = b.importsAsV150(c)
 	}
-	f.params.Variants = req.Kind == wire.AsyncProductsImport && b.core.Features().Has(feature.InheritingVariants)
+	f.params.Variants = req.Kind == wire.AsyncProductsImport
 	file, err := b.Jobs.Runner.RowsWith(ctx, name, req.Kind, &f.params, func(row *jobs.Row) {
 		f.storedBytesMax += storedBytesMax(row)
 		if req.Format != FormatCSV {
@@ -157,9 +149,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	detection := mapping.Detection{Settings: map[string]string{}}
 	if req.Format == FormatCSV {
 		list.Ask(session, opts)
-		if b.core.ActiveFeatures().Has(feature.SkippedTotalRows) {
-			session.SkipTotal(last, opts)
-		}
+		session.SkipTotal(last, opts)
 		if opts.Dates != "" || opts.Meanings != nil || opts.Map != nil {
 			f.params.Reading = opts
 		}

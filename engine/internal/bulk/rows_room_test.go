@@ -8,19 +8,16 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Format 5 has the smaller limit, which is quicker to reach.
-//
 //test:norace
 func TestProductImportNeedsRoomOnlyForNewRows(t *testing.T) {
-	w := newWorld(t, 1, bootstraptest.Older(catalog.Format5))
+	w := newWorld(t, 1)
 	w.Product(`{"source_id":"existing"}`)
 
 	file := []byte("source_id,price\nexisting,1.00\ninvalid,many\np0,2.00\n")
-	for i := range catalog.DocumentsMax - 1 {
+	for i := range catalog.ProductsMax - 1 {
 		file = fmt.Appendf(file, "p%d,\n", i)
 	}
 

@@ -4,8 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -93,13 +91,6 @@ func TestConflictingVariantsAreReported(t *testing.T) {
 	} {
 		w.hasAll(w.dry(wire.AsyncProductsImport, file, ""), want...)
 	}
-}
-
-func TestVariantsBeforeFormat6(t *testing.T) {
-	w := newWorld(t, 1, bootstraptest.Older(catalog.Format5))
-
-	w.hasAll(w.importCatalog(shopifySocks), "finalized")
-	w.hasAll(w.storedProduct("SOCK-M"), `"name":"Sock, M"`, "!Northpeak")
 }
 
 func TestLongDescriptionsAreShortened(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
@@ -64,12 +63,7 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	if key, ok := b.core.Catalog.View().KeyOfJob(job); ok {
 		put.FreesHi, put.FreesLo = key.Hi, key.Lo
 	}
-	opts := &jobs.ImportParams{Format: FormatCSV, Withdraws: job.Made}
-	if err := b.core.Require(ctx, feature.CodeWithdrawal); err == nil {
-		opts.Undoes = maker
-	} else if !errors.Is(err, core.ErrOlderNodes) { // older nodes delete without withdrawing first
-		return nil, core.Replication(&c, err)
-	}
+	opts := &jobs.ImportParams{Format: FormatCSV, Withdraws: job.Made, Undoes: maker}
 	if put.Params, err = opts.Encode(); err != nil {
 		return nil, core.AsWire(&c, err)
 	}

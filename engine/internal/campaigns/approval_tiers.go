@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
@@ -38,11 +37,6 @@ func (svc *Service) checkTierApproval(c *core.Call, v catalog.View, rules catalo
 
 	if !(tierEdit{before.body, after.body}).isMoreGenerous() {
 		return nil
-	}
-
-	// A node of v1.4.0 would fail to apply the approved request.
-	if !svc.core.Features().Has(feature.TierApprovals) {
-		return core.Fail(c, wire.KeyForbidden, "Approval is required to change a promotion's discount: pause it, change its tiers, then request approval to resume it")
 	}
 
 	return svc.vouchers.CheckApproval(c, svc.pendingTierChange(v, m, before, after))

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -40,13 +39,8 @@ func (svc *Service) deleteCampaign(ctx context.Context, c core.Call, ref string,
 	if err := svc.checkNoSoldCards(ctx, &c, campaign); err != nil {
 		return nil, err
 	}
-	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal,
+	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal, DraftOnly: draftOnly,
 		Job: &catalog.NewJob{Kind: wire.AsyncCampaignDelete}}
-	if draftOnly {
-		if body.DraftOnly, err = svc.core.TryActivate(ctx, &c, feature.DraftOnlyDeletion); err != nil {
-			return nil, err
-		}
-	}
 	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Delete string }{ref}, body)
 	if draftOnly && core.IsReevaluate(err) {
 		return nil, errLaunched(&c)

@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -94,9 +93,6 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 	if len(svc.core.Shards) > 1 && !perCode {
 		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
 			"cannot span shards: with several shards, limits must be per code or per customer and code")
-	}
-	if domain.Measures[out.Measure] >= shard.MeasureUnits { // fail before a campaign is saved without its tiers
-		return out, svc.core.CheckWrite(c, feature.LimitMeasures)
 	}
 	return out, nil
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/wire"
@@ -45,10 +44,6 @@ func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *
 		return bad("max_amount", "must be an amount of at least min_amount")
 	}
 	card.Campaign = m.ID
-	// Older nodes would discount such lines and drop the field on the next update.
-	if err := svc.core.RequireOrCheck(ctx, c, feature.CardSales); err != nil {
-		return nil, core.Replication(c, err)
-	}
 	if core.CallerState(&c.Caller).DryRun {
 		return &card, nil
 	}

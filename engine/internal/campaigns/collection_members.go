@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,11 +36,6 @@ func (svc *Service) tryReplaceProducts(ctx context.Context, c *core.Call, ref st
 
 	if !isChanged {
 		return svc.editCollection(ctx, c, ref, req)
-	}
-
-	// Older nodes cache a list on the assumption that it never changes.
-	if err := svc.core.Require(ctx, feature.CollectionEdits); err != nil {
-		return nil, core.Replication(c, err)
 	}
 
 	name := cmp.Or(req.Name, old.Key)

@@ -2,13 +2,11 @@ package campaigns
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/promo"
@@ -142,7 +140,7 @@ func (svc *Service) checkAssignedFollowers(c *core.Call, m *catalog.Campaign, ru
 
 // checkCodeConditions checks the conditions of a rule. stored is nil for a new one, and may keep naming a
 // campaign that was deleted.
-func (svc *Service) checkCodeConditions(ctx context.Context, c *core.Call, stored *catalog.ValidationRule, d *offerterms.RuleDefinition) error {
+func (svc *Service) checkCodeConditions(c *core.Call, stored *catalog.ValidationRule, d *offerterms.RuleDefinition) error {
 	rules, err := d.Compile()
 	if err != nil || len(rules.CodeCampaigns()) == 0 {
 		return domain.WireError(c, err)
@@ -163,10 +161,6 @@ func (svc *Service) checkCodeConditions(ctx context.Context, c *core.Call, store
 
 	if stored != nil && len(known) == 0 && !svc.mayGainCodeCondition(v, stored) {
 		return domain.ErrCannotFollowCodes(c, "rules")
-	}
-
-	if err := svc.core.RequireOrCheck(ctx, c, feature.CodeConditions); err != nil {
-		return core.Replication(c, err)
 	}
 
 	return nil

@@ -70,7 +70,7 @@ func (svc *Service) createTier(ctx context.Context, c *core.Call, campaign *cata
 	others := svc.domain.TiersOf(svc.core.Catalog.View(), campaign.Ordinal)
 	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
 	if rejection == nil {
-		rejection = cmp.Or(svc.checkTierCapacity(ctx, c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount),
+		rejection = cmp.Or(svc.checkTierCapacity(c, campaign, len(others), *req), checkTierDiscount(c, campaign, nil, t.Discount),
 			svc.checkSale(c, campaign, t, rule), svc.checkFollowerTier(c, campaign, t, rule))
 	}
 	if t.Hierarchy == 0 {

@@ -63,7 +63,7 @@ func (svc *Service) checkFirstTiers(ctx context.Context, c *core.Call, planned *
 			return FieldWithin(err, fmt.Sprintf("promotion.tiers[%d].", i))
 		}
 	}
-	return svc.checkTierCapacity(ctx, c, planned, 0, req.Promotion.Tiers...)
+	return svc.checkTierCapacity(c, planned, 0, req.Promotion.Tiers...)
 }
 
 // FieldWithin prefixes an error's field with path.

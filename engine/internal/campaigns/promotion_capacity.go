@@ -1,31 +1,18 @@
 package campaigns
 
 import (
-	"context"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // checkTierCapacity rejects new tiers that cannot fit beside a campaign's existing ones. The catalog
 // enforces its quotas, but tiers are written in several commands, and none should be if one would fail.
-func (svc *Service) checkTierCapacity(ctx context.Context, c *core.Call, m *catalog.Campaign, existing int, tiers ...wire.PromotionTierCreate) error {
+func (svc *Service) checkTierCapacity(c *core.Call, m *catalog.Campaign, existing int, tiers ...wire.PromotionTierCreate) error {
 	if existing+len(tiers) > tiersMax {
 		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d tiers", tiersMax))
-	}
-
-	// Before format 6, the limit counts every tier, and only the proposer checks it.
-	stored := svc.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentTier)
-	if stored+len(tiers) > catalog.LiveTiersMax {
-		switch countsLiveTiers, err := svc.core.TryActivate(ctx, c, feature.LiveQuotas); {
-		case err != nil:
-			return err
-		case !countsLiveTiers:
-			return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d tiers; delete expired ones", catalog.LiveTiersMax))
-		}
 	}
 
 	return svc.core.CheckRoom(c, roomForTiers(m, tiers, svc.core.Clock.UnixMilli()))

@@ -40,7 +40,7 @@ func (svc *Service) CreateValidationRule(ctx context.Context, c core.Call, req *
 	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	text, err := svc.DefineRule(ctx, &c, req)
+	text, err := svc.DefineRule(&c, req)
 	if err != nil {
 		return nil, err
 	}
@@ -58,8 +58,8 @@ func (svc *Service) CreateValidationRule(ctx context.Context, c core.Call, req *
 }
 
 // DefineRule returns the stored form of a new rule.
-func (svc *Service) DefineRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) ([]byte, error) {
-	rules, err := svc.joinRules(ctx, c, req.Rules, req.ApplicableTo)
+func (svc *Service) DefineRule(c *core.Call, req *wire.ValidationRuleCreate) ([]byte, error) {
+	rules, err := joinRules(c, req.Rules, req.ApplicableTo)
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +68,7 @@ func (svc *Service) DefineRule(ctx context.Context, c *core.Call, req *wire.Vali
 	if err != nil {
 		return nil, err
 	}
-	return text, svc.checkCodeConditions(ctx, c, nil, d)
+	return text, svc.checkCodeConditions(c, nil, d)
 }
 
 // FindRule reads a validation rule, linearizably.
@@ -110,16 +110,13 @@ func (svc *Service) UpdateValidationRule(ctx context.Context, c core.Call, id st
 		if err != nil {
 			return nil, err
 		}
-		body := &catalog.UpdateRule{Project: rule.Project, Rule: rule.Ordinal, Basis: rule.Version, Name: rule.Name}
-		if body.Definition, err = svc.editRule(ctx, &c, rule, req); err != nil {
+		body := &catalog.UpdateRule{Project: rule.Project, Rule: rule.Ordinal, Basis: rule.Version, Name: rule.Name, Keep: true}
+		if body.Definition, err = svc.editRule(&c, rule, req); err != nil {
 			return nil, err
 		}
 		review := svc.vouchers.ReviewRules(&c, req.Rules.Value)
 		if review.Err != nil {
 			return nil, review.Err
-		}
-		if body.Keep, err = svc.redemption.OrdersEnabled(ctx); err != nil {
-			return nil, err
 		}
 		reply := catalog.Reply{Ordinal: rule.Ordinal}
 		if req.Name.Set {
@@ -164,13 +161,13 @@ func storedRuleType(requested string) string {
 	return requested
 }
 
-func (svc *Service) editRule(ctx context.Context, c *core.Call, rule *catalog.ValidationRule, req *wire.ValidationRuleUpdate) (_ json.RawMessage, err error) {
+func (svc *Service) editRule(c *core.Call, rule *catalog.ValidationRule, req *wire.ValidationRuleUpdate) (_ json.RawMessage, err error) {
 	d := domain.ReadDefinition(rule)
 	rules, scope := splitRules(d.Rules)
 	if req.Rules.Set {
 		rules = req.Rules.Value
 	}
-	if d.Rules, err = svc.joinRules(ctx, c, rules, cmp.Or(req.ApplicableTo, scope)); err != nil {
+	if d.Rules, err = joinRules(c, rules, cmp.Or(req.ApplicableTo, scope)); err != nil {
 		return nil, err
 	}
 	if req.Type != "" {
@@ -184,7 +181,7 @@ func (svc *Service) editRule(ctx context.Context, c *core.Call, rule *catalog.Va
 	if req.ContextType != "" {
 		d.ContextType = req.ContextType
 	}
-	if err := cmp.Or(svc.checkSalesOfRule(c, rule, &d), svc.checkCodeConditions(ctx, c, rule, &d)); err != nil {
+	if err := cmp.Or(svc.checkSalesOfRule(c, rule, &d), svc.checkCodeConditions(c, rule, &d)); err != nil {
 		return nil, err
 	}
 	return EncodeRule(c, &d)

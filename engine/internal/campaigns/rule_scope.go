@@ -2,12 +2,10 @@ package campaigns
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,19 +24,10 @@ func splitRules(stored wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) 
 	return wire.Raw(domain.MustJSON(members)), scope
 }
 
-// joinRules reverses splitRules. Scopes and currencies require support on every node.
-func (svc *Service) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
-	// EncodeRule reports malformed rules.
-	if compiled, err := promo.ReadRules(rules, promo.Message{}); err == nil && compiled.HasCurrencies() {
-		if err := svc.core.RequireOrCheck(ctx, c, feature.RuleAmounts); err != nil {
-			return nil, core.Replication(c, err)
-		}
-	}
+// joinRules reverses splitRules.
+func joinRules(c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
-	}
-	if err := svc.core.RequireOrCheck(ctx, c, feature.RuleScopes); err != nil {
-		return nil, core.Replication(c, err)
 	}
 	members := map[string]json.RawMessage{}
 	if len(rules) > 0 && json.Unmarshal(rules, &members) != nil {

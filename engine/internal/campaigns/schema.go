@@ -30,7 +30,7 @@ func (svc *Service) PutMetadataSchema(ctx context.Context, c core.Call, ref stri
 	if ref == "" && req.RelatedObject == "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "related_object", "is required: the object type that the schema applies to")
 	}
-	if err := svc.customers.CheckConsentNames(ctx, &c, req.Properties); err != nil {
+	if err := svc.customers.CheckConsentNames(&c, req.Properties); err != nil {
 		return nil, err
 	}
 	d, err := svc.domain.UpsertDocument(ctx, &c, domain.SchemaKind, domain.Upsert{Ref: ref, Key: req.RelatedObject, Request: req,

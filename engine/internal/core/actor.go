@@ -1,11 +1,7 @@
 package core
 
 import (
-	"context"
-	"errors"
-
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 )
 
 // A shard record's actor is an API key ordinal, a team member ordinal with catalog.ActorStaff, or
@@ -37,21 +33,13 @@ func SystemCall(project uint32) Call {
 	return c
 }
 
-// BeginAudit enables the audit log. A standalone node does so on its first change, a cluster once
-// its upgrade is finalized.
-func (co *Core) BeginAudit(ctx context.Context) {
-	if err := co.Require(ctx, feature.AuditLog); err != nil && !errors.Is(err, ErrOlderNodes) {
-		co.Log.Debug("failed to start the audit log", "error", err)
-	}
-}
-
 // Actor returns the actor for a catalog command.
 func (co *Core) Actor(c *Call) uint32 {
 	// a job run for a key or member
 	if by := CallerState(&c.Caller).Actor; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) {
 		return by
 	}
-	if CallerState(&c.Caller).Session == 0 || !co.ActiveFeatures().Has(feature.AuditLog) {
+	if CallerState(&c.Caller).Session == 0 {
 		return c.Caller.Key
 	}
 	if session := co.Catalog.View().Document(CallerState(&c.Caller).Session); session != nil {

@@ -44,11 +44,6 @@ type ReviewedOffer struct {
 // StartingCampaign is the term that holds the fields of a campaign, unless a request's changes do.
 const StartingCampaign = "starting_campaign"
 
-// HasCampaignFields reports whether the terms include StartingCampaign. o may be nil.
-func (o *ReviewedOffer) HasCampaignFields() bool {
-	return o != nil && slices.ContainsFunc(o.Terms, func(c wire.RequestChange) bool { return c.Field == StartingCampaign })
-}
-
 // EnablesCampaign reports whether the change launches or resumes an existing campaign.
 func (n *PendingChange) EnablesCampaign() bool {
 	activates := func(c wire.RequestChange) bool { return c.Field == "active" && string(c.After) == "true" }

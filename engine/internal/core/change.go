@@ -8,31 +8,13 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Change replicates a catalog command. An outcome other than OK is returned both in the reply and
-// as an error. A single server activates feature.LiveQuotas if the command needs its room.
+// as an error.
 func (co *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
-	format := catalog.Since(b)
-	if co.Catalog.View().ChangesProgram(b) && co.Features().Has(feature.LoyaltyVersions) {
-		format = max(format, feature.LoyaltyVersions.Format()) // earlier orders need the old version
-	}
-
-	reply, err := co.changeIn(ctx, format, h, b)
-
-	rejected, ok := errors.AsType[*OutcomeError](err)
-	if ok && rejected.quota != nil && rejected.quota.isRaisedByUpgrade() && co.Features().Has(feature.LiveQuotas) {
-		return co.changeIn(ctx, feature.LiveQuotas.Format(), h, b)
-	}
-
-	return reply, err
-}
-
-// changeIn replicates a command in at least the given log version.
-func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
 	cmd, err := catalog.Encode(h, b)
 	if err != nil {
 		return catalog.Reply{}, err
@@ -40,14 +22,13 @@ func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, 
 	if err := co.CheckLeaderTerm(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := co.RequireFormat(ctx, version); err != nil {
+	if err := co.RequireFormat(ctx, catalog.Since(b)); err != nil {
 		return catalog.Reply{}, err
 	}
 	if err := co.Gate.Enter(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
 	defer co.Gate.Leave()
-	beforeLiveQuotas := !co.ActiveFeatures().Has(feature.LiveQuotas)
 	ctx, span := tracing.Start(ctx, tracing.Commit)
 	r, _, err := co.CatLog.Propose(ctx, cmd)
 	tracing.End(span, err)
@@ -55,7 +36,7 @@ func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, 
 		return r, err
 	}
 	if r.Exceeded.Quota != "" {
-		return r, &OutcomeError{Outcome: r.Outcome, quota: &exceededQuota{r.Exceeded, beforeLiveQuotas}}
+		return r, &OutcomeError{Outcome: r.Outcome, quota: &r.Exceeded}
 	}
 	if r.Outcome != coupon.OK {
 		return r, &OutcomeError{Outcome: r.Outcome}
@@ -66,12 +47,12 @@ func (co *Core) changeIn(ctx context.Context, version uint32, h catalog.Header, 
 // OutcomeError wraps a state machine outcome as an internal error.
 type OutcomeError struct {
 	Outcome coupon.Outcome
-	quota   *exceededQuota // nil unless a catalog quota caused it
+	quota   *catalog.QuotaUsage // nil unless a catalog quota caused it
 }
 
 func (r *OutcomeError) Error() string {
 	if r.quota != nil {
-		return r.quota.wireError(new(Call)).Details
+		return QuotaError(new(Call), *r.quota).Details
 	}
 
 	return fmt.Sprintf("refused: %s", r.Outcome)
@@ -107,7 +88,6 @@ func (co *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req an
 		}
 		return reply, err
 	}
-	co.BeginAudit(ctx)
 	h, err := co.CatalogHeader(c, op, req)
 	if err != nil {
 		return catalog.Reply{}, err
@@ -141,7 +121,7 @@ func CatalogError(c *Call, err error) error {
 			return ConcurrentModification(c)
 		}
 		if r.quota != nil {
-			return r.quota.wireError(c)
+			return QuotaError(c, *r.quota)
 		}
 		return Declined(c, r.Outcome, "")
 	}

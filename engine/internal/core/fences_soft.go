@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,11 +14,6 @@ import (
 
 const unconfirmedChange = "A shard has not confirmed a pending change yet"
 
-// HasSoftFences reports whether this node is in a cluster that fences every change.
-func (co *Core) HasSoftFences() bool {
-	return !co.IsStandalone() && co.ActiveFeatures().Has(feature.SoftFences)
-}
-
 // IsFenced reports whether a checkout can rely on fences instead of the barrier to read v.
 func (co *Core) IsFenced(v catalog.View, project uint32) bool {
 	index, importing := v.SoftFence(project)
@@ -29,7 +23,7 @@ func (co *Core) IsFenced(v catalog.View, project uint32) bool {
 
 // AwaitFences returns once every change to the caller's project that this node has applied is fenced.
 func (co *Core) AwaitFences(ctx context.Context, c *Call) error {
-	if c.Stale || !co.HasSoftFences() {
+	if c.Stale || co.IsStandalone() {
 		return nil
 	}
 
@@ -67,7 +61,7 @@ func (co *Core) isOwed(v catalog.View, f catalog.Fence, project uint32) bool {
 
 // fenceOwnChange raises the soft fence of a change that the caller has committed, if it has one.
 func (co *Core) fenceOwnChange(ctx context.Context, c *Call) error {
-	if !co.HasSoftFences() {
+	if co.IsStandalone() {
 		return nil
 	}
 

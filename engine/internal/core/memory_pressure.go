@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -42,7 +41,7 @@ func (co *Core) awaitArchiver(ctx context.Context, g *ShardGroup, cmds ...[]byte
 	for _, cmd := range cmds {
 		size += len(cmd)
 	}
-	if !co.isArchiverBehind(g, size) || !slices.ContainsFunc(cmds, isKeyed) || !co.ActiveFeatures().Has(feature.EarlyArchiving) {
+	if !co.isArchiverBehind(g, size) || !slices.ContainsFunc(cmds, isKeyed) {
 		return nil
 	}
 	defer g.throttled.Add(-1)

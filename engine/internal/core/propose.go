@@ -55,10 +55,8 @@ func (co *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
 
 // verifyCommand returns an error if cmd is malformed or unreadable by older nodes.
 func (co *Core) verifyCommand(ctx context.Context, cmd []byte) error {
-	if need := shard.Since(cmd); need > 1 {
-		if err := co.RequireFormat(ctx, need); err != nil {
-			return err
-		}
+	if err := co.RequireFormat(ctx, shard.Since(cmd)); err != nil {
+		return err
 	}
 
 	verifier, pooled := co.verifiers.Get().(*shard.Verifier)

@@ -10,11 +10,10 @@ import (
 func TestEveryQuotaErrorStatesItsMaximum(t *testing.T) {
 	t.Parallel()
 
-	for _, usage := range catalog.New().View().Quotas(catalog.Format6, 1) {
-		q := exceededQuota{QuotaUsage: usage}
-		e := q.wireError(new(Call))
+	for _, q := range catalog.New().View().Quotas(1) {
+		e := QuotaError(new(Call), q)
 
-		if want := "limit_" + string(q.Quota); e.KeyedDetails.Key != want || !strings.Contains(e.Details, q.format(q.Max)) {
+		if want := "limit_" + string(q.Quota); e.KeyedDetails.Key != want || !strings.Contains(e.Details, formatUsage(q.Quota, q.Max)) {
 			t.Errorf("message %q is %q, want %q with the maximum", e.KeyedDetails.Key, e.Details, want)
 		}
 	}

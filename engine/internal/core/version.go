@@ -2,7 +2,6 @@ package core
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/feature"
@@ -30,13 +29,6 @@ func (co *Core) clusterFeatures() feature.Set {
 
 	return feature.UpTo(co.MaxLogVersion)
 }
-
-// ActiveFeatures returns the features of the catalog's current format.
-func (co *Core) ActiveFeatures() feature.Set { return feature.UpTo(co.CatLog.ActiveVersion()) }
-
-// ActiveFeatures returns the features of the shard's current format, which can differ from the catalog's
-// during an activation.
-func (g *ShardGroup) ActiveFeatures() feature.Set { return feature.UpTo(g.Log.ActiveVersion()) }
 
 // Require ensures that f is active. A single node activates it automatically if it supports it. In a
 // cluster an operator must, since it prevents downgrading.
@@ -93,18 +85,6 @@ func (co *Core) hasOtherNodesCached() bool {
 	}
 
 	return known.hasOtherNodes
-}
-
-// TryActivate is Require for callers that have a fallback: it reports false, not an error, while
-// older nodes remain.
-func (co *Core) TryActivate(ctx context.Context, c *Call, f feature.Feature) (bool, error) {
-	switch err := co.Require(ctx, f); {
-	case errors.Is(err, ErrOlderNodes):
-		return false, nil
-	case err != nil:
-		return false, Replication(c, err)
-	}
-	return true, nil
 }
 
 // RaftGroup is a Raft group with any reply type.

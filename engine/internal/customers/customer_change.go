@@ -138,7 +138,7 @@ func (ch *customerChange) compose(match *domain.IdentityMatch) (q *shard.Custome
 		ch.unchanged = domain.DecryptedProfile{Ciphertext: v.Profile, Customer: &now}
 		return nil, 0, nil
 	}
-	q.Profile, err = encryptedProfile(ch.c, ch.group(), nil, &v.DataKey, &now, ch.former)
+	q.Profile, err = encryptedProfile(ch.c, nil, &v.DataKey, &now, ch.former)
 	return q, v.Version, err
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,9 +46,8 @@ func (svc *Service) Consents(ctx context.Context, c core.Call) (*wire.Consents, 
 	return out, nil
 }
 
-// CheckConsentNames validates the display names of schema properties. They require an upgraded
-// cluster, because older nodes would not enforce such a schema.
-func (svc *Service) CheckConsentNames(ctx context.Context, c *core.Call, requested wire.Raw) error {
+// CheckConsentNames validates the display names of schema properties.
+func (svc *Service) CheckConsentNames(c *core.Call, requested wire.Raw) error {
 	var properties map[string]struct {
 		Name  json.RawMessage `json:"display_name"`
 		Names json.RawMessage `json:"display_names"`
@@ -63,9 +61,6 @@ func (svc *Service) CheckConsentNames(ctx context.Context, c *core.Call, request
 		_ = json.Unmarshal(p.Name, &name)
 		if _, err := domain.CompileDisplayNames(c, name, wire.Raw(p.Names)); err != nil {
 			return err
-		}
-		if err := svc.core.Require(ctx, feature.DisplayNames); err != nil {
-			return core.Replication(c, err)
 		}
 	}
 	return nil

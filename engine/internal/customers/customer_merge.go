@@ -91,9 +91,7 @@ func (ch *customerChange) mergeCustomer(q *shard.Customer, v *shard.CustomerView
 	if err != nil {
 		return core.AsWire(ch.c, err)
 	}
-	if keys = slices.Concat(ch.former, keys, domain.MergedKeys{v.DataKey}); !ch.e.domain.EncryptsMetadata() {
-		keys = nil // not needed
-	}
+	keys = slices.Concat(ch.former, keys, domain.MergedKeys{v.DataKey})
 	requested, room := *now, profileBytesMax-len(keys)*shard.DataKeyBytes
 	*now = other
 	MergeProfile(now, &requested)

@@ -298,7 +298,7 @@ func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 		requested = new(*requested)
 		requested.SourceID = ""
 	}
-	encrypted, err := encryptedProfile(c, r.Group, create.Profile, &create.DataKey, requested, nil)
+	encrypted, err := encryptedProfile(c, create.Profile, &create.DataKey, requested, nil)
 	if err != nil {
 		return err
 	}
@@ -308,8 +308,8 @@ func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 }
 
 // encryptedProfile is EncryptProfile with a size check.
-func encryptedProfile(c *core.Call, g *core.ShardGroup, buf []byte, key *[shard.DataKeyBytes]byte, requested *wire.Customer, former domain.MergedKeys) ([]byte, error) {
-	encrypted, err := domain.EncryptProfile(buf, g.ActiveFeatures(), key, requested, former)
+func encryptedProfile(c *core.Call, buf []byte, key *[shard.DataKeyBytes]byte, requested *wire.Customer, former domain.MergedKeys) ([]byte, error) {
+	encrypted, err := domain.EncryptProfile(buf, key, requested, former)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}

@@ -4,13 +4,11 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
 	"strconv"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -94,8 +92,7 @@ func (svc *Service) LookupTeamMember(v catalog.View, ordinal uint32) (id, email 
 	return previous.ID, previous.Email
 }
 
-// ArchiveTeamMember stores a team member's identity before deletion. It does nothing while the cluster
-// has older nodes.
+// ArchiveTeamMember stores a team member's identity before deletion.
 func (svc *Service) ArchiveTeamMember(ctx context.Context, c *core.Call, d *catalog.Document) error {
 	text, err := json.Marshal(&formerMember{ID: d.ID, Email: d.Key})
 	if err != nil {
@@ -104,7 +101,7 @@ func (svc *Service) ArchiveTeamMember(ctx context.Context, c *core.Call, d *cata
 	own := *c
 	own.Key = ""
 	put := &catalog.PutDocument{Project: d.Project, Kind: catalog.DocumentFormerStaff, Key: strconv.FormatUint(uint64(d.Ordinal), 10), Body: text}
-	if _, err := svc.core.ChangeCatalog(ctx, &own, core.OpStaff, put, put); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) && !errors.Is(err, core.ErrOlderNodes) {
+	if _, err := svc.core.ChangeCatalog(ctx, &own, core.OpStaff, put, put); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 		return err
 	}
 	return nil
@@ -140,11 +137,8 @@ const (
 	AuditTimeout = 10 * time.Second
 )
 
-// AppendActor adds the caller to a record's details, once every node supports the audit log.
+// AppendActor adds the caller to a record's details.
 func (svc *Service) AppendActor(details []byte, c *core.Call) []byte {
-	if !svc.core.ActiveFeatures().Has(feature.AuditLog) {
-		return details
-	}
 	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, svc.core.Actor(c)))
 }
 

@@ -3,7 +3,6 @@ package domain
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"strings"
 
@@ -17,7 +16,7 @@ func (svc *Service) Audit(ctx context.Context, c *core.Call, event, object strin
 	own := *c
 	own.Key = ""
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: object, Changes: changes}
-	if _, err := svc.core.ChangeCatalog(context.WithoutCancel(ctx), &own, core.OpNote, body, body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if _, err := svc.core.ChangeCatalog(context.WithoutCancel(ctx), &own, core.OpNote, body, body); err != nil {
 		svc.core.Log.Error("failed to record a change in the audit log", "event", event, "object", object, "error", err)
 	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"golang.org/x/crypto/chacha20poly1305"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,9 +36,9 @@ type MergedKeys [][shard.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
 
-// EncryptProfile encrypts a profile for a shard with the given features, reusing the memory of buf.
-func EncryptProfile(buf []byte, active feature.Set, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
-	aead, err := profileCipher(active.Has(feature.ChaChaProfiles), key)
+// EncryptProfile encrypts a profile, reusing the memory of buf.
+func EncryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
+	aead, err := profileCipher(true, key)
 	if err != nil {
 		return nil, err
 	}

@@ -2,14 +2,11 @@ package domain
 
 import (
 	"bytes"
-	"context"
 	"crypto/rand"
 	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -33,21 +30,6 @@ const (
 )
 
 var errMetadata = errors.New("failed to decrypt metadata")
-
-func (svc *Service) EncryptsMetadata() bool {
-	return svc.core.ActiveFeatures().Has(feature.EncryptedMetadata)
-}
-
-// EnableMetadataEncryption activates encryption on a single node after an upgrade. A cluster activates it when
-// finalized.
-func (svc *Service) EnableMetadataEncryption(ctx context.Context) {
-	if svc.EncryptsMetadata() || svc.node.WaitsForOperator() {
-		return
-	}
-	if err := svc.core.Require(ctx, feature.EncryptedMetadata); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		svc.core.Log.Debug("metadata strings are not encrypted yet", "error", err)
-	}
-}
 
 // MetadataCipher encrypts, decrypts and redacts the metadata strings of a record.
 type MetadataCipher struct {
@@ -143,9 +125,6 @@ func (t *MetadataCipher) EncryptFor(customer coupon.ID, details []byte, maximum 
 }
 
 func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, maximum int) []byte {
-	if !t.E.EncryptsMetadata() {
-		return details
-	}
 	stored, original := t.split(details)
 	if len(original) == 0 {
 		return details

@@ -3,17 +3,13 @@ package domain
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"errors"
 	"sync/atomic"
-	"time"
 
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -38,31 +34,7 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if err := svc.requireFeatureOf(c, &d); err != nil {
-		return nil, core.Replication(c, err)
-	}
 	return promo.AppendDiscount(nil, &d), nil
-}
-
-// requireFeatureOf ensures that every node can read the discount. Commands carry discounts as opaque
-// bytes, so their own versions do not cover this.
-func (svc *Service) requireFeatureOf(c *core.Call, d *promo.Discount) error {
-	var need feature.Feature
-
-	switch {
-	case d.Kind == promo.Unit && d.Currency != coupon.NoCurrency:
-		need = feature.FreeItemCurrencies
-	case d.NeedsFormat6():
-		need = feature.DiscountOptions
-	default:
-		return nil
-	}
-
-	// Only a single server waits here, once, for its own log.
-	ctx, cancel := context.WithTimeout(context.Background(), coupon.CommandMillisMax*time.Millisecond)
-	defer cancel()
-
-	return svc.core.RequireOrCheck(ctx, c, need)
 }
 
 // EvaluationOf returns the evaluation version of a project's new discounts.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -58,11 +57,6 @@ func IsRepayment(rec *shard.Record) bool {
 func NetCredit(rec *shard.Record) int64 {
 	change, _ := rec.Debt()
 	return rec.Gift - change
-}
-
-// RecordsDebt reports whether every node can store debt.
-func (svc *Service) RecordsDebt(ctx context.Context, c *core.Call) (bool, error) {
-	return svc.core.TryActivate(ctx, c, feature.CardDebt)
 }
 
 // RepayFrom settles a card's debt from another card of the same holder and campaign. It is

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/staff"
@@ -28,7 +29,7 @@ func TestQueuesRequireAccessToProjectData(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	ctx, project, source := t.Context(), w.Call.Caller.Project, state().ID
 	create := &catalog.CreateProject{Name: "other", Currency: "USD"}
-	w.OK(w.Campaigns.ApplyProjectDefaults(ctx, create))
+	campaigns.ApplyProjectDefaults(create)
 	other, err := w.Core.Change(ctx, catalog.Header{NotAfter: w.Core.NotAfter()}, create)
 	w.OK(err)
 	sink, err := w.events.CreateSink(ctx, w.Call, &wire.SinkPut{Address: "nats://queue.internal"})

@@ -80,23 +80,17 @@ func TestOtherNewOrdersHaveOneEvent(t *testing.T) {
 func TestOlderRecordsKeepTheirEventsAndCursors(t *testing.T) {
 	t.Parallel()
 
-	w := &world{World: bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7))}
-	w.begin(nil)
-	w.PutOrder(paidOrder)
-
-	before := w.eventsAfter("")
-	w.wantTypes(before, wire.EventOrderCreated)
-
-	w.UpgradeTo(catalog.Format8)
+	recorded, before := bootstraptest.Recorded(t, "format7-paid-order")
+	w := &world{World: recorded}
 	w.begin(nil)
 	w.PutOrder(`{"source_id":"new","status":"PAID","amount":1000}`)
 
 	after := w.eventsAfter("")
 	w.wantTypes(after, wire.EventOrderCreated, wire.EventOrderCreated, wire.EventOrderPaid)
-	w.wantTypes(w.eventsAfter(before[0].Cursor), createdAndPaid...)
+	w.wantTypes(w.eventsAfter(before["cursor"]), createdAndPaid...)
 
-	if after[0].ID != before[0].ID || after[0].Cursor != before[0].Cursor {
-		t.Errorf("the old event is %s at %s, want %s at %s", after[0].ID, after[0].Cursor, before[0].ID, before[0].Cursor)
+	if after[0].ID != before["id"] || after[0].Cursor != before["cursor"] {
+		t.Errorf("the old event is %s at %s, want %s at %s", after[0].ID, after[0].Cursor, before["id"], before["cursor"])
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -187,11 +186,6 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 	for _, id := range body.Campaigns {
 		if campaign, ok := e.core.Catalog.View().CampaignByRef(c.Caller.Project, id); !ok || campaign.ID != id {
 			return core.Field(c, wire.KeyInvalidPayload, "campaign_ids", fmt.Sprintf("contains the unknown campaign ID %q", id))
-		}
-	}
-	if req.Pipeline.Or(false) {
-		if err := e.core.Require(ctx, feature.SinkPipelines); err != nil {
-			return core.Replication(c, err)
 		}
 	}
 	body.Pipeline = req.Pipeline.Or(body.Pipeline)

@@ -110,9 +110,7 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 			return "", nil, err
 		}
 		if req.ResumeAs != "" {
-			if err := e.decideStream(ctx, &c, d, &body, req.ResumeAs); err != nil {
-				return "", nil, err
-			}
+			body.Resume = &streamDecision{Streams: e.sourceState(d).Streams, As: req.ResumeAs}
 		}
 		text, err := json.Marshal(&body)
 		return "", text, err

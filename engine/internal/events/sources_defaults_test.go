@@ -1,10 +1,10 @@
 package events
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
@@ -12,13 +12,12 @@ import (
 
 func TestOnlyNewProjectsRequireCommandIDs(t *testing.T) {
 	t.Parallel()
-	for name, format := range map[string]uint32{"v1.2.0": catalog.OrdersVersion, "v1.3.0": catalog.Format4} {
-		t.Run(name, func(t *testing.T) {
-			want := format == catalog.Format4
-			w := &world{World: bootstraptest.New(t, 1, func(c *bootstrap.Config) { c.Supports = format }), queues: new(inbox)}
-			w.Close()
-			format = catalog.Format4
-			w.Open()
+
+	older, _ := bootstraptest.Recorded(t, "format3-project")
+
+	for want, base := range map[bool]*bootstraptest.World{false: older, true: bootstraptest.New(t, 1)} {
+		t.Run(fmt.Sprint("new project: ", want), func(t *testing.T) {
+			w := &world{World: base, queues: new(inbox)}
 			w.begin(nil)
 			w.takes()
 

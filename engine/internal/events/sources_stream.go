@@ -6,9 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,15 +33,6 @@ const errStreamChanged = stoppedError("the stream's identity changed, and it con
 type streamDecision struct {
 	Streams []string `json:"streams"`
 	As      string   `json:"as"`
-}
-
-// decideStream stores the operator's decision about the source's current stream in body.
-func (e *Events) decideStream(ctx context.Context, c *core.Call, d *catalog.Document, body *sourceBody, as string) error {
-	if err := e.core.Require(ctx, feature.SourceResumption); err != nil {
-		return core.Replication(c, err)
-	}
-	body.Resume = &streamDecision{Streams: e.sourceState(d).Streams, As: as}
-	return nil
 }
 
 // dedupPolicy is how a source treats commands without an ID.

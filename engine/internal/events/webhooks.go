@@ -9,7 +9,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
@@ -140,13 +139,8 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	if err := checkTypes(c, body.Events); err != nil {
 		return err
 	}
-	if err := e.changeConcurrency(ctx, c, body, req); err != nil {
+	if err := changeConcurrency(c, body, req); err != nil {
 		return err
-	}
-	if body.Redacted { // an older leader would send whole events
-		if err := e.core.Require(ctx, feature.RedactedWebhooks); err != nil {
-			return core.Replication(c, err)
-		}
 	}
 	body.Past = req.Past.Or(body.Past)
 	on := body.Active
@@ -162,7 +156,7 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	return err
 }
 
-func (e *Events) changeConcurrency(ctx context.Context, c *core.Call, body *webhookBody, req *wire.WebhookPut) error {
+func changeConcurrency(c *core.Call, body *webhookBody, req *wire.WebhookPut) error {
 	wanted, isSet := req.MaxConcurrency.Get()
 
 	switch {
@@ -175,10 +169,6 @@ func (e *Events) changeConcurrency(ctx context.Context, c *core.Call, body *webh
 		return nil
 	}
 
-	// An older node would ignore the field, and drop it with its next edit.
-	if err := e.core.RequireOrCheck(ctx, c, feature.WebhookConcurrency); err != nil {
-		return core.Replication(c, err)
-	}
 	body.MaxConcurrency = int(wanted)
 
 	return nil

@@ -243,22 +243,3 @@ func TestMaxConcurrencyIsValidatedAndKept(t *testing.T) {
 		}
 	}
 }
-
-func TestMaxConcurrencyNeedsFormat8(t *testing.T) {
-	w := &world{World: bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7))}
-	w.begin(&receiver{})
-
-	_, err := w.createHook(64)
-	w.Wants(err, wire.KeyUnavailable)
-
-	hook, err := w.createHook(webhookConcurrency)
-	w.OK(err)
-
-	_, err = w.events.UpdateWebhook(t.Context(), w.Call, hook.ID, &wire.WebhookPut{MaxConcurrency: wire.Some[int64](64)})
-	w.Wants(err, wire.KeyUnavailable)
-
-	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentWebhook, hook.ID)
-	if strings.Contains(string(d.Body), "max_concurrency") {
-		t.Errorf("stored webhook = %s, want only the fields of v1.6.0", d.Body)
-	}
-}

@@ -5,7 +5,7 @@ import "slices"
 // Feature is a behavior that needs a data format.
 type Feature uint16
 
-// Format returns the first data format that has f, or 0 for None.
+// Format returns the first data format that has f.
 func (f Feature) Format() uint32 { return table[f].Format }
 
 // Row describes a feature. Its texts are Markdown, with links relative to the repository's root.
@@ -13,15 +13,14 @@ type Row struct {
 	Format uint32
 	Title  string
 
-	// Before is what happens until the format is active: a rejection, or the older result. Some early
-	// features lack it, and the changelog lists their titles in a sentence.
+	// Before is what happens until the format is active: a rejection, or the older result.
 	Before string
 }
 
 // Rows returns a copy of the table, ordered by format.
-func Rows() []Row { return slices.Clone(table[None+1:]) }
+func Rows() []Row { return slices.Clone(table[:]) }
 
-// Set is an immutable set of features. The zero Set has only None.
+// Set is an immutable set of features.
 type Set struct{ format uint32 }
 
 // UpTo returns the features of a data format and of all earlier ones.

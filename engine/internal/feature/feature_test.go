@@ -5,14 +5,13 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // A feature without a row would have format 0, and so be in every set.
 func TestEveryFeatureHasARow(t *testing.T) {
 	t.Parallel()
 
-	previous := uint32(catalog.AuditVersion)
+	previous := uint32(catalog.Format9)
 	titles := map[string]bool{}
 
 	for i, row := range Rows() {
@@ -24,7 +23,7 @@ func TestEveryFeatureHasARow(t *testing.T) {
 			t.Errorf("row %d: title %q is empty or repeated", i, row.Title)
 		}
 
-		if row.Before == "" && row.Format > catalog.Format4 {
+		if row.Before == "" {
 			t.Errorf("%q does not state what happens before its format", row.Title)
 		}
 
@@ -39,42 +38,13 @@ func TestEveryFeatureHasARow(t *testing.T) {
 func TestSetHasAFeatureFromItsFormat(t *testing.T) {
 	t.Parallel()
 
-	if !(Set{}).Has(None) {
-		t.Error("the zero set lacks None")
-	}
-
-	for f := None + 1; f < count; f++ {
+	for f := range count {
 		first := f.Format()
 
 		for format, want := range map[uint32]bool{0: false, first - 1: false, first: true, first + 1: true} {
 			if got := UpTo(format).Has(f); got != want {
 				t.Errorf("format %d has %q = %t, want %t", format, table[f].Title, got, want)
 			}
-		}
-	}
-}
-
-// The state machines cannot import the table.
-func TestTableAgreesWithStateMachines(t *testing.T) {
-	t.Parallel()
-
-	for f, want := range map[Feature]uint32{
-		AuditLog:          catalog.AuditVersion,
-		OncePerOrder:      catalog.OrdersVersion,
-		MergedLogs:        catalog.OneLogVersion,
-		PINs:              shard.PINVersion,
-		CardReplacement:   shard.TransferVersion,
-		PooledPoints:      shard.TransferVersion,
-		BalanceCauses:     shard.CauseVersion,
-		CodeWithdrawal:    shard.WithdrawVersion,
-		RedemptionReserve: shard.RoomVersion,
-		Approvals:         catalog.Since(&catalog.PutDocument{Kind: catalog.DocumentRequest}),
-		Backtests:         catalog.Since(&catalog.PutDocument{Kind: catalog.DocumentBacktestReport}),
-		DraftOnlyDeletion: catalog.Since(&catalog.DeleteCampaign{DraftOnly: true}),
-		PromotionPlans:    catalog.Since(&catalog.ApplyPlan{}),
-	} {
-		if got := f.Format(); got != want {
-			t.Errorf("format of %q = %d, want %d", table[f].Title, got, want)
 		}
 	}
 }

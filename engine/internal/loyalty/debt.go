@@ -17,19 +17,14 @@ import (
 // it from credits to that card; collectDebts repays it from the holder's other cards.
 
 // debit removes up to amount from a card through q, and returns the shortfall that can be recorded
-// as debt. Until a cluster upgrade is finalized, the shortfall is only logged.
+// as debt.
 func (ly *Loyalty) debit(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, q *shard.Balance) (shortfall int64, err error) {
 	free, err := ly.freeUpPoints(ctx, c, card, amount)
 	q.Amount = -min(amount, free)
 	if err != nil || free >= amount {
 		return 0, err
 	}
-	recorded, err := ly.domain.RecordsDebt(ctx, c)
-	if err != nil || recorded {
-		return amount - free, err
-	}
-	ly.abandonedEarnings.add("debt is not recorded before scrip cluster finalize", "voucher", ly.domain.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
-	return 0, nil
+	return amount - free, nil
 }
 
 // expiredUnspent returns how much of a shortfall is explained by points that expired rather than

@@ -52,9 +52,6 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 			return nil, err
 		}
 		if slices.Equal(versions, before) {
-			if recorded, err := ly.domain.RecordsDebt(ctx, &c); !recorded {
-				return nil, err
-			}
 			return debts, nil
 		}
 		before = versions

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,8 +12,8 @@ import (
 func TestDefectiveEarningRulesAreRejectedOrReported(t *testing.T) {
 	t.Parallel()
 	const points = `"loyalty":{"type":"FIXED","points":1}`
-	for _, format := range []uint32{3, catalog.Format4} {
-		w := worldOfFormat(t, format)
+	for _, evaluation := range []uint8{wire.EvaluationOfGoods, wire.Evaluation3} {
+		w := worldOfEvaluation(t, evaluation)
 		w.club(pointForEuro)
 		for field, defect := range map[string]string{
 			"billing_cycles":       `"billing_cycles":3`,
@@ -24,7 +23,7 @@ func TestDefectiveEarningRulesAreRejectedOrReported(t *testing.T) {
 			list := bootstraptest.Decode[[]wire.EarningRuleCreate](t, `[{`+points+`},{`+points+`,`+defect+`}]`)
 			created, createErr := w.loyalty.CreateEarningRules(t.Context(), w.Call, "club", *list)
 			updated, updateErr := w.loyalty.UpdateEarningRule(t.Context(), w.Call, "club", id, bootstraptest.Decode[wire.EarningRuleUpdate](t, `{`+defect+`}`))
-			if format == catalog.Format4 {
+			if evaluation == wire.Evaluation3 {
 				for path, err := range map[string]error{"[1]." + field: createErr, field: updateErr} {
 					if e, ok := errors.AsType[*wire.Error](err); !ok || e.Field != path {
 						t.Errorf("got %v, want an error for %s", err, path)

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -248,29 +247,24 @@ func TestDeletedProgramDelaysNoOther(t *testing.T) {
 	k.wantPoints(100)
 }
 
+func recordedClub(t *testing.T, name string) *editedClub {
+	w, ids := bootstraptest.Recorded(t, name)
+
+	return &editedClub{world: begin(w), card: ids["card"], rule: ids["rule"]}
+}
+
+// Order "o" is paid with 100.00, and has not earned yet.
 func TestEditAfterAnUpgradeRetainsTheOldRule(t *testing.T) {
-	t.Parallel()
-
-	k := newEditedClub(worldOfFormat(t, catalog.Format7))
-	k.sell("o", paidHundred)
-
-	k.UpgradeTo(catalog.Format8)
-	*k.world = *begin(k.World)
+	k := recordedClub(t, "format7-unsettled-order")
 
 	k.editRule(totalRule(5))
 	k.wantPoints(100)
 }
 
+// Order "o" has earned 90 points with 10% off. The rule has since risen to 5 points per 1.00.
 func TestEditBeforeFormat8ScalesThePoints(t *testing.T) {
-	t.Parallel()
+	k := recordedClub(t, "format7-edited-rule")
 
-	k := newEditedClub(worldOfFormat(t, catalog.Format7))
-	k.Create("TEN", tenPercent)
-	k.Redeem("TEN", potAndSofa)
-	k.wantPoints(90)
-
-	k.Advance(time.Second)
-	k.editRule(totalRule(5))
 	k.changeOrder("o", `{"order":{"items":[{"product_id":"bed","price":20000}]}}`)
 	k.wantPoints(180)
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -144,7 +143,7 @@ func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrd
 
 	outcome, err := ly.proposeEarnedPending(ctx, c, o, by, id, &q)
 	if isFull := isNew && points > 0 && outcome == coupon.InvalidAmount; isFull && err == nil {
-		if q.ID, err = ly.entryToShare(ctx, c, by, points); err != nil {
+		if q.ID, err = ly.entryToShare(by, points); err != nil {
 			return err
 		}
 
@@ -181,14 +180,8 @@ func (ly *Loyalty) proposeEarnedPending(ctx context.Context, c *core.Call, o *ea
 	return reply.Outcome, err
 }
 
-// entryToShare returns the entry of a full card that activates closest to by.from. It returns
-// errPendingFull before format 8, because older nodes would attribute the whole entry to one order.
-func (ly *Loyalty) entryToShare(ctx context.Context, c *core.Call, by *ruleEarnings, points int64) (coupon.ID, error) {
-	canShare, err := ly.core.TryActivate(ctx, c, feature.SharedPendingEntries)
-	if !canShare {
-		return coupon.ID{}, cmp.Or(err, errPendingFull)
-	}
-
+// entryToShare returns the entry of a full card that activates closest to by.from.
+func (ly *Loyalty) entryToShare(by *ruleEarnings, points int64) (coupon.ID, error) {
 	distance := func(entry *shard.Pending) int64 { return max(entry.From-by.from, by.from-entry.From) }
 
 	var closest *shard.Pending

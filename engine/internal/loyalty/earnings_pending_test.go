@@ -7,7 +7,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
@@ -137,16 +136,6 @@ func TestManualChangesOfASharedEntry(t *testing.T) {
 			k.want(pointsOfOthers+tc.pending, 100+tc.balance)
 		})
 	}
-}
-
-func TestFullCardIsCreditedAtOnceBeforeFormat8(t *testing.T) {
-	t.Parallel()
-
-	k := newFullCard(worldOfFormat(t, catalog.Format7))
-	k.want(pointsOfOthers+10, 60)
-
-	k.sell("third", `,"status":"CANCELED"`)
-	k.want(pointsOfOthers+10, 20)
 }
 
 func TestAbandonedCreditIsCountedAndSkipsNoOtherRule(t *testing.T) {

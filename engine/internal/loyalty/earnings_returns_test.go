@@ -25,9 +25,11 @@ func itemsRule(kind, field, rate string) string {
 
 var pointsForPots = itemsRule("QUANTITY", "quantity", `"every":1,"points":500,"object":"product","id":"pot"`)
 
-// worldOfFormat returns a project with the evaluation that a log format gives new projects.
-func worldOfFormat(t *testing.T, format uint32) *world {
-	return begin(bootstraptest.New(t, 1, bootstraptest.Older(format)))
+func worldOfEvaluation(t *testing.T, evaluation uint8) *world {
+	w := newWorld(t, 1)
+	w.SetEvaluation(evaluation)
+
+	return w
 }
 
 func (w *world) returnOne(redemption, product string) *wire.Return {
@@ -40,13 +42,13 @@ func (w *world) returnOne(redemption, product string) *wire.Return {
 func TestReturnReevaluatesEarningRules(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		format   uint32
-		returned string
-		want     int64
-	}{{4, "pot", 0}, {4, "sofa", 500}, {3, "pot", 450}, {3, "sofa", 50}} {
+		evaluation uint8
+		returned   string
+		want       int64
+	}{{3, "pot", 0}, {3, "sofa", 500}, {2, "pot", 450}, {2, "sofa", 50}} {
 		t.Run(fmt.Sprint(tc), func(t *testing.T) {
 			t.Parallel()
-			w := worldOfFormat(t, tc.format)
+			w := worldOfEvaluation(t, tc.evaluation)
 			card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
 			rule := w.earningRules("club", "["+pointsForPots+"]")[0]
 			w.Create("TEN", tenPercent)
@@ -104,11 +106,11 @@ func TestReturnLeavesThePointsOfTheKeptGoods(t *testing.T) {
 func TestShippingEarnsItemPointsOnlyWhenNamed(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		format uint32
-		target string
-		want   int64
-	}{{4, "", 10}, {3, "", 15}, {4, `,"object":"product","id":"` + promo.ShippingUnit + `"`, 5}} {
-		w := worldOfFormat(t, tc.format)
+		evaluation uint8
+		target     string
+		want       int64
+	}{{3, "", 10}, {2, "", 15}, {3, `,"object":"product","id":"` + promo.ShippingUnit + `"`, 5}} {
+		w := worldOfEvaluation(t, tc.evaluation)
 		w.club("[" + itemsRule("AMOUNT", "amount", `"every":100,"points":1`+tc.target) + "]")
 		w.sell("o", `,"status":"PAID","items":[{"product_id":"mug","price":1000},`+shippingLine+`]`)
 		w.points(tc.want)

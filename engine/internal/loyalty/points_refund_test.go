@@ -100,21 +100,6 @@ func TestPointsRefundKeepsExpiration(t *testing.T) {
 	w.wantCard(card, 101, 0)
 }
 
-func TestPointsRefundNeedsFormat4(t *testing.T) {
-	t.Parallel()
-	w := begin(bootstraptest.New(t, 1, bootstraptest.Older(3)))
-	p := &payer{w, w.club(pointForEuro), w.priced(`"parameters":{"coin":{"exchange_ratio":"1"}}`, "")}
-	w.give(p.card, 10)
-	sale, err := p.pay(10, coatAndShirt)
-	w.OK(err)
-	for _, dry := range []bool{true, false} {
-		_, err = w.Orders.Return(t.Context(), w.Call, sale.Redemptions[0].ID, &wire.ReturnRequest{Dry: dry, Items: []wire.ReturnItem{{ProductID: "coat"}}})
-		w.Wants(err, wire.KeyUnavailable)
-		w.Wants(w.Changes.ChangeOrder(t.Context(), w.Call, "o", &wire.OrderChange{Dry: dry}, new(wire.RedeemResponse)), wire.KeyUnavailable)
-	}
-	w.Ledger(p.card, 0)
-}
-
 func pointsPayment(out *wire.RedeemResponse) (value, points int64) {
 	for i := range out.Redemptions {
 		if card := out.Redemptions[i].LoyaltyCard; card != nil {

@@ -61,9 +61,6 @@ func (ly *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, 
 
 // announceOwedReward emits one event for a discount code that was used before it was revoked.
 func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *shard.CodeView) error {
-	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
-		return err
-	}
 	m := ly.core.SystemMessage(reward.Project, "reward owed "+ly.domain.VoucherID(reward.Slot, reward.Ordinal))
 	if found, err := ly.domain.FindMessage(c, m, new(shard.Record)); found || err != nil {
 		return err
@@ -87,9 +84,6 @@ func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shar
 	}
 	owed, withheld, unused, err := ly.classifyRewards(ctx, c, codes)
 	if err != nil || owed == len(withheld) {
-		return err
-	}
-	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
 		return err
 	}
 	toggled := withheld[min(owed, len(withheld)):]

@@ -22,9 +22,6 @@ var (
 
 // CreateReward creates a reward.
 func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.RewardPut) (*wire.Reward, error) {
-	if err := ly.checkPayWithPoints(ctx, &c, req); err != nil {
-		return nil, err
-	}
 	text, err := ly.rewardBody(&c, &domain.RewardContent{}, req)
 	if err != nil {
 		return nil, err
@@ -38,9 +35,6 @@ func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewa
 
 // UpdateReward updates the given fields of a reward.
 func (ly *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
-	if err := ly.checkPayWithPoints(ctx, &c, req); err != nil {
-		return nil, err
-	}
 	plain := *req // exclude the base version from the idempotency check
 	plain.Copied = wire.Copied{}
 	var saved *domain.Edit

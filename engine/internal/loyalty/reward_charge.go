@@ -159,10 +159,6 @@ func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, rewa
 	if err != nil || spent == 0 {
 		return nil, err
 	}
-	// An older leader would enable the card again without refunding the charge.
-	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
-		return nil, err
-	}
 	current, err := ly.codeAt(reward.Project, reward.Slot, reward.Ordinal)
 	if err != nil {
 		return nil, err

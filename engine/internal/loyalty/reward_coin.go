@@ -1,12 +1,9 @@
 package loyalty
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,21 +15,6 @@ const ratioMax = 1_000_000_000
 // paysWithPoints treats {} as unset, as SDKs send it.
 func paysWithPoints(q *wire.RewardParameters) bool {
 	return q != nil && q.Coin != nil && *q.Coin != wire.RewardCoin{}
-}
-
-// checkPayWithPoints requires feature.PayingWithPoints, since older nodes would roll such redemptions back
-// differently.
-func (ly *Loyalty) checkPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
-	if !paysWithPoints(req.Parameters) {
-		return nil
-	}
-	if err := ly.domain.MayEdit(ctx, c); err != nil {
-		return err
-	}
-	if err := ly.core.Require(ctx, feature.PayingWithPoints); err != nil {
-		return core.Replication(c, err)
-	}
-	return nil
 }
 
 func setCoin(c *core.Call, r *domain.RewardContent, q *wire.RewardParameters) error {

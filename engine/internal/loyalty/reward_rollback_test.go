@@ -3,14 +3,13 @@ package loyalty
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestRewardPurchaseIsRolledBackWhole(t *testing.T) {
 	t.Parallel()
-	for _, format := range []uint32{3, catalog.Format4} {
-		w := worldOfFormat(t, format)
+	for _, evaluation := range []uint8{wire.EvaluationOfGoods, wire.Evaluation3} {
+		w := worldOfEvaluation(t, evaluation)
 		card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
 		w.give(card, 100)
 		campaign := w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "")
@@ -19,7 +18,7 @@ func TestRewardPurchaseIsRolledBackWhole(t *testing.T) {
 		w.settleAll()
 
 		_, err := w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
-		if format < catalog.Format4 {
+		if evaluation < wire.Evaluation3 {
 			w.OK(err)
 			w.wantCard(card, 99, 0)
 			continue

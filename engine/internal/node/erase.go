@@ -91,7 +91,6 @@ func (n *Node) DriveErasures(ctx context.Context) {
 			return
 		case <-time.After(cmp.Or(n.Settings.PurgeDelay, eraseAfter)):
 		}
-		n.Encryption.EnableMetadataEncryption(ctx)
 		n.PurgeIfDue(ctx)
 	}
 }

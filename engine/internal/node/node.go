@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"context"
 	"sync/atomic"
 	"time"
 
@@ -32,10 +31,9 @@ type Node struct {
 	Declines *refusals.Recorder
 
 	// Services of higher layers, set before the node opens.
-	Views      viewsProgress
-	Rollbacks  interface{ BlocksArchiving(now time.Time) bool }
-	Encryption interface{ EnableMetadataEncryption(context.Context) } // runs before each purge
-	Mail       interface{ SendsMail() bool }                          // if true, addresses need purging
+	Views     viewsProgress
+	Rollbacks interface{ BlocksArchiving(now time.Time) bool }
+	Mail      interface{ SendsMail() bool } // if true, addresses need purging
 
 	// WakeReaders resumes the consumers of a shard's journal, which halt at an unreadable record.
 	WakeReaders func(shard int)

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
@@ -30,8 +29,7 @@ type change struct {
 	target *wire.Order // the order after the change
 	write  *orderWrite // nil if the order has no record of its own, and needs none
 
-	cash           orderstate.HeldCash // before the change
-	recordsPayment bool                // see orderstate.Service.RecordsPayments
+	cash orderstate.HeldCash // before the change
 
 	writtenStatus string // for the order's own record
 
@@ -49,7 +47,7 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 		return err
 	}
 
-	if err := svc.redemption.CheckOfflineChange(ctx, &c, req); err != nil {
+	if err := svc.redemption.CheckOfflineChange(&c, req); err != nil {
 		return err
 	}
 
@@ -217,14 +215,6 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 		return false, ch.orderState.OpenSale(ctx, ch.call, ch.Order.ID)
 	}
 
-	if record.Guard, err = ch.orderState.OrderGuard(ctx, ch.call); err != nil {
-		return true, err
-	}
-
-	if err := ch.core.Require(ctx, ch.newestFeature()); err != nil {
-		return true, core.Replication(ch.call, err)
-	}
-
 	if err := ch.orderState.ExpectRefunds(ctx, ch.call, ch.originals()); err != nil {
 		return true, err
 	}
@@ -250,24 +240,6 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 	}
 
 	return true, ch.cancelCards(ctx, out)
-}
-
-// newestFeature returns the newest feature that the change's own fields need.
-func (ch *change) newestFeature() feature.Feature {
-	switch {
-	case ch.statesRefund():
-		return feature.RefundAmounts
-	case ch.keepsSale():
-		return feature.RefundsWithoutRedemption
-	case len(ch.unlisted) > 0:
-		return feature.ChargedGifts
-	case ch.recordsPayment:
-		return feature.RecordedPayments
-	case len(ch.originals()) > shard.ReplacedMaxOfFormat4:
-		return feature.LargeOrders
-	}
-
-	return feature.None
 }
 
 // changeableUntil returns the end of the rollback window. It rejects an order that is past it, is

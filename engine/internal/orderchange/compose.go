@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -131,10 +130,7 @@ func (ch *change) settleGifts() {
 	if len(ch.Held.ChargedGifts) > 0 || slices.ContainsFunc(order.Gifts, isRolledBack) {
 		ch.target = ledger.AsOrdered(ch.target)
 
-		added := ch.Held.Complete(ch.target)
-		if ch.core.Features().Has(feature.ChargedGifts) {
-			ch.unlisted = append(ch.unlisted, added...)
-		}
+		ch.unlisted = append(ch.unlisted, ch.Held.Complete(ch.target)...)
 	}
 }
 

@@ -3,7 +3,6 @@ package orderchange
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -15,7 +14,6 @@ import (
 
 // loadPayment determines what the customer has paid. unrecorded is the shortfall of an imported order.
 func (ch *change) loadPayment(order *ledger.Ledger, unrecorded int64) (err error) {
-	ch.recordsPayment = ch.orderState.RecordsPayments()
 	ch.cash, err = ch.orderState.CashOf(ch.Project.Ordinal, ch.Order.Name, order, ch.Requests, unrecorded)
 
 	return err
@@ -35,16 +33,11 @@ func (ch *change) due(priced *redemption.Repricing) orderstate.AmountsDue {
 	due.Uncaptured = max(min(due.Difference, capturable), 0)
 	due.Difference -= due.Uncaptured
 
-	if ch.statesRefund() {
+	if ch.cash.IsPaid {
 		due.Refund = wire.Some(max(-due.Difference, 0))
 	}
 
 	return due
-}
-
-// statesRefund reports whether the change records its refund, which it does for a paid order.
-func (ch *change) statesRefund() bool {
-	return ch.cash.IsPaid && ch.core.Features().Has(feature.RefundAmounts)
 }
 
 // beforeAndAfter returns the order as it was paid, and its new price. A change ends every redemption and
@@ -81,9 +74,7 @@ func (ch *change) details(priced *redemption.Repricing, due orderstate.AmountsDu
 		details = shard.AppendDetail(details, shard.TagUncaptured, binary.AppendUvarint(nil, uint64(due.Uncaptured)))
 	}
 
-	if ch.recordsPayment {
-		details = orderstate.PaymentAfterChange(priced.Result().Cart.Stack.Result(), due.Uncaptured).Append(details)
-	}
+	details = orderstate.PaymentAfterChange(priced.Result().Cart.Stack.Result(), due.Uncaptured).Append(details)
 
 	if refund, isStated := due.Refund.Get(); isStated {
 		details = shard.AppendRefund(details, ch.Order.Name, refund)

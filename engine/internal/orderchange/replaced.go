@@ -5,7 +5,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -168,9 +167,7 @@ func (rep *replaced) checkReplaceable() error {
 // keepsSale reports whether the change is an empty selection if it leaves no code, so that a paid order can
 // be changed again.
 func (rep *replaced) keepsSale() bool {
-	isSale := rep.Order.IsPaid() || len(rep.empty) > 0
-
-	return isSale && rep.service.core.Features().Has(feature.RefundsWithoutRedemption)
+	return rep.Order.IsPaid() || len(rep.empty) > 0
 }
 
 // originals returns the redemptions with which the rollback windows of the order began.

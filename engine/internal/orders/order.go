@@ -38,9 +38,6 @@ func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate
 		return nil, err
 	}
 	defer func() { err = svc.customers.EraseStandIn(c, number, err) }()
-	if ch.Guard, err = svc.orderState.OrderGuard(ctx, c); err != nil {
-		return nil, err
-	}
 	plain := *ch.Req // the copy's timestamps are not part of the fingerprint
 	plain.Copied = wire.Copied{}
 	ch.ID = svc.core.Identify(c, orderstate.OpOrder, svc.core.FingerprintOf(orderstate.OpOrder, []byte(ch.Ref), plain.AppendJSON(nil)))
@@ -85,13 +82,13 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
 	sale, err := svc.orderState.ComposeSale(c, p, &requested, was)
 	if err == nil {
-		err = svc.orderState.MarkImported(ctx, c, ch, was, sale)
+		err = svc.orderState.MarkImported(c, ch, was, sale)
 	}
 	if err == nil {
-		err = svc.orderState.RecordPayment(ctx, c, was, sale)
+		err = svc.orderState.RecordPayment(c, was, sale)
 	}
 	if err == nil {
-		err = svc.stateRefundOfCancellation(ctx, c, p, was, sale)
+		err = svc.stateRefundOfCancellation(c, p, was, sale)
 	}
 	if err != nil {
 		return nil, err
@@ -112,11 +109,9 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 			return nil, err
 		}
 	}
-	if err := svc.orderState.MarkCreatedPaid(ctx, c, sale); err != nil {
-		return nil, err
-	}
+	orderstate.MarkCreatedPaid(c, sale)
 	h := svc.core.Header(c, shard.KindSale, slot, ch.ID, svc.core.Catalog.View().Index())
-	h.Flags |= ch.Guard
+	h.Flags |= shard.FlagOrderGuard
 	h.Seen = seen
 	if sale.Currency != new(orderlines.Cart).ProjectCurrency(p).Numeric() {
 		h.Flags |= shard.FlagForeign
@@ -135,7 +130,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if sale.GivesBack {
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
-	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was, ch.Guard != 0)
+	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was)
 	if err == nil && isSuperseded && !reply.Replayed {
 		out.Notice = domain.JoinSentences(out.Notice, orderstate.SupersededNotice)
 	}
@@ -158,14 +153,14 @@ func intendedWrite(p *catalog.Project, was *orderstate.ShopOrder, req *wire.Orde
 }
 
 // FinishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
-func (svc *Service) FinishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder, guarded bool) (*wire.OrderCalculated, error) {
+func (svc *Service) FinishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
 	rec := new(shard.Record)
 	if ok, err := domain.Record(g, reply.Seq, rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
 
 	// The guard proves that no redemption on this shard came between the read and the write.
-	isCurrent := guarded && !reply.Replayed && len(svc.core.Shards) == 1
+	isCurrent := !reply.Replayed && len(svc.core.Shards) == 1
 	freesNothing := !rec.IsCancelled() && !shard.HasField(rec.Details, shard.TagCards)
 
 	if !isCurrent || !freesNothing {

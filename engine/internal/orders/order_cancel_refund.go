@@ -1,12 +1,9 @@
 package orders
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -15,8 +12,8 @@ const windowPassedNotice = "Codes stay used and cards stay charged, because the 
 	"To refund a card, add the amount to its balance."
 
 // stateRefundOfCancellation adds the refund to a write that cancels and rolls back a paid order.
-func (svc *Service) stateRefundOfCancellation(ctx context.Context, c *core.Call, p *catalog.Project, was *orderstate.ShopOrder, sale *shard.Sale) error {
-	if !sale.GivesBack || !svc.core.Features().Has(feature.RefundAmounts) {
+func (svc *Service) stateRefundOfCancellation(c *core.Call, p *catalog.Project, was *orderstate.ShopOrder, sale *shard.Sale) error {
+	if !sale.GivesBack {
 		return nil
 	}
 
@@ -26,14 +23,6 @@ func (svc *Service) stateRefundOfCancellation(ctx context.Context, c *core.Call,
 	}
 
 	sale.Details = shard.AppendRefund(sale.Details, was.Name, refund.Value)
-
-	return svc.requireRefundAmounts(ctx, c)
-}
-
-func (svc *Service) requireRefundAmounts(ctx context.Context, c *core.Call) error {
-	if err := svc.core.RequireOrCheck(ctx, c, feature.RefundAmounts); err != nil {
-		return core.Replication(c, err)
-	}
 
 	return nil
 }

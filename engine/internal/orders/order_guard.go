@@ -52,10 +52,6 @@ func onCurrentRedemption[T any](ctx context.Context, c *core.Call, g *core.Shard
 // proposeReversal proposes a rollback or return whose reads are current as of the journal position
 // seen. It returns errConflict if they no longer are.
 func (svc *Service) proposeReversal(ctx context.Context, c *core.Call, g *core.ShardGroup, r reversal) (shard.Reply, error) {
-	guard, err := svc.orderState.OrderGuard(ctx, c)
-	if err != nil {
-		return shard.Reply{}, err
-	}
 	until, err := svc.orderState.RollbackUntil(c, g, r.redemption)
 	if err != nil {
 		return shard.Reply{}, domain.HistoryError(c, err)
@@ -66,7 +62,7 @@ func (svc *Service) proposeReversal(ctx context.Context, c *core.Call, g *core.S
 	reply, err := svc.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
 		h := svc.core.Header(c, r.kind, r.redemption.Slot, r.id, index)
 		h.ValidUntil, h.Seen = until, r.seen
-		h.Flags |= r.flags | guard
+		h.Flags |= r.flags | shard.FlagOrderGuard
 		return append(core.StartCommand(&h), r.body...)
 	})
 	if err == nil && reply.Outcome == coupon.LookAgain {

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
@@ -131,13 +130,11 @@ func TestStaleCopyWithEncryptedLinesIsAcceptedIfItRevertsNothing(t *testing.T) {
 	w.wantEngravings("o", 10)
 }
 
-func TestLinesAreCopiedBeforeFormat7(t *testing.T) {
-	w := &world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}
+// Order "o" was created and then paid, and both writes stored its lines.
+func TestWriteRefersToLinesOfFormat6(t *testing.T) {
+	recorded, _ := bootstraptest.Recorded(t, "format6-copied-lines")
+	w := &world{recorded}
 
-	w.create("o")
-	w.write("o", `{"status":"PAID"}`)
-	w.UpgradeTo(catalog.Format7)
-	w.OK(w.Core.RequireFormat(t.Context(), catalog.Format7))
 	w.write("o", `{"status":"FULFILLED"}`)
 
 	if copies := w.copiesOfLines(); copies != 2 {

@@ -122,7 +122,7 @@ func (w *world) payInterrupted(order string, interrupt func()) (*wire.OrderCalcu
 
 	project := domain.ProjectOf(&w.Call, w.Core.Catalog.View())
 
-	return w.Orders.FinishOrderWrite(w.Context(), &w.Call, project, w.Core.Shards[0], &shard.Reply{Seq: seq}, was, true)
+	return w.Orders.FinishOrderWrite(w.Context(), &w.Call, project, w.Core.Shards[0], &shard.Reply{Seq: seq}, was)
 }
 
 func TestPaidOrderOmitsLinesDecodedBeforeAnErasure(t *testing.T) {

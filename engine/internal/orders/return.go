@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
@@ -185,32 +184,11 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err != nil {
 		return r.replayOr(err)
 	}
-	if err := r.Service.core.Require(ctx, r.newestFeature()); err != nil {
-		return shard.Reply{}, core.Replication(r.Call, err)
-	}
 	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q), children: q.Children}
 	if r.Sold.IsJoined {
 		cmd.flags = shard.FlagWhole
 	}
 	return r.Service.proposeReversal(ctx, r.Call, r.Group, cmd)
-}
-
-// newestFeature returns the newest feature that the return needs.
-func (r *ItemReturn) newestFeature() feature.Feature {
-	switch {
-	case r.statesRefund():
-		return feature.RefundAmounts
-	case len(r.Sold.Children) > coupon.OrderRedemptionsMax:
-		return feature.LargeSales
-	case r.hasRecordedPayment():
-		return feature.RecordedPayments
-	case len(r.Sold.Children) > coupon.RedeemablesMax:
-		return feature.LargeOrders
-	case r.Sold.IsPaidWithPoints():
-		return feature.PointsRefunds
-	}
-
-	return feature.None
 }
 
 // replayOr replays the key's receipt, if any, in place of an error that the first attempt may have

@@ -37,7 +37,7 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 			return nil, err
 		}
 		header := r.Service.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
-		if err := r.Service.core.CheckCommand(c, max(shard.Since(header), r.newestFeature().Format())); err != nil {
+		if err := r.Service.core.CheckCommand(c, shard.Since(header)); err != nil {
 			return nil, err
 		}
 		out, decline, err := r.simulate(q)

@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -52,9 +51,9 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 	if err := r.checkPaidAmount(all); err != nil || base == nil {
 		return err
 	}
-	if limit := r.joinedMax(); len(with) > limit {
+	if len(with) > ordersize.RedemptionsMax {
 		return core.Field(r.Call, wire.KeyInvalidRollbackParams, "items",
-			fmt.Sprintf("cannot be returned from an order with more than %d redemptions; roll them back instead", limit))
+			fmt.Sprintf("cannot be returned from an order with more than %d redemptions; roll them back instead", ordersize.RedemptionsMax))
 	}
 	r.joined = all
 	r.Sold, err = orderstate.JoinSales(r.Group, base, with)
@@ -62,19 +61,6 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 		return domain.HistoryError(r.Call, err)
 	}
 	return nil
-}
-
-// joinedMax returns the most redemptions that every node accepts in one return.
-func (r *ItemReturn) joinedMax() int {
-	if r.Service.core.Features().Has(feature.LargeSales) {
-		return ordersize.RedemptionsMax
-	}
-
-	if r.Service.core.Features().Has(feature.LargeOrders) {
-		return coupon.OrderRedemptionsMax
-	}
-
-	return coupon.RedeemablesMax
 }
 
 // emptySelections returns the empty selections that the return covers. While one is active, items can
@@ -121,9 +107,6 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 		return r.pending.Order, nil
 	}
 	number, p := shard.DetailOf(r.named.Parent.Details, shard.TagOrderSource), domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
-	if known, err := r.Service.redemption.OrdersEnabled(ctx); !known {
-		return nil, domain.WireError(r.Call, err)
-	}
 	if len(number) == 0 { // no other request can redeem on it
 		single, err := orderstate.ReadOrderRequest(r.Group, r.named)
 		if err != nil {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -76,13 +75,9 @@ func (r *ItemReturn) appendPayment(details []byte, refund int64) []byte {
 	return r.payment.Less(refund).Append(details)
 }
 
-func (r *ItemReturn) statesRefund() bool {
-	return r.Sold.HasOrder && r.Service.core.Features().Has(feature.RefundAmounts)
-}
-
 // appendRefund records the cash that the customer gets for the returned goods.
 func (r *ItemReturn) appendRefund(details []byte, shares *promo.Refund) []byte {
-	if !r.statesRefund() {
+	if !r.Sold.HasOrder {
 		return details
 	}
 
@@ -94,7 +89,7 @@ func (r *ItemReturn) appendRefund(details []byte, shares *promo.Refund) []byte {
 // checkNotCancelled rejects a return between a cancellation and its rollbacks, because the cancellation has
 // already stated the refund.
 func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
-	if !r.statesRefund() {
+	if !r.Sold.HasOrder {
 		return nil
 	}
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -22,7 +21,7 @@ const (
 // stateRefund adds the cash refund to the rollback q of rec. For a code, it also marks the order as still sold.
 func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record, q *shard.Rollback, meant reach) error {
 	hasOrder := rec.Project == c.Caller.Project && (rec.Kind == shard.KindOrder || rec.Kind == shard.KindRedeem && rec.Order > 0)
-	if !hasOrder || !svc.core.Features().Has(feature.RefundAmounts) {
+	if !hasOrder {
 		return nil
 	}
 
@@ -30,7 +29,7 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 	if rec.Kind == shard.KindRedeem && (meant == ofCode || isPart) {
 		q.Details = shard.AppendDetail(shard.AppendRefund(q.Details, rec.OrderName(), 0), shard.TagKeepsSale, []byte{1})
 
-		return svc.requireRefundAmounts(ctx, c)
+		return nil
 	}
 
 	order, err := svc.orderOfRequest(ctx, c, g, rec)
@@ -49,7 +48,7 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 
 	q.Details = shard.AppendRefund(q.Details, rec.OrderName(), refund.Value)
 
-	return svc.requireRefundAmounts(ctx, c)
+	return nil
 }
 
 // orderOfRequest reads the order that a request belongs to.

@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -83,29 +82,14 @@ func TestSaleWithoutCodesSurvivesArchivingAndRestarts(t *testing.T) {
 	}
 }
 
-func TestSaleWithoutCodesNeedsFormat8(t *testing.T) {
-	w := newShop(t, bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7)))
-	w.recordSale("recorded")
-	w.sellAndRollBack("rolled back")
+// The orders are those of recordSale and sellAndRollBack.
+func TestSalesOfFormat7WithoutCodes(t *testing.T) {
+	recorded, _ := bootstraptest.Recorded(t, "format7-sales-without-codes")
+	w := &world{recorded}
 
-	_, err := w.returnHat("recorded")
-	w.Wants(err, wire.KeyInvalidRollbackParams)
-
-	g := w.Core.Shards[0]
-	for seq := range g.State.LastSeq() {
-		var rec shard.Record
-		_, err := domain.Record(g, seq+1, &rec)
-		w.OK(err)
-
-		if _, statesRefund := rec.Refund(); statesRefund || shard.HasField(rec.Details, shard.TagKeepsSale) {
-			t.Errorf("the %v has a field of format 8", rec.Kind)
-		}
-	}
-
-	w.UpgradeTo(catalog.Format8)
 	w.wantRefund("recorded", 5000)
 
-	_, err = w.returnHat("rolled back")
+	_, err := w.returnHat("rolled back")
 	w.Wants(err, wire.KeyAlreadyRolledBack)
 }
 

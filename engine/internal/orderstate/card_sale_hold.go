@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -54,9 +53,6 @@ type QuotedCards struct {
 
 // HoldCards holds the cards of a quote whose reservation is committed. It fails like ChargeSalesLimit.
 func (svc *Service) HoldCards(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, quoted QuotedCards) error {
-	if holds, err := svc.core.TryActivate(ctx, c, feature.CardSaleHolds); !holds {
-		return err
-	}
 
 	quote, _ := g.State.Quote(quoted.Session)
 	hold := cardHold{

@@ -3,7 +3,6 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -20,11 +19,6 @@ func (svc *Service) hasWithheldCards(p *catalog.Project, o *ShopOrder) (bool, er
 
 	// Only an order's first request can have the lines of a public key.
 	if len(o.Redemptions) == 0 || !svc.isFromPublicKey(&o.Redemptions[0].Rec) {
-		return false, nil
-	}
-
-	// A write raises no format, but the page's redemption has raised it where that is possible.
-	if !svc.core.ActiveFeatures().Has(feature.WithheldCards) {
 		return false, nil
 	}
 

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -47,8 +46,6 @@ func (svc *Service) EffectOfStatus(c *core.Call, p *catalog.Project) StatusEffec
 		return statusIsStored
 	case pays:
 		return statusIsIgnored // the caller would take a paid status in the response for a payment
-	case !svc.core.Features().Has(feature.ProvisionalStatus):
-		return statusIsIgnored // a write on an older node would inherit it
 	}
 
 	return statusIsShown
@@ -87,7 +84,7 @@ func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, request
 	}
 
 	couldBeInherited := status.Shown != OrderCreated || followsRequest
-	status.IsProvisional = couldBeInherited && !effect.decides() && svc.core.Features().Has(feature.ProvisionalStatus)
+	status.IsProvisional = couldBeInherited && !effect.decides()
 
 	return status
 }
@@ -104,7 +101,7 @@ func (svc *Service) StatusOfChange(c *core.Call, p *catalog.Project, requested, 
 		return recorded, "", err
 	}
 
-	if o.Sale != nil || !svc.core.Features().Has(feature.ProvisionalStatus) {
+	if o.Sale != nil {
 		return RequestStatus{Shown: written}, written, nil
 	}
 

@@ -3,7 +3,6 @@ package orderstate
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"encoding/json"
 	"slices"
 
@@ -12,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -216,7 +214,6 @@ type OrderWrite struct {
 	ID           core.Identity
 	Session      coupon.Hash // of the quote that the write pays, or zero
 	sells        int64       // value of newly sold gift cards; set by ComposeSale
-	Guard        uint16      // see OrderGuard
 	RedeemsAgain bool        // the write replaces the order's redemptions
 
 	// OverLimit has the amounts of an offline sale that redeemed nothing, on ReportedItems.
@@ -293,14 +290,6 @@ func (o *ShopOrder) TermsOf(rec *shard.Record) (t orderTerms, err error) {
 		t.Discount = rec.Discount
 	}
 	return t, err
-}
-
-// OrderGuard returns shard.FlagOrderGuard, or zero while some node would ignore the flag.
-func (svc *Service) OrderGuard(ctx context.Context, c *core.Call) (uint16, error) {
-	if active, err := svc.core.TryActivate(ctx, c, feature.OrderGuard); !active {
-		return 0, err
-	}
-	return shard.FlagOrderGuard, nil
 }
 
 // A record's details store the request fields that a later GET returns: the order's IDs, status and

@@ -4,7 +4,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -40,16 +39,13 @@ func (svc *Service) encryptFor(kind shard.Kind, project uint32, customer coupon.
 	cipher := svc.domain.Cipher(kind, project)
 	cipher.Lines = lines
 
-	// A write raises no format. If the order's requests have copied strings, they have raised it.
-	if svc.core.ActiveFeatures().Has(feature.ErasableCopies) {
-		owner, err := svc.OtherOwner(was, customer)
-		if err != nil {
-			return nil, err
-		}
+	owner, err := svc.OtherOwner(was, customer)
+	if err != nil {
+		return nil, err
+	}
 
-		if owner != (coupon.ID{}) {
-			details = cipher.EncryptCopied(owner, details, domain.EncryptedDetailsBytesMax)
-		}
+	if owner != (coupon.ID{}) {
+		details = cipher.EncryptCopied(owner, details, domain.EncryptedDetailsBytesMax)
 	}
 
 	return cipher.EncryptFor(customer, details, domain.EncryptedDetailsBytesMax), nil
@@ -58,7 +54,7 @@ func (svc *Service) encryptFor(kind shard.Kind, project uint32, customer coupon.
 // holderOfLines returns the record that already stores an order's lines, if its write may refer to it.
 func (svc *Service) holderOfLines(customer coupon.ID, order *wire.Order, was *ShopOrder) (holder coupon.ID, ok bool) {
 	// With several logs, a node can apply the write before the record to which it refers.
-	if len(svc.core.Shards) > 1 || !svc.core.ActiveFeatures().Has(feature.LineReferences) {
+	if len(svc.core.Shards) > 1 {
 		return coupon.ID{}, false
 	}
 

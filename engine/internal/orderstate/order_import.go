@@ -1,11 +1,8 @@
 package orderstate
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,7 +10,7 @@ import (
 // Imported orders count toward a customer's history but never earn points. Only the first write can
 // mark an order as imported, since a live one may have earned points by then.
 
-func (svc *Service) MarkImported(ctx context.Context, c *core.Call, ch *OrderWrite, was *ShopOrder, sale *shard.Sale) error {
+func (svc *Service) MarkImported(c *core.Call, ch *OrderWrite, was *ShopOrder, sale *shard.Sale) error {
 	is := was.IsPast()
 	requested := ch.Req.Past.Or(is)
 	switch {
@@ -23,9 +20,6 @@ func (svc *Service) MarkImported(ctx context.Context, c *core.Call, ch *OrderWri
 		return core.Field(c, wire.KeyInvalidOrder, "past", "The order already exists and may have earned points. Only a new order can be marked as past")
 	case !requested:
 		return nil
-	}
-	if err := svc.core.RequireOrCheck(ctx, c, feature.HistoryImports); err != nil {
-		return core.Replication(c, err)
 	}
 	placed := int64(ch.Req.CreatedAt.Or(0))
 	if is {

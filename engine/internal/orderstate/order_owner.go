@@ -5,16 +5,15 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 )
 
 // OtherOwner returns the customer whose erasure must cover copies of the order's lines and metadata. It
-// returns zero if the copy's own customer provides that, or while older nodes could not read such a copy.
+// returns zero if the copy's own customer provides that.
 func (svc *Service) OtherOwner(o *ShopOrder, customer coupon.ID) (coupon.ID, error) {
 	owner, err := svc.owner(o)
 
 	isCovered := owner == coupon.ID{} || customer != coupon.ID{} && svc.domain.IsSameCustomer(customer, owner)
-	if err != nil || isCovered || !svc.core.Features().Has(feature.ErasableCopies) {
+	if err != nil || isCovered {
 		return coupon.ID{}, err
 	}
 

@@ -89,7 +89,7 @@ func (svc *Service) ComposeAmendment(c *core.Call, p *catalog.Project, write *Or
 	}
 
 	sale.Details = o.WithImportMark(sale.Details)
-	_, err = svc.appendPayment(c, o, sale)
+	err = svc.RecordPayment(c, o, sale)
 
 	return sale, err
 }

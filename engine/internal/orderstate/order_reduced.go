@@ -3,7 +3,6 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -14,7 +13,7 @@ func (svc *Service) markReduced(p *catalog.Project, sale *shard.Sale, was *ShopO
 	wasSettled := was.Sale != nil && was.Sale.Counted().Settled
 	settles := sale.Count > 0 && sale.Customer != (coupon.ID{}) && !wasSettled
 
-	if !settles || !svc.core.ActiveFeatures().Has(feature.GrowingHistory) {
+	if !settles {
 		return nil
 	}
 

@@ -48,9 +48,8 @@ func (h *paymentHistory) payment(named *OrderRequest) (*Payment, error) {
 	}
 
 	isImported := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.Parent.IsPast() && s.IsActive() })
-	predatesFormat := recorded == nil || !h.service.RecordsPayments()
 
-	if predatesFormat || isImported || !h.isCoveredBy(recorded, latest.at()) {
+	if recorded == nil || isImported || !h.isCoveredBy(recorded, latest.at()) {
 		return h.inferPayment(named)
 	}
 

@@ -1,7 +1,6 @@
 package orderstate
 
 import (
-	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -10,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -30,46 +28,29 @@ const (
 
 var errPaymentRecord = fmt.Errorf("the payment of an order: %w", node.ErrHistory)
 
-// RecordsPayments reports whether every node can read recorded payments. Call Core.Require before
-// writing one.
-func (svc *Service) RecordsPayments() bool { return svc.core.Features().Has(feature.RecordedPayments) }
-
 // RecordPayment adds the payment to a write that marks an order as paid.
-func (svc *Service) RecordPayment(ctx context.Context, c *core.Call, o *ShopOrder, sale *shard.Sale) error {
-	isAdded, err := svc.appendPayment(c, o, sale)
-	if !isAdded || core.CallerState(&c.Caller).DryRun {
-		return err
-	}
-
-	if err := svc.core.Require(ctx, feature.RecordedPayments); err != nil {
-		return core.Replication(c, err)
-	}
-
-	return nil
-}
-
-func (svc *Service) appendPayment(c *core.Call, o *ShopOrder, sale *shard.Sale) (isAdded bool, err error) {
+func (svc *Service) RecordPayment(c *core.Call, o *ShopOrder, sale *shard.Sale) error {
 	if isPaid := sale.Count > 0; !isPaid {
-		return false, nil
+		return nil
 	}
 
 	reserved := svc.Reserved(sale.Project, o.Name)
 	if len(o.Redemptions) == 0 && reserved == 0 {
-		return false, nil // the write's own amount is all cash
+		return nil // the write's own amount is all cash
 	}
 
 	p, err := svc.paymentDue(sale.Project, o)
 	if err != nil {
-		return false, domain.HistoryError(c, err)
+		return domain.HistoryError(c, err)
 	}
 	if p == nil {
-		return false, nil
+		return nil
 	}
 
 	p.reserve(reserved)
 	sale.Details = p.appendWithUses(sale.Details, p.Uses)
 
-	return true, nil
+	return nil
 }
 
 // paymentDue returns the payment with which an order becomes paid, or nil if there is none to record.

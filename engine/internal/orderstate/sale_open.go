@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -20,10 +19,6 @@ const opOpenSale core.Operation = 27
 func (svc *Service) OpenSale(ctx context.Context, c *core.Call, order coupon.ID) error {
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err
-	}
-
-	if err := svc.core.Require(ctx, feature.RefundsWithoutRedemption); err != nil {
-		return core.Replication(c, err)
 	}
 
 	for range domain.AttemptsMax {

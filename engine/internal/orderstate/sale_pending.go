@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -58,7 +57,7 @@ func continuedBy(request *shard.Record) coupon.ID {
 // SaleToOpen returns the sale that the caller may open for an order, or nil. Cashiers reverse only their
 // own redemptions.
 func (svc *Service) SaleToOpen(c *core.Call, p *catalog.Project, o *ShopOrder) (*PendingSale, error) {
-	if c.Caller.Staff == staff.Till || !svc.core.Features().Has(feature.RefundsWithoutRedemption) {
+	if c.Caller.Staff == staff.Till {
 		return nil, nil
 	}
 

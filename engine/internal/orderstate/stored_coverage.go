@@ -11,8 +11,7 @@ import (
 // The results of a promotion count the items that each redemption covers. A checkout has them at hand,
 // whereas the views of every node would have to decode the order's lines (docs/adr/0092).
 
-// AppendCoverage adds the promo.Step.Coverage of a redemption to its details, as two uvarints. It needs
-// feature.StoredCoverage.
+// AppendCoverage adds the promo.Step.Coverage of a redemption to its details, as two uvarints.
 func AppendCoverage(details []byte, covered promo.Volume) []byte {
 	value := make([]byte, 0, 2*binary.MaxVarintLen64)
 	value = binary.AppendUvarint(value, uint64(covered.Units))

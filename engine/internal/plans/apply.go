@@ -10,7 +10,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -104,9 +103,6 @@ func emptyJob(c *core.Call) *catalog.PutJob {
 
 // acceptEmpty creates a job without a plan, which would displace one that can be undone.
 func (svc *Service) acceptEmpty(ctx context.Context, c *core.Call, r request) (*wire.Accepted, error) {
-	if err := svc.core.Require(ctx, feature.PromotionPlans); err != nil {
-		return nil, core.Replication(c, err)
-	}
 
 	reply, err := svc.core.ChangeCatalog(ctx, c, core.OpPlan, r.digest, emptyJob(c))
 	if err != nil {
@@ -156,11 +152,6 @@ func (svc *Service) apply(ctx context.Context, c *core.Call, id string) (*wire.A
 
 	if err := cmp.Or(svc.checkMemory(c, h.Counts.New), svc.checkApproval(c, v, plan, &h, changes)); err != nil {
 		return svc.replay(ctx, c, h.Request, err)
-	}
-
-	// The plan's audit entries could otherwise displace those about access and money.
-	if _, err := svc.core.TryActivate(ctx, c, feature.ProtectedAuditEntries); err != nil {
-		return nil, err
 	}
 
 	command := &catalog.ApplyPlan{Project: plan.Project, Plan: plan.Ordinal, Basis: plan.Version, Job: h.Job.job()}

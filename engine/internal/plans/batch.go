@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,12 +35,6 @@ func (d *draft) tryBatches() catalog.PlanTrial {
 
 // applyBatches returns the job of the last batch, whose undo also reverts the others.
 func (d *draft) applyBatches(ctx context.Context, r request) (accepted *wire.Accepted, err error) {
-	// An older node would undo only the last batch.
-	canLink, err := d.core.TryActivate(ctx, d.call, feature.LinkedPlanBatches)
-	if err != nil {
-		return nil, err
-	}
-
 	var jobs []string
 
 	for from := 0; from < len(d.changes); from += d.changesPerBatch() {
@@ -50,9 +43,7 @@ func (d *draft) applyBatches(ctx context.Context, r request) (accepted *wire.Acc
 			return nil, d.errAfter(from, err)
 		}
 
-		if canLink {
-			jobs = append(jobs, accepted.AsyncActionID)
-		}
+		jobs = append(jobs, accepted.AsyncActionID)
 	}
 
 	return accepted, nil

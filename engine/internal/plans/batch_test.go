@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -79,16 +78,4 @@ func TestInterruptedStopIsCompletedByARetry(t *testing.T) {
 
 	s.stopAll(req.Action)
 	s.wantTotal("TEA TEA TEA MUG", 2400)
-}
-
-func TestBatchesAreSeparateBeforeFormat7(t *testing.T) {
-	s := newTeaShop(t, bootstraptest.Older(catalog.Format6))
-	s.apply(teaWeek)
-	s.plans.batchSize = 2
-
-	job := s.stopAll(wire.PromotionsDisable)
-	s.wantTotal("TEA TEA TEA MUG", 2400)
-
-	s.undo(job)
-	s.wantTotal("TEA TEA TEA MUG", 1900)
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/timespan"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,8 +38,6 @@ type draft struct {
 
 	notes   rowNotes
 	learned map[string]wire.ImportAnswer // see Upload
-
-	needs feature.Feature // the newest one that the file uses
 
 	earlierJobs []string // see header.EarlierJobs
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
@@ -118,20 +117,12 @@ func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 	d.learned = plan.Learned
 	u.Notes, u.Learned = report.Notes, plan.Learned
 
-	if plan.NeedsFormat8 {
-		d.needs = feature.PlanMappingConstants
-
-		if err := d.core.CheckWrite(d.call, d.needs); err != nil {
-			return err
-		}
-	}
-
 	if len(report.Refused) > 0 {
 		return nil
 	}
 
-	if plan.IsPriceList && d.core.Features().Has(feature.PriceListOrder) {
-		d.priceList, d.needs = digestOf(sha256.Sum256(file), u.Map), feature.PriceListOrder
+	if plan.IsPriceList {
+		d.priceList = digestOf(sha256.Sum256(file), u.Map)
 	}
 
 	if err := d.heap.hold(d.bytesOfRows(plan)); err != nil {

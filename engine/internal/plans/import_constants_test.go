@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/xlsxtest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,20 +50,6 @@ func TestInvalidConstantsNameTheirCause(t *testing.T) {
 			t.Errorf("%s: details = %q, want %s", entry, details, want)
 		}
 	}
-}
-
-func TestNewMappingEntriesNeedFormat8(t *testing.T) {
-	const file = "SKU,Sale price,Was\nTEA,4,5"
-
-	s := newTeaShop(t, bootstraptest.Older(catalog.Format7))
-
-	for _, entry := range []string{"@sale=no", "@zero_price=regular", "Was=regular_price"} {
-		_, err := s.plans.ApplyFile(t.Context(), &s.Call, upload(file, entry))
-		s.Wants(err, wire.KeyUnavailable)
-	}
-
-	s.apply(file, "@in_store=yes")
-	s.wantTotal("TEA", 400)
 }
 
 func mappingRow(plan *wire.PromotionPlan, key string) wire.ImportMapping {

@@ -5,14 +5,13 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // mappingPages keeps the mapping of a file with a plan that waits for approval, since the file is not
 // uploaded again.
 func (d *draft) mappingPages() ([]catalog.DocumentEntry, error) {
-	if len(d.learned) == 0 || !d.preview.NeedsApproval || !d.core.Features().Has(feature.SavedPlanMappings) {
+	if len(d.learned) == 0 || !d.preview.NeedsApproval {
 		return nil, nil
 	}
 

@@ -18,7 +18,6 @@ const oneWeek = 7 * 24 * time.Hour
 
 func (s *teaShop) preferNewest() *teaShop {
 	s.Helper()
-	s.OK(s.Core.RequireFormat(s.Context(), catalog.Format8))
 
 	update := &catalog.UpdateProject{Project: s.Call.Caller.Project, NewestPriceList: catalog.Set(true)}
 
@@ -112,7 +111,7 @@ func TestLargestListLoadsAndIsUndoneAtOnce(t *testing.T) {
 
 	s.apply(teaWeek)
 
-	for _, quota := range s.Core.Quotas(s.Core.Catalog.View(), s.Call.Caller.Project) {
+	for _, quota := range s.Core.Catalog.View().Quotas(s.Call.Caller.Project) {
 		if quota.Quota == catalog.QuotaLiveTiers && quota.Used != 3 {
 			t.Errorf("promotion tiers = %d, want the 3 that are in no price list", quota.Used)
 		}
@@ -228,14 +227,11 @@ func TestRowCoversOnlyWhileItsConditionsHold(t *testing.T) {
 
 // BenchmarkListedCart prices 20 lines that are in a list of 2,000, which is the only one or has overruled another.
 func BenchmarkListedCart(b *testing.B) {
-	for _, variant := range []string{"format7", "newest", "overruled"} {
+	for _, variant := range []string{"newest", "overruled"} {
 		b.Run(variant, func(b *testing.B) {
-			w := bootstraptest.New(b, 1, bootstraptest.Older(map[bool]uint32{true: catalog.Format7, false: catalog.Format8}[variant == "format7"]))
+			w := bootstraptest.New(b, 1)
 			s := &teaShop{w, New(w.Base)}
-
-			if variant != "format7" {
-				s.preferNewest()
-			}
+			s.preferNewest()
 
 			if variant == "overruled" {
 				s.apply("SKU,Discount %\n*,5\n")
@@ -257,14 +253,10 @@ func BenchmarkListedCart(b *testing.B) {
 	}
 }
 
+// One list takes 50% off MUG. A later one has MUG at 8.00 and TEA at 1.00.
 func TestUpgradeChangesNoListedPrice(t *testing.T) {
-	s := newTeaShop(t, bootstraptest.Older(catalog.Format7))
-	s.apply("SKU,Discount %,From\nMUG,50,2027-01-01\n")
-	s.apply("SKU,Sale price,From\nMUG,8.00,2027-01-08\nTEA,1.00,2027-01-08\n")
-	s.wantTotal("MUG", 400)
-
-	s.UpgradeTo(catalog.Format8)
-	s.plans = New(s.Base)
+	w, _ := bootstraptest.Recorded(t, "format7-price-lists")
+	s := &teaShop{w, New(w.Base)}
 
 	s.apply("SKU,Sale price\nMINT,3.00\n")
 	s.wantTotal("MUG MINT", 400+300)

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,26 +78,13 @@ func TestExportHasOneNoteForItsResults(t *testing.T) {
 func TestApproverSeesTheNotesOfAFile(t *testing.T) {
 	const file = "SKU,Description,Discount %\nTEA,Members only,20\n"
 
-	for format, isStored := range map[uint32]bool{catalog.Format7: false, catalog.Format8: true} {
-		s := newTeaShop(t, bootstraptest.Older(format))
-		waiting := s.storeWaiting(file)
+	s := newTeaShop(t)
 
-		for _, plan := range []*wire.PromotionPlan{s.stored(waiting), s.stored(s.apply(file))} {
-			if notes := notesOf(plan); strings.Contains(notes, `"Members only"`) != isStored {
-				t.Errorf("format %d: notes = %q, want the description: %t", format, notes, isStored)
-			}
-		}
-
-		s.wantTotal("TEA", 400)
-
-		v := s.Core.Catalog.View()
-		document, _ := findPlan(v, s.Call.Caller.Project, waiting)
-
-		var fields map[string]any
-		s.OK(v.ReadPlan(document, partPreview, &fields))
-
-		if fields["file_notes"] != nil {
-			t.Errorf("format %d: the stored preview has file_notes, which v1.6.0 rejects", format)
+	for _, plan := range []*wire.PromotionPlan{s.stored(s.storeWaiting(file)), s.stored(s.apply(file))} {
+		if notes := notesOf(plan); !strings.Contains(notes, `"Members only"`) {
+			t.Errorf("notes = %q, want the description", notes)
 		}
 	}
+
+	s.wantTotal("TEA", 400)
 }

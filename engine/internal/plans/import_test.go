@@ -290,16 +290,6 @@ func TestLimitsOfAFile(t *testing.T) {
 	}
 }
 
-func TestPlansNeedFormat6(t *testing.T) {
-	s := newTeaShop(t, bootstraptest.Older(catalog.Format5))
-
-	_, err := s.plans.ApplyFile(t.Context(), &s.Call, upload(teaWeek))
-	s.Wants(err, wire.KeyUnavailable)
-
-	_, err = s.Campaigns.CreateCampaign(t.Context(), s.Call, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"P","campaign_type":"PROMOTION","source_id":"P"}`))
-	s.Wants(err, wire.KeyUnavailable)
-}
-
 func TestPreviewWarnsThatABudgetExcludesOtherCurrencies(t *testing.T) {
 	const file = "id,name,type,value,products,budget\n" +
 		"A,Tea,percent_off,20,TEA,500.00\nB,Mug,unit_price,6.00,MUG,500.00\nC,Mint,percent_off,20,MINT,\n"

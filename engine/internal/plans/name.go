@@ -6,28 +6,22 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 const nameBytesMax = 200
 
-// setName names the plan of a file. Only an explicit name can be rejected: that of the file is shortened,
-// or omitted while older nodes remain.
+// setName names the plan of a file. Only an explicit name can be rejected: that of the file is shortened.
 func (d *draft) setName(options *wire.PlanImport) error {
 	name := singleLine(options.Name)
 	if len(name) > nameBytesMax {
 		return core.Field(d.call, wire.KeyInvalidQueryParams, "name", fmt.Sprintf("is longer than %d bytes", nameBytesMax))
 	}
 
-	if name == "" && !d.core.Features().Has(feature.PlanNamesAndPrices) {
-		return nil
-	}
-
 	fileName := options.FileName[:min(len(options.FileName), nameBytesMax)]
 	d.preview.Name = cmp.Or(name, singleLine(fileName))
 
-	return d.core.CheckWrite(d.call, feature.PlanNamesAndPrices)
+	return nil
 }
 
 func singleLine(text string) string {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -101,7 +100,7 @@ func itemName(item productindex.Item) (name string) {
 
 // pricePages stores the prices, as the author saw them.
 func (d *draft) pricePages() ([]catalog.DocumentEntry, error) {
-	if len(d.preview.Prices) == 0 || !d.core.Features().Has(feature.PlanNamesAndPrices) {
+	if len(d.preview.Prices) == 0 {
 		return nil, nil
 	}
 

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -145,23 +144,12 @@ func TestBudgetForSeveralTiers(t *testing.T) {
 }
 
 func TestStoredPrices(t *testing.T) {
-	for format, want := range map[uint32]string{catalog.Format6: "", catalog.Format7: "A TEA 500>400"} {
-		s := newTeaShop(t, bootstraptest.Older(format))
-		job := s.apply("id,type,value,products\nA,percent_off,20,TEA\n")
+	const want = "A TEA 500>400"
 
-		plan := s.stored(job)
-		if got := pricesOf(plan); got != want || plan.Changes[0].CampaignID == "" {
-			t.Errorf("format %d: prices = %q, want %q; campaign %q", format, got, want, plan.Changes[0].CampaignID)
-		}
+	s := newTeaShop(t)
+	plan := s.stored(s.apply("id,type,value,products\nA,percent_off,20,TEA\n"))
 
-		v := s.Core.Catalog.View()
-		document, _ := findPlan(v, s.Call.Caller.Project, job)
-
-		var fields map[string]any
-		s.OK(v.ReadPlan(document, partPreview, &fields))
-
-		if fields["prices"] != nil {
-			t.Errorf("format %d: the stored preview has prices, which v1.5.0 rejects", format)
-		}
+	if got := pricesOf(plan); got != want || plan.Changes[0].CampaignID == "" {
+		t.Errorf("prices = %q, want %q; campaign %q", got, want, plan.Changes[0].CampaignID)
 	}
 }

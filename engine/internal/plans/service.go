@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
@@ -54,7 +53,7 @@ func New(b *bootstrap.Base) *Service {
 	}
 }
 
-// authorize rejects a caller or a cluster that cannot apply a plan.
+// authorize rejects a caller or a node that cannot apply a plan.
 func (svc *Service) authorize(ctx context.Context, c *core.Call) error {
 	if err := svc.domain.MayEdit(ctx, c); err != nil {
 		return err
@@ -64,7 +63,7 @@ func (svc *Service) authorize(ctx context.Context, c *core.Call) error {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot change promotions")
 	}
 
-	return svc.core.CheckWrite(c, feature.PromotionPlans)
+	return svc.core.CheckWritable(c)
 }
 
 // digestOf identifies values that have a JSON form.

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/wire"
@@ -120,7 +119,7 @@ type storedStandings struct {
 
 func (d *draft) standingPages() ([]catalog.DocumentEntry, error) {
 	isEmpty := len(d.preview.Overlaps)+len(d.preview.NoEffect) == 0
-	if isEmpty || !d.core.Features().Has(feature.PlanStandings) {
+	if isEmpty {
 		return nil, nil
 	}
 

@@ -198,7 +198,7 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 		return plan.ID, nil
 	}
 
-	pages, err := d.pages(ctx)
+	pages, err := d.pages()
 	if err != nil {
 		return "", err
 	}
@@ -237,12 +237,9 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 	return created.ID, err
 }
 
-func (d *draft) pages(ctx context.Context) ([]catalog.DocumentEntry, error) {
-	if err := d.core.Require(ctx, d.needs); err != nil {
-		return nil, core.Replication(d.call, err)
-	}
+func (d *draft) pages() ([]catalog.DocumentEntry, error) {
 
-	fileNotes, err := d.fileNotePages(ctx)
+	fileNotes, err := d.fileNotePages()
 	if err != nil {
 		return nil, core.AsWire(d.call, err)
 	}

@@ -4,17 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // PricesByUnit chooses the arithmetic of a request. It prices by unit if every discount of the order
-// has evaluation 3, no stored sale of the order has the older arithmetic, and all nodes can read the
-// allocation. Every later operation follows what the records show (promo.PricedByUnit).
+// has evaluation 3, and no stored sale of the order has the older arithmetic. Every later
+// operation follows what the records show (promo.PricedByUnit).
 func (in *Input) PricesByUnit() bool {
-	if in.Order == nil || in.Purpose == ForImport || !in.Features.Has(feature.UnitAllocation) {
+	if in.Order == nil || in.Purpose == ForImport {
 		return false
 	}
 
@@ -77,11 +76,11 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 	return found
 }
 
-// chooseTies keeps generated IDs out of the price, unless the order, the project or an older node
-// depends on them. A cart without catalog products has none.
+// chooseTies keeps generated IDs out of the price, unless the order or the project depends on them.
+// A cart without catalog products has none.
 func (c *Cart) chooseTies() {
 	hasProducts := len(c.lines) > 0
-	if !hasProducts || !c.in.Features.Has(feature.TiesBySource) || c.hasOlderTies() {
+	if !hasProducts || c.hasOlderTies() {
 		return
 	}
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 )
@@ -20,7 +19,7 @@ func (s screener) revise(p *Verdict) *promo.Discount {
 	in, change, offered := s.cart.in, s.cart.cartChange(), p.Selection.offer.Discount
 
 	mayJoin := in.selectsPromotions() && change.addsUnits() && p.mayGrow()
-	if !mayJoin || !offered.IsPerUnit() || !in.Features.Has(feature.RevisedTerms) {
+	if !mayJoin || !offered.IsPerUnit() {
 		return nil
 	}
 
@@ -136,9 +135,4 @@ func placeSavings(line, recorded units.Runs, isOfLine func(sold int) bool) (plac
 	}
 
 	return placed
-}
-
-// HasRevisions reports whether a changed order has a revised promotion, which needs data format 7.
-func (c *Cart) HasRevisions() bool {
-	return c.in.Change != nil && slices.ContainsFunc(c.OwnSteps(), func(step promo.Step) bool { return step.Discount.Use().Revised })
 }

@@ -18,15 +18,15 @@ func sizeOf(offers []*Verdict) (size selection.Size) {
 }
 
 // yieldsPlace reports whether a tier leaves a full order once it deducts nothing.
-func (in *Input) yieldsPlace(p *Verdict) bool {
-	return p.isRetained() && p.isSale() && !in.Stacking.SplitsSales
+func (p *Verdict) yieldsPlace() bool {
+	return p.isRetained() && p.isSale()
 }
 
 // dropIdleSales makes room for the sale prices of added lines, if the order is full.
 func (r *Result) dropIdleSales(isIdle func(*Verdict) bool) {
-	if r.Input.Change == nil || r.Input.Stacking.Fits(sizeOf(r.Sequence)) {
+	if r.Input.Change == nil || sizeOf(r.Sequence).Fits() {
 		return
 	}
 
-	r.Sequence = slices.DeleteFunc(r.Sequence, func(p *Verdict) bool { return r.Input.yieldsPlace(p) && isIdle(p) })
+	r.Sequence = slices.DeleteFunc(r.Sequence, func(p *Verdict) bool { return p.yieldsPlace() && isIdle(p) })
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/promo"
@@ -39,7 +38,6 @@ func (e example) input(t *testing.T) *Input {
 
 	in := &Input{Purpose: ForPayment, Partial: true, IsStacked: true, Stacking: &selection.Policy{StackingRules: &rules}, Order: new(wire.Order)}
 	in.View, in.Decoded = catalog.New().View(), emptyCatalog{}
-	in.Features = feature.UpTo(catalog.NewestVersion)
 	in.Project = &catalog.Project{Currency: "USD", Evaluation: wire.Evaluation3}
 	in.Now, in.Facts, in.Secret = exampleTime, guest{}, coupon.NewSecret([coupon.SecretBytes]byte{})
 

@@ -65,7 +65,7 @@ func (e example) check(t *testing.T) {
 	}
 
 	// Redeeming the quote gives the same lines, whatever has happened to the terms since.
-	quote, err := DecodeQuote(result.AppendQuote(nil, true))
+	quote, err := DecodeQuote(result.AppendQuote(nil))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -19,7 +18,6 @@ type Input struct {
 
 	Purpose    Purpose
 	Promotions PromotionScope
-	Features   feature.Set // the available ones; the result uses no others
 	Stacking   *selection.Policy
 
 	// Order is completed from the stored order, but not from the catalog. It may be nil.

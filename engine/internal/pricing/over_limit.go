@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
@@ -79,7 +78,7 @@ func reportedOverLimit(r *Result) (all ledger.OverLimits) {
 		}
 
 		amount := p.Report.Amount - redeemed.Taken()
-		if amount <= 0 || !r.Input.Features.Has(feature.OverLimitAmounts) {
+		if amount <= 0 {
 			continue
 		}
 

@@ -58,12 +58,10 @@ type quotedCode struct {
 	points int64      // spent for the step
 }
 
-// AppendQuote appends the encoded quote of a result. With an outline, a report can match it too.
-func (r *Result) AppendQuote(dst []byte, withOutline bool) []byte {
+// AppendQuote appends the encoded quote of a result, with the outline by which a report can match it.
+func (r *Result) AppendQuote(dst []byte) []byte {
 	quote := newQuote(r)
-	if withOutline {
-		quote.cart = encodeQuotedCart(r)
-	}
+	quote.cart = encodeQuotedCart(r)
 
 	return quote.append(dst)
 }

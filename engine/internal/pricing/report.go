@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,7 +37,7 @@ func reportQuote(in *Input, ws *Workspace, quote *Quote) *Result {
 	r.report = match
 	r.sortCodes()
 
-	if quote == in.Quote && in.Features.Has(feature.UnquotedAmounts) {
+	if quote == in.Quote {
 		r.Cart.quotedAmount = match.reservedOrder()
 	}
 

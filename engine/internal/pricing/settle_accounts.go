@@ -253,5 +253,5 @@ func narrowUnfunded(accounts []*account, isFull bool) (narrowed bool) {
 
 // hasTooManyPromotions reports whether the order's idle and new promotions exceed the size of a record.
 func hasTooManyPromotions(r *Result) bool {
-	return !r.Input.Stacking.Fits(sizeOf(r.Applied))
+	return !sizeOf(r.Applied).Fits()
 }

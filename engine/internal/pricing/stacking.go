@@ -109,7 +109,7 @@ func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
 			continue
 		}
 
-		if !in.yieldsPlace(p) {
+		if !p.yieldsPlace() {
 			rules.Lapsed = rules.Lapsed.With(p.class())
 		}
 

@@ -3,7 +3,6 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
 	"github.com/scrip-engine/scrip/promo"
@@ -61,7 +60,7 @@ func (r *Result) RecordTerms(siblings func() []*Offer) {
 		t.record(record, siblings())
 	}
 
-	record.IsReported = r.Input.isReport() && r.Input.Features.Has(feature.ReportedGifts)
+	record.IsReported = r.Input.isReport()
 
 	r.termsBuf.encoded = record.Append(r.termsBuf.encoded[:0], r.Cart.Completed.Items)
 	r.SaleTerms = r.termsBuf.encoded

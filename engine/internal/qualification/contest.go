@@ -103,7 +103,6 @@ func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, curr
 		},
 	}
 
-	t.input.Features = svc.core.Features()
 	t.input.Now, t.searchedAt = planned.Time(), max(planned.Time(), svc.core.Clock.UnixMilli())
 
 	// The shared index would keep every product that the contest compiles.

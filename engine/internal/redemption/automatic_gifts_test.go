@@ -2,10 +2,6 @@ package redemption_test
 
 import (
 	"testing"
-
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
@@ -97,17 +93,6 @@ func TestUnavailableGiftInAChange(t *testing.T) {
 		s.change("gift:800", withoutMugs, orderOf("o", "1*pot@2000"))
 		s.change("gift:800 pots:400", withoutMugs, orderOf("o", "2*pot@2000"))
 	})
-}
-
-func TestUnavailableGiftsNeedFormat6(t *testing.T) {
-	s := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format5))}}
-	cart := orderOf("o", "1*pot@2000")
-
-	s.rejects(wire.KeyNotSupported, withoutMugs, cart)
-	s.sell(2000, automatically, cart)
-
-	_, err := s.changeOrder("o", withoutMugs, cart)
-	s.Wants(err, wire.KeyNotSupported)
 }
 
 func TestUnavailableGiftIsNotAddedForAUnitThatAnotherPromotionTook(t *testing.T) {

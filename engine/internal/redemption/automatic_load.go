@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -70,15 +69,6 @@ func (ld *loader) enableAutomatic() error {
 func (ld *loader) checkAutomaticAvailable() error {
 	if len(ld.Service.core.Shards) > 1 {
 		return core.FieldWith(ld.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsNeedOneLog)
-	}
-
-	if !ld.features.Has(feature.AutomaticPromotions) {
-		return core.Replication(ld.Call, core.ErrOlderNodes)
-	}
-
-	// Not a server error, so that a shop can price the cart without the list.
-	if len(ld.req.Options.UnavailableGifts) > 0 && !ld.features.Has(feature.UnavailableGifts) {
-		return errFieldNeeds(ld.Call, unavailableGiftsOption, feature.UnavailableGifts)
 	}
 
 	return nil

@@ -317,11 +317,6 @@ func TestAutomaticPromotionsNameWhatTheyNeed(t *testing.T) {
 	s.sell(100, `"options":{"automatic_promotions":true,"application_mode":"PARTIAL"}`, order, withCodes("UNKNOWN"))
 
 	storefront{newWorld(t, 4)}.rejects(wire.KeyNotSupported, automatically, order)
-
-	_, err := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format4))}}.checkout(automatically, order)
-	if err == nil || !strings.Contains(err.Error(), "finalize") {
-		t.Errorf("error before format 5 = %v, want the remedy", err)
-	}
 }
 
 // BenchmarkOverlappingBundles prices the largest cart against 500 bundles that all match every line.

@@ -47,7 +47,6 @@ type checkout struct {
 	payment     payment
 	cardsToHold int64            // see checkCardSale
 	copiesFrom  coupon.ID        // see loadCopiesOwner
-	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command
 	storedSteps []promo.Step     // its steps, or nil; see stepsForResponse
 	proposed    time.Time        // start of the last commit
@@ -170,9 +169,7 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := co.recordTerms(ctx); err != nil {
-		return err
-	}
+	co.recordTerms()
 	return co.checkHistory()
 }
 

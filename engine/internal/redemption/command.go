@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/slab"
@@ -59,7 +58,7 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 	h.Seen, h.At = co.journalPos, co.location
 	h.Flags |= co.historyFlag() | co.customerFlag()
 	h.HistoryMayGrow = co.historyMayGrow()
-	h.AfterBarrier = co.Confirmed && co.Service.core.HasSoftFences()
+	h.AfterBarrier = co.Confirmed && !co.Service.core.IsStandalone()
 	co.markReconciled(&h)
 	if co.result.Cart.IsForeign() {
 		h.Flags |= shard.FlagForeign
@@ -116,7 +115,7 @@ func (co *checkout) commandBody() (*shard.Order, error) {
 	if err != nil {
 		return nil, err
 	}
-	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
+	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder()
 	co.storedSteps = co.stepsForResponse()
 	if err := co.attachPayment(q); err != nil {
 		return nil, err
@@ -210,7 +209,7 @@ func (b *commandBuilder) recordSteps(q *shard.Order) error {
 // linesForCoverage returns the ordered lines, or nil unless the redemptions store what they cover of them.
 func (b *commandBuilder) linesForCoverage() []promo.Volume {
 	hasTier := slices.ContainsFunc(b.result.Applied, func(p *pricing.Verdict) bool { return p.Tier != nil })
-	if !hasTier || b.session.reserves() || !b.Service.core.ActiveFeatures().Has(feature.StoredCoverage) {
+	if !hasTier || b.session.reserves() {
 		return nil
 	}
 

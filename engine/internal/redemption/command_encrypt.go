@@ -3,13 +3,10 @@ package redemption
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -50,7 +47,7 @@ func (co *checkout) hasMetadataStrings() bool {
 }
 
 // loadCopiesOwner determines whether the next command copies strings of another customer.
-func (co *checkout) loadCopiesOwner(ctx context.Context) (err error) {
+func (co *checkout) loadCopiesOwner() (err error) {
 	co.copiesFrom = coupon.ID{}
 
 	stored := cmp.Or(co.priorOrder.order, co.paid.order)
@@ -68,14 +65,6 @@ func (co *checkout) loadCopiesOwner(ctx context.Context) (err error) {
 
 	if co.copiesFrom, err = co.Service.orderState.OtherOwner(stored, co.Customer.ID); err != nil {
 		return domain.HistoryError(co.Call, err)
-	}
-
-	if co.copiesFrom == (coupon.ID{}) {
-		return nil
-	}
-
-	if err := co.Service.core.Require(ctx, feature.ErasableCopies); err != nil {
-		return core.Replication(co.Call, err)
 	}
 
 	return nil

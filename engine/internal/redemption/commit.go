@@ -7,8 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -36,24 +34,14 @@ func (co *checkout) buildCommand(ctx context.Context, op operation) ([]byte, err
 	if err := co.Service.core.CheckWritable(co.Call); err != nil {
 		return nil, err
 	}
-	if need := co.newestFeature(); need != feature.None {
-		if err := co.Service.core.Require(ctx, need); err != nil {
-			return nil, core.Replication(co.Call, err)
-		}
-	}
-	if err := co.markPaying(ctx); err != nil {
-		return nil, err
-	}
-	if err := co.shareOrder(ctx); err != nil {
-		return nil, err
-	}
+	co.markPaying()
 	if err := co.transferPooledPoints(ctx); err != nil {
 		return nil, err
 	}
 	if err := co.saveCustomer(ctx); err != nil {
 		return nil, err
 	}
-	if err := co.loadCopiesOwner(ctx); err != nil {
+	if err := co.loadCopiesOwner(); err != nil {
 		return nil, err
 	}
 	cmd, err := co.encode(ctx, op)
@@ -166,14 +154,9 @@ func (co *checkout) settleCartDecline(reply *shard.Reply) (done bool, err error)
 	return false, nil
 }
 
-// shareOrder makes the order count until its last counting code is rolled back, if every node
-// supports that.
-func (co *checkout) shareOrder(ctx context.Context) (err error) {
-	co.sharesOrder = false
-	if slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool {
+// sharesOrder reports whether the order counts until its last counting code is rolled back.
+func (co *checkout) sharesOrder() bool {
+	return slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool {
 		return slices.ContainsFunc(p.Usages, func(t shard.Take) bool { return t.Again })
-	}) {
-		co.sharesOrder, err = co.Service.OrdersEnabled(ctx)
-	}
-	return domain.WireError(co.Call, err)
+	})
 }

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -94,22 +93,6 @@ func TestReturnsReadTheAllocation(t *testing.T) {
 		s.takeBack(5000, sale, "b", wire.PolicyKeep)
 		s.takeBack(1500, sale, "a", wire.PolicyKeep)
 	})
-}
-
-func TestOlderSalesKeepTheirArithmetic(t *testing.T) {
-	s := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format4))}}
-	free, sale := s.offer(cheapestFreeOf(2)), s.offer(salePriceOn(4000, "a"))
-
-	s.sell(8000, withCodes(free, sale), orderOf("format 4", "2*a@10000"))
-	s.sell(10000, withCodes(free), orderOf("begun", "2*a@10000"))
-
-	s.UpgradeTo(catalog.Format5)
-
-	s.sell(8000, withCodes(sale), orderOf("begun", "2*a@10000"))
-	s.sell(4000, withCodes(free, sale), orderOf("format 5", "2*a@10000"))
-
-	older := s.offer(`{"type":"AMOUNT","amount_off":1,"evaluation":2}`)
-	s.sell(7999, withCodes(free, sale, older), orderOf("evaluation 2", "2*a@10000"))
 }
 
 func TestItemsFirst(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,16 +35,13 @@ func TestFreeItemInASecondCurrency(t *testing.T) {
 func TestCurrenciesOfAFreeItemAreValidated(t *testing.T) {
 	t.Parallel()
 
-	w := bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))
+	w := bootstraptest.New(t, 1)
 
 	compile := func(discount string) error {
 		_, err := w.Domain.CompileDiscount(&w.Call, bootstraptest.Decode[wire.Discount](t, discount), "", wire.KeyInvalidPayload)
 		return err
 	}
 
-	w.Wants(compile(bagInTwoCurrencies), wire.KeyUnavailable)
-
-	w.UpgradeTo(catalog.Format7)
 	w.OK(compile(bagInTwoCurrencies))
 	w.Wants(compile(strings.Replace(bagInTwoCurrencies, `"EUR"`, `"EUR","amount_off":500`, 1)), wire.KeyInvalidPayload)
 }

@@ -144,25 +144,6 @@ func (o largestSale) reportAndUndo() {
 	o.wantUsed("list-9", 0)
 }
 
-func TestSaleTiersAreBoundedBeforeFormat7(t *testing.T) {
-	t.Parallel()
-
-	const lines = coupon.OrderRedemptionsMax + 1
-	const atSalePrices = 9500*lines - lines*(lines-1)/2
-
-	s := newShopAtFormat6(t)
-	s.priceList(lines)
-	cart := largestOrder{}.cart(lines)
-
-	// The 31 smallest savings, from 5.00 to 5.30, are left out.
-	s.price(atSalePrices+31*515, automatically, cart, payingSession)
-	s.UpgradeTo(catalog.Format7)
-
-	if order := s.sell(atSalePrices, automatically, cart).Order; order.Notice != "" {
-		t.Errorf("notice = %q, want none", order.Notice)
-	}
-}
-
 func TestExchangeOfEveryLineGetsSalePrices(t *testing.T) {
 	t.Parallel()
 

@@ -15,9 +15,7 @@ func (ld *loader) isPerOrder(p *loadedCode, t *shard.Take) bool {
 		return false
 	}
 
-	countsEachTier := ld.req.Past || ld.rules.SplitsSales
-
-	return !countsEachTier
+	return !ld.req.Past
 }
 
 // joinHeldUse exempts a tier from the limits that have already counted the changed order.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,10 +24,6 @@ func newTwoTierSale(s termsShop, field string) twoTierSale {
 	shoes := s.promotion("sale", percentOffItems(30, "shoe"), onSale, field)
 
 	return twoTierSale{s, shoes, s.addTier("sale", "caps", percentOffItems(50, "cap"))}
-}
-
-func newShopAtFormat6(t *testing.T) termsShop {
-	return termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}}
 }
 
 // wantNext checks the price of the customer's next order.
@@ -195,22 +190,5 @@ func TestExclusiveSaleKeepsItsTiers(t *testing.T) {
 			s.sell(8000, orderOf("named", shoeAndCap), s.bothTiers())
 			s.reportBoth("reported")
 		}
-	}
-}
-
-func TestSaleTiersStandAloneBeforeFormat7(t *testing.T) {
-	t.Parallel()
-
-	for _, field := range []string{`"exclusive":true`, oncePerDay} {
-		s := newTwoTierSale(newShopAtFormat6(t), field)
-		s.patchPricing(&catalog.UpdateProject{Repricing: catalog.Set(wire.RepricingAsSold)})
-
-		sale := s.sell(9000, automatically, orderOf("o", shoeAndCap+" 1*lace@0"))
-		s.UpgradeTo(catalog.Format7)
-
-		s.wantDue(0, orderOf("o", shoeAndCap))
-		s.takeBack(2000, sale, "cap", wire.PolicyRecompute)
-		s.rollBack(sale)
-		s.wantNext(8000)
 	}
 }

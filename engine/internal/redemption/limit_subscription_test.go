@@ -103,11 +103,3 @@ func TestInvalidUnitAndSubscriptionLimits(t *testing.T) {
 		}
 	}
 }
-
-func TestUnitLimitWaitsForOlderNodes(t *testing.T) {
-	w := bootstraptest.New(t, 1, bootstraptest.Older(3))
-	_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"sale","campaign_type":"PROMOTION",
-		"promotion":{"tiers":[{"name":"one","action":{"discount":`+halfOffOrder+`},"limits":[{"scope":"per_code","units":1}]}]}}`))
-	w.Wants(err, wire.KeyUnavailable)
-	w.TenPercent("sale", "", "") // the name is still free
-}

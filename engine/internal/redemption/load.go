@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,8 +36,7 @@ type loader struct {
 	Confirmed  bool   // the request has passed the barrier, or allows stale reads
 	lookupErr  error  // of the last loadCodes
 
-	retainsVersions bool // the catalog keeps the versions of View once they are superseded
-	viewsTimedOut   bool // the request has waited for the views in vain
+	viewsTimedOut bool // the request has waited for the views in vain
 }
 
 func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
@@ -50,13 +48,7 @@ func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
 	ld.assume.Simulation = req.Dry || req.Now != 0
 }
 
-// UseView selects the catalog version to evaluate against, and reads the available features.
 func (ld *loader) UseView(v catalog.View) {
-	ld.features = ld.Service.core.Features()
-	ld.setView(v)
-}
-
-func (ld *loader) setView(v catalog.View) {
 	ld.View = v
 	if p := domain.ProjectOf(ld.Call, v); p != ld.Project {
 		ld.Project = p
@@ -69,8 +61,6 @@ func (ld *loader) resolve(role string) error {
 	if err := ld.Service.core.MayEvaluate(ld.Call, role); err != nil {
 		return err
 	}
-
-	ld.features = ld.Service.core.Features()
 
 	if ld.req.Options.AutomaticPromotions && !ld.req.Sold {
 		if err := ld.enableAutomatic(); err != nil {
@@ -85,7 +75,7 @@ func (ld *loader) resolve(role string) error {
 	if err := core.StillAllowed(ld.Call, ld.View); err != nil {
 		return err
 	}
-	ld.setView(ld.View)
+	ld.UseView(ld.View)
 	if err := ld.resolveCodes(); err != nil {
 		return err
 	}
@@ -98,7 +88,6 @@ func (ld *loader) resolve(role string) error {
 // loadCatalog moves to the current catalog version, in which the caller's rights, the project's
 // settings or a promotion stack may have changed.
 func (ld *loader) loadCatalog() error {
-	ld.retainsVersions = ld.Service.core.ActiveFeatures().Has(feature.SaleTerms) // before the view
 	v := ld.Service.core.Catalog.View()
 	if v != ld.speculation.view { // the command's catalog index must also cover what begin has read
 		ld.endSpeculation()

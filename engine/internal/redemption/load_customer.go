@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -59,7 +58,7 @@ func (co *checkout) saveCustomer(ctx context.Context) error {
 func (ld *loader) customerFlag() uint16 {
 	wasFound := ld.Customer.ID != (coupon.ID{}) && ld.Customer.Missing == nil
 
-	if ld.isSpeculating() && wasFound && ld.Group.ActiveFeatures().Has(feature.CustomerGuard) {
+	if ld.isSpeculating() && wasFound {
 		return shard.FlagCustomerGuard
 	}
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -32,8 +31,6 @@ type customerHistory struct {
 
 	// bound has the totals from which the rules so far give the same results.
 	bound promo.Past
-	// marksReductions means that format 7 was active before the load; see shard.TagReduced.
-	marksReductions bool
 
 	source historySource
 }
@@ -105,7 +102,6 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 		return nil
 	}
 	ld.orderHistory.loaded, ld.orderHistory.Past = true, promo.Past{}
-	ld.orderHistory.marksReductions = ld.Service.core.ActiveFeatures().Has(feature.GrowingHistory)
 	past := &ld.orderHistory.Past
 	ids := ld.customerIDs()
 	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(ids) == 0 {
@@ -227,12 +223,7 @@ func (ld *loader) isHistoryOutdated() bool {
 
 // historyMayGrow reports whether the evaluation stays valid after further orders of the customer.
 func (ld *loader) historyMayGrow() bool {
-	return ld.orderHistory.marksReductions && ld.wantsGrowingHistory()
-}
-
-// wantsGrowingHistory is historyMayGrow for a single server that has yet to activate the feature.
-func (ld *loader) wantsGrowingHistory() bool {
-	return ld.historyFlag() != 0 && ld.orderHistory.reachesBound() && ld.features.Has(feature.GrowingHistory)
+	return ld.historyFlag() != 0 && ld.orderHistory.reachesBound()
 }
 
 // historyFlag makes the shard verify the history too.

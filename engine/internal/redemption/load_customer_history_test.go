@@ -4,10 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -106,7 +103,6 @@ func TestHistoryConflicts(t *testing.T) {
 			t.Parallel()
 
 			a := newStorefront(t).newSharedAccount()
-			a.OK(a.Core.RequireFormat(t.Context(), catalog.Format7))
 
 			a.buy("paid")
 			a.write("paid", `"status":"PAID"`)
@@ -123,42 +119,9 @@ func TestSimultaneousFirstOrdersConflict(t *testing.T) {
 	t.Parallel()
 
 	a := newStorefront(t).newSharedAccount()
-	a.OK(a.Core.RequireFormat(t.Context(), catalog.Format7))
 	a.Customer(fmt.Sprintf(`{"source_id":%q}`, a.name))
 
 	if !a.conflicts(func() { a.buy("first") }, onHistory("first_order", "$is", true)) {
 		t.Error("conflict = false, want true")
-	}
-}
-
-func TestGrowingHistoryNeedsFormat7(t *testing.T) {
-	t.Parallel()
-
-	a := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}.newSharedAccount()
-	returning := onHistory("first_order", "$is", false)
-
-	a.buy("first")
-	a.write("first", `"status":"PAID","amount":999`)
-
-	var payment shard.Record
-	if state := a.Core.Shards[0].State; !state.Record(state.LastSeq(), &payment) || payment.Kind != shard.KindSale {
-		t.Fatalf("newest record = %v, want the payment", payment.Kind)
-	}
-	if shard.HasField(payment.Details, shard.TagReduced) {
-		t.Error("the payment has a tag of format 7")
-	}
-
-	if !a.conflicts(func() { a.buy("second") }, returning) {
-		t.Error("conflict in format 6 = false, want true")
-	}
-
-	a.UpgradeTo(catalog.Format7)
-
-	// The checkout that activates the format cannot rely on it for the records that it missed.
-	if !a.conflicts(func() { a.write("second", `"status":"PAID","amount":999`) }, returning) {
-		t.Error("conflict with an unmarked payment = false, want true")
-	}
-	if a.conflicts(func() { a.buy("third") }, returning) {
-		t.Error("conflict in format 7 = true, want false")
 	}
 }

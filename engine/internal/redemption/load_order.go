@@ -66,11 +66,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 	if len(name) == 0 || err != nil || first == nil && wire.Unnamed(ld.req.Order.SourceID) {
 		return err
 	}
-	if !ld.readOnly { // a reservation too, since the shop charges its total
-		if ld.priorOrder.checked, err = ld.Service.OrdersEnabled(ctx); err != nil {
-			return domain.WireError(ld.Call, err)
-		}
-	}
+	ld.priorOrder.checked = !ld.readOnly // a reservation too, since the shop charges its total
 	o, err := ld.loadOrderByName(ctx, name, first)
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)

@@ -1,7 +1,6 @@
 package redemption
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -133,7 +132,8 @@ func (co *checkout) quoteInput(ctx context.Context) (Action, error) {
 	own, err := co.excludeOwnUsage(ctx)
 	if own && err == nil {
 		co.priceAgain()
-		err = cmp.Or(co.recordTerms(ctx), co.checkHistory())
+		co.recordTerms()
+		err = co.checkHistory()
 	}
 	if err != nil {
 		return 0, err

@@ -2,13 +2,11 @@ package redemption
 
 import (
 	"context"
-	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -48,9 +46,6 @@ func (ld *loader) loadPriorPayments(ctx context.Context) error {
 	follows := ld.dependsOnPriorSteps()
 	if !follows && (ld.quote || !ld.hasGiftCard() || ld.paysPerRequest()) {
 		return nil
-	}
-	if known, err := ld.Service.OrdersEnabled(ctx); !known {
-		return domain.WireError(ld.Call, err)
 	}
 	ld.paid.checked = !ld.quote
 	o, err := ld.loadOrderRedemptions(ctx)
@@ -110,21 +105,6 @@ func (in *requestState) hasGiftCard() bool {
 		}
 	}
 	return false
-}
-
-// OrdersEnabled reports whether every node supports feature.OncePerOrder. A true result is cached.
-func (svc *Service) OrdersEnabled(ctx context.Context) (bool, error) {
-	if svc.ordersSupported.Load() {
-		return true, nil
-	}
-	switch err := svc.core.Require(ctx, feature.OncePerOrder); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return false, nil
-	case err != nil:
-		return false, core.Replication((&core.Call{}), err)
-	}
-	svc.ordersSupported.Store(true)
-	return true, nil
 }
 
 // orderSourceID returns the source ID in a reused buffer.

@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
@@ -24,18 +23,7 @@ func (ld *loader) loadStackingRules() {
 	if sold := ld.stackingProject(); sold != ld.Project {
 		ld.rules = new(domain.StackingPolicy(sold))
 	}
-	if ld.mayHaveTiers() && !ld.features.Has(feature.SaleCountsOnce) {
-		ld.rules = new(*ld.rules)
-		ld.rules.SplitsSales = true
-	}
 	ld.partial = ld.req.Sold || domain.IsPartial(ld.req, ld.rules.StackingRules)
-}
-
-// mayHaveTiers reports whether the request can involve promotion tiers.
-func (in *requestState) mayHaveTiers() bool {
-	isPromotion := func(r wire.Redeemable) bool { return r.Object != "" && r.Object != wire.ObjectVoucher }
-
-	return in.req.Options.AutomaticPromotions || in.replaces != nil || slices.ContainsFunc(in.req.Redeemables, isPromotion)
 }
 
 // stackingProject returns the project with the stacking rules of the request. Those of the sale apply to
@@ -62,10 +50,7 @@ func (ld *loader) loadOrderStack(ctx context.Context) error {
 		if wire.Unnamed(ld.req.Order.SourceID) || !ld.restrictsStacking() {
 			return nil
 		}
-		known, err := ld.Service.OrdersEnabled(ctx)
-		if !known {
-			return domain.WireError(ld.Call, err)
-		}
+		var err error
 		if o, err = ld.loadOrderRedemptions(ctx); err != nil {
 			return err
 		}

@@ -5,13 +5,13 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // checkOfflineCount bounds the promotion tiers of an offline sale, which do not count as codes.
-func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable, tiersMax int) error {
+func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable) error {
 	tiers := 0
 	for i := range redeemables {
 		if redeemables[i].Object == wire.ObjectPromotionTier {
@@ -19,21 +19,12 @@ func checkOfflineCount(c *core.Call, redeemables []wire.Redeemable, tiersMax int
 		}
 	}
 
-	if tiers > tiersMax || len(redeemables)-tiers > coupon.RedeemablesMax {
+	if tiers > ordersize.TiersMax || len(redeemables)-tiers > coupon.RedeemablesMax {
 		return core.Field(c, wire.KeyInvalidPayload, "redeemables",
-			fmt.Sprintf("An offline sale can have at most %d promotion tiers and %d codes", tiersMax, coupon.RedeemablesMax))
+			fmt.Sprintf("An offline sale can have at most %d promotion tiers and %d codes", ordersize.TiersMax, coupon.RedeemablesMax))
 	}
 
 	return nil
-}
-
-// offlineFeature returns the newest feature that an offline sale needs.
-func offlineFeature(redeemables []wire.Redeemable) feature.Feature {
-	if len(redeemables) > coupon.RedeemablesMax {
-		return feature.LargeOrders
-	}
-
-	return feature.OfflineSales
 }
 
 // checkSparseShares validates given.lines for an order of n lines. field is the redeemable's path.

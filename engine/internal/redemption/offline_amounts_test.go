@@ -46,21 +46,11 @@ func TestOfflineSaleSizeLimits(t *testing.T) {
 		return `"redeemables":[` + strings.Join(slices.Repeat([]string{entry}, n), ",") + `]`
 	}
 
-	for name, c := range map[string]struct {
-		format            uint32
-		redeemables, want string
-	}{
-		"629 tiers":            {catalog.Format7, list(wire.ObjectPromotionTier, 629), wire.KeyInvalidPayload},
-		"129 tiers":            {catalog.Format5, list(wire.ObjectPromotionTier, 129), wire.KeyInvalidPayload},
-		"31 codes":             {catalog.Format5, list(wire.ObjectVoucher, 31), wire.KeyInvalidPayload},
-		"31 tiers in format 4": {catalog.Format4, list(wire.ObjectPromotionTier, 31), wire.KeyUnavailable},
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := &world{bootstraptest.New(t, 1, bootstraptest.Older(c.format))}
+	w := newWorld(t, 1)
 
-			_, err := w.redeemAll(isSold, cartOf("o", 1000), c.redeemables)
-			w.Wants(err, c.want)
-		})
+	for _, redeemables := range []string{list(wire.ObjectPromotionTier, 629), list(wire.ObjectVoucher, 31)} {
+		_, err := w.redeemAll(isSold, cartOf("o", 1000), redeemables)
+		w.Wants(err, wire.KeyInvalidPayload)
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -19,16 +18,13 @@ import (
 // recordsEveryReport reports whether a report can be an empty selection, and can state a shard.Excess. Both need
 // a single log.
 func (in *requestState) recordsEveryReport() bool {
-	return len(in.Service.core.Shards) == 1 && in.features.Has(feature.ReportsAsSales)
+	return len(in.Service.core.Shards) == 1
 }
 
 // checkNoRedeemables rejects a request without redeemables, unless it is a report that can be stored.
 func (ld *loader) checkNoRedeemables() error {
-	switch {
-	case !ld.req.Sold || len(ld.Service.core.Shards) > 1:
+	if !ld.req.Sold || !ld.recordsEveryReport() {
 		return core.NoRedeemablesError(ld.Call)
-	case !ld.recordsEveryReport():
-		return core.Replication(ld.Call, core.ErrOlderNodes)
 	}
 
 	return nil

@@ -6,8 +6,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -327,22 +325,4 @@ func TestOrderAmountLimitCountsTheQuoteOfAReport(t *testing.T) {
 		s.rollBack(sale)
 		s.wantBooks(0, 0, 0)
 	})
-}
-
-func TestExcessWaitsForFormat8(t *testing.T) {
-	t.Parallel()
-
-	s := newFlashShop(termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7))}}}, fiveUnits)
-
-	if sale := s.reportShirts("o", 6, 6000); sale.Parent != nil {
-		t.Errorf("parent = %s, want none", sale.Parent.ID)
-	}
-
-	_, err := s.redeemAll(isSold, shirts("plain", 1))
-	s.Wants(err, wire.KeyUnavailable)
-
-	// A retry after the upgrade makes the order a sale, and deducts its discount once.
-	s.UpgradeTo(catalog.Format8)
-	s.takeBack(1000, s.reportShirts("o", 6, 6000), "shirt", wire.PolicyKeep)
-	s.wantBooks(0, 0)
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,9 +15,6 @@ import (
 func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catalog.Project, redeemable *wire.Redeemable, entry *wire.BeyondLimit) error {
 	if entry.Status != wire.BeyondOpen {
 		return nil
-	}
-	if active, err := svc.core.TryActivate(ctx, c, feature.OverLimitEvent); !active {
-		return err // v1.2.0 cannot render the event; the entry is still listed, logged and counted
 	}
 	own := core.SystemCall(p.Ordinal)
 	message := svc.core.SystemMessage(p.Ordinal, fmt.Sprintf("%s %s %d", wire.EventSoldBeyondLimit, entry.ID, entry.Amount))

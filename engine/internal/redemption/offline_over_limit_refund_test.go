@@ -3,8 +3,6 @@ package redemption_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -208,17 +206,4 @@ func TestReportThatRedeemsNothingCreatesItsOrder(t *testing.T) {
 
 	s.PutOrder(`{"source_id":"o","status":"PAID","discount_amount":5000,"customer":{"source_id":"ann"}}`)
 	s.wantCash(1000)
-}
-
-func TestOverLimitAmountsWaitForFormat7(t *testing.T) {
-	t.Parallel()
-
-	s := newOverLimitShop(termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}})
-	sale := s.report(gave("FIVE", 300, 200), gave("USED", 3000, 2000))
-	s.report(gave("NONE", 100, 100))
-
-	s.UpgradeTo(catalog.Format7)
-
-	s.wantCash(9500)
-	s.takeBack(5700, sale, "a", wire.PolicyKeep)
 }

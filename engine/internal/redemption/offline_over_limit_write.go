@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,7 +18,7 @@ func (r *Redemption) writeOverLimit(ctx context.Context) error {
 		return nil
 	}
 
-	return r.amendOrder(ctx, feature.OverLimitAmounts, r.composeOverLimit)
+	return r.amendOrder(ctx, r.composeOverLimit)
 }
 
 func (r *Redemption) composeOverLimit(ctx context.Context) (*shard.Sale, error) {

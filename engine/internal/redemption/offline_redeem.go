@@ -116,9 +116,6 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 	if err := r.Begin(ctx); err != nil {
 		return reply, err
 	}
-	if err := r.Service.core.Require(ctx, offlineFeature(r.req.Redeemables)); err != nil {
-		return reply, core.Replication(r.Call, err)
-	}
 	reply, err = r.run(ctx, r)
 	if err == nil && reply.Outcome != coupon.OK {
 		if check, _ := r.result.OfflineSaleDecline(); check == nil {
@@ -129,7 +126,7 @@ func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err err
 }
 
 // CheckOfflineChange authorizes an offline order change. It must precede replay.
-func (svc *Service) CheckOfflineChange(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
+func (svc *Service) CheckOfflineChange(c *core.Call, req *wire.OrderChange) error {
 	switch {
 	case !req.Sold && len(req.Redeemables.Value) > wire.RedeemablesMax:
 		return core.Field(c, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("has more than %d elements", wire.RedeemablesMax))
@@ -140,13 +137,7 @@ func (svc *Service) CheckOfflineChange(ctx context.Context, c *core.Call, req *w
 	case req.Dry:
 		return errOfflineDryRun(c)
 	}
-	if err := authorizeOfflineSale(c); err != nil {
-		return err
-	}
-	if err := svc.core.Require(ctx, offlineFeature(req.Redeemables.Value)); err != nil {
-		return core.Replication(c, err)
-	}
-	return nil
+	return authorizeOfflineSale(c)
 }
 
 func authorizeOfflineSale(c *core.Call) error {
@@ -180,7 +171,7 @@ func (ld *loader) checkOfflineSale() error {
 	if err := authorizeOfflineSale(c); err != nil {
 		return err
 	}
-	if err := checkOfflineCount(c, req.Redeemables, ld.rules.TiersMax()); err != nil {
+	if err := checkOfflineCount(c, req.Redeemables); err != nil {
 		return err
 	}
 	for i := range req.Redeemables {

@@ -267,18 +267,6 @@ func TestOfflineChangeStoresReportedAmount(t *testing.T) {
 	w.uses("TEN", 0)
 }
 
-// Without this older nodes of a cluster stop at an entry that they cannot read.
-func TestSalesWaitForAllNodes(t *testing.T) {
-	w := bootstraptest.New(t, 1, bootstraptest.Older(2))
-	w.Create("TEN", tenPercent+`}`)
-	req := new(wire.RedeemRequest)
-	w.OK(req.Decode([]byte("{" + isSold + "," + naming(gave("TEN", 5), gave("NONE", 5)) + "," + cartOf("1", 100) + "}")))
-	w.Wants(w.Redemption.Redeem(t.Context(), w.Call, req, new(wire.RedeemResponse)), wire.KeyUnavailable)
-	if !w.Validate("TEN", inCart("ann", "phone", paying)).Valid || w.Validate("TEN", inCart("ann", "laptop", "")).Valid {
-		t.Error("reservations are not as they were")
-	}
-}
-
 // Without this a card that has paid before the shop tells its codes moves their cents to other lines.
 func TestOfflineSaleAfterCardPayment(t *testing.T) {
 	w := newWorld(t, 1)

@@ -6,18 +6,18 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // amendment reads the request's order and returns its next write, or nil if it needs none.
 type amendment func(context.Context) (*shard.Sale, error)
 
-// amendOrder writes the order after the request has taken effect. The write needs the given feature.
-func (co *checkout) amendOrder(ctx context.Context, need feature.Feature, compose amendment) error {
+// amendOrder writes the order after the request has taken effect.
+func (co *checkout) amendOrder(ctx context.Context, compose amendment) error {
 	for range domain.AttemptsMax {
-		switch outcome, err := co.tryAmendOrder(ctx, need, compose); {
+		switch outcome, err := co.tryAmendOrder(ctx, compose); {
 		case err != nil || outcome == coupon.OK:
 			return core.AfterCommit(co.Call, err)
 		case outcome != coupon.Stale && outcome != coupon.Reevaluate:
@@ -28,7 +28,7 @@ func (co *checkout) amendOrder(ctx context.Context, need feature.Feature, compos
 	return core.AfterCommit(co.Call, co.errContended())
 }
 
-func (co *checkout) tryAmendOrder(ctx context.Context, need feature.Feature, compose amendment) (coupon.Outcome, error) {
+func (co *checkout) tryAmendOrder(ctx context.Context, compose amendment) (coupon.Outcome, error) {
 	svc, c := co.Service, co.Call
 
 	slot := svc.core.Secret.Hash(co.Project.ID, coupon.DomainOrder, co.orderSourceID()).Slot()
@@ -40,13 +40,7 @@ func (co *checkout) tryAmendOrder(ctx context.Context, need feature.Feature, com
 		return coupon.OK, err
 	}
 
-	if err := svc.core.Require(ctx, need); err != nil {
-		return coupon.OK, core.Replication(c, err)
-	}
-
-	if err := svc.orderState.MarkCreatedPaid(ctx, c, sale); err != nil {
-		return coupon.OK, err
-	}
+	orderstate.MarkCreatedPaid(c, sale)
 
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted | shard.FlagOrderGuard}
 	header := svc.core.Header(c, shard.KindSale, slot, id, svc.core.Catalog.View().Index())

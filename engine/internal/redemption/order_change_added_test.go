@@ -197,23 +197,6 @@ func TestEndedSaleClaimsNoShareOfAddedUnits(t *testing.T) {
 	s.wantSteps(sale, "end shoes", "end caps", "select 2*shoe@10000 1*cap@8000 = 10000", "select 3*shoe@10000 = 6000")
 }
 
-func TestRevisedSaleNeedsFormat7(t *testing.T) {
-	t.Parallel()
-
-	s := termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}}
-	tier := s.promotion("shoes", percentOffItems(30, "shoe"), onSale)
-	sale := s.sellPaid("1*shoe@10000")
-
-	s.setDiscount(tier, percentOffItems(50, "shoe"))
-	s.wantSteps(sale, "select 2*shoe@10000 = 7000")
-
-	s.UpgradeTo(catalog.Format7)
-	s.wantSteps(sale, "select 3*shoe@10000 = 5000")
-
-	s.reopen()
-	s.wantSteps(sale, "change 3*shoe@10000 = 0")
-}
-
 func TestLapsedExclusiveCodeYieldsToTheSale(t *testing.T) {
 	t.Parallel()
 

@@ -3,8 +3,6 @@ package redemption_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,16 +52,6 @@ func TestChargedGiftOutlastsChanges(t *testing.T) {
 			})
 		}
 	}
-}
-
-func TestChargedGiftIsUnmarkedBeforeFormat7(t *testing.T) {
-	t.Parallel()
-
-	s := termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}}
-	s.chargeGift()
-	s.UpgradeTo(catalog.Format7)
-
-	s.wantDue(-4000, orderOf("o", "1*large@2000"))
 }
 
 func giftOf(product string) string {

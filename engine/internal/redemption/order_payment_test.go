@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/ordersize"
@@ -136,30 +135,6 @@ func TestChangeReleasesWhatIsNoLongerOwed(t *testing.T) {
 	o.wantReserved(5500, 0)
 }
 
-func TestPaymentIsInferredBeforeFormat5(t *testing.T) {
-	t.Parallel()
-	older := func(t *testing.T) *paidOrder {
-		return newPaidOrder(&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format4))})
-	}
-
-	t.Run("refund", func(t *testing.T) {
-		o := older(t)
-		o.play("charge PAID undo")
-
-		if got := o.returnAll(); got != "6000" {
-			t.Errorf("refund = %s, want 6000", got)
-		}
-	})
-
-	t.Run("a change keeps the reservation, as on older nodes", func(t *testing.T) {
-		o := older(t)
-		o.play("reserve PAID capture")
-
-		o.changeTo(0, 5000)
-		o.wantReserved(5500, 4500)
-	})
-}
-
 func TestCardInAnotherCurrencyHidesNoEarlierDiscount(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 1)
@@ -235,7 +210,6 @@ func TestPartialReturnIsRoundedOnce(t *testing.T) {
 }
 
 func TestReturnNamesItsLimitOfRedemptions(t *testing.T) {
-	newShopAtFormat6(t).wantReturnLimit(coupon.OrderRedemptionsMax, 4)
 	newStorefront(t).wantReturnLimit(ordersize.RedemptionsMax, coupon.RedeemablesMax)
 }
 

@@ -68,9 +68,9 @@ func TestTaxFollowsAnOrderChange(t *testing.T) {
 	}
 }
 
-func TestTaxNeedsTheOrderAmountAndFormat4(t *testing.T) {
+func TestTaxNeedsTheOrderAmount(t *testing.T) {
 	t.Parallel()
-	w := bootstraptest.New(t, 1, bootstraptest.Older(3))
+	w := bootstraptest.New(t, 1)
 	w.Create("CARD", `{"gift":{"amount":12000}}`)
 	for _, amount := range []string{``, `"amount":11999,`} {
 		_, err := w.Try("", "CARD", `,"order":{`+amount+`"items":[`+taxedLamps+`]}`)
@@ -79,7 +79,7 @@ func TestTaxNeedsTheOrderAmountAndFormat4(t *testing.T) {
 		}
 	}
 	_, err := w.Try("", "CARD", `,"order":{"amount":12000,"items":[`+taxedLamps+`]}`)
-	w.Wants(err, wire.KeyUnavailable)
+	w.OK(err)
 }
 
 func taxedLine(product string, quantity, tax int) string {

@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -141,7 +140,7 @@ func (r *Redemption) markPaid(ctx context.Context, reply *shard.Reply) error {
 	r.endSpeculation()
 	redeemedAt := reply.Stamp
 
-	return r.amendOrder(ctx, feature.PayingRedemptions, func(ctx context.Context) (*shard.Sale, error) { return r.composePaid(ctx, redeemedAt) })
+	return r.amendOrder(ctx, func(ctx context.Context) (*shard.Sale, error) { return r.composePaid(ctx, redeemedAt) })
 }
 
 func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.Sale, error) {

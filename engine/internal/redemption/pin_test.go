@@ -258,15 +258,3 @@ func TestPINGenerateChangeRemove(t *testing.T) {
 	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "COPY", bootstraptest.Decode[wire.VoucherCreate](w, `{"gift":{"amount":1},"has_pin":true}`))
 	w.Wants(err, wire.KeyInvalidVoucher)
 }
-
-// Without it a PIN is committed while an older node is left, which stops.
-func TestPINsWaitForOlderNodes(t *testing.T) {
-	w := &world{bootstraptest.New(t, 1, bootstraptest.Older(2))}
-	w.Create("PLAIN", `{"gift":{"amount":5000}}`)
-	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "CARD", bootstraptest.Decode[wire.VoucherCreate](w, cardWithPIN))
-	w.Wants(err, wire.KeyUnavailable)
-	_, err = w.update("PLAIN", `{"draw_pin":true}`)
-	w.Wants(err, wire.KeyUnavailable)
-	_, err = w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](w, `{"name":"c","ask_pin":"NEVER","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
-	w.Wants(err, wire.KeyUnavailable)
-}

@@ -2,13 +2,11 @@ package redemption
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -37,11 +35,6 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 		}
 		if spare < missing+v.Debt {
 			continue
-		}
-		if !ld.readOnly {
-			if can, err := ld.Service.canTransfer(ctx, ld.Call); !can {
-				return err
-			}
 		}
 		p.pooled = &domain.PooledPoints{From: from, Free: p.Points() - v.OwnReservedBalance}
 		v.Balance += missing
@@ -83,9 +76,6 @@ func (svc *Service) GatherPoints(ctx context.Context, c *core.Call, card *shard.
 	if err != nil || spare == 0 {
 		return err
 	}
-	if can, err := svc.canTransfer(ctx, c); !can {
-		return err
-	}
 	return svc.domain.Transfer(ctx, c, card, &domain.PooledPoints{From: from, Free: free})
 }
 
@@ -122,15 +112,4 @@ func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.Co
 		}
 	}
 	return from, spare, nil
-}
-
-// canTransfer is false, and points are not pooled, while the cluster has older nodes.
-func (svc *Service) canTransfer(ctx context.Context, c *core.Call) (bool, error) {
-	switch err := svc.core.Require(ctx, feature.PooledPoints); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return false, nil
-	case err != nil:
-		return false, core.Replication(c, err)
-	}
-	return true, nil
 }

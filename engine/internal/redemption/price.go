@@ -47,7 +47,6 @@ func (ld *loader) unpriced() *pricing.Result {
 // fillInput describes the loaded request in a zero input.
 func (ld *loader) fillInput(in *pricing.Input) {
 	in.Catalog = ld.Service.CatalogAt(ld.View, ld.Project)
-	in.Features = ld.features
 	in.Purpose, in.Promotions, in.Stacking = ld.purpose(), ld.automatic.scope(), ld.rules
 	ld.fillCircumstances(&in.Circumstances)
 

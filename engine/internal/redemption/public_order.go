@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -110,7 +109,7 @@ func (r *Redemption) separateOrder(ctx context.Context) error {
 
 // withholdsCards reports whether the order's writes must record that its gift cards await confirmation.
 func (co *checkout) withholdsCards() bool {
-	return co.isPublic() && !co.quote && co.result.Cart.SellsCards() && co.features.Has(feature.WithheldCards)
+	return co.isPublic() && !co.quote && co.result.Cart.SellsCards()
 }
 
 // isPublic reports whether the caller is a public key.

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -46,7 +45,7 @@ func (b *commandBuilder) attachQuote(q *shard.Order) {
 		return
 	}
 
-	b.scratch.quote = b.result.AppendQuote(b.scratch.quote[:0], b.features.Has(feature.ReportMatching))
+	b.scratch.quote = b.result.AppendQuote(b.scratch.quote[:0])
 	q.Quote = b.scratch.quote
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
@@ -38,7 +37,7 @@ func (svc *Service) redeemSold(ctx context.Context, c *core.Call, req *wire.Rede
 		return svc.redeemOffline(ctx, c, withEchoedShares(req), nil, out)
 	}
 
-	if err := svc.admitQuote(ctx, c, req); err != nil {
+	if err := svc.admitQuote(c, req); err != nil {
 		return err
 	}
 
@@ -63,8 +62,8 @@ func (svc *Service) redeemSold(ctx context.Context, c *core.Call, req *wire.Rede
 	return core.Fail(c, wire.KeyUnavailable, "Too many concurrent requests for this order; try again")
 }
 
-// admitQuote checks that the caller may send a quote, and that every node can read its record.
-func (svc *Service) admitQuote(ctx context.Context, c *core.Call, req *wire.RedeemRequest) error {
+// admitQuote checks that the caller may send a quote.
+func (svc *Service) admitQuote(c *core.Call, req *wire.RedeemRequest) error {
 	if err := svc.core.MayEvaluate(c, core.RoleUser); err != nil {
 		return err
 	}
@@ -77,11 +76,7 @@ func (svc *Service) admitQuote(ctx context.Context, c *core.Call, req *wire.Rede
 		return core.Field(c, wire.KeyInvalidPayload, "quote", "needs the validation's order and options.automatic_promotions, without which it lists no offers")
 	}
 
-	if isActive, err := svc.core.TryActivate(ctx, c, feature.ReportsByQuote); isActive || err != nil {
-		return err
-	}
-
-	return errFieldNeeds(c, "quote", feature.ReportsByQuote)
+	return nil
 }
 
 // redeemAsQuoted decides the request as a checkout. It returns a late payment, and leaves out unchanged,

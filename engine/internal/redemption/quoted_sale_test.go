@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -521,16 +520,6 @@ func TestQuoteNeedsTheScopeAndTheOption(t *testing.T) {
 
 	s.Call.Caller.Limits = staff.KeyLimits(staff.Checkout, nil)
 	s.wantError(wire.KeyForbidden)(cart.sendQuote("payment"))
-}
-
-func TestQuoteWaitsForFormat8(t *testing.T) {
-	s := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format7), bootstraptest.RecommendedDefaults)}}
-	cart := s.quoteCart(9000, "o", jacketAndShirts, withCodes(s.offer(percentOffOrder(10))))
-
-	s.wantError(wire.KeyNotSupported)(cart.sendQuote("payment"))
-
-	s.UpgradeTo(catalog.Format8)
-	cart.pay("payment", "")
 }
 
 func TestMalformedAdjustmentsAreIgnored(t *testing.T) {

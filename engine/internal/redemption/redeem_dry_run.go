@@ -41,7 +41,7 @@ func (co *checkout) renderDryRun(ctx context.Context, op operation, out *wire.Re
 	if err != nil {
 		return err
 	}
-	if err := co.Service.core.CheckCommand(co.Call, max(shard.Since(cmd), co.newestFeature().Format())); err != nil {
+	if err := co.Service.core.CheckCommand(co.Call, shard.Since(cmd)); err != nil {
 		return err
 	}
 	whole, children := co.previewRecords(&co.builder.body)

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,11 +17,6 @@ import (
 func (in *requestState) orderToRedact() *orderstate.ShopOrder {
 	order := cmp.Or(in.priorOrder.order, in.paid.order)
 	if order == nil || !in.Call.Caller.EchoesOnly() {
-		return nil
-	}
-
-	// An older node would store a placeholder that is sent back, and lose the metadata.
-	if !in.Service.core.Features().Has(feature.HiddenLineMetadata) {
 		return nil
 	}
 

@@ -4,8 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 )
 
@@ -13,18 +11,16 @@ func TestLineMetadataOfAnEarlierRedemption(t *testing.T) {
 	t.Parallel()
 
 	cases := map[string]struct {
-		format       uint32
 		legacyRights bool
 		wantShown    bool
 	}{
-		"checkout key":  {catalog.Format6, false, false},
-		"legacy rights": {catalog.Format6, true, true},
-		"older nodes":   {catalog.Format5, false, true},
+		"checkout key":  {false, false},
+		"legacy rights": {true, true},
 	}
 
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			s := storefront{&world{World: bootstraptest.New(t, 1, bootstraptest.Older(c.format))}}
+			s := newStorefront(t)
 			first, second := s.offer(amountOffOrder(100)), s.offer(amountOffOrder(200))
 			s.sell(900, withCodes(first), `"order":{"source_id":"o","items":[{"source_id":"ring","price":1000,"quantity":1,"metadata":{"note":"private"}}]}`)
 

@@ -19,8 +19,7 @@ type ChangeRecord struct {
 	Body    *shard.Replace // without its Order
 	Details []byte         // further fields of the parent record
 
-	Seen  uint64 // the journal position before the order was read
-	Guard uint16 // see orderstate.Service.OrderGuard
+	Seen uint64 // the journal position before the order was read
 }
 
 // Preview renders the response that Commit would lead to.
@@ -64,7 +63,7 @@ func (ch changeCheckout) Command() ([]byte, error) {
 	}
 	h := ch.commandHeader(q)
 	h.Kind, h.Seen = shard.KindReplace, x.record.Seen
-	h.Flags |= x.record.Guard
+	h.Flags |= shard.FlagOrderGuard
 	if x.Order.HasSourceID() {
 		h.Flags |= shard.FlagOrder // indexes the result by order
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/promo"
@@ -76,7 +75,6 @@ func (svc *Service) NewReplayer(v catalog.View, project uint32, state *shard.Sha
 // SelectAutomatically makes Evaluate choose among the tiers of automatic campaigns, as a checkout with
 // automatic promotions does.
 func (r *Replayer) SelectAutomatically(on bool) {
-	on = on && r.co.Service.core.Features().Has(feature.AutomaticPromotions)
 	r.co.automatic = automaticMode{enabled: on, selects: on}
 }
 
@@ -107,7 +105,6 @@ func (r *Replayer) MatchingTiers() (ids []string) {
 // It returns a result per code, valid until the next call.
 func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 	co := &r.co
-	co.features = co.Service.core.Features()
 	co.setResult(nil)
 	co.Codes = co.buf.newCodes(len(codes))
 	for i, code := range codes {

@@ -110,7 +110,7 @@ func (t trialCheckout) quoteOrder(ctx context.Context) (*pricing.Quote, error) {
 		return nil, err
 	}
 
-	return pricing.DecodeForReport(t.result.AppendQuote(nil, true)) // a copy that outlives the evaluation
+	return pricing.DecodeForReport(t.result.AppendQuote(nil)) // a copy that outlives the evaluation
 }
 
 // Attempt loads and evaluates the request once.

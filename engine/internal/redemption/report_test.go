@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -259,17 +257,6 @@ func TestReportedChangeKeepsItsUnits(t *testing.T) {
 
 	s.wantDue(-9000, orderOf("o", "2*shoe@10000"), soldWith(tierGiving(tier, 5000)))
 	s.wantUsed("flash", 1)
-}
-
-func TestReportBeforeFormat7(t *testing.T) {
-	t.Parallel()
-
-	s := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))}}
-	tier := s.promotion("flash", percentOffItems(50, "shoe"), campaignLimit("units", 2))
-
-	s.price(30500, automatically, orderOf("o", "4*shoe@10000 1*cap@500"), payingSession)
-	s.report("1*cap@600 4*shoe@11500", tierGiving(tier, 0, 10000))
-	s.wantUsed("flash", 2)
 }
 
 func TestReportedCodeYieldsToThePromotionsOfItsQuote(t *testing.T) {

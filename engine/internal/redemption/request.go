@@ -5,7 +5,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/selection"
@@ -23,9 +22,6 @@ type requestState struct {
 	quote bool
 	// explains marks a quote whose checks are the response.
 	explains bool
-
-	// features are the available features. Each attempt reads them with its View, and prices by that set.
-	features feature.Set
 
 	View    catalog.View
 	Project *catalog.Project

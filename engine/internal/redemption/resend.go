@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -316,7 +315,7 @@ func (r *Redemption) supersedingRollback(red *shard.Record) ([]byte, error) {
 	}
 
 	// The customer keeps the goods, and is owed no cash.
-	if red.Order > 0 && r.Service.core.ActiveFeatures().Has(feature.RefundAmounts) {
+	if red.Order > 0 {
 		q.Details = shard.AppendDetail(shard.AppendRefund(q.Details, red.OrderName(), 0), shard.TagKeepsSale, []byte{1})
 	}
 

@@ -113,10 +113,6 @@ func TestMultiCaptureRejections(t *testing.T) {
 		}
 	}
 	w.wantReserved(10000, 10000)
-
-	old := bootstraptest.New(t, 1, bootstraptest.Older(3))
-	old.Create("CARD", `{"gift":{"amount":10000}}`)
-	old.Wants(old.Redemption.Validate(t.Context(), old.Call, bootstraptest.Request(t, "CARD", parcelHold), new(wire.ValidationResponse)), wire.KeyUnavailable)
 }
 
 func TestReturnBetweenCaptures(t *testing.T) {

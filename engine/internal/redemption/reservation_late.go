@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -16,11 +15,11 @@ import (
 // recordLateReservation follows a validation. After an error, repeating the validation completes it.
 func (val validation) recordLateReservation(ctx context.Context) error {
 	opened := val.session.multiCapture && val.session.until != 0
-	if !opened || !val.Service.orderState.RecordsPayments() {
+	if !opened {
 		return nil
 	}
 
-	return val.amendOrder(ctx, feature.RecordedPayments, val.composeReservation)
+	return val.amendOrder(ctx, val.composeReservation)
 }
 
 func (val validation) composeReservation(ctx context.Context) (*shard.Sale, error) {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -58,13 +57,11 @@ func (co *checkout) isBlockedByReservation(p *pricing.Verdict) bool {
 	return p.Skip == "" && (p.Units.Blocked || co.quote && p.Look.View.ReservedBalance > 0 && p.Use.Gift < p.Use.GiftMax)
 }
 
-// markPaying marks the reservation as being paid. No takeovers happen until every node supports
-// that mark.
-func (co *checkout) markPaying(ctx context.Context) (err error) {
+// markPaying marks the reservation as being paid, which protects it from a takeover.
+func (co *checkout) markPaying() {
 	if co.session.reserves() && co.session.requested.Paying && !IsAnonymous(co.Call) {
-		co.session.paying, err = co.Service.OrdersEnabled(ctx)
+		co.session.paying = true
 	}
-	return domain.WireError(co.Call, err)
 }
 
 func (co *checkout) mayTakeOver() bool {

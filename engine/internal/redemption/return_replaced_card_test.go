@@ -1,11 +1,8 @@
 package redemption_test
 
 import (
-	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,24 +10,20 @@ import (
 func TestReturnAfterThePaidOrderIsPlacedAgain(t *testing.T) {
 	order := orderOf("o", "4*mug@1000")
 
-	for _, format := range []uint32{catalog.Format4, catalog.Format5} {
-		t.Run(fmt.Sprint("format ", format), func(t *testing.T) {
-			s := storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(format))}}
-			s.Create("FIRST", `{"gift":{"amount":4000}}`)
-			s.Create("SECOND", `{"gift":{"amount":3000}}`)
+	s := newStorefront(t)
+	s.Create("FIRST", `{"gift":{"amount":4000}}`)
+	s.Create("SECOND", `{"gift":{"amount":3000}}`)
 
-			first := s.sell(0, withCodes("FIRST"), order)
-			s.takeBack(0, first, "mug", wire.PolicyKeep)
-			s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+	first := s.sell(0, withCodes("FIRST"), order)
+	s.takeBack(0, first, "mug", wire.PolicyKeep)
+	s.PutOrder(`{"source_id":"o","status":"PAID"}`)
 
-			_, err := s.Orders.Rollback(t.Context(), s.Call, first.Redemptions[0].ID, new(wire.RollbackRequest))
-			s.OK(err)
+	_, err := s.Orders.Rollback(t.Context(), s.Call, first.Redemptions[0].ID, new(wire.RollbackRequest))
+	s.OK(err)
 
-			second := s.sell(1000, withCodes("SECOND"), order)
-			s.takeBack(250, second, "mug", wire.PolicyKeep)
+	second := s.sell(1000, withCodes("SECOND"), order)
+	s.takeBack(250, second, "mug", wire.PolicyKeep)
 
-			s.Ledger("FIRST", 4000)
-			s.Ledger("SECOND", 750)
-		})
-	}
+	s.Ledger("FIRST", 4000)
+	s.Ledger("SECOND", 750)
 }

@@ -76,7 +76,7 @@ func (co *checkout) canRelyOn(view catalog.View) bool {
 		return false
 	case !node.Freshness.IsFresh():
 		return false
-	case node.HasSoftFences():
+	case !node.IsStandalone():
 		return node.IsFenced(view, project)
 	}
 

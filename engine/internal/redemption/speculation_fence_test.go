@@ -14,8 +14,8 @@ import (
 const shirtOrder = `"order":{"items":[{"product_id":"shirt","price":1000,"quantity":1}]}`
 
 // leaderAndFollower returns two nodes. The follower speculates however slow the machine is.
-func leaderAndFollower(t *testing.T, format uint32) (leader, follower storefront) {
-	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.Older(format), bootstraptest.StableLeader)
+func leaderAndFollower(t *testing.T) (leader, follower storefront) {
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader)
 	leader, follower = storefront{&world{World: cluster.Nodes[0]}}, storefront{&world{World: cluster.Nodes[1]}}
 
 	follower.Core.Freshness.ConfirmedAt.Store(math.MaxInt64)
@@ -75,7 +75,7 @@ func TestSpeculationMissesNoCatalogChange(t *testing.T) {
 
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			leader, follower := leaderAndFollower(t, catalog.Format6)
+			leader, follower := leaderAndFollower(t)
 
 			leader.putProduct(`{"source_id":"shirt","metadata":{"outlet":"yes"}}`)
 			code := leader.offer(percentOffOrder(10), leader.rule(`{"name":"product.metadata","property":"outlet","conditions":{"$is":["yes"]}}`))
@@ -90,7 +90,7 @@ func TestSpeculationMissesNoCatalogChange(t *testing.T) {
 }
 
 func TestSpeculationReadsOneCatalogView(t *testing.T) {
-	leader, follower := leaderAndFollower(t, catalog.Format6)
+	leader, follower := leaderAndFollower(t)
 	r := follower.beginRedemption(withCodes(leader.offer(percentOffOrder(10))), shirtOrder, `"metadata":{"note":1}`)
 
 	leader.requireChannel()
@@ -101,7 +101,7 @@ func TestSpeculationReadsOneCatalogView(t *testing.T) {
 }
 
 func TestSpeculationIsNeverDeclined(t *testing.T) {
-	leader, follower := leaderAndFollower(t, catalog.Format6)
+	leader, follower := leaderAndFollower(t)
 	create := func() { leader.Create("AGAIN", `{"discount":`+percentOffOrder(10)+`}`) }
 
 	create()
@@ -117,7 +117,7 @@ func TestSpeculationIsNeverDeclined(t *testing.T) {
 }
 
 func TestOnlyStrictFencesRejectASecondAttempt(t *testing.T) {
-	leader, follower := leaderAndFollower(t, catalog.Format6)
+	leader, follower := leaderAndFollower(t)
 	addProduct := func() { leader.putProduct(`{"source_id":"` + leader.newName() + `"}`) }
 
 	r := follower.beginRedemption(withCodes(leader.offer(percentOffOrder(10))), shirtOrder)
@@ -131,7 +131,7 @@ func TestOnlyStrictFencesRejectASecondAttempt(t *testing.T) {
 }
 
 func TestBatchWaitsForFencesOnlyAtItsEnd(t *testing.T) {
-	leader, follower := leaderAndFollower(t, catalog.Format6)
+	leader, follower := leaderAndFollower(t)
 	project, state := leader.Call.Caller.Project, follower.Core.Shards[0].State
 	item := wire.BatchItem{RedeemRequest: *follower.request(withCodes(leader.offer(percentOffOrder(10))), shirtOrder)}
 
@@ -156,23 +156,6 @@ func TestBatchWaitsForFencesOnlyAtItsEnd(t *testing.T) {
 	if got := state.SoftFence(project); got != owed {
 		t.Errorf("fence at the end = %d, want %d", got, owed)
 	}
-}
-
-func TestProductsNeedTheBarrierUntilFinalization(t *testing.T) {
-	leader, follower := leaderAndFollower(t, catalog.Format5)
-	code := leader.offer(percentOffOrder(10))
-
-	if follower.beginRedemption(withCodes(code), shirtOrder).Confirmed {
-		t.Error("a project without products waited for the barrier")
-	}
-
-	leader.wantNoFenceForAProduct()
-
-	if !follower.beginRedemption(withCodes(code), shirtOrder).Confirmed {
-		t.Error("a project with unfenced products skipped the barrier")
-	}
-
-	follower.sell(900, withCodes(code), shirtOrder)
 }
 
 func TestSingleServerDoesNotFenceProducts(t *testing.T) {

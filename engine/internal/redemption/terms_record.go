@@ -1,49 +1,24 @@
 package redemption
 
 import (
-	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// recordTerms encodes the terms that the command stores, in its record or its quote. It returns
-// errReload after a single server has activated feature.SaleTerms.
-func (co *checkout) recordTerms(ctx context.Context) error {
+// recordTerms encodes the terms that the command stores, in its record or its quote.
+func (co *checkout) recordTerms() {
 	ev := co.result
 
 	storesPrice := !co.readOnly && (!co.quote || co.storesQuote())
 	storesNewOrderPrice := storesPrice && ev.Cart.HasOrder && !ev.FollowsQuote
 
-	if !storesNewOrderPrice || !ev.HasTerms() || !ev.Applies() {
-		return nil
+	if storesNewOrderPrice && ev.HasTerms() && ev.Applies() {
+		ev.RecordTerms(co.loadSiblings)
 	}
-
-	if !co.retainsVersions {
-		return co.startRetention(ctx)
-	}
-
-	ev.RecordTerms(co.loadSiblings)
-
-	return nil
-}
-
-// startRetention activates feature.SaleTerms, unless the cluster is not finalized. The request must
-// then be loaded again, because an edit just before has not retained the versions that it saw.
-func (co *checkout) startRetention(ctx context.Context) error {
-	if !co.features.Has(feature.SaleTerms) {
-		return nil
-	}
-
-	if err := co.Service.core.CheckWritable(co.Call); err != nil {
-		return err
-	}
-
-	return reloadIf(co.Service.core.TryActivate(ctx, co.Call, feature.SaleTerms))
 }
 
 // loadSiblings loads the other tiers of the automatic campaigns whose tier the request names, as an

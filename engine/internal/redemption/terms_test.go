@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -314,37 +313,6 @@ func TestSaleRecordsItsAlternatives(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-func TestTermsNeedFormat6(t *testing.T) {
-	s := termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format5))}}}
-
-	rule := s.minimum(10000)
-	code := withCodes(s.offer(amountOffOrder(3000), rule))
-	request := []string{code, orderOf("o", "1*a@9000 1*b@3000"), payingSession}
-
-	s.price(9000, request...)
-	sale := s.sell(9000, request...)
-
-	s.Advance(time.Second)
-	s.setMinimum(rule, 1)
-
-	if recorded, retained := s.termsOf(sale).IsRecorded(), s.Core.Catalog.View().RetainedBytes(); recorded || retained != 0 {
-		t.Errorf("format 5 has terms = %v and %d retained bytes, want neither", recorded, retained)
-	}
-
-	s.UpgradeTo(catalog.Format6)
-
-	s.wantDue(0)
-	s.takeBack(6000, sale, "a", wire.PolicyRecompute)
-
-	if !s.termsOf(s.sell(1000, code, orderOf("new", "1*a@4000"))).IsRecorded() {
-		t.Error("a sale with a rule has no terms")
-	}
-
-	if s.termsOf(s.sell(3000, withCodes(s.offer(amountOffOrder(1000))), orderOf("plain", "1*a@4000"))).IsRecorded() {
-		t.Error("a sale with nothing to record has terms")
 	}
 }
 

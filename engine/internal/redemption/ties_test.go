@@ -5,14 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // newTieShop returns a shop with two products, whose generated IDs sort opposite to their source IDs.
-func newTieShop(t *testing.T, format uint32) (s termsShop, first, second string) {
-	s = termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(format))}}}
+func newTieShop(t *testing.T) (s termsShop, first, second string) {
+	s = termsShop{newStorefront(t)}
 
 	var previousID string
 
@@ -37,7 +35,7 @@ const halfOffOneUnit = `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CH
 func TestTiesFollowSourceIDs(t *testing.T) {
 	t.Parallel()
 
-	s, first, second := newTieShop(t, catalog.Format7)
+	s, first, second := newTieShop(t)
 
 	for name, tc := range map[string]struct {
 		discount string
@@ -61,29 +59,29 @@ func TestTiesFollowSourceIDs(t *testing.T) {
 }
 
 func TestSaleKeepsItsTies(t *testing.T) {
-	t.Parallel()
+	s, first, second := newTieShop(t)
+	code, lines := withCodes(s.offer(halfOffOneUnit)), "1*"+first+"@2000 1*"+second+"@2000 1*coat@5000"
 
-	for format, refundOfFirst := range map[uint32]int64{catalog.Format6: 2000, catalog.Format7: 1000} {
-		t.Run(fmt.Sprint("format ", format), func(t *testing.T) {
-			s, first, second := newTieShop(t, format)
-			code, lines := withCodes(s.offer(halfOffOneUnit)), "1*"+first+"@2000 1*"+second+"@2000 1*coat@5000"
+	changed := s.sell(8000, code, orderOf("o", lines))
+	returned := s.sell(8000, code, orderOf("returned", lines))
+	s.price(8000, code, orderOf("quoted", lines), `"session":{"type":"LOCK","key":"cart","paying":true}`)
 
-			changed := s.sell(8000, code, orderOf("o", lines))
-			returned := s.sell(8000, code, orderOf("returned", lines))
-			s.price(8000, code, orderOf("quoted", lines), `"session":{"type":"LOCK","key":"cart","paying":true}`)
+	s.wantTiesKept(code, lines, first, 1000, changed, returned)
+}
 
-			s.UpgradeTo(catalog.Format7)
+// wantTiesKept pays the quoted order and changes order "o". It then returns the coat and the first product
+// from that order and the given sales.
+func (s termsShop) wantTiesKept(code, lines, first string, refundOfFirst int64, sales ...*wire.RedeemResponse) {
+	s.Helper()
 
-			quoted := s.sell(8000, code, orderOf("quoted", lines), `"session":{"type":"LOCK","key":"cart"}`)
+	quoted := s.sell(8000, code, orderOf("quoted", lines), `"session":{"type":"LOCK","key":"cart"}`)
 
-			// The change has to find the source IDs in the terms of the sale.
-			s.OK(s.Campaigns.DeleteProduct(s.Context(), s.Call, first))
-			s.wantDue(0, orderOf("o", lines))
+	// The change has to find the source IDs in the terms of the sale.
+	s.OK(s.Campaigns.DeleteProduct(s.Context(), s.Call, first))
+	s.wantDue(0, orderOf("o", lines))
 
-			for _, sale := range []*wire.RedeemResponse{changed, returned, quoted} {
-				s.takeBack(5000, sale, "coat", wire.PolicyRecompute)
-				s.takeBack(refundOfFirst, sale, first, wire.PolicyKeep)
-			}
-		})
+	for _, sale := range append(sales, quoted) {
+		s.takeBack(5000, sale, "coat", wire.PolicyRecompute)
+		s.takeBack(refundOfFirst, sale, first, wire.PolicyKeep)
 	}
 }

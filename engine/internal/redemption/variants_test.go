@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,8 +12,8 @@ import (
 const twoForOneOfAProduct = `{"type":"PERCENT","percent_off":100,"same":"PRODUCT","bundle":[{"quantity":1,"full_price":true},{"quantity":1}]}`
 
 // newVariantShop has three sizes of a shirt, as an import from Shopify stores them, and a cap.
-func newVariantShop(t *testing.T, format uint32) termsShop {
-	s := termsShop{storefront{&world{bootstraptest.New(t, 1, bootstraptest.Older(format))}}}
+func newVariantShop(t *testing.T) termsShop {
+	s := termsShop{newStorefront(t)}
 	s.Product(`{"source_id":"cap"}`)
 
 	for _, size := range []string{"small", "medium", "large"} {
@@ -33,7 +32,7 @@ func TestImportedVariantsCountAsOneProduct(t *testing.T) {
 
 	const lines = "1*small@1000 1*medium@1000 1*cap@3000"
 
-	s := newVariantShop(t, catalog.Format7)
+	s := newVariantShop(t)
 	code := withCodes(s.offer(twoForOneOfAProduct))
 
 	changed := s.sell(4000, code, orderOf("o", lines))
@@ -55,22 +54,6 @@ func TestImportedVariantsCountAsOneProduct(t *testing.T) {
 	}
 }
 
-func TestVariantsStayApartInOlderSales(t *testing.T) {
-	t.Parallel()
-
-	const lines = "1*small@1000 1*medium@1000 2*cap@3000"
-
-	s := newVariantShop(t, catalog.Format6)
-	code := withCodes(s.offer(twoForOneOfAProduct))
-	sale := s.sell(5000, code, orderOf("o", lines))
-
-	s.UpgradeTo(catalog.Format7)
-
-	s.wantDue(0, orderOf("o", lines))
-	s.takeBack(1000, sale, "medium", wire.PolicyRecompute)
-	s.sell(4000, code, orderOf("later", lines))
-}
-
 func TestOrdersKeepTheirPricingCompatibility(t *testing.T) {
 	t.Parallel()
 
@@ -84,7 +67,7 @@ func TestOrdersKeepTheirPricingCompatibility(t *testing.T) {
 		{core.ReleaseV160, core.ReleaseV150, 4000, 0, 5000},
 	} {
 		t.Run("sold as "+tc.before, func(t *testing.T) {
-			s := newVariantShop(t, catalog.Format8)
+			s := newVariantShop(t)
 			code := withCodes(s.offer(twoForOneOfAProduct))
 
 			switchTo := func(release string) {

@@ -3,7 +3,6 @@ package reports
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -22,7 +21,7 @@ func (svc *Service) RunAudit(ctx context.Context) {
 	for {
 		for _, g := range svc.core.Shards {
 			var err error
-			if after[g.Index], err = svc.BackfillAudit(ctx, g, after[g.Index]); err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
+			if after[g.Index], err = svc.BackfillAudit(ctx, g, after[g.Index]); err != nil && ctx.Err() == nil {
 				if _, due := svc.core.LogLimiter.Due("audit", time.Now()); due {
 					svc.core.Log.Warn("failed to record a balance change in the audit log", "error", err)
 				}

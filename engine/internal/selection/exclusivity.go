@@ -121,7 +121,7 @@ func (s *selector) exclusiveSales(lost []string) (sales []exclusiveSale) {
 
 	for rest := s.candidates(lost, func(c Class) bool { return c.Sale }); len(rest) > 0; {
 		end := 1
-		for end < len(rest) && s.rules.areOneSale(s.offers[rest[0]].Class, s.offers[rest[end]].Class) {
+		for end < len(rest) && areOneSale(s.offers[rest[0]].Class, s.offers[rest[end]].Class) {
 			end++
 		}
 

@@ -33,7 +33,7 @@ func giftProducts(d *promo.Discount) int { return max(len(d.Units), min(len(d.Un
 
 // hasRoomFor reports whether an order can store another promotion.
 func (t *occupancy) hasRoomFor(offer *Offer) bool {
-	return t.policy.Fits(t.size.With(offer.Class)) && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
+	return t.size.With(offer.Class).Fits() && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
 }
 
 // tallyFixed counts what the order has without any candidate. A retained sale needs a place only if it is picked.
@@ -50,7 +50,7 @@ func (s *selector) tallyFixed(picks []Pick) *occupancy {
 			continue
 		}
 
-		keepsPlace := !offer.Sale || s.rules.SplitsSales
+		keepsPlace := !offer.Sale
 		if keepsPlace || slices.ContainsFunc(picks, func(pick Pick) bool { return pick.Offer == i }) {
 			t.addPromotion(offer)
 		}

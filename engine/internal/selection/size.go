@@ -19,16 +19,7 @@ func (s Size) With(c Class) Size {
 	return s
 }
 
-// TiersMax returns the most tiers that an order can store, including those of sales.
-func (p *Policy) TiersMax() int {
-	if p.SplitsSales {
-		return coupon.PromotionsMax
-	}
-
-	return ordersize.TiersMax
-}
-
 // Fits reports whether an order can have these tiers.
-func (p *Policy) Fits(s Size) bool {
-	return s.others <= coupon.PromotionsMax && s.sales+s.others <= p.TiersMax()
+func (s Size) Fits() bool {
+	return s.others <= coupon.PromotionsMax && s.sales+s.others <= ordersize.TiersMax
 }

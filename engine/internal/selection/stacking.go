@@ -46,12 +46,12 @@ func (p *Policy) tolerates(m, other *Member) bool {
 func (p *Policy) spares(exclusive, other Class) bool {
 	areSuccessive := exclusive.HasEnded && other.Sale || exclusive.Sale && other.HasEnded
 
-	return exclusive.SparesSales && other.Sale || areSuccessive || p.areOneSale(exclusive, other)
+	return exclusive.SparesSales && other.Sale || areSuccessive || areOneSale(exclusive, other)
 }
 
 // areOneSale reports whether two discounts are tiers of the same sale.
-func (p *Policy) areOneSale(a, b Class) bool {
-	return a.SaleCampaign != 0 && a.SaleCampaign == b.SaleCampaign && !p.SplitsSales
+func areOneSale(a, b Class) bool {
+	return a.SaleCampaign != 0 && a.SaleCampaign == b.SaleCampaign
 }
 
 // Policy holds a project's stacking rules.
@@ -61,9 +61,6 @@ type Policy struct {
 	// LimitsTotal and LimitsCategories are set if promotions count toward ApplicableLimit and
 	// ApplicablePerCategory.
 	LimitsTotal, LimitsCategories bool
-
-	// SplitsSales treats each tier of a sale as a promotion of its own, as nodes before format 7 do.
-	SplitsSales bool
 }
 
 func (p *Policy) hasExclusiveCategory(c Class) bool {

@@ -137,10 +137,7 @@ func (svc *Service) AuditJobCards(ctx context.Context, f *catalog.JobFinish) err
 		body.Changes = append(body.Changes, catalog.NewChange(NameField, nil, name))
 	}
 	c := core.SystemCall(job.Project)
-	if err := svc.AuditOnce(ctx, &c, domain.JobCreator(v, job.Ordinal), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
-		return err
-	}
-	return nil
+	return svc.AuditOnce(ctx, &c, domain.JobCreator(v, job.Ordinal), body)
 }
 
 // addIssued sums the balances that a job issued on one shard.

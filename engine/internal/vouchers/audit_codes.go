@@ -3,7 +3,6 @@ package vouchers
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 
@@ -94,7 +93,7 @@ func (svc *Service) auditDeletedCard(ctx context.Context, c *core.Call, v *shard
 	id := svc.domain.VoucherID(v.Slot, v.Ordinal)
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.deleted", Object: id, Of: "deleted " + id,
 		Changes: []catalog.Change{{Field: BalanceField, Before: JSONNumber(v.Balance), After: JSONNumber(0)}}}
-	if err := svc.AuditOnce(ctx, c, svc.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := svc.AuditOnce(ctx, c, svc.core.Actor(c), body); err != nil {
 		svc.core.Log.Error("failed to record a deleted card's balance in the audit log", "voucher", id, "error", err)
 	}
 }
@@ -119,7 +118,7 @@ func (svc *Service) AuditForfeitedBalances(ctx context.Context, c *core.Call, jo
 	}
 	body := &catalog.Note{Project: campaign.Project, Event: "campaign.balances_ended", Object: campaign.ID, Of: job.ID,
 		Changes: append(changes, catalog.Change{Field: NameField, Before: name})}
-	if err := svc.AuditOnce(ctx, c, domain.JobCreator(svc.core.Catalog.View(), job.Ordinal), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := svc.AuditOnce(ctx, c, domain.JobCreator(svc.core.Catalog.View(), job.Ordinal), body); err != nil {
 		return core.AsWire(c, err)
 	}
 	return nil

@@ -56,10 +56,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	if err := svc.checkBalanceChange(&c, l, req); err != nil {
 		return nil, err
 	}
-	cause, err := svc.causeOf(ctx, &c, &l.View, req, soldBy)
-	if err != nil {
-		return nil, err
-	}
+	cause := causeOf(&c, &l.View, req, soldBy)
 	undoGoodwill, err := svc.domain.Hooks.Team.GiveGoodwill(ctx, &c, &l.View, amount, req.Reason, id)
 	if err != nil {
 		return nil, err
@@ -72,7 +69,6 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	}
 	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
 	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(req.SourceID))
-	svc.core.BeginAudit(ctx)
 	q.Details = shard.AppendCause(domain.WithFormer(&c, svc.domain.AppendActor(q.Details, &c)), cause, soldBy)
 	reply, err := svc.domain.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
 		return shard.AppendBalance(svc.core.Command(&c, shard.KindBalance, l.View.Slot, id, index), &q)

@@ -2,41 +2,29 @@ package vouchers
 
 import (
 	"cmp"
-	"context"
-	"errors"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// causeOf classifies a balance change. While the cluster has older nodes, the change proceeds
-// without a cause.
-func (svc *Service) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) (shard.Cause, error) {
-	var cause shard.Cause
+// causeOf classifies a balance change.
+func causeOf(c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) shard.Cause {
 	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
 	case card.InPoints():
-		return shard.CauseUnsaid, nil
+		return shard.CauseUnsaid
 	case soldBy != coupon.ID{} && adds:
-		cause = shard.CauseSale
+		return shard.CauseSale
 	case soldBy != coupon.ID{}:
-		cause = shard.CauseSaleEnded
+		return shard.CauseSaleEnded
 	case adds && (req.Goodwill || role != 0 && !role.May(staff.Balances, staff.Change)):
-		cause = shard.CauseGoodwill
-	default:
-		return shard.CauseUnsaid, nil
+		return shard.CauseGoodwill
 	}
-	switch err := svc.core.Require(ctx, feature.BalanceCauses); {
-	case errors.Is(err, core.ErrOlderNodes):
-		return shard.CauseUnsaid, nil
-	case err != nil:
-		return shard.CauseUnsaid, core.Replication(c, err)
-	}
-	return cause, nil
+
+	return shard.CauseUnsaid
 }
 
 var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,

@@ -80,7 +80,6 @@ func (svc *Service) replacementExpiry(card *shard.CodeView) wire.Time {
 
 // TransferBalance atomically moves a disabled card's whole balance to another card. It is idempotent.
 func (svc *Service) TransferBalance(ctx context.Context, c *core.Call, from, to *shard.CodeView, reason string) error {
-	svc.core.BeginAudit(ctx)
 	q := shard.Transfer{Project: to.Project, Ordinal: to.Ordinal, FromSlot: from.Slot, FromOrdinal: from.Ordinal, Replaces: true,
 		Details: svc.domain.AppendActor(shard.AppendDetail(nil, shard.TagReason, []byte(reason)), c)}
 	reply, err := svc.domain.ProposeChange(ctx, c, svc.core.ShardOf(to.Slot), nil, func(index uint64) []byte {

@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,17 +47,6 @@ func (svc *Service) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.Vo
 }
 
 func changesPIN(q *shard.Update) bool { return !q.Set.PIN.IsZero() || q.DropsPIN }
-
-// AuthorizePINWrite verifies that every node supports PINs, if has is set.
-func (svc *Service) AuthorizePINWrite(ctx context.Context, c *core.Call, has bool) error {
-	if !has {
-		return nil
-	}
-	if err := svc.core.RequireOrCheck(ctx, c, feature.PINs); err != nil {
-		return core.Replication(c, err)
-	}
-	return nil
-}
 
 // renderGeneratedPIN adds the PIN that this request generated, unless it has changed since.
 func (svc *Service) renderGeneratedPIN(c *core.Call, out *wire.Voucher, by coupon.Hash) error {

@@ -188,9 +188,6 @@ func (vc *voucherCreation) Prepare(ctx context.Context) (err error) {
 	if vc.req.DrawPIN {
 		vc.spec.PIN = vc.e.core.Secret.DrawPIN(vc.id.Key)
 	}
-	if err = vc.e.AuthorizePINWrite(ctx, vc.c, !vc.spec.PIN.IsZero()); err != nil {
-		return err
-	}
 	return vc.resolveCustomers(ctx)
 }
 

@@ -56,25 +56,6 @@ func OfCarts(open TableOpener, entries []string, o orders.Options) (*Carts, erro
 	return &Carts{talk: t, open: open, options: o, format: o.Detection.Format}, nil
 }
 
-// IsCartEntry reports whether a mapping entry has a field or setting that order imports lack.
-func IsCartEntry(text string) bool {
-	means := meaningOfEntry(text)
-
-	return slices.Contains(orders.CartFields(), means) || slices.Contains(strings.Fields(decimalSetting.options), means)
-}
-
-// NeedsFormat6 reports whether the mapping of an order file has a field that v1.4.0 lacks.
-func NeedsFormat6(entries []string) bool {
-	return slices.ContainsFunc(entries, func(text string) bool {
-		means := meaningOfEntry(text)
-		return means == "created_time" || means == "fee_amount"
-	})
-}
-
-func meaningOfEntry(text string) string {
-	return strings.ToLower(strings.TrimSpace(text[strings.LastIndex(text, "=")+1:]))
-}
-
 // Open returns the mapped file. It fails like orders.Open, and also if an entry is invalid.
 func (c *Carts) Open() (*orders.File, error) {
 	if len(c.talk.invalid) > 0 {

@@ -23,9 +23,6 @@ type Plan struct {
 	// HasItemNumbers reports whether the products are under a header such as SKU, which is not mapped.
 	HasItemNumbers bool
 
-	// NeedsFormat8 reports whether the mapping has an entry that v1.6.0 would disregard.
-	NeedsFormat8 bool
-
 	// Learned holds the mapping to save once the plan is applied.
 	Learned map[string]wire.ImportAnswer
 }
@@ -95,7 +92,7 @@ func ReadPlan(file []byte, o PlanOptions, r *wire.ImportReport) *Plan {
 	r.Mapping = append(sheetRows(table, o.Map), r.Mapping...)
 
 	t.learnInStore()
-	p.Learned, p.NeedsFormat8 = t.Learned(), slices.ContainsFunc(t.entries, t.needsFormat8)
+	p.Learned = t.Learned()
 
 	return &p.Plan
 }

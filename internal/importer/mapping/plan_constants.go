@@ -75,14 +75,6 @@ func (t *Talk) constants() (values, others []entry) {
 	return values, others
 }
 
-func (t *Talk) needsFormat8(e entry) bool {
-	if t.isConstant(e) {
-		return e.setting != planfile.InStore
-	}
-
-	return e.setting == zeroPrice || e.means == planfile.RegularPrice
-}
-
 // fillConstants applies the constants to the rows.
 func (p *planReader) fillConstants() {
 	values, others := p.talk.constants()

@@ -19,9 +19,6 @@ const (
 	CauseReplacement Cause = 4 // derived from a Transfer, never stored
 )
 
-// CauseVersion is the first log version that supports TagCause.
-const CauseVersion = 3
-
 // AppendCause appends TagCause. order is zero except for CauseSale and CauseSaleEnded.
 func AppendCause(details []byte, cause Cause, order coupon.ID) []byte {
 	if cause == CauseUnsaid {

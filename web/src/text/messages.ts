@@ -52,8 +52,6 @@ export const en: Messages = {
     `A server can have at most ${max} unfinished jobs. Wait for some to finish, or cancel them`,
   limit_catalog_idempotency_keys: (max: string) =>
     `Changes to campaigns, products and settings can use at most ${max} idempotency keys a day. Wait, omit the key, or use an import`,
-  limit_before_finalize: (limit: string, max: string) =>
-    `Until the upgrade is finalized, the limit on ${limit} is ${max}, including products and ended campaigns. Upgrade all nodes, then run: scrip cluster finalize`,
 }
 
 export const de: Messages = {
@@ -109,6 +107,4 @@ export const de: Messages = {
     `Ein Server hat höchstens ${max} offene Aufträge. Warten Sie, bis einige fertig sind, oder brechen Sie sie ab`,
   limit_catalog_idempotency_keys: (max: string) =>
     `Änderungen an Kampagnen, Produkten und Einstellungen dürfen höchstens ${max} Idempotenzschlüssel pro Tag verwenden. Warten Sie, lassen Sie den Schlüssel weg oder nutzen Sie einen Import`,
-  limit_before_finalize: (limit: string, max: string) =>
-    `Bis zum Abschluss des Upgrades gilt für ${limit} das Limit ${max}, einschließlich Produkten und beendeten Kampagnen. Aktualisieren Sie alle Knoten und führen Sie dann aus: scrip cluster finalize`,
 }

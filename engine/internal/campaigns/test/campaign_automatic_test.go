@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -82,13 +81,4 @@ func TestJoinByIsStored(t *testing.T) {
 	if got := w.storedCampaign("plan").JoinBy; got != 0 {
 		t.Errorf("join_by = %v, want none", got)
 	}
-}
-
-func TestFormat5FieldsWaitForOlderNodes(t *testing.T) {
-	w := &world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format4))}
-	w.Campaign(promotionOfEvaluation("sale", false, 3))
-
-	w.OK(w.updateCampaignJSON("sale", `{"automatic":false,"join_by":null}`))
-	w.Wants(w.updateCampaignJSON("sale", `{"automatic":true}`), wire.KeyUnavailable)
-	w.Wants(w.updateCampaignJSON("sale", `{"join_by":"2090-01-01"}`), wire.KeyUnavailable)
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -73,19 +72,6 @@ func TestEndAndArchiveCampaign(t *testing.T) {
 	if m, _ := w.Core.Catalog.View().CampaignByRef(w.Call.Caller.Project, "Sale"); m.Archived {
 		t.Error("an enabled campaign is still archived")
 	}
-}
-
-func TestCampaignLifecycleBeforeFormat4(t *testing.T) {
-	w := bootstraptest.New(t, 1, bootstraptest.Older(catalog.OrdersVersion))
-	w.Campaign(`{"name":"Sale","campaign_type":"PROMOTION"}`)
-	update := func(body string) error {
-		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, body))
-		return err
-	}
-	w.OK(update(`{"end_now":true,"in_store":false,"archived":false}`))
-	w.Wants(update(`{"in_store":true}`), wire.KeyUnavailable)
-	w.Wants(update(`{"archived":true}`), wire.KeyUnavailable)
-	w.OK(update(`{"name":"Renamed"}`))
 }
 
 func TestDeleteDraft(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -119,27 +118,4 @@ func TestSaleRulesIgnoreTheCart(t *testing.T) {
 			w.Wants(err, key)
 		}
 	}
-}
-
-func TestSaleFieldsWaitForOlderNodes(t *testing.T) {
-	const excluding = `"discount":{"type":"PERCENT","percent_off":10,"exclude_sale_items":true}`
-
-	w := &world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format5))}
-
-	_, err := w.tryPromotion("sale", saleFlags, perUnit)
-	w.Wants(err, wire.KeyUnavailable)
-
-	_, err = w.tryPromotion("sale", `"automatic":true`, `"action":{`+excluding+`}`)
-	w.Wants(err, wire.KeyUnavailable)
-
-	_, err = w.tryPromotion("sale", `"automatic":true,"sale":false`, perUnit)
-	w.OK(err)
-	w.Wants(w.updateCampaignJSON("sale", `{"sale":true}`), wire.KeyUnavailable)
-
-	w.TenPercent("codes", "", "")
-	w.Wants(w.updateCampaignJSON("codes", `{"voucher":{`+excluding+`}}`), wire.KeyUnavailable)
-
-	w.Create("TEN", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10,"exclude_sale_items":false}}`)
-	_, err = w.Vouchers.UpdateVoucher(w.Context(), w.Call, "TEN", bootstraptest.Decode[wire.VoucherUpdate](w, `{`+excluding+`}`))
-	w.Wants(err, wire.KeyUnavailable)
 }

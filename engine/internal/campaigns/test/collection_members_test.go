@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func TestReplacingProductsNeedsFormat7(t *testing.T) {
-	w := bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format6))
+func TestReplacingProductsIsIdempotent(t *testing.T) {
+	w := bootstraptest.New(t, 1)
 	w.Product(`{"source_id":"tea"}`)
 	mint := w.Product(`{"source_id":"mint"}`)
 
@@ -23,10 +23,6 @@ func TestReplacingProductsNeedsFormat7(t *testing.T) {
 	w.OK(err)
 
 	edit := &wire.ProductCollectionUpdate{Name: "Herbs", Products: []wire.CollectionItem{{ID: mint.ID, Object: wire.ObjectProduct}}}
-	_, err = w.Campaigns.UpdateProductCollection(t.Context(), w.Call, teas.ID, edit)
-	w.Wants(err, wire.KeyUnavailable)
-
-	w.UpgradeTo(catalog.Format7)
 
 	for range 2 { // the second is a retry
 		got, err := w.Campaigns.UpdateProductCollection(t.Context(), w.Keyed("edit"), teas.ID, edit)

@@ -3,7 +3,6 @@ package test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +22,7 @@ func (w *world) tryRuleJSON(body string) (*wire.ValidationRule, error) {
 }
 
 func TestCodeConditionNamesCampaignsOfCodes(t *testing.T) {
-	w := &world{bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format5))}
+	w := &world{bootstraptest.New(t, 1)}
 	codes := w.TenPercent("codes", "", "").ID
 	promotion := w.Campaign(`{"name":"promotion","campaign_type":"PROMOTION"}`).ID
 
@@ -35,10 +34,7 @@ func TestCodeConditionNamesCampaignsOfCodes(t *testing.T) {
 	}
 
 	_, err := w.tryRuleJSON(codeRule("$in", codes, "1"))
-	w.Wants(err, wire.KeyUnavailable)
-
-	_, err = w.tryPromotion("same", isAutomatic, `"action":{"discount":{"type":"FIXED","fixed_amount":5,"bundle":[{"quantity":2}],"same":"SKU"}}`)
-	w.Wants(err, wire.KeyUnavailable)
+	w.OK(err)
 }
 
 func TestOnlyShippingPromotionsFollowCodes(t *testing.T) {

@@ -4,13 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,10 +26,10 @@ func createOneTier(w *bootstraptest.World, name string) error {
 	return err
 }
 
-func TestTierLimitCountsLiveTiersFromFormat6(t *testing.T) {
+func TestTierLimitCountsLiveTiers(t *testing.T) {
 	const tiersEach = 20
 
-	w := bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format5))
+	w := bootstraptest.New(t, 1)
 
 	for i := range catalog.LiveTiersMax / tiersEach {
 		campaign := commit(w, &catalog.CreateCampaign{
@@ -51,11 +49,6 @@ func TestTierLimitCountsLiveTiersFromFormat6(t *testing.T) {
 		return err
 	}
 
-	w.OK(setEnabled(false))
-	w.Wants(createOneTier(w, "new"), wire.KeyInvalidPayload)
-
-	w.UpgradeTo(catalog.Format6)
-	w.OK(setEnabled(true))
 	w.Wants(createOneTier(w, "new"), wire.KeyInvalidPayload)
 
 	w.OK(setEnabled(false))
@@ -66,8 +59,8 @@ func TestTierLimitCountsLiveTiersFromFormat6(t *testing.T) {
 	w.OK(w.Core.CheckRoom(&w.Call, map[catalog.Quota]int64{catalog.QuotaLiveTiers: catalog.LiveTiersMax - 1}))
 }
 
-func TestFullCatalogGetsRoomWithFormat6(t *testing.T) {
-	w := bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format5))
+func TestProductsLeaveRoomForOtherDocuments(t *testing.T) {
+	w := bootstraptest.New(t, 1)
 	product := []catalog.DocumentEntry{{Kind: catalog.DocumentProduct, Body: json.RawMessage(`{}`)}}
 
 	for range catalog.DocumentsMax / catalog.DocumentEntriesMax {
@@ -78,15 +71,6 @@ func TestFullCatalogGetsRoomWithFormat6(t *testing.T) {
 		return w.Core.PutSystemDocument(w.Context(), 1, catalog.DocumentStaffSession, "session", nil, struct{}{})
 	}
 
-	for _, err := range []error{signIn(), createOneTier(w, "new"), w.Core.CheckProductRoom(&w.Call, 1, 0)} {
-		w.Wants(err, wire.KeyCapacity)
-
-		if details := core.AsWire(&w.Call, err).Details; !strings.Contains(details, "scrip cluster finalize") {
-			t.Errorf("details = %q, want the remedy", details)
-		}
-	}
-
-	w.UpgradeTo(catalog.Format6)
 	w.OK(signIn())
 	w.OK(createOneTier(w, "new"))
 

@@ -59,25 +59,14 @@ func replaceLists(page string, rows []feature.Row) (string, error) {
 	return page, nil
 }
 
-// list returns a table of the rows, followed by a sentence with those that have only a title.
+// list returns a table of the rows.
 func list(rows []feature.Row) string {
-	var (
-		text   strings.Builder
-		others []string
-	)
+	var text strings.Builder
 
 	text.WriteString("\n| Feature | Until the cluster is finalized |\n| --- | --- |\n")
 
 	for _, row := range rows {
-		if row.Before == "" {
-			others = append(others, row.Title)
-		} else {
-			fmt.Fprintf(&text, "| %s | %s |\n", row.Title, row.Before)
-		}
-	}
-
-	if len(others) > 0 {
-		fmt.Fprintf(&text, "\nIt also adds %s.\n", strings.Join(others, ", "))
+		fmt.Fprintf(&text, "| %s | %s |\n", row.Title, row.Before)
 	}
 
 	return text.String() + "\n"

@@ -17,15 +17,11 @@ func TestReplaceLists(t *testing.T) {
 | --- | --- |
 | PINs | Rejected |
 
-It also adds stores, tiers.
-
 ` + tail
 	)
 
 	rows := []feature.Row{
-		{Format: 3, Title: "stores"},
 		{Format: 3, Title: "PINs", Before: "Rejected"},
-		{Format: 3, Title: "tiers"},
 	}
 
 	if got, err := replaceLists(head+"Outdated.\n"+tail, rows); got != want || err != nil {
