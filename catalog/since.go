@@ -26,8 +26,8 @@ const (
 	lastDocumentOfFormat8 = DocumentPlanPage
 )
 
-// Since returns the format that a command needs. During a rolling upgrade, a command that older nodes
-// cannot read would stop them, so proposers wait for it.
+// Since returns the format that a command needs, or 0 if every serving node can read it. During a rolling
+// upgrade, a command that older nodes cannot read would stop them, so proposers wait for it.
 //
 // A new kind needs the newest format automatically. A new field needs the tag `since:"9"`, and must be
 // omitted from JSON when empty.
@@ -36,7 +36,7 @@ func Since(b Body) uint32 {
 		return Format9
 	}
 
-	return Format8
+	return 0
 }
 
 // hasNewValue reports whether v has a field or a kind of document that format 8 lacks.

@@ -13,8 +13,8 @@ func TestCommandsRequireLogVersion(t *testing.T) {
 	const newKind = lastDocumentOfFormat8 + 1
 
 	for _, b := range slices.Concat(everyCommand(), everySetting(), everyAccess(), everyRule(), everyDocument(), everyPut(), everyPublicKey()) {
-		if got := Since(b); got != Format8 {
-			t.Errorf("%T needs format %d, want 8", b, got)
+		if got := Since(b); got != 0 {
+			t.Errorf("%T needs format %d, want none", b, got)
 		}
 	}
 

@@ -5,8 +5,8 @@ import "encoding/binary"
 // lastKindOfFormat8 is the last command kind that v1.7.0 can read.
 const lastKindOfFormat8 = KindTrimCreations
 
-// Since returns the format that cmd needs, which starts with a header. During a rolling upgrade the
-// engine rejects commands that need a later format, because older nodes would stop at them.
+// Since returns the format that cmd needs, or 0 if every serving node can read it. During a rolling upgrade
+// the engine rejects commands that need a later format, because older nodes would stop at them.
 //
 // Since considers only the kind. Code that writes a new field, flag or tag of an existing kind must call
 // Core.Require first.
@@ -15,5 +15,5 @@ func Since(cmd []byte) uint32 {
 		return 9
 	}
 
-	return 8
+	return 0
 }

@@ -86,6 +86,6 @@ func TestNewKindsWaitForAllNodes(t *testing.T) {
 			t.Errorf("%v needs version %d, want %d", kind, got, want)
 		}
 	}
-	f(KindTrimCreations, 8)
+	f(KindTrimCreations, 0)
 	f(KindTrimCreations+1, 9)
 }
