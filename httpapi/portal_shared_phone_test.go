@@ -33,7 +33,7 @@ func TestFailedPortalLinkSignsOutAnotherCustomer(t *testing.T) {
 		token  string
 		status int
 	}{
-		"her own used link":            {anns, 200},
+		"their own used link":          {anns, 200},
 		"another customer's used link": {bobs, 401},
 		"a truncated link":             {anns[:40] + `"`, 401},
 		"a malformed request":          {`7`, 400},

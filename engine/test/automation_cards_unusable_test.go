@@ -26,7 +26,7 @@ func (w *world) spendable(code string) int64 {
 	return 900000 - quote.Order.TotalAmount
 }
 
-// spendableByAnn sums the card CARD and those that she owns.
+// spendableByAnn sums the card CARD and those that Ann owns.
 func (w *world) spendableByAnn() int64 {
 	w.t.Helper()
 

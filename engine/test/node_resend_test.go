@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -484,7 +485,7 @@ func TestErasedOrdersAreListedOnceTheViewsCatchUp(t *testing.T) {
 
 	w.reopen()
 	w.ok(w.customers.AwaitViews(t.Context()))
-	w.node.ListErasedOrders(t.Context())
+	await.Until(t, "the erased orders are listed", func() bool { return w.node.ListErasedOrders(t.Context()) })
 
 	r := w.afterRestore("restored")
 	r.mustSend("pay", request)

@@ -109,7 +109,9 @@ func hangsAt(t *testing.T, operations int64, timeout time.Duration, call func(co
 	err := call(ctx, v)
 	hasHung := mount.blocked.Load() > 0
 
-	if hasHung && (Cause(err) != "timeout" || time.Since(began) != min(timeout, fileStallAfter)) || !hasHung && err != nil {
+	hasTimedOut := Cause(err) == "timeout" && time.Since(began) == min(timeout, fileStallAfter)
+
+	if hasHung != hasTimedOut || !hasHung && err != nil {
 		t.Errorf("outage after %d operations: error = %v after %s", operations, err, time.Since(began))
 	}
 

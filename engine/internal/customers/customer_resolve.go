@@ -34,8 +34,8 @@ type CustomerRef struct {
 	// Missing is the error for an unknown customer ID. A receipt takes precedence, because the
 	// customer may have been erased since the first attempt (P3).
 	Missing *wire.Error
-	// Profile replaces Source in the fingerprint when that is random or depends on settings, and
-	// when the ID is malformed.
+	// Profile replaces Source in the fingerprint when that is not what the request names: it is random,
+	// depends on settings or is that of a stand-in, or the ID is malformed.
 	Profile coupon.Hash
 }
 

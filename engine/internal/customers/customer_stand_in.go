@@ -17,44 +17,46 @@ import (
 // a profile, who is erased before the response. Unlike an anonymous order, it then passes per-customer
 // limits and loses its metadata strings, as the original did (docs/adr/0096).
 
-// erasedOrdersMax bounds the orders of one customer ID on the erasure list. The newest are kept.
-const erasedOrdersMax = 1000
-
-// OrderKeysOf returns the keys of a customer's orders since a time, for the erasure list.
-func (svc *Service) OrderKeysOf(ctx context.Context, customer coupon.ID, since int64) ([]coupon.Hash, error) {
+// OrderKeys returns the orderKey of the sales on one page of a customer's timeline, for the erasure list.
+func (svc *Service) OrderKeys(ctx context.Context, timeline views.ListQuery) (keys []coupon.Hash, info views.PageInfo, err error) {
 	if err := svc.AwaitViews(ctx); err != nil {
-		return nil, err
+		return nil, info, err
 	}
 
-	var keys []coupon.Hash
+	page, err := svc.domain.Views.List(timeline)
+	if err != nil {
+		return nil, info, err
+	}
 
-	// An erasure does not name its project.
-	for _, p := range svc.core.Catalog.View().Projects() {
-		query := views.ListQuery{Kind: views.Orders, Project: p.Ordinal, Customer: customer, From: since, Descending: true, Limit: erasedOrdersMax}
-
-		page, err := svc.domain.Views.List(query)
-		if err != nil {
-			return nil, err
+	for _, ref := range page.Refs {
+		var rec shard.Record
+		if found, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !found {
+			return nil, info, domain.HistoryError(new(core.Call), err)
 		}
 
-		for _, ref := range page.Refs {
-			var first shard.Record
-			if found, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, &first); !found {
-				return nil, domain.HistoryError(new(core.Call), err)
-			}
-
-			if number := shard.DetailOf(first.Details, shard.TagOrderSource); len(number) > 0 {
-				keys = append(keys, svc.core.OrderKey(p.Ordinal, string(number)))
-			}
+		if number := string(shard.DetailOf(rec.Details, shard.TagOrderSource)); !wire.Unnamed(number) {
+			keys = append(keys, svc.core.OrderKey(rec.Project, number))
+		} else if isRedemption := rec.Kind == shard.KindRedeem || rec.Kind == shard.KindOrder; isRedemption && !rec.Key.IsZero() {
+			keys = append(keys, rec.Key)
 		}
 	}
 
-	return keys, nil
+	return keys, page.PageInfo, nil
+}
+
+// orderKey identifies a request's order on the erasure list: by its number, or else by the idempotency key
+// of its redemption.
+func (svc *Service) orderKey(c *core.Call, number string) coupon.Hash {
+	if wire.Unnamed(number) {
+		return svc.core.KeyHash(c.Caller.Project, core.OpRedeem, c.Key)
+	}
+
+	return svc.core.OrderKey(c.Caller.Project, number)
 }
 
 // NeedsStandIn reports whether an order is that of a customer who was erased before a restore.
 func (svc *Service) NeedsStandIn(c *core.Call, order string) bool {
-	return svc.node.IsOrderOfErased(c.Caller.Project, order)
+	return svc.node.HasErasedOrders() && svc.node.IsOrderOfErased(svc.orderKey(c, order))
 }
 
 // IdentifyBuyer is IdentifyCustomer for a request that writes an order. If NeedsStandIn is true, the
@@ -65,7 +67,7 @@ func (svc *Service) IdentifyBuyer(c *core.Call, p *catalog.Project, requested *w
 		return named, err
 	}
 
-	standIn := svc.standIn(p, order)
+	standIn := svc.standIn(c, p, order)
 	standIn.Profile = named.Mark() // the request keeps its fingerprint
 
 	return standIn, nil
@@ -75,15 +77,15 @@ func (svc *Service) IdentifyBuyer(c *core.Call, p *catalog.Project, requested *w
 // may have strings to erase.
 func (svc *Service) IdentifyOwner(c *core.Call, p *catalog.Project, req *wire.OrderPut, order string) (CustomerRef, error) {
 	if mayHaveStrings := len(req.Metadata) > 0 || len(req.Items) > 0; mayHaveStrings && svc.NeedsStandIn(c, order) {
-		return svc.standIn(p, order), nil
+		return svc.standIn(c, p, order), nil
 	}
 
 	return svc.IdentifyBuyer(c, p, req.Customer, order)
 }
 
 // standIn is the same for all requests on an order, so that a retry erases one that a crash has left.
-func (svc *Service) standIn(p *catalog.Project, order string) CustomerRef {
-	return svc.CustomerBySource(p, &wire.Customer{SourceID: fmt.Sprintf("erased-%016x", svc.core.OrderKey(p.Ordinal, order).Lo)})
+func (svc *Service) standIn(c *core.Call, p *catalog.Project, order string) CustomerRef {
+	return svc.CustomerBySource(p, &wire.Customer{SourceID: fmt.Sprintf("erased-%016x", svc.orderKey(c, order).Lo)})
 }
 
 // EraseStandIn erases the stand-in of an order, if there is one. It returns the request's result, which
@@ -93,7 +95,7 @@ func (svc *Service) EraseStandIn(c *core.Call, order string, result error) error
 		return result
 	}
 
-	standIn := svc.standIn(domain.ProjectOf(c, svc.core.Catalog.View()), order)
+	standIn := svc.standIn(c, domain.ProjectOf(c, svc.core.Catalog.View()), order)
 	if standIn.ID == (coupon.ID{}) {
 		return result
 	}

@@ -8,11 +8,13 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
 )
 
 // After a restore, a shop resends its checkouts with their customers' data. The erasure list therefore
-// also has the recent orders of erased customers, as keyed hashes of their numbers. It stores nothing
-// that identifies a person, so one who comes back with a new order is a new customer (docs/adr/0096).
+// also has the recent orders of erased customers, as keyed hashes of their numbers or idempotency keys.
+// It stores nothing that identifies a person, so one who comes back with a new order is a new customer
+// (docs/adr/0096).
 //
 // Such an entry has RevokedKeySlot, the time of the erasure, and a sequence with erasedOrderBit, which
 // the number of no API key has. Older releases retain it and ignore it.
@@ -20,18 +22,21 @@ import (
 const (
 	erasedOrderBit = 1 << 63
 
-	// erasedOrderAge is how old an order can be at the erasure, and for how long it is then listed.
+	// erasedOrderAge is how long before the erasure an order can have been written, and for how long it is
+	// then listed.
 	erasedOrderAge = 90 * 24 * time.Hour
 	// erasedOrdersRoom is the length of the list from which it takes no more orders.
 	erasedOrdersRoom = erasuresMax / 2
 	// erasedOrdersWait bounds one pass over new erasures.
 	erasedOrdersWait = time.Second
+	// erasedOrdersPage is how many records are read between two checks of that bound.
+	erasedOrdersPage = 50
 )
 
 // orderFinder finds the orders of erased customers.
 type orderFinder interface {
-	// OrderKeysOf returns the core.OrderKey of a customer's orders since a time.
-	OrderKeysOf(ctx context.Context, customer coupon.ID, since int64) ([]coupon.Hash, error)
+	// OrderKeys returns the keys of the orders on one page of a customer's timeline.
+	OrderKeys(ctx context.Context, timeline views.ListQuery) ([]coupon.Hash, views.PageInfo, error)
 }
 
 // erasedOrders is the part of the erasure list that concerns orders.
@@ -42,8 +47,12 @@ type erasedOrders struct {
 	restored map[coupon.ID]bool // its orders, if the directory was ever restored
 	stamps   map[int64]bool     // the times of the erasures that have orders
 
-	turn chan struct{} // holds a token during a pass, which guards next
+	turn chan struct{} // holds a token during a pass, which guards the fields below
 	next []uint32      // the first erasure whose orders are not listed, per shard
+
+	// A pass continues where the last one ran out of time.
+	after views.Position
+	found []shard.Forgotten
 }
 
 func erasedOrderID(order coupon.Hash) coupon.ID {
@@ -91,16 +100,17 @@ func (n *Node) loadErasedOrders(list []shard.Forgotten, finder orderFinder) (*er
 	return orders, nil
 }
 
-// IsOrderOfErased reports whether a restored directory has the order of an erased customer on its list.
-func (n *Node) IsOrderOfErased(project uint32, number string) bool {
-	restored := n.Erasures.orders.restored
+// HasErasedOrders reports whether the directory was restored with orders on its list.
+func (n *Node) HasErasedOrders() bool { return len(n.Erasures.orders.restored) > 0 }
 
-	return len(restored) > 0 && restored[erasedOrderID(n.OrderKey(project, number))]
+// IsOrderOfErased reports whether a restored directory has the order of an erased customer on its list.
+func (n *Node) IsOrderOfErased(order coupon.Hash) bool {
+	return n.Erasures.orders.restored[erasedOrderID(order)]
 }
 
 // ListErasedOrders adds the orders of newly erased customers to the list. They come from the views, on
 // which an erasure must not depend, so DriveErasures continues after a failure or a timeout.
-func (n *Node) ListErasedOrders(ctx context.Context) {
+func (n *Node) ListErasedOrders(ctx context.Context) (isComplete bool) {
 	ctx, cancel := context.WithTimeout(ctx, erasedOrdersWait)
 	defer cancel()
 
@@ -108,12 +118,15 @@ func (n *Node) ListErasedOrders(ctx context.Context) {
 	case n.Erasures.orders.turn <- struct{}{}:
 		defer func() { <-n.Erasures.orders.turn }()
 	case <-ctx.Done():
-		return
+		return false
 	}
 
-	if err := n.listErasedOrders(ctx); err != nil && ctx.Err() == nil {
+	err := n.listErasedOrders(ctx)
+	if err != nil && ctx.Err() == nil {
 		n.WarnThrottled("erased_orders", "an erased customer's orders are not on the erasure list yet", "error", err)
 	}
+
+	return err == nil
 }
 
 func (n *Node) listErasedOrders(ctx context.Context) error {
@@ -126,7 +139,7 @@ func (n *Node) listErasedOrders(ctx context.Context) error {
 				continue
 			}
 
-			if err := n.listOrdersOf(ctx, erased); err != nil {
+			if err := n.listOrdersOf(ctx, g.State.ForgottenProject(erased.ID), erased); err != nil {
 				return err
 			}
 		}
@@ -135,24 +148,45 @@ func (n *Node) listErasedOrders(ctx context.Context) error {
 	return nil
 }
 
-func (n *Node) listOrdersOf(ctx context.Context, erased shard.Forgotten) error {
-	if err := ctx.Err(); err != nil {
-		return err
+// listOrdersOf appends all orders of a customer at once, so that a restart can tell whether they are listed.
+func (n *Node) listOrdersOf(ctx context.Context, project uint32, erased shard.Forgotten) error {
+	orders := n.Erasures.orders
+	timeline := views.ListQuery{
+		Kind: views.Timeline, Project: project, Customer: erased.ID,
+		From: erased.Stamp - erasedOrderAge.Milliseconds(), Limit: erasedOrdersPage,
 	}
 
-	if n.Erasures.entries() >= erasedOrdersRoom {
-		return errErasuresFull
+	for hasMore := true; hasMore; {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+
+		if n.Erasures.entries()+len(orders.found) >= erasedOrdersRoom {
+			return errErasuresFull
+		}
+
+		timeline.After = orders.after
+
+		keys, page, err := orders.finder.OrderKeys(ctx, timeline)
+		if err != nil {
+			return err
+		}
+
+		for _, key := range keys {
+			orders.found = append(orders.found, shard.Forgotten{ID: erasedOrderID(key), Stamp: erased.Stamp})
+		}
+
+		orders.after, hasMore = page.Next, page.More
 	}
 
-	keys, err := n.Erasures.orders.finder.OrderKeysOf(ctx, erased.ID, erased.Stamp-erasedOrderAge.Milliseconds())
-	if err != nil {
-		return err
+	found := mergeErasures(orders.found) // an order has several records
+	orders.after, orders.found = views.Position{}, nil
+
+	for part := range slices.Chunk(found, erasureAppendMax) {
+		if err := n.Erasures.addRevocations(part); err != nil {
+			return err
+		}
 	}
 
-	entries := make([]shard.Forgotten, len(keys))
-	for i, key := range keys {
-		entries[i] = shard.Forgotten{ID: erasedOrderID(key), Stamp: erased.Stamp}
-	}
-
-	return n.Erasures.addRevocations(entries)
+	return nil
 }

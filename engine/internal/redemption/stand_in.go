@@ -10,20 +10,29 @@ import (
 
 // redeemForStandIn is Redeem for the resent order of an erased customer.
 func (svc *Service) redeemForStandIn(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	return svc.customers.EraseStandIn(&c, req.Order.SourceID, svc.redeem(ctx, &c, req, out))
+	return svc.customers.EraseStandIn(&c, orderNumber(req), svc.redeem(ctx, &c, req, out))
 }
 
 func (svc *Service) needsStandIn(c *core.Call, req *wire.RedeemRequest) bool {
-	return req.Order != nil && svc.customers.NeedsStandIn(c, req.Order.SourceID)
+	return svc.customers.NeedsStandIn(c, orderNumber(req))
+}
+
+func orderNumber(req *wire.RedeemRequest) string {
+	if req.Order == nil {
+		return ""
+	}
+
+	return req.Order.SourceID
 }
 
 // eraseStandIns ends a batch.
 func (svc *Service) eraseStandIns(c *core.Call, req *wire.BatchRequest) error {
 	for i := range req.Redemptions {
-		if order := req.Redemptions[i].Order; order != nil {
-			if err := svc.customers.EraseStandIn(c, order.SourceID, nil); err != nil {
-				return err
-			}
+		item, own := &req.Redemptions[i], *c
+		own.Key = item.IdempotencyKey
+
+		if err := svc.customers.EraseStandIn(&own, orderNumber(&item.RedeemRequest), nil); err != nil {
+			return err
 		}
 	}
 
@@ -33,9 +42,9 @@ func (svc *Service) eraseStandIns(c *core.Call, req *wire.BatchRequest) error {
 // identifyCustomer resolves the request's customer. Only a redemption gets a stand-in, since nothing else
 // would erase it.
 func (ld *loader) identifyCustomer() (customers.CustomerRef, error) {
-	if ld.req.Order == nil || ld.quote || ld.readOnly || ld.replaces != nil {
+	if ld.quote || ld.readOnly || ld.replaces != nil {
 		return ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
 	}
 
-	return ld.Service.customers.IdentifyBuyer(ld.Call, ld.Project, ld.req.Customer, ld.req.Order.SourceID)
+	return ld.Service.customers.IdentifyBuyer(ld.Call, ld.Project, ld.req.Customer, orderNumber(ld.req))
 }

@@ -25,6 +25,8 @@ export function Team() {
   const list = useQuery(team.all)
   const follows = useConsequences()
   const mayChange = may('access', 'change') && !me.projects
+  const outranksMe = (m: { role: string }) => m.role === 'owner' && me.role !== 'owner'
+  const mayManage = (m: { id: string; role: string }) => mayChange && m.id !== me.id && !outranksMe(m)
   const visible = useQuery(projects.all).data?.data ?? []
   const namesOf = (ids: string[]) => visible.filter((p) => ids.includes(p.id)).map((p) => p.name).join(', ')
   return (
@@ -41,7 +43,7 @@ export function Team() {
               <td className="a2">{t.roles[m.role]}{m.projects && <span className="sub">{t.onlyInProjects(namesOf(m.projects))}</span>}</td>
               <td className="a3">{t[m.state]}{m.second_factor && <span className="sub">{t.withApp}</span>}</td>
               <td className="a5">
-                {mayChange && m.id !== me.id && (me.role === 'owner' || m.role !== 'owner') && (
+                {mayManage(m) && (
                   <div className="acts end of-member">
                     <RoleButton member={m} />
                     <ActionButton about={m.name || m.email} label={t.newLink} change={team.newLink(m.id)} then={setWay} />
