@@ -1733,7 +1733,7 @@ func (e *Engine) DeleteCategory(ctx context.Context, c Call, ref string) error {
 	return e.core.EndRequest(ctx, &c, failure)
 }
 
-// DeleteDraft is DeleteCampaign for a campaign that has never been launched. From format 4, the
+// DeleteDraft is DeleteCampaign for a campaign that has never been launched. The
 // check is atomic with the deletion.
 func (e *Engine) DeleteDraft(ctx context.Context, c Call, ref string) (*wire.Accepted, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)

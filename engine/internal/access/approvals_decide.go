@@ -328,7 +328,7 @@ func (p *Service) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdat
 	if slices.Contains(stricter, true) && p.Deciders(c.Caller.Project) < 2 {
 		return core.Field(c, wire.KeyInvalidPayload, "releases", "needs two owners or admins who can sign in")
 	}
-	if now != previous { // clients echo the setting, and older nodes cannot decode it
+	if now != previous { // clients echo the setting
 		body.Releases = catalog.Set(now)
 	}
 	return nil

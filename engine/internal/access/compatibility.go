@@ -11,7 +11,7 @@ import (
 )
 
 // patchCompatibility adds a changed compatibility setting to body. An unchanged value is omitted:
-// clients send back what they read, and older nodes cannot decode the field.
+// clients send back what they read.
 func (p *Service) patchCompatibility(c *core.Call, release string, body *catalog.UpdateProject) error {
 	switch {
 	case release == "" || release == p.core.CompatibilityOf(domain.ProjectOf(c, p.core.Catalog.View())):

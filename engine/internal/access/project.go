@@ -112,7 +112,7 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 	body.TimeZone, body.SessionsPerCustomer = domain.PatchOf(req.TimeZone), domain.PatchOf(req.SessionsPerCustomer)
 	body.QuestionsStop = domain.PatchOf(req.QuestionsStopImports)
 	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && domain.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
-		// omitted if still off: clients echo it, and older nodes cannot decode it
+		// omitted if still off: clients echo it
 		body.SessionsTakeOver = catalog.Set(on)
 	}
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {

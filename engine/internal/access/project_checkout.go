@@ -12,7 +12,7 @@ import (
 )
 
 // patchDefaults applies a change of defaults to body and p. An unchanged value is omitted: clients
-// echo it, and older nodes cannot decode it.
+// echo it.
 //
 // Defaults that enable a refund setting write it, so that no later stage needs to know them. Leaving
 // those defaults keeps the setting.

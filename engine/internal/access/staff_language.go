@@ -10,8 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A member's language is stored because most emails to them are triggered by others. Older nodes
-// drop the field on update; the console sets it again on load.
+// A member's language is stored because most emails to them are triggered by others.
 
 // SetStaffLanguage stores the caller's console language for use in emails.
 func (p *Service) SetStaffLanguage(ctx context.Context, c core.Call, req *wire.StaffLanguage) error {

@@ -21,12 +21,7 @@ func (b *Bulk) importsAsV150(c *core.Call) bool {
 
 // settleVariants keeps ImportParams.Variants only if the file needs it.
 func (f *rowsFile) settleVariants(k *rowKind) {
-	hasVariants := k.schema == domain.SchemaProduct && products.HasVariants(f.header)
-	if hasVariants && !f.params.Variants {
-		f.report.Notes = append(f.report.Notes, "variants do not inherit from their product until the upgrade is finalized: import the file again then")
-	}
-
-	f.params.Variants = f.params.Variants && hasVariants
+	f.params.Variants = f.params.Variants && k.schema == domain.SchemaProduct && products.HasVariants(f.header)
 }
 
 // longDescriptions counts the rows whose descriptions an import will shorten.

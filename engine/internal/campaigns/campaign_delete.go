@@ -18,7 +18,7 @@ func (svc *Service) DeleteCampaign(ctx context.Context, c core.Call, ref string)
 	return svc.deleteCampaign(ctx, c, ref, false)
 }
 
-// DeleteDraft is DeleteCampaign for a campaign that has never been launched. From format 4, the
+// DeleteDraft is DeleteCampaign for a campaign that has never been launched. The
 // check is atomic with the deletion.
 func (svc *Service) DeleteDraft(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
 	return svc.deleteCampaign(ctx, c, ref, true)

@@ -21,8 +21,7 @@ func (svc *Service) compileJoinBy(c *core.Call, p *catalog.Project, req *wire.Ca
 }
 
 // patchJoinBy adds a change of the sign-up deadline to body, which must already contain the
-// requested dates and time zone. An unchanged deadline is left out, so that older nodes can decode
-// the command.
+// requested dates and time zone. An unchanged deadline is left out.
 func (svc *Service) patchJoinBy(c *core.Call, m *catalog.Campaign, requested wire.Opt[wire.Time], body *catalog.UpdateCampaign) error {
 	project := domain.ProjectOf(c, svc.core.Catalog.View())
 

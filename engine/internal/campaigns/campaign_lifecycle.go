@@ -26,7 +26,7 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 	if err := svc.patchName(c, m, req.Name, body); err != nil {
 		return err
 	}
-	if req.SourceID.Value != m.SourceID { // older nodes cannot decode the field
+	if req.SourceID.Value != m.SourceID {
 		body.SourceID = domain.PatchOf(req.SourceID)
 	}
 	if err := checkInStore(c, m.CampaignType, req.InStore); err != nil {
@@ -88,7 +88,7 @@ func checkInStore(c *core.Call, campaignType string, inStore wire.Opt[bool]) err
 	return nil
 }
 
-// patchFlag leaves an unchanged flag out of the command, so that older nodes can decode it.
+// patchFlag leaves an unchanged flag out of the command.
 func patchFlag(current bool, requested wire.Opt[bool]) catalog.Patch[bool] {
 	if !requested.Set || requested.Or(false) == current {
 		return catalog.Patch[bool]{}

@@ -21,7 +21,7 @@ func compileProgram(c *core.Call, req *wire.CampaignCreate, p *catalog.Publishin
 }
 
 // patchProgram adds those settings to an update and returns the requested card template. Unchanged
-// values are omitted, because clients echo them and older nodes do not support them.
+// values are omitted, because clients echo them.
 func patchProgram(c *core.Call, m *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) (*wire.CampaignVoucher, error) {
 	isProgram := m.Voucher.Type == wire.VoucherLoyalty || m.Ordinal == noCampaign
 	if on, requested := req.AutoJoin.Get(); requested && on != m.AutoJoin {

@@ -176,7 +176,7 @@ func (svc *Service) UnassignValidationRule(ctx context.Context, c core.Call, id,
 	cmd := &catalog.UnassignRule{Project: rule.Project, Campaign: found.Campaign, Assignment: found.ID}
 	for _, other := range v.Campaign(found.Campaign).Rules {
 		if other.ID == found.ID && other.Rule != found.Rule {
-			cmd.Rule = found.Rule // needs format 4, so it is set only for a shared ID
+			cmd.Rule = found.Rule // only a shared ID needs it
 		}
 	}
 	requested := struct{ Rule, Unassign string }{id, assignment}

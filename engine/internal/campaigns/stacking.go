@@ -25,7 +25,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 	}
 	switch requested := w.GiftCards.Value == wire.CardsRequested || w.GiftCards.Null && domain.EvaluationOf(p) == wire.EvaluationOfAll; {
 	case requested && p.Stacking.GiftCards == "":
-		w.GiftCards = wire.Opt[string]{} // older nodes do not support this rule
+		w.GiftCards = wire.Opt[string]{} // unchanged
 	case requested:
 		w.GiftCards = wire.Cleared[string]()
 	case w.GiftCards.Null:
@@ -73,7 +73,7 @@ func defaultConflictRule(p *catalog.Project) string {
 	return wire.ConflictBestDeal
 }
 
-// patchConflictRule omits an unchanged rule, since older nodes cannot decode the field.
+// patchConflictRule omits an unchanged rule.
 func patchConflictRule(p *catalog.Project, requested wire.Opt[string]) catalog.Patch[string] {
 	rule := requested.Value
 	if requested.Null {
@@ -90,7 +90,7 @@ func patchConflictRule(p *catalog.Project, requested wire.Opt[string]) catalog.P
 	return catalog.Set(rule)
 }
 
-// patchProductsMode omits an unchanged mode, since older nodes cannot decode the field.
+// patchProductsMode omits an unchanged mode.
 func patchProductsMode(p *catalog.Project, requested string) catalog.Patch[string] {
 	switch requested {
 	case "", cmp.Or(p.Stacking.Products, wire.ProductsStack):

@@ -32,8 +32,7 @@ func (svc *Service) compileBranches(c *core.Call, refs []string) (ids []string, 
 	return ids, nil
 }
 
-// patchBranches returns the patch for a campaign's stores. It is unset if the list stays empty, so
-// that older nodes can decode the command.
+// patchBranches returns the patch for a campaign's stores. It is unset if the list stays empty.
 func (svc *Service) patchBranches(c *core.Call, m *catalog.Campaign, requested wire.Opt[[]string]) (catalog.Patch[[]string], error) {
 	ids, err := svc.compileBranches(c, requested.Value)
 	return domain.PatchOf(wire.Opt[[]string]{Value: ids, Set: requested.Set && len(ids)+len(m.Branches) > 0, Null: len(ids) == 0}), err

@@ -10,8 +10,7 @@ import (
 )
 
 // A checkout skips the barrier only on a node whose catalog was confirmed within the last second. A
-// partitioned node then proposes nothing, which would have an unknown outcome. This also bounds what a
-// checkout can miss until the cluster has soft fences.
+// partitioned node then proposes nothing, which would have an unknown outcome.
 
 const (
 	catalogMaxAge          = time.Second

@@ -17,7 +17,7 @@ const ownerBytes = 2 + 8 // slot and sequence
 func isCopiedTexts(tag shard.Tag) bool { return tag == shard.TagCopiedTexts }
 
 // EncryptCopied encrypts the strings of the order in details with the key of their owner, or removes
-// them if the owner was erased. It precedes Encrypt, and needs format 8.
+// them if the owner was erased. It precedes Encrypt.
 func (t *MetadataCipher) EncryptCopied(owner coupon.ID, details []byte, maximum int) []byte {
 	isOrderMetadata := func(tag shard.Tag) bool { return tag == shard.TagOrderMetadata }
 

@@ -33,7 +33,7 @@ type sinkBody struct {
 	Campaigns []string `json:"campaigns,omitempty"`
 	Active    bool     `json:"active"`
 	Past      bool     `json:"past,omitempty"`
-	Pipeline  bool     `json:"pipeline,omitempty"` // needs format 4
+	Pipeline  bool     `json:"pipeline,omitempty"`
 	// From is the starting cursor.
 	From   string      `json:"from"`
 	Replay *sinkReplay `json:"replay,omitempty"`

@@ -89,8 +89,7 @@ func (w *pendingEvent) position() reports.EventPosition {
 	return reports.EventPosition{Seq: w.seq - 1, Part: w.part}
 }
 
-// partShift places an event's part above its journal in one stored number. Only records of format 8 have
-// a second event, so older nodes never read one.
+// partShift places an event's part above its journal in one stored number.
 const partShift = 16
 
 // appendPending encodes w in about 16 bytes.

@@ -238,13 +238,12 @@ func (d *draft) store(ctx context.Context, r request) (string, error) {
 }
 
 func (d *draft) pages() ([]catalog.DocumentEntry, error) {
-
 	fileNotes, err := d.fileNotePages()
 	if err != nil {
 		return nil, core.AsWire(d.call, err)
 	}
 
-	// v1.5.0 rejects a preview with fields that it lacks, so those are stored elsewhere.
+	// These fields have parts of their own.
 	preview := d.preview
 	preview.File, preview.FileNotes, preview.Name, preview.Prices = nil, nil, "", nil
 	removeStandings(&preview)

@@ -14,8 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A campaign can be restricted to stores and have per-store budgets. Both require a store, which
-// older nodes cannot have, so they never see either.
+// A campaign can be restricted to stores and have per-store budgets.
 
 // CampaignBranchesMax bounds a campaign's stores, which each redemption scans.
 const CampaignBranchesMax = 1000

@@ -14,7 +14,6 @@ export const files: Record<string, string> = {
   'variants that differ from their parent and keep their own values: {}, the first in line {}': 'Varianten, die von ihrem Produkt abweichen und ihre Werte behalten: {1}, zuerst in Zeile {2}',
   'rows that repeat an ID and overwrite an earlier row: {}, the first in line {}': 'Zeilen, die eine ID wiederholen und eine frühere Zeile überschreiben: {1}, zuerst in Zeile {2}',
   'rows whose descriptions are shortened to fit the size limit of metadata: {}': 'Zeilen, deren Beschreibungen wegen der Größengrenze für Metadaten gekürzt werden: {1}',
-  'variants do not inherit from their product until the upgrade is finalized: import the file again then': 'Varianten erben erst nach Abschluss des Upgrades von ihrem Produkt. Importieren Sie die Datei dann erneut',
   '{} is {}, but {} in an earlier row of the same product: correct one of them': '{1} ist {2}, in einer früheren Zeile desselben Produkts aber {3}. Korrigieren Sie eine der Zeilen',
   'the variant cannot be told apart from line {}: give it a SKU': 'Die Variante lässt sich nicht von Zeile {1} unterscheiden. Geben Sie ihr eine SKU',
   'The file has too many products with variants: split it, keeping each product with its variants': 'Die Datei hat zu viele Produkte mit Varianten. Teilen Sie sie auf, ohne Produkte von ihren Varianten zu trennen',
