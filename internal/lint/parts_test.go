@@ -19,7 +19,7 @@ var parts = []string{"engine/internal/core", "engine/internal/node",
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or
 // has done now what else is done in the background.
 var forTests = map[string]string{
-	"engine/internal/core": "ErrInvalidCommand",
+	"engine/internal/core": "ErrInvalidCommand ErrOlderNodes RequireFormat",
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Keeper Listed MemberRecord MayVote MemberIn Named " +
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup RetireAll RetireDead " +

@@ -199,10 +199,6 @@ func (s *StoredOrder) LinesOf(res *promo.Result) []promo.Item {
 	return append(s.Order.Items[:len(s.Order.Items):len(s.Order.Items)], res.Added...)
 }
 
-func (s *StoredOrder) IsPaidWithPoints() bool {
-	return slices.ContainsFunc(s.Children, func(red shard.Record) bool { return red.PaysWithPoints() })
-}
-
 // OrderHeader renders an order without amounts and lines.
 func OrderHeader(c *orderlines.Cart, o *wire.Order) wire.OrderCalculated {
 	return wire.OrderCalculated{ID: o.ID, SourceID: o.SourceID, Status: o.Status, Currency: c.Currency.String(),
