@@ -5,8 +5,10 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/automation"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/events"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
+	"github.com/scrip-engine/scrip/engine/internal/migrate"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 )
 
@@ -20,8 +22,11 @@ import (
 // Writes after the restore point are lost (P2), except erasures: those listed in the backup or in
 // cfg.Erasures are reapplied before any request is served.
 func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
-	return node.RestoreTo(ctx, cfg, bootstrap.MergeLogs(loyalty.Renumber, automation.Renumber))
+	return node.RestoreTo(ctx, cfg, migrate.MergeRestored(renumberers...))
 }
+
+// renumberers cover all documents of the catalog that refer to records by sequence.
+var renumberers = []core.Renumber{loyalty.Renumber, automation.Renumber, events.Renumber}
 
 // Zone returns the time zone of dates without a time in the caller's queries: the project's, or
 // UTC if the project has the behaviour of v1.1.0.

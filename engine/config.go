@@ -28,9 +28,6 @@ type Config struct {
 	// FS stores all durable state. Nil means the operating system's file system.
 	FS vfs.FS
 
-	// Shards is the number of logs in a directory created by an older release, or 0. New
-	// directories always have one log.
-	Shards int
 	// Currency, CaseSensitive, AppID and AppToken apply only when the directory is created.
 	Currency      string // ISO 4217 code for the default project; USD if empty
 	CaseSensitive bool
@@ -115,7 +112,6 @@ type Config struct {
 }
 
 const (
-	shardsMax = 64
 	// diskLowDefault leaves space to finish a full shard's snapshot, for the Raft log until its
 	// next truncation, and for a day of logs.
 	diskLowDefault = 512 << 20
@@ -128,9 +124,6 @@ func (c *Config) withDefaults() error {
 	}
 	if c.FS == nil {
 		c.FS = vfs.Default
-	}
-	if c.Shards < 0 || c.Shards > shardsMax {
-		errs = append(errs, fmt.Errorf("shards: %d is not between 1 and %d", c.Shards, shardsMax))
 	}
 	if c.Currency == "" {
 		c.Currency = "USD"

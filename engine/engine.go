@@ -145,7 +145,7 @@ func MayBegin(ctx context.Context, cfg Config) error {
 // newEngine constructs an Engine without opening anything.
 func newEngine(cfg Config) *Engine {
 	e := &Engine{cfg: cfg}
-	e.base = bootstrap.New(bootstrap.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
+	e.base = bootstrap.New(bootstrap.Config{Config: cfg.node, Renumberers: renumberers, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
 		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge, Languages: cfg.Languages,
 		Answer: func(h core.Host) { h.Handle(core.RPCGossip, e.access.HandleGossip) }})

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -18,6 +19,17 @@ func LockDir(fsys vfs.FS, dir string) (io.Closer, error) {
 	}
 
 	return lock, nil
+}
+
+// HasGroup reports whether a group was ever opened in dir, or restored into it. It modifies nothing.
+func HasGroup(fsys vfs.FS, dir string, group uint32) (bool, error) {
+	for _, folder := range []string{marksDir, snapshotsDir} {
+		if _, err := fsys.Stat(fsys.PathJoin(dir, folder, fmt.Sprintf("%08x", group))); !errors.Is(err, fs.ErrNotExist) {
+			return err == nil, err
+		}
+	}
+
+	return false, nil
 }
 
 // ReadNewestSnapshot passes the state in the newest snapshot of a group that is not open to read. If

@@ -113,6 +113,18 @@ func (r *Restoring) AddSnapshot(src io.Reader) error {
 	return r.writeSnapshot(&header, bufio.NewReader(body))
 }
 
+// AddGroup creates a group without state, at the position that the sole voter of a closed group had
+// reached. Call Replace or Drop for it before Finish.
+func (r *Restoring) AddGroup(s *GroupStatus) {
+	r.groups[s.ID] = &restoredGroup{
+		header:          snapshotHeader{Group: s.ID, ConfigIndex: s.Applied, Config: raft.EncodeConfiguration(singleVoter(r.host.identity.NodeID))},
+		logPosition:     logPosition{s.Applied, s.Term, s.LastStamp},
+		first:           s.Applied + 1,
+		replayedVersion: s.ActiveVersion,
+	}
+	r.order = append(r.order, s.ID)
+}
+
 func (r *Restoring) snapshotsOf(group uint32) string {
 	return r.host.cfg.FS.PathJoin(r.host.cfg.Dir, snapshotsDir, fmt.Sprintf("%08x", group))
 }

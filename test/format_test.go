@@ -113,7 +113,7 @@ func (s *server) asker() *answers.Server {
 func makeFormat(t *testing.T) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "data")
-	s := start(t, dir, "--shards", "2", "--currency", "EUR")
+	s := start(t, dir, "--currency", "EUR")
 	f := &formatter{T: t, s: s, c: s.client()}
 	f.beforeImage()
 	f.awaitImages()

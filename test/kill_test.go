@@ -15,8 +15,7 @@ import (
 // P5). Power loss cannot be made here; the crash tests of the rooms stand for it.
 func TestKillNine(t *testing.T) {
 	t.Parallel()
-	t.Run("one shard", func(t *testing.T) { killAndAudit(t, suite.Size(7, 14), "--shards", "1") })
-	t.Run("four shards", func(t *testing.T) { killAndAudit(t, suite.Size(4, 8), "--shards", "4") })
+	killAndAudit(t, suite.Size(11, 22))
 }
 
 // busyMax is how many operations pass at most between two kills, and startMax how
@@ -26,10 +25,9 @@ const (
 	startMax = 600 * time.Millisecond
 )
 
-func killAndAudit(t *testing.T, kills int, flags ...string) {
-	t.Parallel()
+func killAndAudit(t *testing.T, kills int) {
 	seed := suite.Seed(t)
-	s := start(t, t.TempDir(), flags...)
+	s := start(t, t.TempDir())
 	stock, err := fill(t.Context(), s.client(), 400)
 	if err != nil {
 		t.Fatal(err)

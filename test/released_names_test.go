@@ -15,7 +15,12 @@ import (
 
 // removedNames are names of the promised manual that no longer exist. The changelog has an upgrade step
 // for each one.
-var removedNames = []string{}
+var removedNames = []string{
+	"cli.md: scrip bench --shards",
+	"cli.md: scrip restore --keep-logs",
+	"configuration.md: --shards",
+	"configuration.md: SCRIP_SHARDS",
+}
 
 // TestReleasedNames checks that today's references still have the names of the promised ones. Other tests
 // keep those references in step with the code.

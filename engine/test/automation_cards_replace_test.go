@@ -98,12 +98,11 @@ func TestIrreplaceableCardIsUnchanged(t *testing.T) {
 		w.wants(err, key)
 		same(t, "it is on", w.shop().Voucher(made.Code).Active, true)
 	}
-	w, older := newWorld(t, 1), newWorld(t, 2)
+	w := newWorld(t, 1)
 	f(w, w.member("sam@shop.example", staff.Support), `{"gift":{"amount":5000}}`, wire.KeyForbidden)
 	f(w, w.keyWith(`["balances"]`), `{"gift":{"amount":5000}}`, wire.KeyForbidden)
 	f(w, w.c, `{"gift":{"amount":0}}`, wire.KeyInvalidVoucher)
 	f(w, w.c, `{"discount":{"type":"AMOUNT","amount_off":500}}`, wire.KeyInvalidVoucher)
-	f(older, older.c, `{"gift":{"amount":5000}}`, wire.KeyNotSupported)
 }
 
 // Without it the buyer keeps the money of a cancelled order on the card that has replaced hers, and the accountant cannot tell

@@ -37,7 +37,10 @@ func newWorld(t *testing.T, shards int, change ...func(*Config)) *world {
 func newWorldOn(t *testing.T, fs vfs.FS, shards int, change ...func(*Config)) *world {
 	t.Helper()
 	w := &world{t: t, fs: fs, clock: clock.NewFakeMilli(epoch)}
-	first := func(c *Config) { nodeConfig(c).Logs, c.Clock = shards, w.clock }
+	if shards > 1 {
+		t.Fatal("a data directory has one log")
+	}
+	first := func(c *Config) { c.Clock = w.clock }
 	w.Engine = open(t, w.fs, append([]func(*Config){first}, change...)...)
 	w.c = w.campaigns.Default()
 	return w
@@ -53,7 +56,7 @@ func (w *world) reopen() {
 	w.c = w.campaigns.Default()
 }
 
-// eachShards runs f with a new world for each of bootstraptest.LogCounts.
+// eachShards runs f with a new world.
 func eachShards(t *testing.T, f func(t *testing.T, w *world)) {
 	t.Helper()
 	bootstraptest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })

@@ -22,9 +22,7 @@ import (
 // its power under them, is that of codes that do one thing at a time (P1 to P4, P7).
 func TestHistoriesAreLinearizable(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range []int{1, 4} {
-		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) { runHistory(t, shards) })
-	}
+	runHistory(t)
 }
 
 // Without it: an answer would depend on which node was asked, or on when leaders move. Clients ask
@@ -114,7 +112,7 @@ const (
 	historyOps     = 60 // of a client in a life
 )
 
-func runHistory(t *testing.T, shards int) {
+func runHistory(t *testing.T) {
 	rng := suite.Rand(t)
 	ctx := context.Background()
 	fs := vfs.NewCrashableMem()
@@ -124,7 +122,7 @@ func runHistory(t *testing.T, shards int) {
 		clients[i] = &historian{t: t, h: h, id: i, rng: rand.New(rand.NewPCG(rng.Uint64(), uint64(i)))}
 	}
 	for life := range historyLives + 1 {
-		e := open(t, fs, func(c *Config) { nodeConfig(c).Logs = shards })
+		e := open(t, fs)
 		if life == 0 {
 			if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
 				{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":3},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {

@@ -38,7 +38,7 @@ func TestAnyNodeCancelsAJob(t *testing.T) {
 
 // Without this a code is there that the list of a cancelled import has as left out, or the other way round.
 func TestCancelledImportReportsProgress(t *testing.T) {
-	w := newWorld(t, 2)
+	w := newWorld(t, 1)
 	w.shop().TenPercent("Sale", "", "")
 	file := new(strings.Builder)
 	file.WriteString("Code\n")

@@ -8,8 +8,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -251,12 +249,4 @@ func TestMergedCustomersStayErased(t *testing.T) {
 			w.wants(err, wire.KeyNotFound)
 		}
 	}
-}
-
-// Customers of several shards cannot be changed by one command: that is said, and not done by halves.
-func TestMergeNeedsOneShard(t *testing.T) {
-	suite.Parallel(t)
-	w := newWorldOn(t, vfs.NewMem(), 4)
-	_, err := w.merge("", "ann", "bob")
-	w.wants(err, wire.KeyNotSupported)
 }

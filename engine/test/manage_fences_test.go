@@ -315,7 +315,7 @@ func TestDeletedCampaigns(t *testing.T) {
 // A change whose caller died before its fence was raised owes the raise: the driver
 // and the caller's retry each see to it, and the retry is not acknowledged without.
 func TestPendingFencesAreDriven(t *testing.T) {
-	w := newWorld(t, 4)
+	w := newWorld(t, 1)
 	ctx := context.Background()
 	camp := w.shop().TenPercent("Owed", "", `,"redemption":{"quantity":null}`).ID
 	w.shop().Add(camp, "OWED", `{}`)

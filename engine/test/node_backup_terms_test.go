@@ -8,13 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// One rule is edited before the backup, and the other after a restore that merges the logs.
+// One rule is edited before the backup, and the other after the restore.
 func TestRestoreKeepsTheTermsOfSales(t *testing.T) {
 	t.Parallel()
 
 	const minimum = `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[%d]}}},"name":"minimum"}`
 
-	ctx, old := t.Context(), newWorld(t, 4)
+	ctx, old := t.Context(), newWorld(t, 1)
 
 	var rules, sales []string
 

@@ -18,7 +18,7 @@ func TestBackupAndRestore(t *testing.T) {
 	suite.Parallel(t)
 	ctx := context.Background()
 	fs := vfs.NewMem()
-	e := open(t, fs, func(c *Config) { nodeConfig(c).Logs = 4 })
+	e := open(t, fs)
 	c := e.campaigns.Default()
 	for _, code := range []string{"A", "B", "C", "D", "E"} {
 		if _, err := e.vouchers.CreateVoucher(ctx, c, code, bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":100}}`)); err != nil {
@@ -43,7 +43,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(info.Groups) != 5 || info.At == 0 || info.Bytes == 0 {
+	if len(info.Groups) != 2 || info.At == 0 || info.Bytes == 0 {
 		t.Fatalf("backup: %+v", info)
 	}
 	if _, err := e.node.Backup(ctx, "backup"); err == nil {

@@ -6,23 +6,14 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without a way back, one start with a clock that is far ahead stands for ever: codes stay
 // expired and reservations do not end after the clock was corrected, restarts included.
 func TestReplicatedTimeIsTurnedBack(t *testing.T) {
-	suite.Parallel(t)
-	for _, shards := range bootstraptest.LogCounts() {
-		t.Run(fmt.Sprint(shards), func(t *testing.T) { turnBack(t, shards) })
-	}
-}
-
-func turnBack(t *testing.T, shards int) {
 	const leap = 400 * 24 * time.Hour
-	w := newWorld(t, shards)
+	w := newWorld(t, 1)
 	w.shop().Create("MULTI", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	w.shop().Create("ENDS", fmt.Sprintf(`{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null},"expiration_date":%q}`,
 		instant(epoch+leap.Milliseconds()/2)))

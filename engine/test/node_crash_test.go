@@ -45,9 +45,6 @@ func (d deed) do(t *testing.T, e *Engine) (string, error) {
 	case "stack":
 		out := new(wire.RedeemResponse)
 		codes := d.of
-		if len(e.core.Shards) > 1 { // they may live apart
-			codes = "MULTI"
-		}
 		if err := redeemEither(ctx, e, c, stack(t, codes, `,"order":{"amount":100}`), out); err != nil {
 			return "", err
 		}
@@ -248,13 +245,9 @@ func crashes(t *testing.T, rng *rand.Rand, points int) {
 func life(t *testing.T, rng *rand.Rand, start crash, points int, rebuild bool) []crash {
 	c := &crasher{mem: start.fs, was: start.was, rng: rand.New(rand.NewPCG(rng.Uint64(), 4)), left: points}
 	c.on.Store(rng.IntN(4) == 0) // some crash during the opening itself
-	shards := 1 + rng.IntN(2)    // more cost time and have no other seams
 	e := open(t, errorfs.Wrap(start.fs, c), func(cfg *Config) {
 		cfg.ImageLogBytes = 4 << 10
 		cfg.HeartbeatTimeout = 5 * time.Millisecond // the least that raft allows
-		if !exists(start.fs, "data/cluster.secret") {
-			nodeConfig(cfg).Logs = shards // the first life, or one that lost the first moments
-		}
 	})
 	defer func() {
 		if err := e.Close(); err != nil {

@@ -9,7 +9,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -32,66 +31,64 @@ func (a *atEnd) Read(b []byte) (int, error) {
 func TestAnImportLeavesSpaceToRedemptions(t *testing.T) {
 	suite.Parallel(t)
 	const mark = 1 << 20
-	for _, shards := range bootstraptest.LogCounts() {
-		disk := &lowDisk{FS: vfs.NewMem()}
-		w := &world{t: t, fs: disk}
-		free := func(bytes uint64) {
-			disk.free.Store(bytes)
-			if w.Engine != nil {
-				w.node.Disk.Refresh()
-			}
+	disk := &lowDisk{FS: vfs.NewMem()}
+	w := &world{t: t, fs: disk}
+	free := func(bytes uint64) {
+		disk.free.Store(bytes)
+		if w.Engine != nil {
+			w.node.Disk.Refresh()
 		}
-		free(1 << 30)
-		w.Engine = open(t, disk, func(c *Config) { nodeConfig(c).Logs, c.DiskLowBytes = shards, mark })
-		w.c = w.campaigns.Default()
-		w.shop().Add(w.shop().TenPercent("Sale", "", "").ID, "SOLD", `{"redemption":{"quantity":null}}`)
-		file := new(strings.Builder)
-		file.WriteString("Code\n")
-		rows := 4 * shards * coupon.ImportChunkCodesMax // also when the first chunk of a shard is done, some are left
-		for i := range rows {
-			fmt.Fprintf(file, "FILE-%d\n", i)
-		}
-		begin := func() string {
-			t.Helper()
-			a, err := w.bulk.Import(t.Context(), w.c, "Sale", FormatCSV, &atEnd{strings.NewReader(file.String()), func() { free(2*mark - 1) }})
-			w.ok(err)
-			return a.AsyncActionID
-		}
-		job := func(id string) *wire.AsyncAction {
-			t.Helper()
-			a, err := w.bulk.AsyncAction(t.Context(), w.c, id)
-			w.ok(err)
-			return a
-		}
-		until := (&cluster{t: t, ctx: t.Context()}).until
-		waits := func(id string) {
-			t.Helper()
-			until("the import says why it waits", func() bool { return strings.HasPrefix(job(id).WaitsFor, wire.KeyDiskFull) })
-		}
-
-		id := begin()
-		waits(id)
-		w.shop().Redeem("SOLD", "")
-		_, err := w.importFile(w.c, "Sale", "Code\nANOTHER\n")
-		w.wants(err, wire.KeyDiskFull)
-		free(2 * mark)
-		w.awaitJobs()
-		if a := job(id); a.Status != wire.AsyncDone || a.Result.DoneCount != int64(rows) {
-			t.Errorf("with space again: %s", jsonOf(t, a))
-		}
-
-		free(1 << 30)
-		id = begin()
-		waits(id)
-		free(mark / 2)
-		_, err = w.bulk.CancelJob(t.Context(), w.c, id)
-		w.ok(err)
-		w.awaitJobs()
-		if a := job(id); a.Status != wire.AsyncFailed || a.CancelledAt == 0 {
-			t.Errorf("cancelled on a full disk: %s", jsonOf(t, a))
-		}
-		until("the space of the upload is given back", func() bool { return len(w.spooledBy()) == 0 })
 	}
+	free(1 << 30)
+	w.Engine = open(t, disk, func(c *Config) { c.DiskLowBytes = mark })
+	w.c = w.campaigns.Default()
+	w.shop().Add(w.shop().TenPercent("Sale", "", "").ID, "SOLD", `{"redemption":{"quantity":null}}`)
+	file := new(strings.Builder)
+	file.WriteString("Code\n")
+	rows := 4 * coupon.ImportChunkCodesMax // also when the first chunk of a shard is done, some are left
+	for i := range rows {
+		fmt.Fprintf(file, "FILE-%d\n", i)
+	}
+	begin := func() string {
+		t.Helper()
+		a, err := w.bulk.Import(t.Context(), w.c, "Sale", FormatCSV, &atEnd{strings.NewReader(file.String()), func() { free(2*mark - 1) }})
+		w.ok(err)
+		return a.AsyncActionID
+	}
+	job := func(id string) *wire.AsyncAction {
+		t.Helper()
+		a, err := w.bulk.AsyncAction(t.Context(), w.c, id)
+		w.ok(err)
+		return a
+	}
+	until := (&cluster{t: t, ctx: t.Context()}).until
+	waits := func(id string) {
+		t.Helper()
+		until("the import says why it waits", func() bool { return strings.HasPrefix(job(id).WaitsFor, wire.KeyDiskFull) })
+	}
+
+	id := begin()
+	waits(id)
+	w.shop().Redeem("SOLD", "")
+	_, err := w.importFile(w.c, "Sale", "Code\nANOTHER\n")
+	w.wants(err, wire.KeyDiskFull)
+	free(2 * mark)
+	w.awaitJobs()
+	if a := job(id); a.Status != wire.AsyncDone || a.Result.DoneCount != int64(rows) {
+		t.Errorf("with space again: %s", jsonOf(t, a))
+	}
+
+	free(1 << 30)
+	id = begin()
+	waits(id)
+	free(mark / 2)
+	_, err = w.bulk.CancelJob(t.Context(), w.c, id)
+	w.ok(err)
+	w.awaitJobs()
+	if a := job(id); a.Status != wire.AsyncFailed || a.CancelledAt == 0 {
+		t.Errorf("cancelled on a full disk: %s", jsonOf(t, a))
+	}
+	until("the space of the upload is given back", func() bool { return len(w.spooledBy()) == 0 })
 }
 
 // Without it: an import fills the disks of a whole cluster, or the last of one node, which ends; or it waits because one node

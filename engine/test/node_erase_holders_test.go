@@ -12,7 +12,7 @@ import (
 
 // Without it the money on a gift card is lost with its holder's data: nobody can prove any more to be her, and the shop owes it still.
 func TestTheGiftCardOfAnErasedCustomerPays(t *testing.T) {
-	w, ctx := newWorld(t, 4), context.Background()
+	w, ctx := newWorld(t, 1), context.Background()
 	for _, identity := range []string{"ann", "bob"} {
 		_, err := w.put("", `{"source_id":"`+identity+`"}`)
 		w.ok(err)
@@ -53,7 +53,7 @@ func TestTheGiftCardOfAnErasedCustomerPays(t *testing.T) {
 // Without it each new leader looks at everybody who was ever erased, and needs longer from year to year. Or one that was
 // restored does not look at those whose cards it still has.
 func TestErasedOwnersAreCheckedOnce(t *testing.T) {
-	plain := newWorld(t, 4)
+	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	_, err := w.put("", `{"source_id":"ann"}`)
 	w.ok(err)

@@ -116,7 +116,7 @@ func TestPendingErasuresSurviveRestart(t *testing.T) {
 // A directory whose one snapshot is newer than every forgetting, and whose log begins
 // behind it, owes nothing: snapshots of a large state are not made for nothing.
 func TestRestoredDirectoriesHaveNoPendingPurge(t *testing.T) {
-	w := newWorld(t, 4)
+	w := newWorld(t, 1)
 	for i := range 8 {
 		_, err := w.put("", fmt.Sprintf(`{"source_id":"c%d"}`, i))
 		w.ok(err)

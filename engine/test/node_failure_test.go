@@ -176,70 +176,68 @@ func loadFailing(t *testing.T, e *Engine, was *claims, rng *rand.Rand, x *exits)
 // that embeds the engine and lives on.
 func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range bootstraptest.LogCounts() {
-		x := newExits()
-		toggle := &errorfs.Toggle{Injector: errorfs.InjectorFunc(func(op errorfs.Op) error {
-			if strings.HasSuffix(op.Path, ".log") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
-				return errInjected
-			}
-			return nil
-		})}
-		e, err := bare(t, errorfs.Wrap(vfs.NewMem(), toggle), x, func(c *Config) { nodeConfig(c).Logs = shards })
-		if err != nil {
-			t.Fatal(err)
+	x := newExits()
+	toggle := &errorfs.Toggle{Injector: errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if strings.HasSuffix(op.Path, ".log") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
+			return errInjected
 		}
-		w := &world{t: t, Engine: e, c: e.campaigns.Default()}
-		w.shop().Add(w.shop().TenPercent("Dead", "", "").ID, "USED", `{}`)
-		w.shop().Redeem("USED", "")
-		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
-		w.shop().Create("LEFT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-		toggle.On()
-		_, err = w.shop().Try("k", "LEFT", "")
-		w.wants(err, wire.KeyOutcomeUnknown)
-		<-x.ch
-		if x.code != 70 {
-			t.Errorf("exit %d: %s", x.code, x.why)
-		}
-		ctx := context.Background()
-		for name, ask := range map[string]func() error{
-			"redemption": func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
-			"campaign": func() error {
-				_, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, deadCampaign))
-				return err
-			},
-		} {
-			k, _ := wire.Lookup(bootstraptest.KeyOf(ask()))
-			if k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
-				t.Errorf("%d shards: a dead node answers a %s with %q", shards, name, k.Key)
-			}
-		}
-		// Nor does it tell what it remembers: that may not be what its disk holds.
-		for name, ask := range map[string]func() error{
-			"refusal": func() error { _, err := w.shop().Try("r", "USED", ""); return err },
-			"replay":  func() error { _, err := w.shop().Try("own-1", "USED", ""); return err },
-			"read":    func() error { _, err := w.vouchers.Voucher(ctx, w.c, "USED"); return err },
-			"list": func() error {
-				_, err := w.reports.Redemptions(ctx, w.c, RedemptionQuery{Page: Page{Limit: 1, Number: 1}})
-				return err
-			},
-			"validation": func() error {
-				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", ""), new(wire.ValidationResponse))
-			},
-			"events":  func() error { return w.events.FollowEvents(ctx, w.c, "", func(wire.Event) error { return nil }) },
-			"project": func() error { _, err := w.access.Project(ctx, w.c); return err },
-		} {
-			if err := ask(); bootstraptest.KeyOf(err) != wire.KeyUnavailable {
-				t.Errorf("%d shards: a dead node answers a %s with %v", shards, name, err)
-			}
-		}
-		if ready, _ := e.node.Ready(); ready {
-			t.Error("a dead node says that it is ready")
-		}
-		if e.node.Live() {
-			t.Error("a dead node says that it lives")
-		}
-		_ = e.Close() // may fail: the disk did
+		return nil
+	})}
+	e, err := bare(t, errorfs.Wrap(vfs.NewMem(), toggle), x)
+	if err != nil {
+		t.Fatal(err)
 	}
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
+	w.shop().Add(w.shop().TenPercent("Dead", "", "").ID, "USED", `{}`)
+	w.shop().Redeem("USED", "")
+	w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+	w.shop().Create("LEFT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
+	toggle.On()
+	_, err = w.shop().Try("k", "LEFT", "")
+	w.wants(err, wire.KeyOutcomeUnknown)
+	<-x.ch
+	if x.code != 70 {
+		t.Errorf("exit %d: %s", x.code, x.why)
+	}
+	ctx := context.Background()
+	for name, ask := range map[string]func() error{
+		"redemption": func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
+		"campaign": func() error {
+			_, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, deadCampaign))
+			return err
+		},
+	} {
+		k, _ := wire.Lookup(bootstraptest.KeyOf(ask()))
+		if k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
+			t.Errorf("a dead node answers a %s with %q", name, k.Key)
+		}
+	}
+	// Nor does it tell what it remembers: that may not be what its disk holds.
+	for name, ask := range map[string]func() error{
+		"refusal": func() error { _, err := w.shop().Try("r", "USED", ""); return err },
+		"replay":  func() error { _, err := w.shop().Try("own-1", "USED", ""); return err },
+		"read":    func() error { _, err := w.vouchers.Voucher(ctx, w.c, "USED"); return err },
+		"list": func() error {
+			_, err := w.reports.Redemptions(ctx, w.c, RedemptionQuery{Page: Page{Limit: 1, Number: 1}})
+			return err
+		},
+		"validation": func() error {
+			return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", ""), new(wire.ValidationResponse))
+		},
+		"events":  func() error { return w.events.FollowEvents(ctx, w.c, "", func(wire.Event) error { return nil }) },
+		"project": func() error { _, err := w.access.Project(ctx, w.c); return err },
+	} {
+		if err := ask(); bootstraptest.KeyOf(err) != wire.KeyUnavailable {
+			t.Errorf("a dead node answers a %s with %v", name, err)
+		}
+	}
+	if ready, _ := e.node.Ready(); ready {
+		t.Error("a dead node says that it is ready")
+	}
+	if e.node.Live() {
+		t.Error("a dead node says that it lives")
+	}
+	_ = e.Close() // may fail: the disk did
 }
 
 const deadCampaign = `{"name":"More","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`

@@ -30,85 +30,83 @@ import (
 // unknown; what was acknowledged is there afterwards; nothing is left running
 // (TestMain looks for goroutines).
 func TestCloseUnderLoad(t *testing.T) {
-	for _, shards := range bootstraptest.LogCounts() {
-		w := newWorld(t, shards)
-		ctx := context.Background()
-		w.shop().Add(w.shop().TenPercent("Close", "", `,"redemption":{"quantity":null}`).ID, "CLOSE", `{}`)
-		asks := []func(key string) error{
-			func(key string) error {
-				return w.Redeem(ctx, w.shop().Keyed(key), bootstraptest.Request(t, "CLOSE", ""), new(wire.RedeemResponse))
-			},
-			func(string) error {
-				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "CLOSE", ""), new(wire.ValidationResponse))
-			},
-			func(string) error { _, err := w.vouchers.Voucher(ctx, w.c, "CLOSE"); return err },
-			func(string) error {
-				_, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 10}})
-				return err
-			},
-			func(string) error {
-				_, err := w.reports.VoucherRedemptions(ctx, w.c, "CLOSE", Page{Limit: 10})
-				return err
-			},
-			func(key string) error {
-				_, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: key})
-				return err
-			},
-			func(key string) error {
-				_, err := w.vouchers.CreateVoucher(ctx, w.c, key, bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
-				return err
-			},
-			func(string) error {
-				return w.events.FollowEvents(ctx, w.c, "", func(wire.Event) error { return nil })
-			},
-			func(string) error { w.Status(); return nil },
-		}
-		var acked sync.Map
-		var busy atomic.Int64
-		warm := make(chan struct{})
-		var wg sync.WaitGroup
-		for i, ask := range asks {
-			wg.Go(func() {
-				for n := 0; ; n++ {
-					key := fmt.Sprint("L", i, "-", n)
-					if busy.Add(1) == 200 {
-						close(warm)
-					}
-					err := ask(key)
-					if err == nil {
-						if i == 0 {
-							acked.Store(key, true)
-						}
-						if i == len(asks)-1 && w.core.Draining.Load() {
-							return // a status has no refusal
-						}
-						continue
-					}
-					k, known := wire.Lookup(bootstraptest.KeyOf(err))
-					if !known || k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
-						t.Errorf("ask %d: %v", i, err)
-					}
-					return
+	w := newWorld(t, 1)
+	ctx := context.Background()
+	w.shop().Add(w.shop().TenPercent("Close", "", `,"redemption":{"quantity":null}`).ID, "CLOSE", `{}`)
+	asks := []func(key string) error{
+		func(key string) error {
+			return w.Redeem(ctx, w.shop().Keyed(key), bootstraptest.Request(t, "CLOSE", ""), new(wire.RedeemResponse))
+		},
+		func(string) error {
+			return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "CLOSE", ""), new(wire.ValidationResponse))
+		},
+		func(string) error { _, err := w.vouchers.Voucher(ctx, w.c, "CLOSE"); return err },
+		func(string) error {
+			_, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 10}})
+			return err
+		},
+		func(string) error {
+			_, err := w.reports.VoucherRedemptions(ctx, w.c, "CLOSE", Page{Limit: 10})
+			return err
+		},
+		func(key string) error {
+			_, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: key})
+			return err
+		},
+		func(key string) error {
+			_, err := w.vouchers.CreateVoucher(ctx, w.c, key, bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+			return err
+		},
+		func(string) error {
+			return w.events.FollowEvents(ctx, w.c, "", func(wire.Event) error { return nil })
+		},
+		func(string) error { w.Status(); return nil },
+	}
+	var acked sync.Map
+	var busy atomic.Int64
+	warm := make(chan struct{})
+	var wg sync.WaitGroup
+	for i, ask := range asks {
+		wg.Go(func() {
+			for n := 0; ; n++ {
+				key := fmt.Sprint("L", i, "-", n)
+				if busy.Add(1) == 200 {
+					close(warm)
 				}
-			})
-		}
-		<-warm
-		if err := w.Close(); err != nil {
-			t.Error(err)
-		}
-		wg.Wait()
-		w.reopen()
-		n := int64(0)
-		acked.Range(func(key, _ any) bool {
-			n++
-			if r, err := w.shop().Try(key.(string), "CLOSE", ""); err != nil || !r.Replayed {
-				t.Errorf("%s was acknowledged: %v", key, err)
+				err := ask(key)
+				if err == nil {
+					if i == 0 {
+						acked.Store(key, true)
+					}
+					if i == len(asks)-1 && w.core.Draining.Load() {
+						return // a status has no refusal
+					}
+					continue
+				}
+				k, known := wire.Lookup(bootstraptest.KeyOf(err))
+				if !known || k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
+					t.Errorf("ask %d: %v", i, err)
+				}
+				return
 			}
-			return !t.Failed()
 		})
-		if used := w.shop().Voucher("CLOSE").Redemption.RedeemedQuantity; used < n {
-			t.Errorf("used %d, acknowledged %d", used, n)
+	}
+	<-warm
+	if err := w.Close(); err != nil {
+		t.Error(err)
+	}
+	wg.Wait()
+	w.reopen()
+	n := int64(0)
+	acked.Range(func(key, _ any) bool {
+		n++
+		if r, err := w.shop().Try(key.(string), "CLOSE", ""); err != nil || !r.Replayed {
+			t.Errorf("%s was acknowledged: %v", key, err)
 		}
+		return !t.Failed()
+	})
+	if used := w.shop().Voucher("CLOSE").Redemption.RedeemedQuantity; used < n {
+		t.Errorf("used %d, acknowledged %d", used, n)
 	}
 }
 
@@ -123,33 +121,27 @@ func TestSecondEngineIsRejected(t *testing.T) {
 	w.shop().Redeem("STILL", "")
 }
 
-// What is fixed when a directory is made cannot be changed by a flag, and a file
-// that does not belong to it is told at once.
+// A wrong secret or setting is reported at once.
 func TestDirectoriesAreNotMistaken(t *testing.T) {
-	w := newWorld(t, 4)
+	w := newWorld(t, 1)
 	w.ok(w.Close())
-	open4 := func(change func(*Config)) error {
+	reopen := func(change func(*Config)) error {
 		e, err := bare(t, w.fs, newExits(), change)
 		if err == nil {
 			w.ok(e.Close())
 		}
 		return err
 	}
-	for _, n := range []int{1, 3, 5} {
-		if err := open4(func(c *Config) { c.Shards = n }); err == nil || !strings.Contains(err.Error(), "created with 4 shards") {
-			t.Errorf("%d shards: %v", n, err)
-		}
-	}
 	secret, err := durable.ReadFile(w.fs, "data/"+node.SecretFile)
 	w.ok(err)
 	for name, text := range map[string]string{"wrong": strings.Repeat("ab", 32), "garbage": "zz", "empty": "", "short": "abcd"} {
 		w.ok(durable.WritePrivateFile(w.fs, w.fs.PathJoin("data", node.SecretFile), []byte(text)))
-		if err := open4(func(*Config) {}); err == nil || !strings.Contains(err.Error(), node.SecretFile) {
+		if err := reopen(func(*Config) {}); err == nil || !strings.Contains(err.Error(), node.SecretFile) {
 			t.Errorf("%s secret: %v", name, err)
 		}
 	}
 	w.ok(w.fs.Remove("data/" + node.SecretFile))
-	w.ok(open4(func(*Config) {})) // the catalog knows it
+	w.ok(reopen(func(*Config) {})) // the catalog knows it
 	again, err := durable.ReadFile(w.fs, "data/"+node.SecretFile)
 	w.ok(err)
 	if string(again) != string(secret) {
@@ -157,11 +149,10 @@ func TestDirectoriesAreNotMistaken(t *testing.T) {
 	}
 	for name, change := range map[string]func(*Config){
 		"no directory": func(c *Config) { c.Dir = "" },
-		"shards":       func(c *Config) { c.Shards = 65 },
 		"currency":     func(c *Config) { c.Currency = "XQQ" },
 		"half a key":   func(c *Config) { c.AppID = "a" },
 	} {
-		if err := open4(change); err == nil {
+		if err := reopen(change); err == nil {
 			t.Errorf("%s: opened", name)
 		}
 	}
@@ -178,7 +169,7 @@ func TestBootstrapIsFinished(t *testing.T) {
 		mem := vfs.NewCrashableMem()
 		c := &crasher{mem: mem, was: &claims{acked: map[deed]string{}}, rng: rand.New(rand.NewPCG(rng.Uint64(), 4)), left: 1}
 		c.on.Store(true)
-		fixed := func(cfg *Config) { cfg.AppID, cfg.AppToken, nodeConfig(cfg).Logs = "till", "token-of-the-till", 4 }
+		fixed := func(cfg *Config) { cfg.AppID, cfg.AppToken = "till", "token-of-the-till" }
 		open(t, errorfs.Wrap(mem, c), fixed)
 		for _, next := range c.taken {
 			e := open(t, next.fs, fixed)
@@ -210,64 +201,62 @@ func (d *lowDisk) GetDiskUsage(string) (vfs.DiskUsage, error) {
 // on; above it everything does again.
 func TestDiskWatermark(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range bootstraptest.LogCounts() {
-		disk := &lowDisk{FS: vfs.NewMem()}
-		disk.free.Store(1 << 30)
-		e := open(t, disk, func(c *Config) { nodeConfig(c).Logs, c.DiskLowBytes = shards, 1<<20 })
-		w := &world{t: t, Engine: e, c: e.campaigns.Default()}
-		ctx := context.Background()
-		camp := w.shop().TenPercent("Disk", "", "").ID
-		w.shop().Add(camp, "USED", `{}`)
-		w.shop().Add(camp, "LEFT", `{}`)
-		first, err := w.shop().Try("k", "USED", "")
-		w.ok(err)
-		disk.free.Store(1 << 10)
-		w.node.Disk.Refresh()
-		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
-		w.shop().Declined("NONE", "", wire.KeyNotFound)
-		if r, err := w.shop().Try("k", "USED", ""); err != nil || r.ID != first.ID {
-			t.Errorf("a replay below the watermark: %v", err)
-		}
-		if !w.shop().Validate("LEFT", "").Valid {
-			t.Error("a validation below the watermark is refused")
-		}
-		w.shop().Voucher("LEFT")
-		for name, ask := range map[string]func() error{
-			"redeem":   func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
-			"rollback": func() error { _, err := w.orders.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{}); return err },
-			"campaign": func() error {
-				_, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, deadCampaign))
-				return err
-			},
-			"code": func() error {
-				_, err := w.vouchers.AddVoucher(ctx, w.c, camp, "NEW", &wire.VoucherCreate{})
-				return err
-			},
-			"switch":   func() error { _, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, false); return err },
-			"customer": func() error { _, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "x"}); return err },
-			"update": func() error {
-				_, err := w.vouchers.UpdateVoucher(ctx, w.c, "LEFT", bootstraptest.Decode[wire.VoucherUpdate](t, `{"category":"x"}`))
-				return err
-			},
-			"delete": func() error { return w.vouchers.DeleteVoucher(ctx, w.c, "LEFT") },
-			"import": func() error {
-				_, err := w.bulk.Import(ctx, w.c, camp, FormatCSV, strings.NewReader("Code\nA\n"))
-				return err
-			},
-			"generate": func() error {
-				_, err := w.bulk.Generate(ctx, w.c, camp, 2, &wire.GenerateRequest{})
-				return err
-			},
-		} {
-			err := ask()
-			if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Key != wire.KeyDiskFull || e.Outcome != wire.NotDone {
-				t.Errorf("%s below the watermark: %v", name, err)
-			}
-		}
-		disk.free.Store(1 << 30)
-		w.node.Disk.Refresh()
-		w.shop().Redeem("LEFT", "")
+	disk := &lowDisk{FS: vfs.NewMem()}
+	disk.free.Store(1 << 30)
+	e := open(t, disk, func(c *Config) { c.DiskLowBytes = 1 << 20 })
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
+	ctx := context.Background()
+	camp := w.shop().TenPercent("Disk", "", "").ID
+	w.shop().Add(camp, "USED", `{}`)
+	w.shop().Add(camp, "LEFT", `{}`)
+	first, err := w.shop().Try("k", "USED", "")
+	w.ok(err)
+	disk.free.Store(1 << 10)
+	w.node.Disk.Refresh()
+	w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+	w.shop().Declined("NONE", "", wire.KeyNotFound)
+	if r, err := w.shop().Try("k", "USED", ""); err != nil || r.ID != first.ID {
+		t.Errorf("a replay below the watermark: %v", err)
 	}
+	if !w.shop().Validate("LEFT", "").Valid {
+		t.Error("a validation below the watermark is refused")
+	}
+	w.shop().Voucher("LEFT")
+	for name, ask := range map[string]func() error{
+		"redeem":   func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
+		"rollback": func() error { _, err := w.orders.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{}); return err },
+		"campaign": func() error {
+			_, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, deadCampaign))
+			return err
+		},
+		"code": func() error {
+			_, err := w.vouchers.AddVoucher(ctx, w.c, camp, "NEW", &wire.VoucherCreate{})
+			return err
+		},
+		"switch":   func() error { _, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, false); return err },
+		"customer": func() error { _, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "x"}); return err },
+		"update": func() error {
+			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "LEFT", bootstraptest.Decode[wire.VoucherUpdate](t, `{"category":"x"}`))
+			return err
+		},
+		"delete": func() error { return w.vouchers.DeleteVoucher(ctx, w.c, "LEFT") },
+		"import": func() error {
+			_, err := w.bulk.Import(ctx, w.c, camp, FormatCSV, strings.NewReader("Code\nA\n"))
+			return err
+		},
+		"generate": func() error {
+			_, err := w.bulk.Generate(ctx, w.c, camp, 2, &wire.GenerateRequest{})
+			return err
+		},
+	} {
+		err := ask()
+		if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Key != wire.KeyDiskFull || e.Outcome != wire.NotDone {
+			t.Errorf("%s below the watermark: %v", name, err)
+		}
+	}
+	disk.free.Store(1 << 30)
+	w.node.Disk.Refresh()
+	w.shop().Redeem("LEFT", "")
 }
 
 // A shard whose memory is spent refuses what would make it grow, and still rolls
@@ -340,7 +329,7 @@ func TestClockJump(t *testing.T) {
 func TestAnOperatorAcceptsTheClockOnce(t *testing.T) {
 	suite.Parallel(t)
 	wall, reg := new(wallClock), prometheus.NewRegistry()
-	e := open(t, vfs.NewMem(), func(c *Config) { c.Clock, nodeConfig(c).Logs, c.Registerer = wall, 4, reg })
+	e := open(t, vfs.NewMem(), func(c *Config) { c.Clock, c.Registerer = wall, reg })
 	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	w.shop().Create("NIGHT", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	says := func(refused, accepted float64) {
@@ -431,34 +420,32 @@ func TestRequestsOutliveClose(t *testing.T) {
 // An engine that has closed cannot know what happened since, so it refuses nothing
 // from memory: a refusal needs a read index that began after the request (P1).
 func TestAClosedEngineRejectsNothing(t *testing.T) {
-	for _, shards := range bootstraptest.LogCounts() {
-		w := newWorld(t, shards)
-		ctx := context.Background()
-		w.shop().Add(w.shop().TenPercent("Closed", "", "").ID, "USED", `{}`)
-		w.shop().Redeem("USED", "")
-		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
-		w.ok(w.Close())
-		for name, ask := range map[string]func() error{
-			"exhausted": func() error { _, err := w.shop().Try("", "USED", ""); return err },
-			"not found": func() error { _, err := w.shop().Try("", "NONE", ""); return err },
-			"order":     func() error { _, err := w.tryStack("", "USED \ue000", ""); return err },
-			"reserving": func() error {
-				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", lock("x", 9)), new(wire.ValidationResponse))
-			},
-			"validation": func() error {
-				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", ""), new(wire.ValidationResponse))
-			},
-			"voucher":  func() error { _, err := w.vouchers.Voucher(ctx, w.c, "NONE"); return err },
-			"customer": func() error { _, err := w.customers.Customer(ctx, w.c, "nobody"); return err },
-			"redemption": func() error {
-				_, err := w.orders.Redemption(ctx, w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, coupon.ID{Slot: 1, Seq: 1}))
-				return err
-			},
-			"campaign": func() error { _, err := w.campaigns.Campaign(ctx, w.c, "none"); return err },
-		} {
-			if k, _ := wire.Lookup(bootstraptest.KeyOf(ask())); k.Family != wire.FamilyRetry {
-				t.Errorf("%d shards, %s: answered with %q after Close", shards, name, k.Key)
-			}
+	w := newWorld(t, 1)
+	ctx := context.Background()
+	w.shop().Add(w.shop().TenPercent("Closed", "", "").ID, "USED", `{}`)
+	w.shop().Redeem("USED", "")
+	w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+	w.ok(w.Close())
+	for name, ask := range map[string]func() error{
+		"exhausted": func() error { _, err := w.shop().Try("", "USED", ""); return err },
+		"not found": func() error { _, err := w.shop().Try("", "NONE", ""); return err },
+		"order":     func() error { _, err := w.tryStack("", "USED \ue000", ""); return err },
+		"reserving": func() error {
+			return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", lock("x", 9)), new(wire.ValidationResponse))
+		},
+		"validation": func() error {
+			return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", ""), new(wire.ValidationResponse))
+		},
+		"voucher":  func() error { _, err := w.vouchers.Voucher(ctx, w.c, "NONE"); return err },
+		"customer": func() error { _, err := w.customers.Customer(ctx, w.c, "nobody"); return err },
+		"redemption": func() error {
+			_, err := w.orders.Redemption(ctx, w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, coupon.ID{Slot: 1, Seq: 1}))
+			return err
+		},
+		"campaign": func() error { _, err := w.campaigns.Campaign(ctx, w.c, "none"); return err },
+	} {
+		if k, _ := wire.Lookup(bootstraptest.KeyOf(ask())); k.Family != wire.FamilyRetry {
+			t.Errorf("%s: answered with %q after Close", name, k.Key)
 		}
 	}
 }

@@ -22,7 +22,7 @@ func gathered(t *testing.T, reg prometheus.Gatherer, name string) map[string]flo
 // scrape meets a shard that is being closed.
 func TestCollectedMetrics(t *testing.T) {
 	reg := prometheus.NewRegistry()
-	w := newWorld(t, 2, func(c *Config) { c.Registerer = reg })
+	w := newWorld(t, 1, func(c *Config) { c.Registerer = reg })
 	w.shop().Create("SINGLE-USE", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":1}}`)
 	w.shop().Redeem("SINGLE-USE", `,"customer":{"source_id":"ann"}`)
 	_, err := w.shop().Try("again", "SINGLE-USE", "")
@@ -46,7 +46,7 @@ func TestCollectedMetrics(t *testing.T) {
 	f("scrip_engine_pending_fences", 0)
 	f("scrip_engine_disk_low_bytes", 512<<20)
 	lags := gathered(t, reg, "scrip_engine_replicated_time_lag_seconds")
-	if len(lags) != 3 || slices.Max(slices.Collect(maps.Values(lags))) != 90 {
+	if len(lags) != 2 || slices.Max(slices.Collect(maps.Values(lags))) != 90 {
 		t.Errorf("lags %v", lags)
 	}
 	stages := gathered(t, reg, "scrip_engine_stage_seconds")
@@ -65,7 +65,7 @@ func TestCollectedMetrics(t *testing.T) {
 			}
 		}
 	}
-	if len(tables) != 12 || sum("scrip_shard_table_bytes") == 0 {
+	if len(tables) != 6 || sum("scrip_shard_table_bytes") == 0 {
 		t.Errorf("tables %v", tables)
 	}
 

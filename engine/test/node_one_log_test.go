@@ -1,15 +1,20 @@
 package test
 
 import (
+	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,82 +22,50 @@ import (
 // ofEachLog is so many of a kind that each of four logs has some.
 const ofEachLog = 16
 
-// twoDays is a shop with four logs. What it did on the first day is in the archive.
+// twoDays is the shop of testdata/logs/two-days.tar.gz.
 type twoDays struct {
-	*world
-	card, friends string
-	stacks        []string
-	returned      []string // redemptions of which goods came back twice
+	*world `json:"-"`
+
+	Now, Keys     int64
+	Archived      uint64
+	Card, Friends string
+	Stacks        []string
+	Returned      []string // redemptions of which goods came back twice
+	Answered      []string // by asksAgain
+	Cursor        string   // of the events
+	Audit         []string
 }
 
-func newTwoDays(t *testing.T) *twoDays {
-	w := &twoDays{world: newWorld(t, 4)}
-	w.card, w.friends = w.club(pointForEuro), w.referral("")
-	w.shop().TenPercent("Spring", "", "")
-	w.shop().TenPercent("News", `,"type":"AUTO_UPDATE"`, "")
-	w.shop().TenPercent("Often", "", `,"redemption":{"quantity":null}`)
-	tiers := &wire.StackTiers{IDs: w.twoTiersOfOneLog()}
-	for i := range ofEachLog {
-		stack, err := w.CreatePromotionStack(t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: fmt.Sprint("stack ", i), Tiers: tiers})
-		w.ok(err)
-		w.stacks = append(w.stacks, stack.ID)
+// loadLogs returns a disk with an archive of testdata/logs, and decodes its shop.json.
+func loadLogs(t *testing.T, name string, shop any) *vfs.MemFS {
+	t.Helper()
+
+	disk := vfs.NewCrashableMem()
+	if err := unpackInto(disk, "", "testdata/logs/"+name+".tar.gz"); err != nil {
+		t.Fatal(err)
 	}
-	w.day("MON", 1)
-	w.advance(day + 1)
-	w.archiveAll()
-	w.day("TUE", 2)
+
+	text, err := durable.ReadFile(disk, "shop.json")
+	if err == nil {
+		err = json.Unmarshal(text, shop)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// The clone has everything synced, as the disk of a stopped server does.
+	return disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: 100, RNG: rand.New(rand.NewPCG(1, 2))})
+}
+
+// loadTwoDays returns the shop before it is opened.
+func loadTwoDays(t *testing.T) *twoDays {
+	t.Helper()
+
+	w := new(twoDays)
+	w.world = &world{t: t, fs: loadLogs(t, "two-days", w)}
+	w.clock = clock.NewFakeMilli(w.Now)
+
 	return w
-}
-
-func (w *twoDays) twoTiersOfOneLog() []string {
-	tiers := w.promotion("Autumn", "", off(10, ""), off(20, ""), off(30, ""), off(40, ""), off(50, ""))
-	for i, one := range tiers {
-		for _, other := range tiers[:i] {
-			if _, err := w.together("", `,"order":{"amount":500}`, one.ID, other.ID); err == nil {
-				return []string{one.ID, other.ID}
-			}
-		}
-	}
-	w.t.Fatal("five tiers lie in five logs")
-	return nil
-}
-
-func (w *twoDays) day(name string, nth int) {
-	ctx, file := w.t.Context(), "code\n"
-	for i := range 3 * ofEachLog {
-		file += fmt.Sprintf("%s-%d\n", name, i)
-	}
-	if got := w.imported("Spring", FormatCSV, file+name+"-0\n"); !strings.HasPrefix(got, fmt.Sprint(3*ofEachLog, " created")) {
-		w.t.Fatal(got)
-	}
-	for i := range ofEachLog {
-		own, identity := fmt.Sprint(name, "-", i), fmt.Sprint(name, "-customer-", i)
-		w.shop().Customer(`{"source_id":"` + identity + `","email":"` + identity + `@example.com"}`)
-		_, err := w.shop().Try(own, own, `,"customer":{"source_id":"`+identity+`"},"order":{"amount":1000}`)
-		w.ok(err)
-		w.shop().Create(own+"-CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
-		w.sold(own+"-paid", own+"-CARD", `,"amount":700`)
-
-		w.shop().Add("Often", own+"-OFTEN", twentyOff)
-		id, _ := w.sold(own, own+"-OFTEN", `,"items":[{"product_id":"shirt","quantity":4,"price":2000}]`)
-		for _, key := range []string{"first", "second"} {
-			w.advance(1)
-			_, err = w.sendsBack(key, id, `{"items":[{"product_id":"shirt","quantity":1}]}`)
-			w.ok(err)
-		}
-		w.returned = append(w.returned, id)
-		_, err = w.UpdateVoucher(ctx, w.c, own+"-OFTEN", bootstraptest.Decode[wire.VoucherUpdate](w.t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
-		w.ok(err)
-		w.sold(own+"-later", own+"-OFTEN", `,"amount":300`)
-		w.asksAgain(name, i)
-	}
-	w.ok(w.DeleteCustomer(ctx, w.c, w.shop().Customer(`{"source_id":"gone"}`).ID))
-	w.sell(name, `,"amount":1000,"status":"PAID"`)
-	w.points(w.card, int64(10*nth))
-	w.shop().Redeem(w.friends, `,"customer":{"source_id":"`+name+`-friend"},"order":{"amount":1000}`)
-	w.advance(1)
-	w.sell(name+"-open", `,"amount":1`) // several logs reward when something later is known
-	w.rewards(nth, name+"-friend", 500)
 }
 
 // asksAgain does what is known by a name or a key on a slot of its own log, and returns the ids that it is answered with.
@@ -102,7 +75,7 @@ func (w *twoDays) asksAgain(name string, i int) string {
 	named := w.publish(identity + `,"source_id":"` + own + `"}`)
 	keyed, err := w.publishAs(w.shop().Keyed(own), identity+`}`)
 	w.ok(err)
-	stacked, err := w.together(own, `,"order":{"amount":500}`, w.stacks[i])
+	stacked, err := w.together(own, `,"order":{"amount":500}`, w.Stacks[i])
 	w.ok(err)
 	changed, err := w.reorder(own, own+"-later", `{"order":{"amount":400}}`)
 	w.ok(err)
@@ -189,51 +162,75 @@ func (w *world) tellsAs(want []string) {
 	}
 }
 
-// Without this a shop that began with several logs keeps their restrictions for ever; or loses with them what it had: a
-// code is given out twice, goods are refunded again, a message of a queue redeems once more.
-func TestRestoreMergesLogs(t *testing.T) {
-	t.Parallel()
-	old := newTwoDays(t)
-	old.node.PurgeErased(t.Context()) // the backup then starts from a truncated log
-	ctx := t.Context()
-	var answered []string
-	for i := range ofEachLog {
-		answered = append(answered, old.asksAgain("TUE", i))
-	}
-	if !old.shop().Validate("TUE-1-CARD", `,"order":{"amount":5000},"session":{"type":"LOCK","key":"cart"}`).Valid {
-		t.Fatal("nothing is reserved")
-	}
-	_, err := old.tryStack("", "MON-40 MON-41 MON-42 MON-43 MON-44 MON-45 MON-46 MON-47 TUE-40 TUE-41", `,"order":{"amount":1000}`)
-	if err == nil {
-		t.Fatal("codes of several logs are redeemed together")
-	}
-	cursor, err := old.EventsNow(ctx, old.c)
-	old.ok(err)
-	want := old.audit()
-	_, err = old.Backup(ctx, "backup")
-	old.ok(err)
-	old.keepIn(old.place("kept")).round()
+var recordedFact = regexp.MustCompile(`"(id|code|amount|total_amount|balance|redeemed_quantity)":("[^"]*"|\d+)`)
 
-	var w *twoDays
-	for _, from := range []string{"backup", "kept"} {
-		one, info := old.opened(RestoreConfig{From: from, Dir: "of-" + from})
-		if info.Joined != 4 || len(one.core.Shards) != 1 || one.archivedRecords() < old.archivedRecords() || one.archivedRecords() == 0 {
-			t.Fatalf("%s: %+v, %d records archived", from, info, one.archivedRecords())
+// hasRecordedFacts checks that the audit has the IDs and amounts of the recorded one, in their order.
+func (w *twoDays) hasRecordedFacts(audit []string) {
+	w.t.Helper()
+
+	got := recordedFact.FindAllString(strings.Join(audit, "\n"), -1)
+
+	for n, want := range recordedFact.FindAllString(strings.Join(w.Audit, "\n"), -1) {
+		i := slices.Index(got, want)
+		if i < 0 {
+			w.t.Fatalf("fact %d is missing: %s", n, want)
 		}
-		one.tellsAs(want)
-		_, err = one.Events(ctx, one.c, cursor, 1)
-		one.wants(err, wire.KeyInvalidQueryParams)
-		w = &twoDays{one, old.card, old.friends, old.stacks, old.returned}
-		w.knows(answered)
-		one.tellsAs(want)
-	}
-	w.goesOn()
-	if backup, info := old.opened(RestoreConfig{From: "backup", Dir: "as-it-was", KeepLogs: true}); info.Joined != 0 || len(backup.core.Shards) != 4 {
-		t.Errorf("the logs were to stay: %+v", info)
+
+		got = got[i+1:]
 	}
 }
 
-// knows asks again what was answered before the restore.
+// checkMerged checks that no code is given out twice, no goods are refunded again, and no message redeems once more.
+func (w *twoDays) checkMerged() {
+	w.keys.Store(w.Keys)
+
+	if got := w.archivedRecords(); len(w.core.Shards) != 1 || got < w.Archived {
+		w.t.Fatalf("%d logs, %d of %d records archived", len(w.core.Shards), got, w.Archived)
+	}
+
+	audit := w.audit()
+	w.hasRecordedFacts(audit)
+
+	_, err := w.Events(w.t.Context(), w.c, w.Cursor, 1)
+	w.wants(err, wire.KeyInvalidQueryParams)
+
+	w.knows(w.Answered)
+	w.tellsAs(audit)
+	w.goesOn()
+}
+
+func TestStartupMergesLogs(t *testing.T) {
+	t.Parallel()
+
+	w := loadTwoDays(t)
+	w.ok(w.openDir("data").Close())
+
+	w.world = w.openDir("data")
+	if w.node.Recovery != nil {
+		t.Error("the merged directory is in recovery mode")
+	}
+
+	w.checkMerged()
+}
+
+func TestRestoreMergesLogs(t *testing.T) {
+	t.Parallel()
+
+	for _, from := range []string{"backup", "kept"} {
+		t.Run(from, func(t *testing.T) {
+			w := loadTwoDays(t)
+
+			var info BackupInfo
+			if w.world, info = w.opened(RestoreConfig{From: from, Dir: "restored"}); info.Joined != 4 {
+				t.Fatalf("merged logs = %d, want 4", info.Joined)
+			}
+
+			w.checkMerged()
+		})
+	}
+}
+
+// knows asks again what was answered before the merge.
 func (w *twoDays) knows(answered []string) {
 	for i, want := range answered {
 		if got := w.asksAgain("TUE", i); got != want {
@@ -254,17 +251,17 @@ func (w *twoDays) knows(answered []string) {
 	w.shop().Declined("TUE-1-CARD", `,"order":{"amount":5000}`, wire.KeyLockedBySession)
 }
 
-// goesOn changes what is from before the restore, and does what several logs refuse.
+// goesOn changes what is from before the merge, and does what several logs refused.
 func (w *twoDays) goesOn() {
-	for _, id := range w.returned {
+	for _, id := range w.Returned {
 		back, err := w.sendsBack("third", id, `{"items":[{"product_id":"shirt","quantity":1}]}`)
 		if w.ok(err); back.Amount != 1600 {
 			w.t.Errorf("%d for the third shirt", back.Amount)
 		}
 	}
 	w.sell("WED", `,"amount":1000,"status":"PAID"`)
-	w.points(w.card, 30)
-	w.shop().Redeem(w.friends, `,"customer":{"source_id":"WED-friend"},"order":{"amount":1000}`)
+	w.points(w.Card, 30)
+	w.shop().Redeem(w.Friends, `,"customer":{"source_id":"WED-friend"},"order":{"amount":1000}`)
 	w.rewards(3, "WED-friend", 500)
 	w.redeemStack("MON-0-OFTEN MON-1-OFTEN MON-2-OFTEN MON-3-OFTEN MON-4-OFTEN", `,"order":{"amount":1000}`)
 	if next := w.publish(`{"customer":{"source_id":"ann"},"campaign":"Spring"}`).Voucher; next.Redemption.RedeemedQuantity != 0 {
@@ -276,33 +273,4 @@ func (w *twoDays) goesOn() {
 	w.advance(day + 1)
 	w.archiveAll()
 	w.ok(domain.CheckHistory(w.core.Shards[0]))
-}
-
-// Without this an import that each log was half through with is never finished, or makes its codes twice.
-func TestLogsAreNotMergedWhileJobRuns(t *testing.T) {
-	suite.Parallel(t)
-	w, fs := newHeldWorld(t, 4)
-	w.shop().TenPercent("Many", "", "")
-	w.shop().Add("Many", "TAKEN", `{}`)
-	file := "code\nTAKEN\n"
-	for i := range 5000 {
-		file += fmt.Sprintf("M-%d\n", i)
-	}
-	job, err := w.bulk.Import(t.Context(), w.c, "Many", FormatCSV, strings.NewReader(file))
-	w.ok(err)
-	<-fs.reached
-	_, err = w.Backup(t.Context(), "backup")
-	w.ok(err)
-	fs.release()
-	again, info := w.opened(RestoreConfig{From: "backup", Dir: "restored"})
-	if len(again.core.Shards) != 4 || !strings.Contains(info.NotJoined, job.AsyncActionID) {
-		t.Fatalf("%+v", info)
-	}
-	again.awaitJobs()
-	_, err = again.Backup(t.Context(), "later")
-	w.ok(err)
-	one, info := w.opened(RestoreConfig{From: "later", Dir: "one"})
-	if done, err := one.AsyncAction(t.Context(), one.c, job.AsyncActionID); err != nil || info.Joined != 4 || done.Result.DoneCount != 5000 || done.Result.FailedCount != 1 {
-		t.Errorf("%+v, %+v, %v", info, done, err)
-	}
 }

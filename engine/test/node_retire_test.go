@@ -436,25 +436,6 @@ func TestBulkDeleteContinuesInTheRoomOfItsDeletedCodes(t *testing.T) {
 	})
 }
 
-func TestNothingIsRetiredWithSeveralLogs(t *testing.T) {
-	for name, change := range map[string]func(*Config){
-		"several logs": func(c *Config) { nodeConfig(c).Logs = 2 },
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, change)
-			w.shop().Create("GONE", singleUseCode)
-			w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "GONE"))
-			w.archiveEarly()
-
-			for _, g := range w.core.Shards {
-				if retired, err := w.node.RetireDead(t.Context(), g, 0); retired != 0 || err != nil || w.node.Reclaimable(g) != 0 {
-					t.Errorf("retired %d codes: %v", retired, err)
-				}
-			}
-		})
-	}
-}
-
 func TestReconcileRevivesARetiredCode(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":1}}`)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -91,15 +90,11 @@ const (
 //test:norace
 func TestDisplayedValuesMatchLedger(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range bootstraptest.LogCounts() {
-		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
-			s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), shards), rnd: suite.Rand(t),
-				now: shownState{redeemed: map[string]int64{}, last: map[string]int64{}, in: map[string]shownCampaign{}}}
-			s.open()
-			for i := range 150 / (1 + shards/4) { // several shards take longer
-				s.step(func() { s.act(i) })
-			}
-		})
+	s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), 1), rnd: suite.Rand(t),
+		now: shownState{redeemed: map[string]int64{}, last: map[string]int64{}, in: map[string]shownCampaign{}}}
+	s.open()
+	for i := range 150 {
+		s.step(func() { s.act(i) })
 	}
 }
 
@@ -129,9 +124,7 @@ func (s *shown) step(change func()) {
 	s.check()
 }
 
-// then is the ledger at an instant that an answer names. Shards go on one by one: an answer
-// has everything up to its instant, and of several shards perhaps more of one than of
-// another. So with several the views are let come up first.
+// then is the ledger at an instant that an answer names.
 func (s *shown) then(at wire.Time) (found shownState) {
 	for _, state := range s.past {
 		if state.at <= int64(at) {
@@ -151,9 +144,6 @@ func (s *shown) same(what string, got, want int64) {
 func (s *shown) check() {
 	s.t.Helper()
 	ctx := context.Background()
-	if len(s.core.Shards) > 1 {
-		s.follow()
-	}
 	s.checkCodes()
 	reds, err := s.reports.Redemptions(ctx, s.c, RedemptionQuery{})
 	s.ok(err)

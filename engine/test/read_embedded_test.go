@@ -62,7 +62,7 @@ func lengthOf[T any](l *wire.List[T], err error) (int, error) {
 
 // Without it an export that follows the making of a code lacks it, now and then.
 func TestExportIncludesEarlierWrites(t *testing.T) {
-	w := newWorld(t, 4)
+	w := newWorld(t, 1)
 	w.shop().TenPercent("Many", "", "")
 	for i := range 40 {
 		code := fmt.Sprintf("CODE-%d", i)

@@ -53,56 +53,52 @@ func (w *world) spend(codes, more string) *wire.RedeemResponse {
 // restart, too.
 func TestPointsAreNotOverspent(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range bootstraptest.LogCounts() {
-		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
-			w := newWorld(t, shards)
-			ctx := context.Background()
-			w.shop().Create("CARD", `{"type":"LOYALTY_CARD","loyalty_card":{"points":1000}}`)
-			var spent atomic.Int64
-			var wg sync.WaitGroup
-			for i := range 8 {
-				wg.Go(func() {
-					out, err := w.trySpend(fmt.Sprint("k", i), "CARD 300", "")
-					switch {
-					case bootstraptest.KeyOf(err) == wire.KeyPointsExceeded:
-					case err != nil || out.Redemptions[0].Amount.Value != 300:
-						t.Errorf("%v: %s", err, out.AppendJSON(nil))
-					default:
-						spent.Add(300)
-					}
-				})
+	w := newWorld(t, 1)
+	ctx := context.Background()
+	w.shop().Create("CARD", `{"type":"LOYALTY_CARD","loyalty_card":{"points":1000}}`)
+	var spent atomic.Int64
+	var wg sync.WaitGroup
+	for i := range 8 {
+		wg.Go(func() {
+			out, err := w.trySpend(fmt.Sprint("k", i), "CARD 300", "")
+			switch {
+			case bootstraptest.KeyOf(err) == wire.KeyPointsExceeded:
+			case err != nil || out.Redemptions[0].Amount.Value != 300:
+				t.Errorf("%v: %s", err, out.AppendJSON(nil))
+			default:
+				spent.Add(300)
 			}
-			wg.Wait()
-			if spent.Load() != 900 {
-				t.Fatalf("%d points of 1000 were spent, by 300 at a time", spent.Load())
-			}
-			for i := range 8 {
-				wg.Go(func() {
-					add := &wire.BalanceChange{Amount: wire.Some[int64](50), SourceID: fmt.Sprint("order-", i/2)} // each twice
-					if _, err := w.vouchers.ChangeBalance(ctx, w.c, "CARD", add); err != nil {
-						t.Errorf("points added: %v", err)
-					}
-				})
-				wg.Go(func() {
-					out, err := w.trySpend(fmt.Sprint("back", i), "CARD 70", "")
-					if bootstraptest.KeyOf(err) == wire.KeyPointsExceeded {
-						return
-					}
-					if err != nil {
-						t.Errorf("redeem: %v", err)
-						return
-					}
-					if _, err := w.orders.Rollback(ctx, w.c, out.Redemptions[0].ID, &wire.RollbackRequest{}); err != nil {
-						t.Errorf("rollback: %v", err)
-					}
-				})
-			}
-			wg.Wait()
-			w.ledger("CARD", 1000-900+4*50)
-			w.reopen()
-			w.ledger("CARD", 300)
 		})
 	}
+	wg.Wait()
+	if spent.Load() != 900 {
+		t.Fatalf("%d points of 1000 were spent, by 300 at a time", spent.Load())
+	}
+	for i := range 8 {
+		wg.Go(func() {
+			add := &wire.BalanceChange{Amount: wire.Some[int64](50), SourceID: fmt.Sprint("order-", i/2)} // each twice
+			if _, err := w.vouchers.ChangeBalance(ctx, w.c, "CARD", add); err != nil {
+				t.Errorf("points added: %v", err)
+			}
+		})
+		wg.Go(func() {
+			out, err := w.trySpend(fmt.Sprint("back", i), "CARD 70", "")
+			if bootstraptest.KeyOf(err) == wire.KeyPointsExceeded {
+				return
+			}
+			if err != nil {
+				t.Errorf("redeem: %v", err)
+				return
+			}
+			if _, err := w.orders.Rollback(ctx, w.c, out.Redemptions[0].ID, &wire.RollbackRequest{}); err != nil {
+				t.Errorf("rollback: %v", err)
+			}
+		})
+	}
+	wg.Wait()
+	w.ledger("CARD", 1000-900+4*50)
+	w.reopen()
+	w.ledger("CARD", 300)
 }
 
 // They come back whole and by amount, into the card that they

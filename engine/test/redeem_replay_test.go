@@ -18,10 +18,8 @@ func TestRolledBackRedemptionIsNotReplayedAsSuccess(t *testing.T) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("ten", "", "").ID, "ONCE", `{}`)
 		codes := []string{"ONCE", "MANY", "CARD", "POINTS"}
-		if len(w.core.Shards) == 1 { // where campaigns have limits, which one code alone meets as an order
-			w.shop().Add(w.shop().TenPercent("capped", `,"limits":[{"scope":"per_campaign","redemptions":5}]`, "").ID, "CAPPED", `{}`)
-			codes = append(codes, "CAPPED")
-		}
+		w.shop().Add(w.shop().TenPercent("capped", `,"limits":[{"scope":"per_campaign","redemptions":5}]`, "").ID, "CAPPED", `{}`)
+		codes = append(codes, "CAPPED")
 		w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 		w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		w.shop().Create("POINTS", `{"type":"LOYALTY_CARD","loyalty_card":{"points":5000}}`)

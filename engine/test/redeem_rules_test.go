@@ -102,7 +102,7 @@ func TestChangedRulesAreFollowedAtOnce(t *testing.T) {
 	suite.Parallel(t)
 	f := func(name string, campaigns int, change func(w *world, rule string)) {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 4)
+			w := newWorld(t, 1)
 			rule := w.rule(from50).ID
 			for i := range campaigns {
 				w.ruled("C"+string(rune('0'+i)), "CODE"+string(rune('0'+i)), rule)

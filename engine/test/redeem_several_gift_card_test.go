@@ -3,14 +3,9 @@ package test
 import (
 	"context"
 	"fmt"
-	"strings"
 	"sync"
 	"testing"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
-	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,10 +13,6 @@ import (
 // paid what, so that one alone can be given back; and the ledgers add up.
 func TestCardsInAStack(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
-		if len(w.core.Shards) > 1 {
-			t.Log("what lives on several shards is refused: TestCodesOfSeveralShards")
-			return
-		}
 		ctx := context.Background()
 		w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 		w.shop().Create("C1", `{"type":"GIFT_VOUCHER","gift":{"amount":300}}`)
@@ -75,69 +66,6 @@ func TestAStackUnderLoad(t *testing.T) {
 	wg.Wait()
 	w.ledger("CARD", 0)
 	w.ledger("REST", 100000-(12*300-1000))
-}
-
-// Without it an order would use one code and not the other where no one step reaches both.
-func TestCodesOfSeveralShards(t *testing.T) {
-	w := newWorld(t, 4)
-	byShard := map[int][]string{}
-	for i := range 12 {
-		code := fmt.Sprint("X", i)
-		w.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-		at := w.domain.Resolve(domain.ProjectOf(&w.c, w.core.Catalog.View()), code, nil).Group.Index
-		byShard[at] = append(byShard[at], code)
-	}
-	together, apart := "", ""
-	for _, codes := range byShard {
-		apart += " " + codes[0]
-		if len(codes) > 1 {
-			together = codes[0] + " " + codes[1]
-		}
-	}
-	_, err := w.tryStack("apart", apart, "")
-	w.wants(err, wire.KeyNotSupported)
-	first, err := w.tryStack("together", together, `,"customer":{"source_id":"new"}`)
-	w.ok(err)
-	again, err := w.tryStack("together", together, `,"customer":{"source_id":"new"}`)
-	w.ok(err)
-	if again.Parent.ID != first.Parent.ID {
-		t.Error("another redemption")
-	}
-	_, err = w.orders.Rollbacks(context.Background(), w.c, first.Parent.ID, &wire.RollbackRequest{})
-	w.ok(err)
-}
-
-// Without it whoever asks for several shards, as the first releases offered, could not combine the codes of a new directory, nor
-// start it again with another number in the settings.
-func TestShardsOfANewDirectoryRejectNothing(t *testing.T) {
-	suite.Parallel(t)
-	fs := vfs.NewMem()
-	ask := func(shards int) func(*Config) { return func(c *Config) { c.Shards = shards } }
-	w := newWorldOn(t, fs, 0, ask(4))
-	codes := make([]string, 12)
-	for i := range codes {
-		codes[i] = fmt.Sprint("X", i)
-		w.shop().Create(codes[i], `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-	}
-	out, err := w.tryStack("all", strings.Join(codes, " "), "")
-	w.ok(err)
-	if n := len(out.Redemptions); n != len(codes) {
-		t.Errorf("%d redemptions of %d codes", n, len(codes))
-	}
-	for _, name := range []string{"ann", "bob"} {
-		_, err := w.put("", `{"source_id":"`+name+`"}`)
-		w.ok(err)
-	}
-	_, err = w.merge("", "ann", "bob")
-	w.ok(err)
-	w.ok(w.Close())
-	for _, shards := range []int{0, 1, 7} {
-		e := open(t, fs, ask(shards))
-		if n := len(e.core.Shards); n != 1 {
-			t.Errorf("%d logs", n)
-		}
-		w.ok(e.Close())
-	}
 }
 
 // Without it somebody who only wanted to know would use up a code, reserve it, or be told

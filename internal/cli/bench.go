@@ -22,7 +22,6 @@ type benchCmd struct {
 	AppToken server.Secret `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
 	Data     string        `help:"Data directory of the target server, used for credentials and to measure its disk." placeholder:"DIR" env:"SCRIP_DATA"`
 	Dir      string        `help:"Parent of temporary data directories. Defaults to the system's temporary directory." placeholder:"DIR" type:"path"`
-	Shards   int           `help:"Deprecated; has no effect." default:"0"`
 
 	WritesToThisServer bool   `help:"Allow writes to --target. Every scenario creates campaigns and codes, and leaves redemptions that cannot be deleted."`
 	Delete             string `help:"Instead of running, delete the data that the named benchmark left on --target, except redemptions." placeholder:"NAME"`

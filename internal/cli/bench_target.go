@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"syscall"
 	"time"
 
@@ -161,7 +160,7 @@ func (c *benchCmd) spawn(version string) (_ *bench.Target, _ func() error, err e
 // serveArgs returns the arguments of a spawned server.
 func (c *benchCmd) serveArgs(data, backup string) []string {
 	args := []string{"serve", "-o", "json", "--data", data, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0",
-		"--shards", strconv.Itoa(c.Shards), "--log-level", "warn"}
+		"--log-level", "warn"}
 
 	if c.Reserve > 0 {
 		args = append(args, "--defaults", wire.Defaults202701)
@@ -193,7 +192,7 @@ func (c *benchCmd) openEngine(version string) (*bench.Target, func() error, erro
 	if err != nil {
 		return nil, nil, err
 	}
-	e, err := engine.Open(engine.Config{Dir: dir, Shards: c.Shards, Version: version, Logger: slog.New(slog.DiscardHandler)})
+	e, err := engine.Open(engine.Config{Dir: dir, Version: version, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}

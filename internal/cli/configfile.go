@@ -110,6 +110,8 @@ func (r *fileResolver) read(m *yaml.Node) (errs []error) {
 	for i := 0; i+1 < len(m.Content); i += 2 {
 		key, value := m.Content[i], m.Content[i+1]
 		switch _, duplicate := r.values[key.Value]; {
+		case removedFlags[key.Value] != "":
+			errs = append(errs, fmt.Errorf("line %d: %w", key.Line, removedFlagError(key.Value)))
 		case !slices.Contains(known, key.Value):
 			text := fmt.Sprintf("line %d: unknown setting %q", key.Line, key.Value)
 			if near := wire.Nearest(key.Value, known); near != "" {

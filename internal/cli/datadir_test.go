@@ -41,7 +41,7 @@ func TestNoDataDirectoryAmongOtherFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	put(".gitkeep", "")
-	put("scrip.yaml", "shards: 1\n")
+	put("scrip.yaml", "log-level: warn\n")
 	if err := os.Mkdir(filepath.Join(dir, "lost+found"), 0o700); err != nil {
 		t.Fatal(err)
 	}

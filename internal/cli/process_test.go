@@ -412,7 +412,7 @@ func firstCursor(t *testing.T, dir string) string {
 func TestInitWithAGivenKey(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
-	env := []string{"SCRIP_APP_ID=mine", "SCRIP_APP_TOKEN=my-own-token-of-a-sufficient-length", "SCRIP_DATA=" + dir, "SCRIP_SHARDS=3"}
+	env := []string{"SCRIP_APP_ID=mine", "SCRIP_APP_TOKEN=my-own-token-of-a-sufficient-length", "SCRIP_DATA=" + dir}
 	p := start(t, env, "init")
 	if code := p.end(t); code != 0 || !strings.Contains(strings.Join(p.said, "\n"), "mine") {
 		t.Fatalf("exit %d, %q, %s", code, p.said, p.err.String())
@@ -434,13 +434,6 @@ func TestInitWithAGivenKey(t *testing.T) {
 	}
 	if c, ok, err := server.ReadCredentials(littered); err != nil || !ok || c.AppToken == "" {
 		t.Errorf("on a fresh mount the key is lost: %+v, %v", c, err)
-	}
-	// A directory has one log, whatever number the settings of an older release say.
-	other := start(t, []string{"SCRIP_DATA=" + dir}, "serve", "--shards", "4", "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0")
-	other.err.await(t, 0, `"msg":"serving"`)
-	other.signal(t, syscall.SIGTERM)
-	if code := other.end(t); code != exitOK {
-		t.Errorf("another number of shards: exit %d, %s", code, other.err.String())
 	}
 }
 

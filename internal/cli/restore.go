@@ -26,8 +26,6 @@ type restoreCmd struct {
 
 	OnDemand bool `help:"Leave old orders in the backup, so that the server can start sooner. It copies them while it sells, and needs access to --from until then."`
 
-	KeepLogs bool `help:"Keep the separate logs of a directory created by v1.0 or v1.1 with --shards. By default they are merged, which needs as much memory as a server."`
-
 	DiskLow server.ByteSize `help:"Minimum free disk space, as for scrip serve. Below it, restore warns and reconciliation applies nothing." default:"512MiB" env:"SCRIP_DISK_LOW"`
 
 	Erasures []string `help:"Erasure list newer than the backup's: the file, or its data or backup directory. Repeatable. Required for a one-off backup." placeholder:"PATH" sep:"none" xor:"erasures"`
@@ -118,7 +116,7 @@ func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 // restore restores the directory and, unless rows is nil, reconciles it before it can be started.
 func (c *restoreCmd) restore(a *app, rows *reconciliation) error {
 	cfg := engine.RestoreConfig{
-		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Bucket: c.Bucket(), KeepLogs: c.KeepLogs, OnDemand: c.OnDemand,
+		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Bucket: c.Bucket(), OnDemand: c.OnDemand,
 		Erasures: c.Erasures, WithoutErasures: c.WithoutErasures,
 		OnBackup: func(found *engine.BackupInfo) {
 			if found.Cluster != "" {
@@ -176,10 +174,7 @@ func (c *restoreCmd) showRestored(a *app, info engine.BackupInfo) error {
 			t.field("Missing", fmt.Sprintf("the backup has files up to %s that cannot be restored, because earlier ones are missing or damaged", info.Beyond))
 		}
 		if info.Joined > 0 {
-			t.field("Logs", fmt.Sprintf("%d merged into one; cross-shard restrictions no longer apply", info.Joined))
-		}
-		if info.NotJoined != "" {
-			t.field("Logs", fmt.Sprintf("not merged, because %s; restore a later backup to merge them", info.NotJoined))
+			t.field("Logs", fmt.Sprintf("%d merged into one", info.Joined))
 		}
 		if info.ViewsError != "" {
 			t.field("Views", "not restored, so the first start builds them: "+info.ViewsError)

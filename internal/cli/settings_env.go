@@ -20,6 +20,10 @@ func (a *app) warnUnknownEnv(model *kong.Application, environment []string) {
 		if !strings.HasPrefix(name, variablePrefix) || slices.Contains(known, name) {
 			continue
 		}
+		if setting := strings.ToLower(strings.ReplaceAll(name[len(variablePrefix):], "_", "-")); removedFlags[setting] != "" {
+			a.notef("scrip: environment variable %s: %v", name, removedFlagError(setting))
+			continue
+		}
 		if i := slices.IndexFunc(known, func(k string) bool { return wire.IsNear(name, k) }); i >= 0 {
 			a.notef("scrip: unknown environment variable %s; did you mean %s?", name, known[i])
 		}

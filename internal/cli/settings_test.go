@@ -61,7 +61,6 @@ func settingOf(t *testing.T, r result, name string) setting {
 func TestEveryKindOfSettingComesFromTheFile(t *testing.T) {
 	path := write(t, "scrip.yaml", `
 data: /var/lib/scrip
-shards: 4
 case-sensitive: true
 memory-budget: 2GiB
 disk-low: 1000000
@@ -72,7 +71,7 @@ app-token: in-clear
 server: http://elsewhere # a setting of other verbs
 `)
 	r := call(t, "config", "show", "--config", path)
-	for _, want := range []string{"/var/lib/scrip", "4", "true", "2GiB", "1000000B", "1m0s", "warn", "app_1", "***"} {
+	for _, want := range []string{"/var/lib/scrip", "true", "2GiB", "1000000B", "1m0s", "warn", "app_1", "***"} {
 		if !strings.Contains(r.out, want+"\n") {
 			t.Errorf("no %s in\n%v", want, r)
 		}
@@ -120,18 +119,18 @@ func TestConfigurationFileThatIsWrong(t *testing.T) {
 	}
 	f("http_adr: a:1\n", "line 1", `"http_adr"`, `did you mean "http-addr"?`)
 	f("http_addr: a:1\n", `did you mean "http-addr"?`)
-	f("# x\nshard: 1\nloglevel: x", "line 2", `"shards"`, "line 3", `"log-level"`)
+	f("# x\ncurency: EUR\nloglevel: x", "line 2", `"currency"`, "line 3", `"log-level"`)
 	f("amount: 5\n", `unknown setting "amount"`)
 	f("completely-else: 5\n", `unknown setting "completely-else"`)
-	f("shards: 1\nshards: 2\n", "shards")
-	f("shards: [1, 2]\n", "line 1: shards must have one value")
-	f("shards:\n", "line 1: shards must have one value")
-	f("- shards\n", "name: value")
-	f("shards: many\n", "--shards")
+	f("currency: 1\ncurrency: 2\n", "currency")
+	f("currency: [1, 2]\n", "line 1: currency must have one value")
+	f("currency:\n", "line 1: currency must have one value")
+	f("- currency\n", "name: value")
+	f("stop-after: soon\n", "--stop-after")
 	f("log-level: loud\n", "--log-level")
 	f("disk-low: 5GB\n", "is not a size such as 512MiB")
-	f("shards: 1\n  nested: 2\n", "scrip.yaml")
-	f("shards: 1\n---\nshards: 2\n", "more than one document")
+	f("currency: 1\n  nested: 2\n", "scrip.yaml")
+	f("currency: 1\n---\ncurrency: 2\n", "more than one document")
 	r := call(t, "config", "show", "--config", "/does/not/exist")
 	if r.code != exitUsage || !strings.Contains(r.err, "/does/not/exist") {
 		t.Errorf("a file that is not there: %v", r)

@@ -13,6 +13,7 @@ import (
 
 var (
 	noNumber     = regexp.MustCompile(`^(.*)expected a valid \d+ bit u?int but got "(.*)"$`)
+	unknownFlag = regexp.MustCompile(`^unknown flag --([\w-]+)`)
 	noValue      = regexp.MustCompile(`^(.*)expected \S+ value but got "EOL" \(<EOL>\)$`)
 	flagForValue = regexp.MustCompile(`^(--[\w-]+): expected \S+ value but got "(.*)" \((?:short|long) flag\).*$`)
 )
@@ -32,6 +33,9 @@ func explainParseError(err error, args []string) error {
 	}
 	if found := flagForValue.FindStringSubmatch(text); found != nil {
 		return fmt.Errorf("%s: a value is missing; write %s=%s if that is the value", found[1], found[1], found[2])
+	}
+	if found := unknownFlag.FindStringSubmatch(text); found != nil && removedFlags[found[1]] != "" {
+		return fmt.Errorf("--%w", removedFlagError(found[1]))
 	}
 	for _, arg := range args {
 		if len(arg) > 1 && arg[0] == '-' && arg[1] >= '0' && arg[1] <= '9' {

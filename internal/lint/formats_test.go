@@ -16,7 +16,7 @@ var formatFiles = map[string]string{
 	"engine/internal/bootstrap/compatibility.go":          "infers the last release from the format",
 	"engine/internal/bootstrap/compatibility_products.go": "infers the last release from the format",
 	"engine/internal/migrate/format.go":                   "raises the format at startup",
-	"engine/internal/bootstrap/merge_logs.go":             "sets the format of the merged log",
+	"engine/internal/migrate/merge.go":                    "sets the format of the merged log",
 }
 
 var (

@@ -46,7 +46,7 @@ func makeDemo(ctx context.Context, s *Settings, log *slog.Logger) error {
 	files, now := vfs.NewMem(), clock.System{}.Now().UTC()
 	past := clock.NewFake(now.AddDate(0, 0, -demo.Days))
 	e, err := engine.Open(engine.Config{
-		Dir: "demo", FS: files, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
+		Dir: "demo", FS: files, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken, MemoryBudgetBytes: int64(s.MemoryBudget),
 		Logger: slog.New(slog.DiscardHandler), Clock: past, HeartbeatTimeout: demoBeat, Starting: ctx, Version: s.Version,
 	})

@@ -193,7 +193,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 		return nil, key, Usage(err)
 	}
 	e, err := engine.Open(engine.Config{
-		Dir: s.Data, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
+		Dir: s.Data, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken,
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow), PurgeInterval: s.PurgeInterval,
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: s.Version,

@@ -23,7 +23,6 @@ type Settings struct {
 	OpsKey          string        `name:"ops-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_OPS_KEY"`
 	OpsClientCA     string        `name:"ops-client-ca" help:"PEM CA for ops client certificates (mTLS). Clients without one can access only /livez, /readyz and /metrics. Requires --ops-cert. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CA"`
 	OpsToken        Secret        `name:"ops-token" help:"Token for --ops-addr, as @FILE; /livez, /readyz and /metrics are exempt. With auto, the token is generated and kept in DATA/credentials.json, where commands find it." default:"auto" placeholder:"auto|@FILE" env:"SCRIP_OPS_TOKEN"`
-	Shards          int           `help:"Shard count of a data directory created by v1.0 or v1.1, or 0. Not needed for new directories." default:"0" env:"SCRIP_SHARDS"`
 	Currency        string        `help:"Currency of a new data directory, ISO 4217." default:"USD" env:"SCRIP_CURRENCY"`
 	TimeZone        string        `help:"Time zone of a new data directory, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
 	Defaults        string        `help:"Default behaviour of a new data directory: 2027-01 (recommended), scrip (if omitted), or voucherify for clients written for Voucherify." placeholder:"2027-01|scrip|voucherify" env:"SCRIP_DEFAULTS"`

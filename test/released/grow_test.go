@@ -22,7 +22,7 @@ func TestStandaloneDirectoryConvertsToCluster(t *testing.T) {
 		one := func(name, listen string, join ...string) func(*engine.Config) {
 			return func(c *engine.Config) {
 				c.Clock = clock
-				c.Shards, c.HeartbeatTimeout, c.Cluster = 0, suite.ElectionTimeout, &engine.Cluster{Name: name, Listen: listen, Join: join}
+				c.HeartbeatTimeout, c.Cluster = suite.ElectionTimeout, &engine.Cluster{Name: name, Listen: listen, Join: join}
 			}
 		}
 		old := open(t, dir, clock.Now(), one("a", first))

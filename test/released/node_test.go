@@ -66,7 +66,7 @@ func open(t *testing.T, dir string, now time.Time, change func(*engine.Config)) 
 // serve is open for any goroutine. It returns before the engine is ready.
 func serve(t *testing.T, dir string, now time.Time, change func(*engine.Config)) (*node, error) {
 	log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
-	cfg := engine.Config{Dir: dir, Shards: 1, Currency: "EUR", AppID: appID, AppToken: appToken, Logger: log,
+	cfg := engine.Config{Dir: dir, Currency: "EUR", AppID: appID, AppToken: appToken, Logger: log,
 		Clock: shifted(time.Until(now)), HeartbeatTimeout: 50 * time.Millisecond, Webhooks: listener{}, Version: "test"}
 	if change != nil {
 		change(&cfg)

@@ -7,34 +7,79 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/wire"
 )
 
-// Without this a shop that grew to several logs cannot upgrade.
+// Without this a shop that grew to several logs cannot upgrade, or cannot refund what it sold.
 func TestDirectoriesWithSeveralLogs(t *testing.T) {
 	eachRelease(t, "logs", func(t *testing.T, r *release) {
 		dir := filepath.Join(t.TempDir(), "data")
 		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)
-		r.askSome(t, open(t, dir, r.stopped.Add(time.Second), func(c *engine.Config) { c.Shards = 0 }))
+
+		n := open(t, dir, r.stopped.Add(time.Second), nil)
+		if logs := len(n.engine.Status().Shards); logs != 1 {
+			t.Fatalf("logs = %d, want 1", logs)
+		}
+
+		wantServedFormat(t, n)
+		r.askSome(t, n)
+		rollBackAll(t, n)
 	})
 }
 
-// Without this such a shop keeps their restrictions for ever.
-func TestRestoreMergesReleasedLogs(t *testing.T) {
-	eachRelease(t, "logs", func(t *testing.T, r *release) {
-		dir, backup, one := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "backup"), filepath.Join(t.TempDir(), "one")
-		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)
-		n := open(t, dir, r.stopped.Add(time.Second), func(c *engine.Config) { c.Shards = 0 })
-		if _, err := n.engine.Backup(t.Context(), backup); err != nil {
+func wantServedFormat(t *testing.T, n *node) {
+	t.Helper()
+
+	for _, g := range n.engine.Status().Groups {
+		if g.ActiveVersion < catalog.Format8 {
+			t.Errorf("%s serves in format %d", g.Name, g.ActiveVersion)
+		}
+	}
+}
+
+// rollBackAll undoes the sales of some.txt, and checks that the cards have all their money again.
+func rollBackAll(t *testing.T, n *node) {
+	t.Helper()
+
+	admin := n.engine.Default()
+
+	sales, err := n.engine.Redemptions(t.Context(), admin, engine.RedemptionQuery{Page: engine.Page{Limit: 100}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	undone := 0
+
+	for _, entry := range sales.Data {
+		sale := entry.Redemption
+		if sale == nil || sale.Status != wire.StatusSucceeded {
+			continue
+		}
+
+		if _, err := n.engine.Rollback(t.Context(), admin, sale.ID, new(wire.RollbackRequest)); err != nil {
+			t.Errorf("roll back %s: %v", sale.ID, err)
+		}
+
+		undone++
+	}
+
+	if undone != 4 {
+		t.Errorf("rolled back %d sales, want 4", undone)
+	}
+
+	for _, code := range []string{"C-1", "C-2"} {
+		card, err := n.engine.Voucher(t.Context(), admin, code)
+		if err != nil {
 			t.Fatal(err)
 		}
-		n.stop()
-		if info, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: backup, Dir: one, WithoutErasures: true}); err != nil || info.Joined != 4 {
-			t.Fatalf("%+v, %v", info, err)
+
+		if balance := card.Gift.Balance.Value; balance != 10000 {
+			t.Errorf("balance of %s = %d, want 10000", code, balance)
 		}
-		r.askSome(t, open(t, one, r.stopped.Add(time.Second), func(c *engine.Config) { c.Shards, c.EndRecovery = 4, true }))
-	})
+	}
 }
 
 // Without this a cluster that was stopped for an upgrade does not come back, or each node tells something else.
@@ -53,7 +98,7 @@ func TestClusters(t *testing.T) {
 			starting.Go(func() {
 				nodes[i], errs[i] = serve(t, dir, clock.Now(), func(c *engine.Config) {
 					c.Clock = clock
-					c.Shards, c.HeartbeatTimeout, c.Cluster = 0, suite.ElectionTimeout, &engine.Cluster{Name: name, Listen: join[i], Join: join}
+					c.HeartbeatTimeout, c.Cluster = suite.ElectionTimeout, &engine.Cluster{Name: name, Listen: join[i], Join: join}
 				})
 			})
 		}
@@ -66,8 +111,11 @@ func TestClusters(t *testing.T) {
 				ready, _ := n.engine.Ready()
 				return ready
 			})
+			wantServedFormat(t, n)
 			r.askSome(t, n)
 		}
+
+		rollBackAll(t, nodes[0])
 	})
 }
 

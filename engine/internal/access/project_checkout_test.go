@@ -79,16 +79,6 @@ func TestPaymentSharesTheCommitOfItsRedemption(t *testing.T) {
 	}
 }
 
-func TestPaymentFollowsOnSeveralLogs(t *testing.T) {
-	w := newWorld(t, 4, recommended)
-	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
-	w.Redeem("TEN", paidOrder)
-
-	if !w.isPaid("o") {
-		t.Error("the order is unpaid")
-	}
-}
-
 func TestDeclinedPublicValidationHasATotal(t *testing.T) {
 	w := newWorld(t, 1, recommended)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)

@@ -183,7 +183,7 @@ func TestNewProjectsHaveTheDefaultsOfTheFirst(t *testing.T) {
 
 // Without it a client of Voucherify never offers a code for everybody, or a till learns codes that it may not list.
 func TestUnassignedCodeQualification(t *testing.T) {
-	w := newWorld(t, 2)
+	w := newWorld(t, 1)
 	ann := w.Customer(`{"source_id":"ann"}`)
 	for _, code := range []string{"OPEN", "GONE"} {
 		w.Create(code, `{`+tenOff+`}`)

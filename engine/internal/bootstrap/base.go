@@ -31,7 +31,6 @@ import (
 // Config configures a data directory. See engine.Config for fields of the same name.
 type Config struct {
 	node.Config
-	Shards        int
 	Currency      string
 	CaseSensitive bool
 	TimeZone      string
@@ -52,6 +51,8 @@ type Config struct {
 	Languages languages.Set
 	// Answer registers the features' RPC handlers before any request arrives.
 	Answer func(core.Host)
+	// Renumberers are those of migrate.Directory.
+	Renumberers []core.Renumber
 }
 
 // Base is an open data directory.
@@ -109,13 +110,10 @@ func New(cfg Config) *Base {
 
 // Open opens the log store, catalog, shards and views.
 func (b *Base) Open() error {
-	if err := b.openHost(); err != nil {
+	if err := b.OpenCatalog(); err != nil {
 		return err
 	}
 	if err := b.Redemption.OpenDeclineLog(); err != nil {
-		return err
-	}
-	if err := b.openCatalog(); err != nil {
 		return err
 	}
 
@@ -146,10 +144,26 @@ func (b *Base) Open() error {
 
 // OpenCatalog opens only the catalog, which suffices for managing API keys.
 func (b *Base) OpenCatalog() error {
+	if err := b.mergeLogs(); err != nil {
+		return err
+	}
+
 	if err := b.openHost(); err != nil {
 		return err
 	}
-	return b.openCatalog()
+
+	if err := b.replayCatalog(); err != nil {
+		return err
+	}
+
+	if err := b.migration.Run(migrate.CatalogReplayed); err != nil {
+		return err
+	}
+
+	ctx, cancel := b.Node.StartWait()
+	defer cancel()
+
+	return b.bootstrap(ctx)
 }
 
 // Stop cancels all work. In-flight requests succeed, fail or report an unknown outcome.

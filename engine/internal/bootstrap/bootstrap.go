@@ -87,7 +87,7 @@ func (b *Base) bootstrapCluster(ctx context.Context) error {
 	cluster := b.Core.Catalog.View().Cluster()
 	if cluster == nil {
 		_, err := b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, &catalog.Init{
-			ID: b.Core.Host.ClusterID(), Secret: secret, Slots: coupon.Slots, Shards: uint32(max(b.cfg.Logs, 1)), Currency: b.cfg.Currency})
+			ID: b.Core.Host.ClusterID(), Secret: secret, Slots: coupon.Slots, Shards: 1, Currency: b.cfg.Currency})
 		if err != nil {
 			return fmt.Errorf("create the cluster: %w", err)
 		}
@@ -95,9 +95,6 @@ func (b *Base) bootstrapCluster(ctx context.Context) error {
 	}
 	if cluster.Secret != secret {
 		return fmt.Errorf("%s/%s is not the secret of this data directory; restore the correct file", b.cfg.Dir, node.SecretFile)
-	}
-	if b.cfg.Shards != 0 && cluster.Shards > 1 && b.cfg.Shards != int(cluster.Shards) {
-		return fmt.Errorf("the data directory was created with %d shards, not %d; the number cannot be changed", cluster.Shards, b.cfg.Shards)
 	}
 	b.Core.Secret = cluster.Derived()
 	return b.bootstrapSigning(ctx)

@@ -32,7 +32,7 @@ func (b *Base) recordUpgrade(ctx context.Context) error {
 		return err
 	}
 	v := b.Core.Catalog.View()
-	// A restore that joins several logs raises the format by itself.
+	// A merge of several logs raises the format by itself.
 	joined := b.Node.Recovery != nil && v.Cluster() != nil && v.Cluster().FormerShards > 0
 	if len(v.Projects()) == 0 || b.Core.CatLog.ActiveVersion() > legacyLogFormat && !joined {
 		b.Core.ExpectNoUpgradeRecord()

@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// openCatalog waits for the catalog to catch up, since it determines the shards.
-func (b *Base) openCatalog() error {
+// replayCatalog waits for the catalog to catch up, and records which release last served it.
+func (b *Base) replayCatalog() error {
 	b.Core.Catalog = catalog.New()
 	g, err := raftstore.OpenGroup(core.RaftHost(b.Core.Host),
 		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, SlowReplay: true, MaxCommandBytes: catalog.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
@@ -40,10 +40,7 @@ func (b *Base) openCatalog() error {
 	if err := b.recordProductUpgrade(ctx); err != nil {
 		return fmt.Errorf("record whether v1.6.0 served the data: %w", err)
 	}
-	if err := b.migration.Run(migrate.CatalogReplayed); err != nil {
-		return err
-	}
-	return b.bootstrap(ctx)
+	return nil
 }
 
 func (b *Base) openShards() error {

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/migrate"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/dev/await"
@@ -84,7 +85,7 @@ func (s *shop) restore() {
 	s.Close()
 
 	s.dir = "restored"
-	_, err = node.RestoreTo(s.Context(), node.RestoreConfig{FS: s.disk, From: "backup", Dir: s.dir, WithoutErasures: true}, bootstrap.MergeLogs())
+	_, err = node.RestoreTo(s.Context(), node.RestoreConfig{FS: s.disk, From: "backup", Dir: s.dir, WithoutErasures: true}, migrate.MergeRestored())
 	s.OK(err)
 }
 

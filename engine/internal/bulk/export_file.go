@@ -31,6 +31,8 @@ type exportState struct {
 
 	// Erasures is the number of the project's erasures when the first chunk began.
 	Erasures int64 `json:"erasures,omitempty"`
+	// MergedLogs is the catalog's FormerShards at that time. A merge invalidates Next.
+	MergedLogs uint32 `json:"merged_logs,omitempty"`
 }
 
 func (s *exportState) bytes() (n int64) {

@@ -114,7 +114,7 @@ func (b *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 	}
 	err = b.writeChunks(ctx, c, d, &x, &state)
 	if errors.Is(err, errHasPIN) { // reset the checkpoint before overwriting chunks
-		state = exportState{PINs: true, Erasures: state.Erasures}
+		state = exportState{PINs: true, Erasures: state.Erasures, MergedLogs: state.MergedLogs}
 		if err = b.appendChunk(d.ID, &state, nil); err == nil {
 			err = b.writeChunks(ctx, c, d, &x, &state)
 		}
@@ -137,20 +137,22 @@ func (b *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 	return err
 }
 
-// resumeExport returns an export's checkpoint. It discards the file if a customer was erased since it
-// began.
+// resumeExport returns an export's checkpoint. It discards the file if a customer was erased, or the logs
+// were merged, since it began.
 func (b *Bulk) resumeExport(ctx context.Context, d *catalog.Document, x *exportContent) (exportState, error) {
 	erasures := b.erasuresFor(d, x) // before the views catch up with them
 	if err := b.customers.AwaitViews(ctx); err != nil {
 		return exportState{}, err
 	}
 
+	mergedLogs := b.core.Catalog.View().Cluster().FormerShards
+
 	state, err := b.readExportState(d.ID)
-	if err != nil || state.Erasures == erasures {
+	if err != nil || state.Erasures == erasures && state.MergedLogs == mergedLogs {
 		return state, err
 	}
 
-	return exportState{Erasures: erasures}, b.removeExportFile(d.ID)
+	return exportState{Erasures: erasures, MergedLogs: mergedLogs}, b.removeExportFile(d.ID)
 }
 
 // permanentError returns err if it is not retryable, and nil otherwise.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,45 +16,43 @@ import (
 //test:norace
 func TestImportMemoryEstimate(t *testing.T) {
 	const rows = 3000
-	for _, shards := range bootstraptest.LogCounts() {
-		w := newWorld(t, shards)
-		w.TenPercent("Spring", "", "")
-		w.Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
-		w.Create("THERE-0000", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
-		f := func(name, campaign, header string, row func(int) string) {
-			t.Helper()
-			var file strings.Builder
-			file.WriteString(header + "\n")
-			for i := range rows {
-				file.WriteString(row(i) + "\n")
-			}
-			input, limit := w.saidToTake(campaign, file.String())
-			before := w.memory()
-			w.importJob(w.Call, &ImportRequest{Campaign: campaign, Format: FormatCSV}, file.String())
-			took := w.memory() - before
-			if input < took || input > took+took/12+4096 {
-				t.Errorf("%s: said to take %d bytes, took %d", name, input, took)
-			}
-			if limit < took {
-				t.Errorf("%s: takes %d bytes at most, and took %d", name, limit, took)
-			}
+	w := newWorld(t, 1)
+	w.TenPercent("Spring", "", "")
+	w.Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
+	w.Create("THERE-0000", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
+	f := func(name, campaign, header string, row func(int) string) {
+		t.Helper()
+		var file strings.Builder
+		file.WriteString(header + "\n")
+		for i := range rows {
+			file.WriteString(row(i) + "\n")
 		}
-		f("bare codes", "Spring", "Code", func(i int) string { return fmt.Sprintf("BARE-%06d", i) })
-		f("codes that are there", "Spring", "Code", func(i int) string { return fmt.Sprintf("BARE-%06d", i) })
-		f("long metadata", "Spring", "Code,Story", func(i int) string { return fmt.Sprintf("LONG-%06d,%s", i, strings.Repeat("story ", 100+i%50)) })
-		f("customers who are new", "Spring", "Code,Holder Email", func(i int) string { return fmt.Sprintf("HELD-%06d,guest%d@shop.example", i, i) })
-		f("customers who are there", "Spring", "Code,Holder Email", func(i int) string { return fmt.Sprintf("AGAIN-%06d,guest%d@shop.example", i, i) })
-		f("one new customer", "Spring", "Code,Holder Source Id", func(i int) string { return fmt.Sprintf("ONE-%06d,the-only-one", i) })
-		f("discounts of their own", "", "Code,Discount Type,Value", func(i int) string { return fmt.Sprintf("OWN-%06d,AMOUNT,%d.50", i, i%90+1) })
-		f("cards of a campaign", "Cards", "Code", func(i int) string { return fmt.Sprintf("CARD-%06d", i) })
-		f("cards with holders", "Cards", "Code,Gift Balance,Holder Email,Expiration Date", func(i int) string {
-			return fmt.Sprintf("GIFT-%06d,%d.50,friend%d@shop.example,2031-01-31", i, i%90+1, i)
-		})
-		f("codes of new campaigns", "", "Code,Campaign,Discount Type,Value", func(i int) string { return fmt.Sprintf("NEW-%06d,New %d,PERCENT,%d", i, i%5, i%5+10) })
-		f("codes that were used", "Spring", "Code,Redemption Quantity,Redeemed Quantity,Redemption Per Customer,Redeemed By", func(i int) string {
-			return fmt.Sprintf(`USED-%06d,9,2,1,"[{""source_id"":""user%d""},{""source_id"":""other%d""}]"`, i, i, i)
-		})
+		input, limit := w.saidToTake(campaign, file.String())
+		before := w.memory()
+		w.importJob(w.Call, &ImportRequest{Campaign: campaign, Format: FormatCSV}, file.String())
+		took := w.memory() - before
+		if input < took || input > took+took/12+4096 {
+			t.Errorf("%s: said to take %d bytes, took %d", name, input, took)
+		}
+		if limit < took {
+			t.Errorf("%s: takes %d bytes at most, and took %d", name, limit, took)
+		}
 	}
+	f("bare codes", "Spring", "Code", func(i int) string { return fmt.Sprintf("BARE-%06d", i) })
+	f("codes that are there", "Spring", "Code", func(i int) string { return fmt.Sprintf("BARE-%06d", i) })
+	f("long metadata", "Spring", "Code,Story", func(i int) string { return fmt.Sprintf("LONG-%06d,%s", i, strings.Repeat("story ", 100+i%50)) })
+	f("customers who are new", "Spring", "Code,Holder Email", func(i int) string { return fmt.Sprintf("HELD-%06d,guest%d@shop.example", i, i) })
+	f("customers who are there", "Spring", "Code,Holder Email", func(i int) string { return fmt.Sprintf("AGAIN-%06d,guest%d@shop.example", i, i) })
+	f("one new customer", "Spring", "Code,Holder Source Id", func(i int) string { return fmt.Sprintf("ONE-%06d,the-only-one", i) })
+	f("discounts of their own", "", "Code,Discount Type,Value", func(i int) string { return fmt.Sprintf("OWN-%06d,AMOUNT,%d.50", i, i%90+1) })
+	f("cards of a campaign", "Cards", "Code", func(i int) string { return fmt.Sprintf("CARD-%06d", i) })
+	f("cards with holders", "Cards", "Code,Gift Balance,Holder Email,Expiration Date", func(i int) string {
+		return fmt.Sprintf("GIFT-%06d,%d.50,friend%d@shop.example,2031-01-31", i, i%90+1, i)
+	})
+	f("codes of new campaigns", "", "Code,Campaign,Discount Type,Value", func(i int) string { return fmt.Sprintf("NEW-%06d,New %d,PERCENT,%d", i, i%5, i%5+10) })
+	f("codes that were used", "Spring", "Code,Redemption Quantity,Redeemed Quantity,Redemption Per Customer,Redeemed By", func(i int) string {
+		return fmt.Sprintf(`USED-%06d,9,2,1,"[{""source_id"":""user%d""},{""source_id"":""other%d""}]"`, i, i, i)
+	})
 }
 
 // memory is what all shards count.

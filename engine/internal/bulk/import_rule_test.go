@@ -15,7 +15,7 @@ import (
 // Without this codes that another shop gave away from 50 euros on take 5 euros off anything, or each
 // of a thousand codes makes a validation rule of its own.
 func TestConditionsOfImportedCodes(t *testing.T) {
-	w := newWorld(t, 2)
+	w := newWorld(t, 1)
 	ctx := context.Background()
 	const file = "Code,Discount Type,Value,Redemption Quantity,Minimum Order Amount,First Order\n" +
 		"FROM-50,AMOUNT,500,unlimited,5000,no\nALSO-50,AMOUNT,500,unlimited,5000,\nFIRST,AMOUNT,500,unlimited,0,yes\nFREE,AMOUNT,500,unlimited,,\n"

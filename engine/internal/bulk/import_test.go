@@ -13,7 +13,7 @@ import (
 
 // Without it an import that nobody had begun when the directory was closed is lost, or makes its codes twice.
 func TestImportResumesAfterRestart(t *testing.T) {
-	w := bootstraptest.New(t, 4)
+	w := bootstraptest.New(t, 1)
 	begin := func() *Bulk {
 		part := New(w.Base, publications.New(w.Base), plans.New(w.Base), nil)
 		w.OK(part.OpenJobs())

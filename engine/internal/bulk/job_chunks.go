@@ -97,7 +97,7 @@ func (j *jobRunner) chunkCommand(c *core.Call, g *core.ShardGroup, q *shard.Impo
 	e := j.e
 	slot := core.FirstSlot(g.Index, len(e.core.Shards))
 	if campaign := j.Campaign(q.Campaign); campaign != nil {
-		slot = e.core.CampaignSlot(g, campaign)
+		slot = e.core.CampaignSlot(campaign)
 	}
 	cmd := *q
 	if active := j.ActiveJobs(); len(active) > 0 {

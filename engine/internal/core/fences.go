@@ -33,19 +33,24 @@ func (co *Core) RaiseFence(ctx context.Context, c *Call, f catalog.Fence) error 
 	return nil
 }
 
+// ShardFence returns the command that raises f in the shard.
+func ShardFence(v catalog.View, f catalog.Fence) shard.Fence {
+	if f.Scope != catalog.CampaignFence {
+		return shard.Fence{Scope: shard.FenceProject, Ordinal: f.Ordinal, Index: f.Index}
+	}
+
+	q := shard.Fence{Scope: shard.FenceCampaign, Ordinal: f.Ordinal, Index: f.Index}
+	if m := v.Campaign(f.Ordinal); m != nil && m.Terms != 0 {
+		// The terms belong to the current version, which may be newer than f.
+		q.Index = max(q.Index, m.Version)
+		q.Terms, q.Limit, q.PerCustomer, q.Gift = true, m.Voucher.Quantity, m.Voucher.PerCustomer, m.Voucher.GiftAmount
+	}
+
+	return q
+}
+
 func (co *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error {
-	scope := shard.FenceProject
-	if f.Scope == catalog.CampaignFence {
-		scope = shard.FenceCampaign
-	}
-	q := shard.Fence{Scope: scope, Ordinal: f.Ordinal, Index: f.Index}
-	if f.Scope == catalog.CampaignFence {
-		if m := co.Catalog.View().Campaign(f.Ordinal); m != nil && m.Terms != 0 {
-			// The terms belong to the current version, which may be newer than f.
-			q.Index = max(q.Index, m.Version)
-			q.Terms, q.Limit, q.PerCustomer, q.Gift = true, m.Voucher.Quantity, m.Voucher.PerCustomer, m.Voucher.GiftAmount
-		}
-	}
+	q := ShardFence(co.Catalog.View(), f)
 	for _, g := range co.Shards {
 		if err := co.raiseShard(ctx, c, g, &q); err != nil {
 			return err
@@ -121,7 +126,7 @@ func (co *Core) RegisterCampaign(ctx context.Context, c *Call, g *ShardGroup, ca
 	} else if cur, err := coupon.ParseCurrency(campaign.Voucher.Currency); err == nil {
 		q.Currency = cur.Numeric()
 	}
-	cmd := shard.AppendCampaign(co.Command(c, shard.KindCampaign, co.CampaignSlot(g, campaign), Identity{}, campaign.CreatedIndex), &q)
+	cmd := shard.AppendCampaign(co.Command(c, shard.KindCampaign, co.CampaignSlot(campaign), Identity{}, campaign.CreatedIndex), &q)
 	reply, err := co.Propose(ctx, g, cmd)
 	if err != nil {
 		return Replication(c, err)
@@ -132,13 +137,9 @@ func (co *Core) RegisterCampaign(ctx context.Context, c *Call, g *ShardGroup, ca
 	return nil
 }
 
-// CampaignSlot returns the slot for a campaign's records: its hash slot if g owns that, otherwise
-// g's first.
-func (co *Core) CampaignSlot(g *ShardGroup, campaign *catalog.Campaign) uint16 {
+// CampaignSlot returns the slot for a campaign's records.
+func (co *Core) CampaignSlot(campaign *catalog.Campaign) uint16 {
 	p := co.Catalog.View().Project(campaign.Project)
-	own := co.Secret.Hash(p.ID, coupon.DomainCampaign, []byte(campaign.ID)).Slot()
-	if co.ShardOf(own) == g {
-		return own
-	}
-	return FirstSlot(g.Index, len(co.Shards))
+
+	return co.Secret.Hash(p.ID, coupon.DomainCampaign, []byte(campaign.ID)).Slot()
 }

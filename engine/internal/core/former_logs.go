@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// With several logs, each stored keys and names in its own slots. After a restore joins the logs,
+// With several logs, each stored keys and names in its own slots. After a merge joins the logs,
 // those entries remain in place, so lookups check the former slots first. New entries never go
 // there.
 
@@ -51,15 +51,18 @@ func (co *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, e
 	return k.Slot, nil
 }
 
-// HadSeveralLogs reports whether the directory has ever had several logs.
+// HadSeveralLogs reports whether the directory was merged from several logs.
 func (co *Core) HadSeveralLogs() bool {
-	return len(co.Shards) > 1 || co.Catalog.View().Cluster().FormerShards > 0
+	return co.Catalog.View().Cluster().FormerShards > 0
 }
 
 // Sequences maps old record sequences to joined ones; see shard.Joining.
 type Sequences interface {
 	Seq(log int, seq uint64) uint64
 	After(read []uint64) uint64
+	// EventCursor returns the cursor before the first event that is unread at an old one. It returns
+	// an invalid cursor unchanged.
+	EventCursor(old string) string
 }
 
 // Renumber returns a document's body with its record sequences updated after a join, or nil if it

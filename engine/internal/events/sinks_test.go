@@ -113,33 +113,31 @@ func newSink(t *testing.T, q *queue, shards int, put *wire.SinkPut) (w *world, s
 // Without it a warehouse that reads the queue has a code that was deleted before it was made, or lacks one: whatever the
 // queue loses, and while another node begins to lead.
 func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
-	for _, shards := range bootstraptest.LogCounts() {
-		rng := suite.Rand(t)
-		q := &queue{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
-		w, _ := newSink(t, q, shards, &wire.SinkPut{})
-		const codes = 40
-		for i := range codes {
-			w.Create(fmt.Sprint("C", i), plainCode)
-		}
-		for round := range 3 {
-			for i := range codes {
-				_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("C", i), round%2 == 1)
-				w.OK(err)
-			}
-			w.reopen(nil)
-		}
-		want := []string{wire.EventVoucherCreated, wire.EventVoucherDisabled, wire.EventVoucherEnabled, wire.EventVoucherDisabled}
-		await.Until(t, "all events", func() bool {
-			w.Advance(sinkBackoffMax)
-			return q.count() >= codes*len(want)
-		})
-		for i := range codes {
-			if got := q.types(fmt.Sprint("C", i)); !slices.Equal(got, want) {
-				t.Fatalf("C%d: %q", i, got)
-			}
-		}
-		w.Close()
+	rng := suite.Rand(t)
+	q := &queue{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
+	w, _ := newSink(t, q, 1, &wire.SinkPut{})
+	const codes = 40
+	for i := range codes {
+		w.Create(fmt.Sprint("C", i), plainCode)
 	}
+	for round := range 3 {
+		for i := range codes {
+			_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("C", i), round%2 == 1)
+			w.OK(err)
+		}
+		w.reopen(nil)
+	}
+	want := []string{wire.EventVoucherCreated, wire.EventVoucherDisabled, wire.EventVoucherEnabled, wire.EventVoucherDisabled}
+	await.Until(t, "all events", func() bool {
+		w.Advance(sinkBackoffMax)
+		return q.count() >= codes*len(want)
+	})
+	for i := range codes {
+		if got := q.types(fmt.Sprint("C", i)); !slices.Equal(got, want) {
+			t.Fatalf("C%d: %q", i, got)
+		}
+	}
+	w.Close()
 }
 
 // Without it one event that is too large for the queue ends all others, and nobody learns which one is missing.
@@ -181,7 +179,7 @@ func TestAChangedSinkIsTriedAtOnce(t *testing.T) {
 // Without it who has lost the messages of a day has to copy them by hand.
 func TestSinkReplay(t *testing.T) {
 	q := new(queue)
-	w, state := newSink(t, q, 4, &wire.SinkPut{})
+	w, state := newSink(t, q, 1, &wire.SinkPut{})
 	var at []wire.Time
 	for _, code := range []string{"ONE", "TWO", "THREE"} {
 		w.Create(code, plainCode)

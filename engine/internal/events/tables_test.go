@@ -157,73 +157,71 @@ func (w *warehouse) differs(of *world) string {
 // Without it a report in SQL says something else than Scrip: after a lost answer, a change of the leader, an order that was
 // changed or came back, and for a database that is new.
 func TestTablesReflectCurrentState(t *testing.T) {
-	for _, shards := range bootstraptest.LogCounts() {
-		rng := suite.Rand(t)
-		db := &warehouse{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
-		w := &world{World: bootstraptest.New(t, shards), queues: db}
-		w.begin(nil)
-		_, err := w.events.CreateSink(t.Context(), w.Call, &wire.SinkPut{Address: "postgres://db.internal/warehouse?sslmode=disable"})
-		w.OK(err)
-		same := func(what string) {
-			t.Helper()
-			says := ""
-			defer func() {
-				if t.Failed() {
-					t.Log(says)
-				}
-			}()
-			await.Until(t, what, func() bool {
-				w.Advance(sinkBackoffMax)
-				says = db.differs(w)
-				return says == ""
-			})
-		}
-		w.TenPercent("Spring", "", `,"redemption":{"quantity":null}`)
-		w.Add("Spring", "TEN", `{}`)
-		w.Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":700},"redemption":{"quantity":null}}`)
-		var reds []string
-		for i := range 20 {
-			card := fmt.Sprint("CARD", i)
-			w.Create(card, `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
-			customer := fmt.Sprintf(`,"customer":{"source_id":"c%d","name":"N %d"},"order":{"source_id":"o%d","items":[{"product_id":"a","quantity":3,"price":1000}]}`, i%5, i%5, i)
-			reds = append(reds, w.Redeem([]string{"TEN", "OFF", card}[rng.IntN(3)], customer).ID)
-			if i == 10 {
-				same("half of it")
-				w.reopen(nil)
+	rng := suite.Rand(t)
+	db := &warehouse{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
+	w := &world{World: bootstraptest.New(t, 1), queues: db}
+	w.begin(nil)
+	_, err := w.events.CreateSink(t.Context(), w.Call, &wire.SinkPut{Address: "postgres://db.internal/warehouse?sslmode=disable"})
+	w.OK(err)
+	same := func(what string) {
+		t.Helper()
+		says := ""
+		defer func() {
+			if t.Failed() {
+				t.Log(says)
 			}
-		}
-		for i, id := range reds {
-			switch i % 4 {
-			case 0:
-				_, err = w.Orders.Rollback(t.Context(), w.Call, id, &wire.RollbackRequest{})
-			case 1:
-				_, err = w.Orders.Return(t.Context(), w.Call, id, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0}]}`))
-			case 2:
-				_, err = w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("CARD", i), false)
-			}
-			w.OK(err)
-		}
-		w.OK(w.Customers.DeleteCustomer(t.Context(), w.Call, "c1"))
-		gone := w.Voucher("CARD19").ID
-		w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Forced(), "CARD19"))
-		same("all changes")
-		db.mu.Lock() // it is restored to when it was empty, and nothing happens here
-		db.place, db.codes = "", nil
-		db.mu.Unlock()
-		same("what a restore of the database has lost")
-		await.Until(t, "the end of a code", func() bool {
-			db.mu.Lock()
-			defer db.mu.Unlock()
-			return db.codes[gone].Deleted
+		}()
+		await.Until(t, what, func() bool {
+			w.Advance(sinkBackoffMax)
+			says = db.differs(w)
+			return says == ""
 		})
-		if slices.ContainsFunc(slices.Collect(maps.Values(db.customers)), func(c sinks.Customer) bool { return c.Name == "N 1" }) {
-			t.Error("somebody who was erased is there")
-		}
-		db.mu.Lock()
-		db.place, db.codes = "", nil
-		db.mu.Unlock()
-		w.Create("NEXT", plainCode)
-		same("a new database")
-		w.Close()
 	}
+	w.TenPercent("Spring", "", `,"redemption":{"quantity":null}`)
+	w.Add("Spring", "TEN", `{}`)
+	w.Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":700},"redemption":{"quantity":null}}`)
+	var reds []string
+	for i := range 20 {
+		card := fmt.Sprint("CARD", i)
+		w.Create(card, `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
+		customer := fmt.Sprintf(`,"customer":{"source_id":"c%d","name":"N %d"},"order":{"source_id":"o%d","items":[{"product_id":"a","quantity":3,"price":1000}]}`, i%5, i%5, i)
+		reds = append(reds, w.Redeem([]string{"TEN", "OFF", card}[rng.IntN(3)], customer).ID)
+		if i == 10 {
+			same("half of it")
+			w.reopen(nil)
+		}
+	}
+	for i, id := range reds {
+		switch i % 4 {
+		case 0:
+			_, err = w.Orders.Rollback(t.Context(), w.Call, id, &wire.RollbackRequest{})
+		case 1:
+			_, err = w.Orders.Return(t.Context(), w.Call, id, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0}]}`))
+		case 2:
+			_, err = w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("CARD", i), false)
+		}
+		w.OK(err)
+	}
+	w.OK(w.Customers.DeleteCustomer(t.Context(), w.Call, "c1"))
+	gone := w.Voucher("CARD19").ID
+	w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Forced(), "CARD19"))
+	same("all changes")
+	db.mu.Lock() // it is restored to when it was empty, and nothing happens here
+	db.place, db.codes = "", nil
+	db.mu.Unlock()
+	same("what a restore of the database has lost")
+	await.Until(t, "the end of a code", func() bool {
+		db.mu.Lock()
+		defer db.mu.Unlock()
+		return db.codes[gone].Deleted
+	})
+	if slices.ContainsFunc(slices.Collect(maps.Values(db.customers)), func(c sinks.Customer) bool { return c.Name == "N 1" }) {
+		t.Error("somebody who was erased is there")
+	}
+	db.mu.Lock()
+	db.place, db.codes = "", nil
+	db.mu.Unlock()
+	w.Create("NEXT", plainCode)
+	same("a new database")
+	w.Close()
 }

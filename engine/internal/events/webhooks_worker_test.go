@@ -61,26 +61,24 @@ func (w *world) createSome(name string, n int) {
 
 // Without it one event that its receiver cannot take holds up all others, here and after a restart.
 func TestFailedEventBlocksNoOther(t *testing.T) {
-	for _, shards := range bootstraptest.LogCounts() {
-		shop := &receiver{refuses: "BAD"}
-		w, state := newHook(t, shop, shards)
-		w.Create("BAD", plainCode)
-		w.createSome("GOOD-", 110)
-		await.Until(t, "the webhook", func() bool { return len(shop.types()) == 110 && state().Waiting == 1 })
-		if now := state(); now.Error != "the endpoint returned 500" || now.FailingSince == 0 || !now.Active {
-			t.Errorf("%+v does not say that an event waits", now)
-		}
-		w.reopen(shop)
-		w.Create("GOOD", plainCode)
-		await.Until(t, "the webhook", func() bool { return shop.heard("GOOD") })
-		shop.refuse("")
-		w.Advance(time.Hour)
-		await.Until(t, "the webhook", func() bool { return shop.heard("BAD") && state().Waiting == 0 })
-		if now := state(); now.Error != "" || now.FailingSince != 0 {
-			t.Errorf("%+v: everything has arrived", now)
-		}
-		w.Close()
+	shop := &receiver{refuses: "BAD"}
+	w, state := newHook(t, shop, 1)
+	w.Create("BAD", plainCode)
+	w.createSome("GOOD-", 110)
+	await.Until(t, "the webhook", func() bool { return len(shop.types()) == 110 && state().Waiting == 1 })
+	if now := state(); now.Error != "the endpoint returned 500" || now.FailingSince == 0 || !now.Active {
+		t.Errorf("%+v does not say that an event waits", now)
 	}
+	w.reopen(shop)
+	w.Create("GOOD", plainCode)
+	await.Until(t, "the webhook", func() bool { return shop.heard("GOOD") })
+	shop.refuse("")
+	w.Advance(time.Hour)
+	await.Until(t, "the webhook", func() bool { return shop.heard("BAD") && state().Waiting == 0 })
+	if now := state(); now.Error != "" || now.FailingSince != 0 {
+		t.Errorf("%+v: everything has arrived", now)
+	}
+	w.Close()
 }
 
 // Without it an event that nobody can take ends the webhook for all others, or is tried for ever; and owners and
@@ -145,7 +143,7 @@ func TestReceiverOutageLosesNothing(t *testing.T) {
 // Without it an event is lost when a node of v1.1.0 leads for a while: it reads no more of the state than its own.
 func TestOlderLeaderRetriesFailedEvents(t *testing.T) {
 	shop := &receiver{refuses: "BAD"}
-	w, state := newHook(t, shop, 4)
+	w, state := newHook(t, shop, 1)
 	w.createSome("GOOD-", 20)
 	w.Create("BAD", plainCode)
 	w.createSome("LATER-", 20)

@@ -30,10 +30,8 @@ type shop struct {
 	handled []string
 }
 
-func newShop(t *testing.T, orders ...string) *shop { return newShardedShop(t, 1, orders...) }
-
-func newShardedShop(t *testing.T, shards int, orders ...string) *shop {
-	s := &shop{World: bootstraptest.New(t, shards)}
+func newShop(t *testing.T, orders ...string) *shop {
+	s := &shop{World: bootstraptest.New(t, 1)}
 
 	cursor := s.cursor()
 	s.OK(s.Core.PutSystemDocument(t.Context(), cursor.Project, cursor.Document, cursor.Key, nil, JournalEnd(s.Core)))

@@ -1,14 +1,12 @@
 package follower
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -216,39 +214,6 @@ func TestCheckpointStaysBelowADelayedRecord(t *testing.T) {
 
 	s.wantRound(New(s.Core, s.cursor(), s.consumer(succeed)), nil)
 	s.wantHandled("a")
-}
-
-func TestDelayedShardDelaysNoOther(t *testing.T) {
-	s := newShardedShop(t, 2)
-
-	var handled [2]atomic.Int32
-	shardOf := func(rec *shard.Record) int { return s.Core.ShardOf(rec.ID.Slot).Index }
-
-	consumer := s.consumer(succeed)
-	consumer.NotBefore = func(rec *shard.Record) int64 { return rec.Stamp + int64(1-shardOf(rec))*time.Hour.Milliseconds() }
-	consumer.Handle = func(_ context.Context, rec *shard.Record) error {
-		handled[shardOf(rec)].Add(1)
-		return nil
-	}
-	f := New(s.Core, s.cursor(), consumer)
-
-	const orders = 40
-	for i := range orders {
-		s.put(fmt.Sprint("a-", i))
-		s.wantRound(f, nil)
-	}
-
-	early := handled[1].Load()
-	if delayed := handled[0].Load(); delayed != 0 || early == 0 {
-		t.Fatalf("handled by shard = %d and %d, want only the second's", delayed, early)
-	}
-
-	s.Advance(time.Hour)
-	s.wantRound(f, nil)
-
-	if got := handled[0].Load(); got != orders-early {
-		t.Errorf("delayed records = %d, want %d", got, orders-early)
-	}
 }
 
 func TestMergeOrdersTheWaitingRecords(t *testing.T) {

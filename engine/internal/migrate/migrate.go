@@ -19,12 +19,13 @@ const (
 	ShardReplayed
 )
 
-// steps run in this order.
+// steps run in this order, after Directory.MergeLogs.
 var steps = []struct {
 	stage Stage
 	name  string
 	run   func(*Migration, context.Context) error
 }{
+	{CatalogReplayed, "check the number of logs", (*Migration).requireOneLog},
 	{CatalogReplayed, "raise the format of the catalog", (*Migration).raiseCatalog},
 	{ShardReplayed, "raise the format of the shard", (*Migration).raiseShard},
 	{ShardReplayed, "take snapshots", (*Migration).takeSnapshots},

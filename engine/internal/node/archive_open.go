@@ -121,7 +121,7 @@ func (n *Node) repairBeforeStart(g *core.ShardGroup, repair func() error) error 
 			return err
 		}
 
-		n.reportWaiting("other nodes: none has supplied the damaged part of the archive of " + g.Name() + ". The log names the repair command")
+		n.ReportWaiting("other nodes: none has supplied the damaged part of the archive of " + g.Name() + ". The log names the repair command")
 		n.Log.Error("the archive is not repaired yet; retrying", "shard", g.Index, "error", err)
 
 		select {

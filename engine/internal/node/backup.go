@@ -46,10 +46,8 @@ type BackupInfo struct {
 	OnDemandBytes int64 `json:"on_demand_bytes,omitempty"`
 	// Erasures is the number of customers on the erasure list.
 	Erasures int `json:"erasures,omitempty"`
-	// Joined is the number of logs that a restore merged into one, or 0. NotJoined explains why
-	// merging was not possible.
-	Joined    int    `json:"joined_logs,omitempty"`
-	NotJoined string `json:"not_joined,omitempty"`
+	// Joined is the number of logs that a restore merged into one, or 0.
+	Joined int `json:"joined_logs,omitempty"`
 }
 
 // BackupGroup is one group of a backup.

@@ -48,8 +48,6 @@ type RestoreConfig struct {
 	// OnRoom, if set, is called before writing with the free and required space. An error aborts
 	// the restore.
 	OnRoom func(free, takes uint64) error
-	// KeepLogs disables merging a multi-log backup into one log.
-	KeepLogs bool
 	// OnDemand leaves old archive segments in the backup, from which the server copies them while it
 	// sells. From must stay readable until then. It has no effect on backups of v1.6.0 and earlier.
 	OnDemand bool

@@ -34,7 +34,7 @@ func (n *Node) AwaitFormat(ctx context.Context, g core.RaftGroup, format uint32)
 			reason := fmt.Sprintf("the cluster is in format %d, and this version needs format %d: stop all nodes, upgrade them and start them together (%s)",
 				active, format, n.Nodes.readable(err))
 
-			n.reportWaiting("other nodes: " + reason)
+			n.ReportWaiting("other nodes: " + reason)
 			if remind.due(time.Now()) {
 				n.Log.Warn("waiting for other nodes: " + reason)
 			}

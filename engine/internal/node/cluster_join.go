@@ -116,7 +116,7 @@ func (n *Nodes) joinOrBootstrap(ctx context.Context) (cluster string, joins bool
 			return n.listener.CertifiedCluster(), false, nil
 		}
 		missing := strings.Join(f.reasons, "; ")
-		n.node.reportWaiting("a cluster to join: " + missing)
+		n.node.ReportWaiting("a cluster to join: " + missing)
 		if remind.due(time.Now()) {
 			n.node.Log.Warn("waiting for a cluster to join", "begins_one", n.first(), "missing", missing)
 		}

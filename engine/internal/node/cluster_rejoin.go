@@ -29,7 +29,7 @@ func (n *Nodes) maintainMembership(ctx context.Context) {
 		}
 		leader = response.Leader
 		if err != nil {
-			n.node.reportWaiting("cluster membership: " + n.readable(err))
+			n.node.ReportWaiting("cluster membership: " + n.readable(err))
 		}
 		if isRejection := errors.Is(err, network.ErrRefused); isRejection && !rejected || err != nil && remind.due(time.Now()) {
 			rejected = isRejection // log the first rejection immediately

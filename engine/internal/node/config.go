@@ -34,9 +34,6 @@ type Config struct {
 	PurgeDelay time.Duration
 	// Supports is the highest log version this node supports.
 	Supports uint32
-	// Logs is the number of logs in a new directory; 0 means one. Tests use more to mimic older
-	// releases.
-	Logs int
 	// MemoryShards sets shard.Config.Shards. Tests use one, since they open many directories.
 	MemoryShards int
 	// ArchiveAboveBytes is for tests; see core.Core.

@@ -42,8 +42,8 @@ func (m member) WaitReady(ctx context.Context) error {
 	}
 }
 
-// reportWaiting passes the reason startup is waiting to Config.Waits.
-func (n *Node) reportWaiting(reason string) {
+// ReportWaiting passes the reason startup is waiting to Config.Waits.
+func (n *Node) ReportWaiting(reason string) {
 	if n.Settings.Waits != nil {
 		n.Settings.Waits(reason)
 	}
@@ -62,7 +62,7 @@ func (n *Node) AwaitGroup(s raftstore.GroupStatus, log interface {
 		if !errors.Is(err, context.DeadlineExceeded) {
 			return err
 		}
-		n.reportWaiting("other nodes: no leader has been found for " + s.Name)
+		n.ReportWaiting("other nodes: no leader has been found for " + s.Name)
 		n.Log.Warn("waiting for other nodes: no leader has been found", "group", s.Name)
 	}
 }

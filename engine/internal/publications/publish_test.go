@@ -97,43 +97,39 @@ func TestConcurrentCustomersGetDistinctCodes(t *testing.T) {
 // Whoever asks again, by a name, a key or because one is all that there is, gets what he has:
 // also when the pool is empty, after a restart, and a month later.
 func TestRetryGetsSameCode(t *testing.T) {
-	for _, shards := range bootstraptest.LogCounts() {
-		w := newWorld(t, shards)
-		camp := w.TenPercent("Again", `,"join_once":true`, "").ID
-		for i := range 64 { // each shard has some
-			w.Add(camp, fmt.Sprint("AGAIN-", i), `{}`)
+	w := newWorld(t, 1)
+	camp := w.TenPercent("Again", `,"join_once":true`, "").ID
+	for i := range 64 { // each shard has some
+		w.Add(camp, fmt.Sprint("AGAIN-", i), `{}`)
+	}
+	once := `{"customer":{"source_id":"ann"},"campaign":"Again"}`
+	first := w.publish(once)
+	if again := w.publish(once); again.ID != first.ID || again.Voucher.Code != first.Voucher.Code || !again.Replayed {
+		t.Fatalf("a second request got %+v, the first %+v", again, first)
+	}
+	other := w.TenPercent("Other", "", "").ID
+	for i := range 64 { // each shard has some
+		w.Add(other, fmt.Sprint("OTHER-", i), `{}`)
+	}
+	named := `{"customer":{"source_id":"ann"},"campaign":"Other","source_id":"mail-1"}`
+	byName := w.publish(named)
+	byKey, err := w.publishAs(w.Keyed("k"), `{"customer":{"source_id":"ann"},"campaign":"Other"}`)
+	w.OK(err)
+	if byName.Voucher.Code == byKey.Voucher.Code {
+		t.Fatal("two publications gave one code")
+	}
+	for range 2 {
+		w.Clock.Advance(40 * 24 * time.Hour)
+		w.reopen()
+		if again := w.publish(once); again.ID != first.ID {
+			t.Fatalf("join_once: %s, at first %s", again.ID, first.ID)
 		}
-		once := `{"customer":{"source_id":"ann"},"campaign":"Again"}`
-		first := w.publish(once)
-		if again := w.publish(once); again.ID != first.ID || again.Voucher.Code != first.Voucher.Code || !again.Replayed {
-			t.Fatalf("a second request got %+v, the first %+v", again, first)
-		}
-		other := w.TenPercent("Other", "", "").ID
-		for i := range 64 { // each shard has some
-			w.Add(other, fmt.Sprint("OTHER-", i), `{}`)
-		}
-		named := `{"customer":{"source_id":"ann"},"campaign":"Other","source_id":"mail-1"}`
-		byName := w.publish(named)
-		byKey, err := w.publishAs(w.Keyed("k"), `{"customer":{"source_id":"ann"},"campaign":"Other"}`)
-		w.OK(err)
-		if byName.Voucher.Code == byKey.Voucher.Code {
-			t.Fatal("two publications gave one code")
-		}
-		for range 2 {
-			w.Clock.Advance(40 * 24 * time.Hour)
-			w.reopen()
-			if again := w.publish(once); again.ID != first.ID {
-				t.Fatalf("join_once: %s, at first %s", again.ID, first.ID)
-			}
-			if again := w.publish(named); again.ID != byName.ID || again.Voucher.ID != byName.Voucher.ID {
-				t.Fatalf("source_id: %s, at first %s", again.ID, byName.ID)
-			}
-		}
-		_, err = w.publishAs(w.Call, `{"customer":{"source_id":"bob"},"campaign":"Other","source_id":"mail-1"}`)
-		if len(w.Core.Shards) == 1 {
-			w.Wants(err, wire.KeyDuplicateFound)
+		if again := w.publish(named); again.ID != byName.ID || again.Voucher.ID != byName.Voucher.ID {
+			t.Fatalf("source_id: %s, at first %s", again.ID, byName.ID)
 		}
 	}
+	_, err = w.publishAs(w.Call, `{"customer":{"source_id":"bob"},"campaign":"Other","source_id":"mail-1"}`)
+	w.Wants(err, wire.KeyDuplicateFound)
 }
 
 // A key is answered with its first outcome, and refused for another request (P3).

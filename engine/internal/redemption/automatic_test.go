@@ -315,8 +315,6 @@ func TestAutomaticPromotionsNameWhatTheyNeed(t *testing.T) {
 	s.rejects(wire.KeyMissingAmount, automatically, `"order":{"source_id":"o"}`)
 	s.rejects(wire.KeyNotFound, automatically, order, withCodes("UNKNOWN"))
 	s.sell(100, `"options":{"automatic_promotions":true,"application_mode":"PARTIAL"}`, order, withCodes("UNKNOWN"))
-
-	storefront{newWorld(t, 4)}.rejects(wire.KeyNotSupported, automatically, order)
 }
 
 // BenchmarkOverlappingBundles prices the largest cart against 500 bundles that all match every line.

@@ -161,10 +161,8 @@ func TestSegments(t *testing.T) {
 		if len(bobs.Data) != 4 || bobs.Total != 4 {
 			t.Errorf("%+v", bobs)
 		}
-		if len(w.Core.Shards) == 1 {
-			_, err := w.Customers.MergeCustomers(context.Background(), w.Call, "bob", &wire.CustomerMerge{From: "ann"})
-			w.OK(err)
-			in(`,"customer":{"source_id":"bob"}`, "few gold either buyers fresh school none? ")
-		}
+		_, err = w.Customers.MergeCustomers(context.Background(), w.Call, "bob", &wire.CustomerMerge{From: "ann"})
+		w.OK(err)
+		in(`,"customer":{"source_id":"bob"}`, "few gold either buyers fresh school none? ")
 	})
 }

@@ -84,7 +84,7 @@ func TestKeyGeneratesOneCode(t *testing.T) {
 // A node that dies between the claim and the code: the request finishes it, and no
 // other one does.
 func TestACrashBetweenClaimAndCode(t *testing.T) {
-	w := &world{bootstraptest.New(t, 4)}
+	w := &world{bootstraptest.New(t, 1)}
 	ctx := context.Background()
 	camp := w.TenPercent("Crash", "", "").ID
 	c := w.Keyed("k")

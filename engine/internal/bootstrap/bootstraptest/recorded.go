@@ -27,7 +27,7 @@ func Recorded(t testing.TB, name string) (*World, map[string]string) {
 	t.Helper()
 	suite.Parallel(t)
 
-	w := &World{TB: t, Keys: new(atomic.Int64), fs: vfs.NewMem(), shards: 1}
+	w := &World{TB: t, Keys: new(atomic.Int64), fs: vfs.NewMem()}
 
 	archive, err := zip.OpenReader("testdata/recorded/" + name + ".zip")
 	w.OK(err)

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-// These faults replace the views of a World with one log. No request or worker may run during the
+// These faults replace the views of a World. No request or worker may run during the
 // replacement.
 
 // frozenJournal hides the records after last.

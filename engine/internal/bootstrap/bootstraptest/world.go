@@ -34,7 +34,6 @@ type World struct {
 	Keys  *atomic.Int64 // counter for unique idempotency keys
 
 	fs     vfs.FS
-	shards int
 	change []func(*bootstrap.Config)
 	open   bool
 }
@@ -42,8 +41,11 @@ type World struct {
 // New opens a new directory, and closes it when the test ends. It makes the test parallel.
 func New(t testing.TB, shards int, change ...func(*bootstrap.Config)) *World {
 	t.Helper()
+	if shards > 1 {
+		t.Fatal("a data directory has one log")
+	}
 	suite.Parallel(t)
-	w := &World{TB: t, Clock: clock.NewFakeMilli(Epoch), Keys: new(atomic.Int64), fs: vfs.NewMem(), shards: shards, change: change}
+	w := &World{TB: t, Clock: clock.NewFakeMilli(Epoch), Keys: new(atomic.Int64), fs: vfs.NewMem(), change: change}
 	w.Open()
 	suite.Cleanup(t, w.Close)
 	return w
@@ -59,7 +61,7 @@ func (w *World) Open() {
 	w.Helper()
 	const room = 256 << 20
 	cfg := bootstrap.Config{
-		Config:   node.Config{Dir: "data", FS: w.fs, MemoryBudgetBytes: room, DiskLowBytes: 1, Supports: catalog.NewestVersion, Logs: w.shards, MemoryShards: 1},
+		Config:   node.Config{Dir: "data", FS: w.fs, MemoryBudgetBytes: room, DiskLowBytes: 1, Supports: catalog.NewestVersion, MemoryShards: 1},
 		Currency: "USD",
 		Logger:   slog.New(slog.DiscardHandler),
 		Clock:    w.Clock,

@@ -81,10 +81,6 @@ func TestInvalidTermsAreRejected(t *testing.T) {
 		bad(`"session_ttl_max":86401`, params, "session_ttl_max")
 
 		across := `{"scope":"per_campaign","period":"day","redemptions":1}`
-		if len(w.Core.Shards) > 1 { // nobody could count it exactly
-			bad(`"limits":[`+across+`]`, wire.KeyNotSupported, "limits[0].scope")
-			across = `{"scope":"per_customer_per_code","period":"day","redemptions":1}`
-		}
 		w.Campaign(`{"name":"Counted",` + limitedVoucher + `,"limits":[` + across + `]}`)
 		_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t,
 			`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5}},"limits":[{"scope":"per_code","discount_amount":5}]}`))

@@ -21,17 +21,15 @@ func TestStoreSaleWithAutomaticPromotions(t *testing.T) {
 	for _, tc := range []struct {
 		name, options string
 		promotions    []promotion
-		logs, tiers   int
+		tiers         int
 		selects       bool
 		total         int64
 	}{
-		{"without the option", `{}`, []promotion{listed, automatic, online}, 1, 2, false, 700},
-		{"with the option", selection, []promotion{listed, automatic, online}, 1, 1, true, 700},
-		// Two tiers would combine only if they happened to be in the same log.
-		{"several logs", selection, []promotion{automatic, online}, 4, 1, false, 800},
+		{"without the option", `{}`, []promotion{listed, automatic, online}, 2, false, 700},
+		{"with the option", selection, []promotion{listed, automatic, online}, 1, true, 700},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWorld(t, tc.logs)
+			w := newWorld(t, 1)
 
 			for _, p := range tc.promotions {
 				w.Campaign(fmt.Sprintf(`{"name":"off%d",%s,"campaign_type":"PROMOTION",

@@ -61,10 +61,8 @@ func TestGlobalSearch(t *testing.T) {
 		f("létters", "campaign name")
 		f("req_0123456789abc", "refusal request_id")
 		f("nobody", "")
-		if len(w.Core.Shards) == 1 { // with more, an address leads to guests only
-			f(" ANN@home.example ", "customer email, voucher customer")
-			f("0049 30 1234567", "customer phone, voucher customer")
-		}
+		f(" ANN@home.example ", "customer email, voucher customer")
+		f("0049 30 1234567", "customer phone, voucher customer")
 		_, err = w.Reports.Find(t.Context(), w.Call, "  ")
 		w.Wants(err, wire.KeyInvalidPayload)
 
