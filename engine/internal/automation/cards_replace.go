@@ -83,9 +83,6 @@ func (s *Service) authorizeReplacement(ctx context.Context, c *core.Call) error 
 	if !c.Caller.May(staff.Balances, staff.Change) || !c.Caller.May(staff.Codes, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, "Replacing a card requires permission to change both codes and balances")
 	}
-	if len(s.core.Shards) > 1 {
-		return core.Fail(c, wire.KeyNotSupported, "Balances cannot be moved between cards in a data directory with several logs. Back up and restore it to merge the logs")
-	}
 	return nil
 }
 

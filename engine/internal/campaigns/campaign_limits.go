@@ -89,10 +89,5 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 	if err := svc.compileBranchLimit(c, path, w, &out); err != nil {
 		return out, err
 	}
-	perCode := w.Scope == wire.ScopePerCode || w.Scope == wire.ScopePerCustomerPerCode
-	if len(svc.core.Shards) > 1 && !perCode {
-		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
-			"cannot span shards: with several shards, limits must be per code or per customer and code")
-	}
 	return out, nil
 }

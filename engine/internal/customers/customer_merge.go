@@ -18,9 +18,6 @@ func (svc *Service) MergeCustomers(ctx context.Context, c core.Call, ref string,
 	if err := svc.domain.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
-	if len(svc.core.Shards) > 1 {
-		return nil, core.Fail(&c, wire.KeyNotSupported, "Customers cannot be merged across shards")
-	}
 	if req.From == "" {
 		return nil, core.Field(&c, wire.KeyInvalidCustomer, "from", "must identify the customer to merge into this one")
 	}

@@ -23,8 +23,7 @@ import (
 // An email address therefore never merges two accounts, and a phone never matches a customer with a
 // different email: phones are shared, and merges are irreversible.
 //
-// Resolution precedes counting, so that limits do not depend on when a customer logs in. With
-// several shards only the strongest identifier is used, because no command spans shards.
+// Resolution precedes counting, so that limits do not depend on when a customer logs in.
 
 // Values of a project's email_identity.
 const (
@@ -37,14 +36,10 @@ func (svc *Service) RequestIdentifiers(names []shard.Name, p *catalog.Project, r
 	if requested.ID == "" && requested.SourceID != "" {
 		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(requested.SourceID)), Kind: shard.NameSource})
 	}
-	multiShard := len(svc.core.Shards) > 1
-	if multiShard && (len(names) > 0 || requested.ID != "") {
-		return names
-	}
 	if mail := coupon.EmailName(requested.Email, p.EmailIdentity == EmailMailbox); mail != "" {
 		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainEmail, []byte(mail)), Kind: shard.NameEmail})
 	}
-	if phone := coupon.PhoneName(requested.Phone); phone != "" && !(multiShard && len(names) > 0) {
+	if phone := coupon.PhoneName(requested.Phone); phone != "" {
 		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainPhone, []byte(phone))})
 	}
 	return names

@@ -62,9 +62,6 @@ func NetCredit(rec *shard.Record) int64 {
 // RepayFrom settles a card's debt from another card of the same holder and campaign. It is
 // idempotent.
 func (svc *Service) RepayFrom(ctx context.Context, c *core.Call, debtor, from *shard.CodeView) error {
-	if svc.core.ShardOf(debtor.Slot) != svc.core.ShardOf(from.Slot) {
-		return nil
-	}
 	return svc.Transfer(ctx, c, debtor, &PooledPoints{From: []shard.CodePlace{{Slot: from.Slot, Ordinal: from.Ordinal}}})
 }
 

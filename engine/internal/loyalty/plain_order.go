@@ -24,7 +24,7 @@ type plainOrder struct {
 func (ly *Loyalty) readPlainOrder(rec *shard.Record, found views.OrderRecords) (*plainOrder, error) {
 	// The views omit the first request of an order without a source ID.
 	isListed := shard.HasField(rec.Details, shard.TagOrderSource) && len(found.Redemptions) > 0
-	if !isListed || len(ly.core.Shards) > 1 {
+	if !isListed {
 		return nil, nil
 	}
 

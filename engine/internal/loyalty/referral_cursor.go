@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/follower"
 	"github.com/scrip-engine/scrip/views"
 )
 
@@ -58,31 +57,11 @@ func (c *referralCursor) Next(map[int]bool) (refs []views.Ref, more bool, err er
 		return nil, false, err
 	}
 
-	refs, err = c.completePrefix(page.Refs, page.AsOf)
-	if err != nil {
-		return nil, false, err
-	}
-
-	for i, ref := range refs {
+	for i, ref := range page.Refs {
 		c.before[ref], c.read = c.read, page.At[i]
 	}
 
-	return refs, page.More && len(refs) > 0, nil
-}
-
-// completePrefix drops the records before which another shard may still insert some.
-func (c *referralCursor) completePrefix(refs []views.Ref, asOf int64) ([]views.Ref, error) {
-	if len(c.ly.core.Shards) == 1 {
-		return refs, nil
-	}
-
-	for i, ref := range refs {
-		if rec, err := follower.Stored(c.ly.core, ref); err != nil || rec.Stamp >= asOf {
-			return refs[:i], err
-		}
-	}
-
-	return refs, nil
+	return page.Refs, page.More && len(page.Refs) > 0, nil
 }
 
 func (c *referralCursor) Advance(ctx context.Context, unfinished []views.Ref) error {

@@ -90,9 +90,8 @@ func (n *Node) retireUnderPressure(ctx context.Context, g *core.ShardGroup) (pau
 	return pause, err
 }
 
-// canRetire is false for a directory with several logs, which could then not be merged.
 func (n *Node) canRetire() bool {
-	return len(n.Shards) == 1 && !n.Disk.Low.Load() && n.InRecovery() == ""
+	return !n.Disk.Low.Load() && n.InRecovery() == ""
 }
 
 // measureDead sums the sizes of the codes that cannot be redeemed now.

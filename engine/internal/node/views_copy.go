@@ -63,17 +63,12 @@ func (n *Node) ShareViews(stores []checkpoint.Store) {
 	n.Host.HandleFetch(core.RPCViews, n.sendViews)
 }
 
-// copiesViews is false for a directory with several logs, which a restore merges and renumbers.
-func (n *Node) copiesViews() bool {
-	return len(n.Shards) == 1
-}
-
 var errNoRoomForCheckpoint = errors.New("the disk is too full to keep a checkpoint")
 
 // checkpointViews returns a checkpoint, which is empty after an error or if the views are not worth copying.
 func (n *Node) checkpointViews() (checkpoint.Checkpoint, error) {
 	stores := n.viewsCopies.stores.Load()
-	if stores == nil || !n.copiesViews() {
+	if stores == nil {
 		return checkpoint.Checkpoint{}, nil
 	}
 

@@ -28,7 +28,7 @@ func (n *Node) FetchViews(ctx context.Context, sender string) error {
 	n.viewsCopies.receiving.Lock()
 	defer n.viewsCopies.receiving.Unlock()
 
-	if n.viewsCopies.isOpening || !n.copiesViews() {
+	if n.viewsCopies.isOpening {
 		return nil
 	}
 

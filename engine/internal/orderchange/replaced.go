@@ -79,9 +79,7 @@ func (rep *replaced) loadActive(c *core.Call) error {
 		if sold.IsActiveEmptySelection() {
 			rep.empty = append(rep.empty, sold)
 		}
-		if len(rep.Offers) == 0 {
-			rep.Group = on.Group
-		}
+		rep.Group = on.Group
 		if err := rep.addActive(on.Group, sold); err != nil {
 			return err
 		}
@@ -100,9 +98,6 @@ func (rep *replaced) addActive(g *core.ShardGroup, sold *orderstate.OrderRequest
 		one := pricing.HeldOffer{Record: s.Children[k], Discount: s.Steps[k].Discount, Lines: lineDiscounts(s, k)}
 		if sold.RolledBackAt[k] != (ledger.Moment{}) || boughtReward(&one) {
 			continue
-		}
-		if rep.Group != g {
-			return core.Fail(c, wire.KeyNotSupported, "The order has redemptions on several shards, which cannot be changed together")
 		}
 		one.CountsOrder, one.Imported = one.Record.CountsOrder(), one.Record.IsPast()
 		one.Remaining = sold.Remaining[k]

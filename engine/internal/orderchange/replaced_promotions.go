@@ -20,8 +20,7 @@ func (rep *replaced) adoptPromotions(v catalog.View) {
 	hasOlderArithmetic := slices.ContainsFunc(rep.Offers, func(w pricing.HeldOffer) bool {
 		return w.Record.IsDiscount() && !shard.HasField(w.Record.Details, shard.TagAllocation)
 	})
-	canSelect := !hasOlderArithmetic && len(rep.service.core.Shards) == 1
-	adopts := rep.Request.Options.AutomaticPromotions || rep.AsSold && canSelect && !rep.Request.Redeemables.Set
+	adopts := rep.Request.Options.AutomaticPromotions || rep.AsSold && !hasOlderArithmetic && !rep.Request.Redeemables.Set
 
 	for i := range rep.Offers {
 		w := &rep.Offers[i]

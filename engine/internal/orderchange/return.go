@@ -84,7 +84,7 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 }
 
 // coversOrder reports whether the sale has priced lines, an active discount, and all that is deducted
-// from the order. Parcels and requests on several shards are returned separately.
+// from the order. Parcels are returned separately.
 func (r Return) coversOrder(stored *ledger.Ledger) bool {
 	hasDiscount := false
 

@@ -130,8 +130,8 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 	return o, nil
 }
 
-// requestsOn reads the order's requests, oldest first. Those on another shard or in another currency
-// are returned separately.
+// requestsOn reads the order's requests, oldest first. Those in another currency are returned
+// separately.
 func (r *ItemReturn) requestsOn(o *orderstate.ShopOrder) (all []*orderstate.OrderRequest, err error) {
 	redemptions := o.Redemptions
 	if len(r.named.Members()) == 0 { // a change removed all codes
@@ -139,9 +139,6 @@ func (r *ItemReturn) requestsOn(o *orderstate.ShopOrder) (all []*orderstate.Orde
 	}
 	for i := range redemptions {
 		on, sale := &redemptions[i], r.named
-		if on.Group != r.Group {
-			continue
-		}
 		if on.Rec.ID != r.named.Parent.ID {
 			if sale, err = orderstate.SaleOf(r.Group, on.Rec.ID, on.Rec.Project); err != nil {
 				return nil, err

@@ -53,11 +53,6 @@ func (svc *Service) encryptFor(kind shard.Kind, project uint32, customer coupon.
 
 // holderOfLines returns the record that already stores an order's lines, if its write may refer to it.
 func (svc *Service) holderOfLines(customer coupon.ID, order *wire.Order, was *ShopOrder) (holder coupon.ID, ok bool) {
-	// With several logs, a node can apply the write before the record to which it refers.
-	if len(svc.core.Shards) > 1 {
-		return coupon.ID{}, false
-	}
-
 	stored := was.findLines(func(l *render.Lines) bool { return l.Are(order.Items) })
 	if stored == nil {
 		return coupon.ID{}, false

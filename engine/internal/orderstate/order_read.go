@@ -76,7 +76,7 @@ func (svc *Service) FindIndexedOrder(c *core.Call, p *catalog.Project, ref strin
 func (svc *Service) ExposeWrite(g *core.ShardGroup, seq uint64, customer coupon.ID, was *ShopOrder) {
 	isOfAnother := func(on RedeemedOn) bool { return on.Rec.Customer != customer }
 
-	if was == nil || len(svc.core.Shards) > 1 || slices.ContainsFunc(was.Redemptions, isOfAnother) {
+	if was == nil || slices.ContainsFunc(was.Redemptions, isOfAnother) {
 		svc.domain.Views.Expose(g.Index, seq)
 		return
 	}

@@ -94,7 +94,7 @@ func (h *paymentHistory) impliesStatus(s paymentEvent) bool {
 }
 
 // isCoveredBy reports whether a payment that was recorded at a moment is that of exactly these
-// requests. It is not if they are returned separately, as parcels or on several shards.
+// requests. It is not if they are returned separately, as parcels.
 func (h *paymentHistory) isCoveredBy(p *Payment, at ledger.Moment) bool {
 	isUnknown := func(use render.PaidUse) bool {
 		s, _ := h.find(use)

@@ -15,7 +15,6 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
-	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -95,10 +94,6 @@ func (svc *Service) receive(ctx context.Context, heap *lease, body io.Reader) ([
 func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
 	if domain.EvaluationOf(d.project) < wire.Evaluation3 {
 		return core.Fail(d.call, wire.KeyNotSupported, "Automatic promotions need evaluation 3: raise evaluation in the project first")
-	}
-
-	if len(d.core.Shards) > 1 {
-		return core.FailWith(d.call, wire.KeyNotSupported, messages.PromotionsNeedOneLog)
 	}
 
 	if err := d.setName(&u.PlanImport); err != nil {

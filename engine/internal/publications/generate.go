@@ -11,14 +11,14 @@ import (
 
 // AUTO_UPDATE campaigns generate codes on demand.
 
-// generate generates codes that hash to the customer's shard.
+// generate draws the missing codes.
 func (pub *Request) generate(missing int) error {
 	pattern, err := pub.Service.vouchers.Pattern(pub.Call, pub.Project, pub.campaign, nil)
 	if err != nil {
 		return err
 	}
 	random := vouchers.NewCodeRand(pub.Service.core.Secret, coupon.Hash{}, false)
-	for range vouchers.GenerateAttempts * missing * len(pub.Service.core.Shards) {
+	for range vouchers.GenerateAttempts * missing {
 		text, err := pattern.Draw(random, nil)
 		if err != nil {
 			return core.AsWire(pub.Call, err)
@@ -28,7 +28,7 @@ func (pub *Request) generate(missing int) error {
 			continue // a reserved word
 		}
 		h := pub.Service.core.Secret.Hash(pub.Project.ID, coupon.DomainCode, []byte(code.Folded))
-		if pub.Service.core.ShardOf(h.Slot()) != pub.Group || pub.has(h) {
+		if pub.has(h) {
 			continue
 		}
 		pub.body.New = append(pub.body.New, shard.NewCode{Hash: h, Issued: []byte(code.Issued), Spec: pub.spec})

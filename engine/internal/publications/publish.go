@@ -171,16 +171,13 @@ func (pub *Request) Source(campaign, name string) coupon.Hash {
 }
 
 func (pub *Request) resolveCode(ctx context.Context) error {
-	r, l, err := pub.Service.domain.FindCode(ctx, pub.Call, pub.Req.Voucher.Code)
+	_, l, err := pub.Service.domain.FindCode(ctx, pub.Call, pub.Req.Voucher.Code)
 	if err != nil {
 		return err
 	}
 	v := &l.View
 	if err := vouchers.AuthorizeCardPublication(pub.Call, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
 		return err
-	}
-	if r.Group != pub.Group {
-		return core.Field(pub.Call, wire.KeyNotSupported, "voucher", "is on a different shard than the customer; assigning codes across shards is not supported")
 	}
 	if v.Campaign != 0 {
 		pub.campaign = pub.Service.core.Catalog.View().Campaign(v.Campaign)

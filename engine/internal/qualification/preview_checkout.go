@@ -47,7 +47,7 @@ func (q Qualifier) isAutomatic(o *Offer) bool {
 		campaign = q.View.Campaign(o.Campaign)
 	}
 
-	return campaign != nil && campaign.Automatic && q.SupportsAutomatic()
+	return campaign != nil && campaign.Automatic
 }
 
 // cartPreview prices one order with the previewed campaign.

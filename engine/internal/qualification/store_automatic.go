@@ -7,11 +7,8 @@ import (
 )
 
 // leaveToSelection removes the tiers of automatic campaigns, which the sale's validation selects
-// itself. They stay where that is unavailable, so that the customer still gets them.
+// itself.
 func leaveToSelection(q Qualifier, out *wire.PromotionValidation) {
-	if !q.SupportsAutomatic() {
-		return
-	}
 
 	eligible := len(out.Promotions)
 

@@ -56,12 +56,9 @@ func (ld *loader) resolveAnchor() {
 	}
 }
 
-// anchorIn anchors a key to a name that is not a code's, on the codes' shard.
+// anchorIn anchors a key to a name that is not a code's.
 func (svc *Service) anchorIn(g *core.ShardGroup, name, key coupon.Hash) anchor {
 	a := anchor{slot: name.Slot(), name: shard.NameOf(name), unissued: true}
-	if svc.core.ShardOf(a.slot) != g {
-		a.slot = svc.core.SlotIn(g, name.Lo)
-	}
 	a.slot, a.err = svc.core.ReceiptSlot(g, name.Lo, a.keyRef(key))
 	return a
 }

@@ -122,7 +122,7 @@ func (ld *loader) resolveCodes() error {
 		ld.requested, ld.automatic.candidates = ld.automatic.withoutRedeemed(ld.expanded), 0
 		ld.Group = ld.Service.core.Shards[0]
 	}
-	if ld.req.Sold && ld.recordsEveryReport() {
+	if ld.req.Sold {
 		ld.Group = ld.Service.core.Shards[0]
 	}
 	if ld.isSpeculating() && !ld.namesVerifiableCodes() {

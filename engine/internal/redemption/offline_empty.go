@@ -15,15 +15,9 @@ import (
 // (docs/adr/0081). It has no code to anchor its key to, so the anchor is a digest of the report. Another report
 // on the order then does not conflict with it.
 
-// recordsEveryReport reports whether a report can be an empty selection, and can state a shard.Excess. Both need
-// a single log.
-func (in *requestState) recordsEveryReport() bool {
-	return len(in.Service.core.Shards) == 1
-}
-
-// checkNoRedeemables rejects a request without redeemables, unless it is a report that can be stored.
+// checkNoRedeemables rejects a request without redeemables, unless it is a report.
 func (ld *loader) checkNoRedeemables() error {
-	if !ld.req.Sold || !ld.recordsEveryReport() {
+	if !ld.req.Sold {
 		return core.NoRedeemablesError(ld.Call)
 	}
 
@@ -104,5 +98,5 @@ func (co *checkout) isSaleWithoutCodes() bool {
 		return co.isEmptyReport
 	}
 
-	return co.replaces.KeepsSale || len(co.result.OverLimit()) > 0 && co.recordsEveryReport()
+	return co.replaces.KeepsSale || len(co.result.OverLimit()) > 0
 }

@@ -17,9 +17,6 @@ import (
 
 // excess returns the statements for the over-limit amounts of a report or an order change.
 func (b *commandBuilder) excess(overLimit ledger.OverLimits) (all []shard.Excess) {
-	if !b.recordsEveryReport() {
-		return nil
-	}
 
 	var earlier []shard.Excess
 	if b.replaces != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // writeOverLimit records the amounts of an offline sale that redeemed nothing, where it cannot have a record
-// of its own; see recordsEveryReport. It repeats the stored order with them, or creates it. After an error,
+// of its own. It repeats the stored order with them, or creates it. After an error,
 // a retry of the sale completes it.
 func (r *Redemption) writeOverLimit(ctx context.Context) error {
 	if len(r.result.OverLimit()) == 0 {

@@ -121,7 +121,7 @@ func (q Probe) TryTogether(ctx context.Context, redeemables []wire.Redeemable) (
 // with redemptions keeps the prices that it has.
 func (q Probe) ApplySales(ctx context.Context) error {
 	hasNewLines := len(q.effectiveItems()) > 0 && q.SelectsByLines()
-	if !hasNewLines || !q.Index().HasSales() || !q.SupportsAutomatic() {
+	if !hasNewLines || !q.Index().HasSales() {
 		return nil
 	}
 
@@ -147,9 +147,6 @@ func (q Probe) evaluateSales(ctx context.Context, extent selectionExtent) (*pric
 
 // SalePrices returns the prices of the order's lines, each of which must be one unit.
 func (q Probe) SalePrices(ctx context.Context) ([]wire.Price, error) {
-	if err := q.checkAutomaticAvailable(); err != nil {
-		return nil, err
-	}
 
 	result, err := q.evaluateSales(ctx, eligibleSales)
 
@@ -184,9 +181,6 @@ func (q Probe) SelectsByLines() bool { return !q.assume.AnyOrder && !q.IsRedeeme
 
 // Index returns the offer index for the qualifier's catalog view.
 func (q Probe) Index() *offerindex.Index { return q.offerIndex() }
-
-// SupportsAutomatic reports whether the server accepts requests with automatic promotions.
-func (q Probe) SupportsAutomatic() bool { return q.checkAutomaticAvailable() == nil }
 
 // RenderResult renders the order of the last result.
 func (q Probe) RenderResult() (*wire.OrderCalculated, error) { return q.steps().RenderFinal() }

@@ -20,9 +20,6 @@ func referralsPerOrder() *catalog.Limit {
 
 // addReferralLimits adds the implicit limits of a referral code after all others.
 func (ld *loader) addReferralLimits(p *loadedCode) {
-	if len(ld.Service.core.Shards) > 1 { // counters do not span shards
-		return
-	}
 	// A friend can collect any number of codes, so per_customer counts the whole program.
 	if maximum := p.Look.View.PerCustomer; maximum > 0 && !ld.assume.AnyCustomer {
 		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: maximum}

@@ -97,9 +97,6 @@ func (ch changeCheckout) begin() (err error) {
 	if err := ch.resolveCodes(); err != nil {
 		return err
 	}
-	if ch.Group != nil && ch.Group != ch.replaces.Group {
-		return core.Field(ch.Call, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
-	}
 	ch.Group = ch.replaces.Group
 	if err := ch.resolveCustomer(); err != nil {
 		return err
@@ -165,7 +162,7 @@ func (ch changeCheckout) enableAutomatic() error {
 
 	ch.automatic = automaticMode{enabled: true, selects: isRequested}
 
-	return ch.checkAutomaticAvailable()
+	return nil
 }
 
 // termsCheckout is a change that is only evaluated. Its result depends on no current state.

@@ -20,7 +20,7 @@ func (co *checkout) priceReport(ctx context.Context, in *pricing.Input) (err err
 		return quote
 	}
 
-	in.StoresEmptyReport = co.Group != nil && co.recordsEveryReport()
+	in.StoresEmptyReport = co.Group != nil
 	co.setResult(pricing.Price(in, &co.workspace))
 
 	if err == nil && len(co.Codes) == 0 {
@@ -34,7 +34,7 @@ func (co *checkout) priceReport(ctx context.Context, in *pricing.Input) (err err
 // automatic promotion gets none, because the shop may not use those.
 func (co *checkout) quoteReport(ctx context.Context) (*pricing.Quote, error) {
 	hasPromotion := slices.ContainsFunc(co.Codes, func(code loadedCode) bool { return code.IsPromotion })
-	if !hasPromotion || co.checkAutomaticAvailable() != nil {
+	if !hasPromotion {
 		return nil, nil
 	}
 

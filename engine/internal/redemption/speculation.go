@@ -72,8 +72,6 @@ func (co *checkout) canRelyOn(view catalog.View) bool {
 	node, project := co.Service.core, co.Call.Caller.Project
 
 	switch {
-	case len(node.Shards) > 1: // a shard cannot verify the customers and orders of another
-		return false
 	case !node.Freshness.IsFresh():
 		return false
 	case !node.IsStandalone():

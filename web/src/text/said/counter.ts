@@ -2,7 +2,6 @@
 export const counter: Record<string, string> = {
   'The card has no balance to move to a replacement': 'Die Karte hat kein Guthaben, das übertragen werden könnte',
   'Replacing a card requires permission to change both codes and balances': 'Eine Karte ersetzt, wer Codes und Guthaben ändern darf',
-  'Balances cannot be moved between cards in a data directory with several logs. Back up and restore it to merge the logs': 'Ein Datenverzeichnis mit mehreren Logs bucht kein Geld zwischen Karten um. Eine Wiederherstellung macht ein Log daraus',
   'Only a gift card can be replaced': 'Nur eine Geschenkkarte lässt sich ersetzen',
   // Why a code does not go.
   'The credits are in {}, but the voucher is in {}': 'Das Guthaben ist in {1}, der Code in {2}',
@@ -30,7 +29,6 @@ export const counter: Record<string, string> = {
   'The vouchers and their per-item discounts take {} KiB; the limit is {}. Use fewer vouchers or items': 'Die Codes und ihre Wirkung auf jeden Artikel brauchen {1} KiB, höchstens {2} werden aufbewahrt: Nehmen Sie weniger Codes oder Artikel zusammen',
   'The reservation of another cart could not be taken over; try again': 'Ein anderer Warenkorb hält den Code noch fest; versuchen Sie es erneut',
   'is on a different shard than the preceding vouchers; stacking across shards is not supported': 'liegt auf einem anderen Shard als die Codes davor und geht nicht mit ihnen zusammen',
-  'is on a different shard than the customer; assigning codes across shards is not supported': 'liegt auf einem anderen Shard als der Kunde und lässt sich ihm nicht ausgeben',
   'A publication with this source_id already exists for another customer or code': 'Unter dieser Nummer bekam schon ein anderer Kunde einen Code, oder es war ein anderer Code',
   'is {}, but the amount is in {}': 'ist {1}, und der Betrag ist hier in {2}',
   'is {}, but the card has points': 'ist {1}, und die Karte hat Punkte',
@@ -57,9 +55,7 @@ export const counter: Record<string, string> = {
   'The order was cancelled. If it has since been paid, update its status first': 'Die Bestellung ist storniert. Wenn sie doch bezahlt ist, ändern Sie zuerst ihren Stand',
   'The order\'s source_id cannot be changed. Omit it, or send the original value': 'Die Bestellnummer kann nicht geändert werden',
   '{} is the id of one order and the source_id of another. Use the source_id of the first, or the id of the second': '{1} ist die ID einer Bestellung und die Nummer einer anderen. Verwenden Sie die Nummer der ersten oder die ID der zweiten',
-  'The order has redemptions on several shards, which cannot be changed together': 'Die Bestellung hat auf mehreren Shards eingelöst, die sich nicht zusammen ändern lassen',
   'The order and its redemptions are on different shards and cannot be changed together': 'Die Bestellung liegt auf einem anderen Shard als ihre Codes und lässt sich nicht mit ihnen zusammen ändern',
-  'is on a different shard than the order\'s redemptions; stacking across shards is not supported': 'liegt auf einem anderen Shard als die Codes der Bestellung und geht nicht mit ihnen zusammen',
   'The imported order has no paid amount. Set its amount with PUT /v1/orders/{id}, then change it': 'Die Daten von vor Ihrem Umzug sagen nicht, was für diese Bestellung bezahlt wurde. Tragen Sie das als ihren Betrag ein (PUT /v1/orders/{id}), und ändern Sie sie dann',
   'is now {}: nothing was changed': 'ist inzwischen {1}: Nichts wurde geändert',
   'must be from 0 to {}, the quantity of the line': 'muss von 0 bis {1} sein, so viele hat die Bestellung',
@@ -90,7 +86,6 @@ export const counter: Record<string, string> = {
   'must be a language tag such as de or pt-BR': 'ist keine Sprache wie de oder pt-BR',
 
   // Customers, and their own page.
-  'Customers cannot be merged across shards': 'Kunden lassen sich nur auf einem Shard zusammenführen',
   'would exceed the limit of {} IDs per customer': 'wären mehr als {1} Nummern für einen Kunden',
   'The customer was erased but is not on the erasure list yet; retry the request': 'Der Kunde ist gelöscht, steht aber noch nicht in der Liste der Löschungen; versuchen Sie es erneut',
   'The erasure list cannot be written; restart the server': 'Die Liste der Löschungen lässt sich nicht schreiben; der Server muss neu gestartet werden',

@@ -11,7 +11,6 @@ export const office: Record<string, string> = {
   'The voucher was deleted, but its rule assignment was not removed yet; retry the request': 'Der Code ist gelöscht, aber seine Regel noch nicht; versuchen Sie es erneut',
   'cannot be changed: delete the collection and recreate it with the same name': 'kann nicht geändert werden: Löschen Sie die Sammlung, und legen Sie eine neue mit ihrem Namen an',
   'cannot be changed: create a new collection': 'kann nicht geändert werden: Legen Sie eine neue Sammlung an',
-  'cannot span shards: with several shards, limits must be per code or per customer and code': 'reicht über mehrere Shards: Dann gilt ein Limit nur je Code oder je Kunde und Code',
   'is not allowed in a promotion, which has no vouchers': 'gehört nicht zu einer Aktion, denn sie hat keine Codes',
   'is not allowed in a promotion, which uses tiers': 'gehört nicht zu einer Aktion, denn sie hat Stufen',
   'is a promotion, which has tiers and no vouchers': 'ist eine Aktion: Sie hat Stufen und keine Codes',
