@@ -22,7 +22,6 @@ const (
 	CartDeadline            Key = "cart_deadline"
 	OnceNeedsEvaluation     Key = "once_needs_evaluation"
 	PlanExceedsMemory       Key = "plan_exceeds_memory"
-	PromotionsNeedOneLog    Key = "promotions_need_one_log"
 	PromotionsOnOlderOrder  Key = "promotions_on_older_order"
 	UnexpectedTotal         Key = "unexpected_total"
 
@@ -54,7 +53,6 @@ var english = map[Key]string{
 	CartDeadline:            "The cart was not priced before the deadline; try again",
 	OnceNeedsEvaluation:     "One item discount per unit needs evaluation 3: set it in the project first",
 	PlanExceedsMemory:       "The plan needs about {1} MiB of memory, and {2} MiB are free. Split it, give the server more memory, or lower --memory-budget",
-	PromotionsNeedOneLog:    "Automatic promotions need a data directory with one log: take a backup, and restore it into a new directory",
 	PromotionsOnOlderOrder:  "Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead",
 	UnexpectedTotal:         "The order's total is now {1}, not {2}. Nothing was redeemed: validate the cart again",
 

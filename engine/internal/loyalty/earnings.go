@@ -159,11 +159,6 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 	if err := ly.readEarned(rec.Project, o); err != nil {
 		return nil, err
 	}
-	if len(ly.core.Shards) > 1 && len(o.earned) > 0 { // the view of one journal may be behind that of another
-		if err := ly.customers.AwaitViews(ctx); err != nil {
-			return nil, err
-		}
-	}
 	for _, by := range o.earned {
 		if err := ly.resolvePending(ctx, by); err != nil {
 			return nil, err

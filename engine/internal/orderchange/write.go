@@ -3,7 +3,6 @@ package orderchange
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
@@ -33,10 +32,6 @@ func (ch *change) composeWrite() error {
 
 	sale.Details = ch.Order.WithImportMark(shard.AppendChanged(sale.Details))
 	ch.write = &orderWrite{request: request, sale: sale, slot: ch.orderState.SlotOfOrder(ch.Project, request, ch.Order)}
-
-	if ch.core.ShardOf(ch.write.slot) != ch.Group {
-		return core.Fail(ch.call, wire.KeyNotSupported, "The order and its redemptions are on different shards and cannot be changed together")
-	}
 
 	return domain.WireError(ch.call, ch.readSpent())
 }

@@ -160,7 +160,7 @@ func (svc *Service) FinishOrderWrite(ctx context.Context, c *core.Call, p *catal
 	}
 
 	// The guard proves that no redemption on this shard came between the read and the write.
-	isCurrent := !reply.Replayed && len(svc.core.Shards) == 1
+	isCurrent := !reply.Replayed
 	freesNothing := !rec.IsCancelled() && !shard.HasField(rec.Details, shard.TagCards)
 
 	if !isCurrent || !freesNothing {
@@ -254,12 +254,6 @@ func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.
 		return o, g, g.State.LastSeq(), nil
 	}
 	g = svc.core.Shards[0]
-	if len(svc.core.Shards) > 1 { // the order determines the shard
-		if o, err = svc.orderState.FindOrderBy(ctx, c, p, ch.RefKind, ch.Ref); err != nil {
-			return nil, nil, 0, err
-		}
-		g = svc.core.ShardOf(svc.orderState.SlotOfOrder(p, ch, o))
-	}
 	seen = g.State.LastSeq()
 	if o, err = svc.orderState.FindRecentOrder(ctx, c, p, ch.RefKind, ch.Ref); err != nil {
 		return nil, nil, 0, err

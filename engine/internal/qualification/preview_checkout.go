@@ -73,9 +73,7 @@ func (p cartPreview) checkout(ctx context.Context, offers ...*Offer) (*previewSa
 		requested[i], refs[i] = o.requested[0], o.Ref
 	}
 
-	if p.SetOffers(requested, refs...) != nil {
-		return &previewSale{declined: true}, nil //nolint:nilerr // codes on different shards cannot be redeemed together
-	}
+	p.SetOffers(requested, refs...)
 
 	price := p.PriceOffers
 	if p.selects {

@@ -35,9 +35,7 @@ func (q Qualifier) Try(ctx context.Context, o *Offer) (*Evaluation, error) {
 		return q.TryTogether(ctx, o.requested[:])
 	}
 
-	if err := q.SetOffers(o.requested[:], o.Ref); err != nil {
-		return nil, err
-	}
+	q.SetOffers(o.requested[:], o.Ref)
 
 	return q.keep(q.PriceOffers(ctx))
 }

@@ -63,14 +63,6 @@ func (ld *loader) enableAutomatic() error {
 	ld.automatic = automaticMode{enabled: true, selects: true}
 	ld.Group = ld.Service.core.Shards[0]
 
-	return ld.checkAutomaticAvailable()
-}
-
-func (ld *loader) checkAutomaticAvailable() error {
-	if len(ld.Service.core.Shards) > 1 {
-		return core.FieldWith(ld.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsNeedOneLog)
-	}
-
 	return nil
 }
 
@@ -136,9 +128,7 @@ func (ld *loader) loadCandidates() error {
 		ld.requested = append(ld.requested, wire.Redeemable{Object: wire.ObjectPromotionTier, ID: tier.id})
 		ld.Codes[named+i].IsPromotion, ld.Codes[named+i].indexed = true, tier.entry
 
-		if err := ld.addCode(named+i, ref); err != nil {
-			return err
-		}
+		ld.addCode(named+i, ref)
 
 		hashes = append(hashes, ref.Query.Hash)
 	}

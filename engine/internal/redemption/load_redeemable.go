@@ -3,14 +3,11 @@ package redemption
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // loadedCode is an offer of a request, with what only loading and committing need.
@@ -135,28 +132,20 @@ func (ld *loader) resolveCodes() error {
 		if i == 0 && ref.Known && !ref.Query.ByPlace {
 			ld.buf.folded = ref.Query.Folded
 		}
-		if err := ld.addCode(i, ref); err != nil {
-			return err
-		}
+		ld.addCode(i, ref)
 		folded = nil
 	}
 	return nil
 }
 
-// addCode adds the i-th code. All codes must be on one shard to be redeemed atomically.
-func (ld *loader) addCode(i int, ref domain.CodeRef) error {
+// addCode adds the i-th code.
+func (ld *loader) addCode(i int, ref domain.CodeRef) {
 	p := &ld.Codes[i]
 	p.Index, p.Requested, p.Ref = i, &ld.requested[i], ref
 	p.Look.View, p.Look.HasReceipt = shard.CodeView{}, false // not loaded yet
-	switch {
-	case !ref.Known:
-	case ld.Group == nil:
+	if ref.Known {
 		ld.Group = ref.Group
-	case ld.Group != ref.Group:
-		return core.Field(ld.Call, wire.KeyNotSupported, declines.FieldPath(ld.req, i),
-			"is on a different shard than the preceding vouchers; stacking across shards is not supported")
 	}
-	return nil
 }
 
 // rejectMissingCustomer rejects a request whose customer ID does not exist.

@@ -67,7 +67,7 @@ func (co *checkout) loadPayment(ctx context.Context) (err error) {
 	co.payment = payment{isRequested: true}
 
 	// The payment of a capture depends on what the shard leaves reserved.
-	if co.session.multiCapture || len(co.Service.core.Shards) > 1 {
+	if co.session.multiCapture {
 		return nil
 	}
 

@@ -74,19 +74,14 @@ func (q Probe) Attempt(ctx context.Context) (Action, error) {
 	return q.quoteInput(ctx)
 }
 
-// SetOffers selects the offers to price. refs is parallel to wanted. It fails if they are on different
-// shards.
-func (q Probe) SetOffers(wanted []wire.Redeemable, refs ...domain.CodeRef) error {
+// SetOffers selects the offers to price. refs is parallel to wanted.
+func (q Probe) SetOffers(wanted []wire.Redeemable, refs ...domain.CodeRef) {
 	q.requested, q.stackID = wanted, coupon.Hash{}
 	q.Group, q.Codes = nil, q.buf.newCodes(len(refs))
 
 	for i := range refs {
-		if err := q.addCode(i, refs[i]); err != nil {
-			return err
-		}
+		q.addCode(i, refs[i])
 	}
-
-	return nil
 }
 
 // PriceOffers prices the selected offers.
@@ -135,9 +130,7 @@ func (q Probe) ApplySales(ctx context.Context) error {
 
 // evaluateSales evaluates the order with no other offers than the sales.
 func (q Probe) evaluateSales(ctx context.Context, extent selectionExtent) (*pricing.Result, error) {
-	if err := q.SetOffers(nil); err != nil {
-		return nil, err
-	}
+	q.SetOffers(nil)
 
 	q.automatic = automaticMode{enabled: true, selects: true, extent: extent}
 	defer func() { q.automatic = automaticMode{} }()

@@ -21,8 +21,6 @@ export const en: Messages = {
   once_needs_evaluation: 'One item discount per unit needs evaluation 3: set it in the project first',
   plan_exceeds_memory: (needed: string, free: string) =>
     `The plan needs about ${needed} MiB of memory, and ${free} MiB are free. Split it, give the server more memory, or lower --memory-budget`,
-  promotions_need_one_log:
-    'Automatic promotions need a data directory with one log: take a backup, and restore it into a new directory',
   promotions_on_older_order:
     'Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead',
   unexpected_total: (total: string, expected: string) =>
@@ -75,8 +73,6 @@ export const de: Messages = {
     'Ein Artikelrabatt pro Stück setzt Berechnung 3 voraus. Stellen Sie diese zuerst im Projekt ein',
   plan_exceeds_memory: (needed: string, free: string) =>
     `Der Plan braucht etwa ${needed} MiB Arbeitsspeicher, frei sind ${free} MiB. Teilen Sie ihn auf, geben Sie dem Server mehr Speicher oder verringern Sie --memory-budget`,
-  promotions_need_one_log:
-    'Automatische Aktionen setzen ein Datenverzeichnis mit einem Log voraus. Stellen Sie eine Sicherung in einem neuen Verzeichnis wieder her',
   promotions_on_older_order:
     'Für eine Bestellung mit einem Rabatt aus einer älteren Version oder Berechnung gibt es keine automatischen Aktionen. Geben Sie die Aktionen einzeln an',
   unexpected_total: (total: string, expected: string) =>
