@@ -31,7 +31,7 @@ export async function optionWarnings(
 
   const promotions = shop.automaticPromotions === false ? await countPromotions(get, now) : 0
   if (promotions > 0) {
-    warnings.automatic_promotions = `Running promotions that do not apply in this shop: ${promotions}. Set the option automaticPromotions to true.`
+    warnings.automatic_promotions = `Running promotions that do not apply in this shop: ${promotions}. Remove the option automaticPromotions.`
   }
 
   if (shop.keepCodesOfCancelled && project.cancel_rolls_back === true) {

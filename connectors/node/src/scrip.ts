@@ -22,7 +22,7 @@ import {
 } from './wire'
 
 export interface Options extends Address {
-  /** The default of `Cart.automaticPromotions`. It applies to a placed order only if its `last` quote has a promotion. */
+  /** The default of `Cart.automaticPromotions`. It applies to a placed order only if its `last` quote has a promotion. Default: true. */
   automaticPromotions?: boolean
   /** The total timeout per shop request, once for browsing and once for checkout. Default: 300. */
   timeoutMs?: number
@@ -30,7 +30,7 @@ export interface Options extends Address {
   pauseMs?: number
   /** Lets a node price carts that reserve nothing from local data up to this old, even without a quorum. Default: off. */
   staleMaxAgeMs?: number
-  /** During an outage, these codes apply only while they are reserved. Others, and promotions, apply for up to 24 hours. Default: none. */
+  /** During an outage, these codes apply only while they are reserved. Others, and promotions, apply for up to 24 hours. Default: all. */
   requireReservation?: boolean | ((code: string) => boolean)
   /**
    * Returns the codes and gift cards that a stored cart or its order uses. If set, any other code that a timed-out request may
@@ -85,7 +85,7 @@ export class Scrip {
   /** For prices and validations without a session. Scrip delays them under load, which must not pause checkouts. */
   private readonly browsing: CircuitBreaker
   private readonly allowsStale: boolean
-  private readonly automaticPromotions?: boolean
+  private readonly automaticPromotions: boolean
   private readonly unconfirmed?: UnconfirmedReservations
   private readonly connection: (shop: ShopSettings) => Promise<Connection>
 
@@ -97,15 +97,15 @@ export class Scrip {
     this.breaker = new CircuitBreaker(this.send, settings)
     this.browsing = new CircuitBreaker(withMaxAge(this.send, options.staleMaxAgeMs ?? 0), settings)
     this.allowsStale = typeof options.staleMaxAgeMs === 'number'
-    this.automaticPromotions = options.automaticPromotions
-    const { requireReservation = false, codesInUse } = options
+    this.automaticPromotions = options.automaticPromotions ?? true
+    const { requireReservation = true, codesInUse } = options
     this.requiresReservation = typeof requireReservation === 'function' ? requireReservation : () => requireReservation
     this.unconfirmed = codesInUse && new UnconfirmedReservations(this.send, { ...settings, codesInUse })
     this.connection = (shop) => checkConnection(options, this.send, shop, settings)
   }
 
   /**
-   * Calculates the discounts and reserves the codes. Without `automaticPromotions`, a cart that never had codes sends no request.
+   * Calculates the discounts and reserves the codes. With `automaticPromotions` off, a cart that never had codes sends no request.
    * With `giftAvailable`, a cart gets the next best offer in place of a promotion's gift that is out of stock.
    */
   async quote(cart: CartInput, callOptions: QuoteOptions = {}): Promise<Quote> {

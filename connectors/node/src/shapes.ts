@@ -63,7 +63,7 @@ export interface Cart extends Basket {
   paying?: boolean
   /** The cart is an edit of the placed order `orderId`. Codes keep their terms at the time of sale, and nothing is reserved. */
   placed?: boolean
-  /** Scrip also selects automatic promotions. For a `placed` order, set it only if the order was sold with one. */
+  /** Scrip also selects automatic promotions. By default it does for a cart, and for a `placed` order whose `last` quote has one. */
   automaticPromotions?: boolean
   /** The `Gift.id` of items that promotions must not add, so that the next best offer applies. Only the first 100 count. */
   unavailableGifts?: string[]

@@ -87,11 +87,11 @@ test('up, standing still, killed, back: the customer keeps her discount, and it 
   assert.equal((await s.scrip.quote(cartWith('STORM', 'next'))).refused[0]?.key, 'quantity_exceeded')
 })
 
-test('one request of the shop asks one question once, and a cart without codes asks none', async () => {
+test('one request of the shop asks one question once, and a cart without codes or promotions asks none', async () => {
   await tenPerCent('ONCE')
   const s = shop({ timeoutMs: patientMs })
   const [cart, scope] = [cartWith('ONCE'), {}]
-  await s.scrip.quote({ ...cart, codes: [] })
+  await s.scrip.quote({ ...cart, codes: [], automaticPromotions: false })
   await Promise.all(Array.from({ length: 40 }, () => s.scrip.quote(cart, { scope })))
   assert.equal(s.waits.length, 1)
   await s.scrip.quote({ ...cart, lines: [tea] }, { scope })

@@ -26,7 +26,7 @@ function offlineShop(options: Partial<Options> = {}) {
 }
 
 test('codes are optional', async () => {
-  const { scrip, paths, errors } = offlineShop()
+  const { scrip, paths, errors } = offlineShop({ automaticPromotions: false })
 
   assert.equal((await scrip.quote(cart)).source, 'scrip')
   await scrip.release({ id: cart.id })
@@ -34,8 +34,8 @@ test('codes are optional', async () => {
   assert.deepEqual([paths, errors], [['/v1/sessions/cart'], []])
 })
 
-test('automaticPromotions is the default of carts, but not of orders sold without promotions', async () => {
-  const { scrip, paths } = offlineShop({ automaticPromotions: true })
+test('carts get automatic promotions by default, but orders that were sold without any do not', async () => {
+  const { scrip, paths } = offlineShop()
 
   await scrip.quote({ ...cart, automaticPromotions: false })
   await scrip.quote({ ...cart, placed: true, orderId: '17' })

@@ -47,7 +47,7 @@ test('the page, the cart and the order have the same price', async () => {
   ])
 
   const basket = { currency: 'USD', lines: [{ id: '1', productId: 'lace', quantity: 10, amount: 950 }] }
-  const { discounts } = await scrip.quote({ ...basket, id: 'cart', codes: [], automaticPromotions: true })
+  const { discounts } = await scrip.quote({ ...basket, id: 'cart', codes: [] })
   assert.equal(totals(discounts).amount, 290)
 
   const order: Order = { ...basket, id: '1', status: 'paid', discounts, total: 660 }

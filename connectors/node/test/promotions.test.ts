@@ -26,7 +26,7 @@ const cart: Cart = {
 const expected = { Pots: 1200, Kitchen: 100, ten: 670 }
 
 function client(transport?: Transport): Scrip {
-  return new Scrip({ ...server.shop, transport, timeoutMs: patientMs, requireReservation: true, log: () => undefined })
+  return new Scrip({ ...server.shop, transport, timeoutMs: patientMs, log: () => undefined })
 }
 
 async function promote(name: string, percent: number, products: string[], limits?: object[]): Promise<void> {

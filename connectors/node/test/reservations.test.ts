@@ -46,7 +46,7 @@ test('requireReservation keeps a discount during an outage only while it is rese
   await server.api('/v1/vouchers/FLASH', { campaign: 'Minute' })
   await createCode('ALWAYS')
   const cart = cartOf('flash', 'FLASH', 'ALWAYS')
-  const policies: [Options['requireReservation'], string[]][] = [[undefined, cart.codes], [true, []], [(code) => code === 'FLASH', ['ALWAYS']]]
+  const policies: [Options['requireReservation'], string[]][] = [[undefined, []], [false, cart.codes], [(code) => code === 'FLASH', ['ALWAYS']]]
   for (const [requireReservation, want] of policies) {
     const s = shop({ requireReservation })
     let last = await s.scrip.quote(cart)

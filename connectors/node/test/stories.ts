@@ -125,15 +125,16 @@ const read = new Set([
   'discount', 'type', 'unit_type', 'units', 'gift', 'credits', 'balance', 'amount', 'error', 'details', 'key', 'message', 'shopper_message', 'outcome',
   'field', 'voucher', 'code', 'product_id', 'sku_id', 'source_id', 'product', 'sku', 'discount_quantity', 'total_applied_discount_amount',
   'total_discount_amount', 'returned_amount', 'session', 'ttl', 'ttl_unit', 'line', 'defaults', 'paid',
+  'offers', 'offer', 'object', 'level', 'adjustments', 'quantity', 'applied_payment_amount',
 ])
 
-/** `shares`: the order behind each code is kept. Of a sale the shop knows the shares itself. */
-function essential(value: unknown, shares: boolean, name = ''): unknown {
-  if (Array.isArray(value)) return value.map((entry) => essential(entry, shares, name))
+/** `shares`: the priced order is kept. Of a sale the shop knows the shares itself. */
+function essential(value: unknown, shares: boolean): unknown {
+  if (Array.isArray(value)) return value.map((entry) => essential(entry, shares))
   if (typeof value !== 'object' || value === null) return value
   const varies = (key: string, field: unknown) => (key === 'id' && /^(?!r_)[a-z]+_[0-9a-z]{16,}$/.test(String(field)))
-    || (key === 'details' && typeof field === 'string') || (key === 'redemptions' && !Array.isArray(field)) || (key === 'order' && (name === '' || !shares))
-  return Object.fromEntries(Object.entries(value).filter(([key, field]) => read.has(key) && !varies(key, field)).map(([key, field]) => [key, essential(field, shares, key)]))
+    || (key === 'details' && typeof field === 'string') || (key === 'redemptions' && !Array.isArray(field)) || (key === 'order' && !shares)
+  return Object.fromEntries(Object.entries(value).filter(([key, field]) => read.has(key) && !varies(key, field)).map(([key, field]) => [key, essential(field, shares)]))
 }
 
 /** Of `value`, the fields that `like` has. */

@@ -77,7 +77,7 @@ final class Connection
 
         $promotions = ($options['automaticPromotions'] ?? true) ? 0 : self::countPromotions($transport);
         if ($promotions > 0) {
-            $text = "Running promotions that do not apply in this shop: $promotions. Set automaticPromotions on each cart.";
+            $text = "Running promotions that do not apply in this shop: $promotions. Remove automaticPromotions from each cart.";
             $findings[] = self::finding('warning', 'automatic_promotions', $text);
         }
 

@@ -37,7 +37,7 @@ final class Scrip
         int $pauseMs = 30_000,
         ?Closure $log = null,
         ?Closure $now = null,
-        private readonly bool|Closure $requireReservation = false,
+        private readonly bool|Closure $requireReservation = true,
         private readonly ?int $staleMaxAgeMs = null,
     ) {
         $this->log = $log ?? static fn (string $level, string $text): bool => error_log("$level: $text");
@@ -49,6 +49,9 @@ final class Scrip
     /** Calculates the discounts and reserves the codes. Store the quote and pass it back as $last. */
     public function quote(array $cart, ?array $last = null, string $language = 'en'): array
     {
+        // A placed order gets no promotions unless it was sold with one.
+        $cart['automaticPromotions'] ??= empty($cart['placed']) || array_column((array) ($last['discounts'] ?? []), 'promotion') !== [];
+
         $query = new QuoteRequest($cart, $language);
         if ($this->wrong($query)) {
             $none = ['refused' => $query->declinedLocally] + $this->fallback($query, null);

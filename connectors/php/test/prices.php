@@ -25,7 +25,7 @@ $matchesCart = static function (Server $server) use ($lace): void {
     Check::same(array_slice($prices['items'], 199), [['price' => 2000, 'salePrice' => 2000], ['price' => 95, 'salePrice' => 66]]);
 
     $lines = [['id' => '1', 'productId' => 'lace', 'quantity' => 10, 'amount' => 950]];
-    $quote = $scrip->quote(['id' => 'cart', 'currency' => 'USD', 'lines' => $lines, 'automaticPromotions' => true]);
+    $quote = $scrip->quote(['id' => 'cart', 'currency' => 'USD', 'lines' => $lines]);
     Check::same(array_column($quote['discounts'], 'amount'), [290]);
 };
 

@@ -22,9 +22,10 @@ $expiry = static function (Server $server) use ($cart, $voucher, $down, $connect
     $server->api('/v1/vouchers/FLASH', ['campaign' => 'Minute']);
     $last = $connected($server)->scrip()->quote($cart);
     $only = static fn (string $limited): callable => static fn (string $code): bool => $code === $limited;
-    foreach ([[true, 59_999, 1], [true, 60_000, 0], [false, 60_000, 1], [$only('FLASH'), 60_000, 0], [$only('OTHER'), 60_000, 1]] as [$policy, $now, $want]) {
+    foreach ([[null, 59_999, 1], [null, 60_000, 0], [false, 60_000, 1], [$only('FLASH'), 60_000, 0], [$only('OTHER'), 60_000, 1]] as [$policy, $now, $want]) {
         $player = $down();
-        $scrip = new Scrip($player, $player->values, log: $player->scrip()->log, now: static fn (): int => $now, requireReservation: $policy);
+        $options = ['log' => $player->scrip()->log, 'now' => static fn (): int => $now] + ($policy === null ? [] : ['requireReservation' => $policy]);
+        $scrip = new Scrip($player, $player->values, ...$options);
         Check::same(count($scrip->quote($cart, $last)['discounts']), $want);
         Check::same(count($scrip->quote(['placed' => true] + $cart, $last)['discounts']), 1, 'a placed order keeps its codes');
     }

@@ -13,7 +13,7 @@ import type { Refusal } from './connector'
 import { Follower } from './follower'
 import { History } from './history'
 import { Link } from './link'
-import { OPTIONS, type ScripPluginOptions } from './options'
+import { appliesPromotions, OPTIONS, type ScripPluginOptions } from './options'
 import { pricesSchema } from './prices'
 import { ScripStore } from './store'
 
@@ -91,7 +91,7 @@ export class AdminResolver {
     const channels = await this.connection.getRepository(ctx, Channel).find()
     return this.link.scrip.check({
       currencies: [...new Set(channels.flatMap((one) => [one.defaultCurrencyCode, ...(one.availableCurrencyCodes ?? [])]))],
-      automaticPromotions: Boolean(this.options.automaticPromotions),
+      automaticPromotions: appliesPromotions(this.options),
       keepCodesOfCancelled: this.options.keepCodesOfCancelled,
       catalogFields: this.options.catalogMetadata ? await this.catalog.fields(ctx) : undefined,
     })

@@ -55,7 +55,7 @@ export class Follower {
   private async releaseCart(ctx: RequestContext, order: Order): Promise<void> {
     const state = await this.store.cart(ctx, order)
     if (!state) return
-    const automaticPromotions = state.quote?.discounts.some(({ promotion }) => promotion)
+    const automaticPromotions = state.quote?.discounts.some(({ promotion }) => promotion) ?? false
     await this.link.scrip.release({ id: order.code, codes: state.codes, automaticPromotions }, callOptionsOf(ctx))
     for (const card of Object.values(state.cards)) await this.link.scrip.releaseCard(card, callOptionsOf(ctx))
   }

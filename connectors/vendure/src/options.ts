@@ -7,7 +7,7 @@ export interface ScripPluginOptions {
   appId?: string
   /** By default `SCRIP_APP_TOKEN`. */
   token?: string
-  /** Applies Scrip's automatic promotions to every cart. By default only codes apply. */
+  /** Applies Scrip's automatic promotions to every cart. By default true. */
   automaticPromotions?: boolean
   /** Sends each line's current facets, collections and `sale` as its metadata. By default offers use the imported products. */
   catalogMetadata?: boolean
@@ -15,7 +15,7 @@ export interface ScripPluginOptions {
   timeoutMs?: number
   /** The circuit breaker's longest pause. By default 30,000. */
   pauseMs?: number
-  /** During an outage, these codes apply only while they are reserved. Recommended for limited codes. By default none. */
+  /** During an outage, these codes apply only while they are reserved. By default all. */
   requireReservation?: boolean | ((code: string) => boolean)
   /** The initial retry delay, which grows with each attempt. By default 1,000. */
   retryMs?: number
@@ -29,6 +29,10 @@ export interface ScripPluginOptions {
 
 export const OPTIONS = Symbol('ScripPluginOptions')
 export const LOG = 'ScripPlugin'
+
+export function appliesPromotions(options: ScripPluginOptions): boolean {
+  return options.automaticPromotions ?? true
+}
 
 /** Calls during one request share a cache and a timeout. Transactions copy the context but keep its `req`. */
 export function callOptionsOf(ctx: RequestContext): { scope: object; language: string } {

@@ -18,7 +18,7 @@ import { Catalog } from './catalog'
 import type { Listing } from './connector'
 import { listPrices } from './connector/prices'
 import { Link } from './link'
-import { callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
+import { appliesPromotions, callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
 
 const VARIANTS_MAX = 200
 
@@ -53,7 +53,7 @@ export class PriceResolver {
     const listing = await this.listingOf(ctx, variants, args.countryCode)
 
     // A page must not show a price that the cart would not get.
-    const appliesSales = this.options.automaticPromotions && !this.link.off
+    const appliesSales = appliesPromotions(this.options) && !this.link.off
     const { source, items } = appliesSales
       ? await this.link.scrip.prices(listing, callOptionsOf(ctx))
       : listPrices(listing)

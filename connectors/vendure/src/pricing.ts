@@ -11,7 +11,7 @@ import { type CartState, emptyCart } from './entities'
 import { GiftStock } from './gift-stock'
 import { giftsAmongBought, lacks } from './gifts'
 import { Link } from './link'
-import { callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
+import { appliesPromotions, callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
 import { ScripStore } from './store'
 
 /** A private method. It runs before tax is recalculated and shipping is priced, which may depend on the discounted total. */
@@ -106,7 +106,7 @@ export class Pricing {
   usesPromotions(order: Order, state?: CartState): boolean {
     if (order.orderPlacedAt) return state?.quote?.discounts.some(({ promotion }) => promotion) ?? false
 
-    return Boolean(this.options.automaticPromotions) && order.type !== OrderType.Seller && !step().merging
+    return appliesPromotions(this.options) && order.type !== OrderType.Seller && !step().merging
   }
 
   quote(ctx: RequestContext, cart: Cart, state?: CartState): Promise<Quote> {

@@ -17,7 +17,7 @@ export function promotions() {
     for (const campaign of CAMPAIGNS) await scrip.api('campaigns', campaign)
     assert.deepEqual(offOf(await (await cartWith(CART)).cart()), {}, 'promotions are off by default')
 
-    await configure({ automaticPromotions: true })
+    await configure({ automaticPromotions: null }) // the default
   })
 
   after(() => configure({ automaticPromotions: false }))

@@ -46,7 +46,7 @@ export async function readCart(container: MedusaContainer, id: string): Promise<
 
 /** Quotes and reserves the codes. `cart` excludes their adjustments. */
 export async function offerFor(
-  container: MedusaContainer, cart: Priced, held: Held, options: { paying?: boolean; automaticPromotions?: boolean },
+  container: MedusaContainer, cart: Priced, held: Held, options: { paying?: boolean; automaticPromotions: boolean },
 ): Promise<Offer> {
   const query = await describeLines(container, { ...basketOf(cart), id: cart.id, codes: held.codes, ...options }, cart.items)
   const giftAvailable = (gift: Gift) => isInStock(container, cart, gift)

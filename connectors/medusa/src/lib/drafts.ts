@@ -52,7 +52,7 @@ async function confirm({ container, input }: Step<{ id: string }>): Promise<void
 async function offer(container: MedusaContainer, draft: Priced, codes: string[], paying = false): Promise<Offer> {
   const { tables } = scripOf(container)
   const held = await tables.held(draft.id) ?? nothingHeld
-  const created = await offerFor(container, draft, { ...held, codes }, { paying })
+  const created = await offerFor(container, draft, { ...held, codes }, { paying, automaticPromotions: false })
   await tables.hold(draft.id, { ...held, quote: created.quote, codes: [...new Set([...held.codes, ...created.discounts.map(({ code }) => code)])] })
   return created
 }

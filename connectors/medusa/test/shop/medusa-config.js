@@ -12,5 +12,5 @@ module.exports = defineConfig({
   },
   modules: [{ resolve: '@medusajs/medusa/payment', options: { providers, webhook_delay: 1 } }],
   // A machine that runs tests may be busy for longer than a shop should wait.
-  plugins: [{ resolve: '@scrip/medusa', options: { timeoutMs: 2000, pauseMs: 500, retryMs: 50, requireReservation: true } }],
+  plugins: [{ resolve: '@scrip/medusa', options: { timeoutMs: 2000, pauseMs: 500, retryMs: 50, automaticPromotions: false } }],
 })

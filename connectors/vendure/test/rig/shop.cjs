@@ -33,7 +33,7 @@ const config = {
   plugins: [
     core.DefaultJobQueuePlugin.init({ pollInterval: 500 }),
     // A busy machine must not pass for a slow Scrip, and the tests are not to wait half a minute after each fault.
-    ScripPlugin.init({ timeoutMs: 2000, pauseMs: 1000, retryMs: 20, leaseMs: 3000, requireReservation: true }),
+    ScripPlugin.init({ timeoutMs: 2000, pauseMs: 1000, retryMs: 20, leaseMs: 3000, automaticPromotions: false }),
     StripePlugin.init({}),
     // The shop has no Mollie payment method, so the plugin never creates an API client.
     MolliePlugin.init({ vendureHost: 'http://127.0.0.1' }),

@@ -6,7 +6,7 @@ const schema = z.object({
   url: z.string().optional(),
   appId: z.string().optional(),
   token: z.string().optional(),
-  automaticPromotions: z.boolean().default(false),
+  automaticPromotions: z.boolean().default(true),
   catalogMetadata: z.boolean().default(false),
   // Medusa's cart lock lasts ten seconds.
   timeoutMs: z.number().positive().max(5000).optional(),
