@@ -306,7 +306,7 @@ async function tryACode(olga) {
 /** The demo's two item promotions overlap on the bottle. */
 async function tryPromotions(olga) {
   const row = (list, text) => olga.getByRole('list', { name: list }).getByRole('listitem').filter({ hasText: text }).waitFor()
-  const check = () => olga.getByRole('button', { name: 'Check cart' }).click()
+  const check = () => olga.getByRole('button', { name: /^Check (cart|code)$/ }).click()
 
   await olga.goto(`${address}/console/promotions`)
   await olga.getByRole('link', { name: 'Try with a cart' }).click()

@@ -32,6 +32,7 @@ async function tried(page, c, [code, ...others]) {
     await page.getByRole('button', { name: 'Add another code' }).press('Enter')
     await page.getByLabel('Additional code').last().fill(other)
   }
+  await page.getByRole('checkbox', { name: 'Include automatic promotions' }).uncheck()
   await page.getByRole('button', { name: 'Check code' }).press('Enter')
   const verdict = await page.locator('.answer h2').innerText()
   return verdict.startsWith('Valid') ? cents(await page.locator('.answer p').innerText()) : verdict.startsWith('Not eligible yet') ? lacking : verdict

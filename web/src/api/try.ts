@@ -51,6 +51,7 @@ export const tryCodes = readOnly(async ({ codes, pin, customer, order, now, bran
   }))
   const asTyped = (shown: string) => codes[ids.findIndex((id) => id === shown || (shown === '…' ? !id.startsWith('v_') : shown.startsWith('…') && id.endsWith(shown.slice(1))))] ?? shown
   const results = whole.redeemables ?? (automatic ? [] : [whole])
-  const offers = automatic ? (whole.order?.offers ?? []).map((offer) => ({ ...offer, name: offer.name ?? asTyped(offer.id) })) : undefined
+  const showsPromotions = automatic && (ids.length === 0 || Boolean(whole.promotions?.length))
+  const offers = showsPromotions ? (whole.order?.offers ?? []).map((offer) => ({ ...offer, name: offer.name ?? asTyped(offer.id) })) : undefined
   return { is: 'answer', whole, offers, misspelt: found.flatMap((result) => result.misspelt ?? []), caller, now, named: customer !== '', stranger: finds && customer && !caller ? customer : undefined, withOrder: order !== undefined, withLines: Boolean(order?.items?.length), voucher: ids.slice(0, 1).find((id) => id.startsWith('v_')), codes: results.map((result) => ({ ...result, code: asTyped(result.code) })) }
 })

@@ -75,7 +75,7 @@ export function PromotionView({ showsFilters, ...props }: ListProps & { showsFil
       <PromotionList {...props} selected={selected} onToggle={toggle} />
       <p className="plan-links">
         {may('try') && (
-          <Link to="/try" state={{ tryAutomatic: true }}>
+          <Link to="/try">
             {t.tried.onACart}
           </Link>
         )}

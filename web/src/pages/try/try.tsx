@@ -26,26 +26,23 @@ declare module '@tanstack/react-router' {
   interface HistoryState {
     /** The initial code, passed in history state to keep it out of the URL. */
     tryCode?: string
-    /** Starts with automatic discounts included. */
-    tryAutomatic?: boolean
   }
 }
 
-const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', date: '', time: '', currency: '', sum: '', automatic: false, lines: [] as Line[] }
+const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', date: '', time: '', currency: '', sum: '', automatic: true, lines: [] as Line[] }
 
 export function Try() {
   const code = useRouterState({ select: (s) => s.location.state.tryCode }) ?? ''
-  const automatic = useRouterState({ select: (s) => s.location.state.tryAutomatic }) ?? false
-  return <Form key={code} code={code} automatic={automatic} />
+  return <Form key={code} code={code} />
 }
 
-function Form({ code: first, automatic }: { code: string; automatic: boolean }) {
+function Form({ code: first }: { code: string }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
   const { member } = useSession()
   const visit = useRouterState({ select: ({ location }) => (location.pathname.endsWith('/try') ? `${member.id} ${location.state.key}` : undefined) }) ?? ''
-  const [form, setForm] = useState(() => ({ ...blank, code: first, automatic, ...loadTry<typeof blank>(visit) }))
+  const [form, setForm] = useState(() => ({ ...blank, code: first, ...loadTry<typeof blank>(visit) }))
   useEffect(() => {
     if (visit) saveTry(visit, form)
   }, [visit, form])
@@ -80,8 +77,9 @@ function Form({ code: first, automatic }: { code: string; automatic: boolean }) 
     const all = cart.current?.finish()
     if (!all) return
     const order = all.length > 0 ? { ...orderOf(all), currency } : amount === undefined ? undefined : { amount, currency }
-    if (form.automatic && !order) return setLacksCart(true)
-    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now, branch: form.branch, automatic: form.automatic, finds: may('customers') })
+    const codes = [form.code, ...others].map((code) => code.trim()).filter(Boolean)
+    if (!order && codes.length === 0) return setLacksCart(true)
+    if (!bad || all.length > 0) tried.mutate({ codes, pin: form.pin, customer: customer.trim(), order, now, branch: form.branch, automatic: form.automatic && order !== undefined, finds: may('customers') })
   }
   const choose = (customer: string) => {
     button.current?.focus() // the pressed button is removed
@@ -91,7 +89,7 @@ function Form({ code: first, automatic }: { code: string; automatic: boolean }) 
     e.preventDefault()
     tryFor(form.customer)
   }
-  const check = form.automatic ? t.tried.automatic.check : t.tryIt
+  const check = form.automatic && !form.code ? t.tried.automatic.check : t.tryIt
   const mono = { classNames: { input: 'mono' }, spellCheck: false }
   return (
     <>
