@@ -3333,7 +3333,7 @@ func (e *Engine) RollBackOrder(ctx context.Context, c Call, ref string, req *wir
 
 // Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
 // back a parent reverses all its children. Without an idempotency key, a retry fails with
-// already_rolled_back.
+// already_rolled_back, unless the order's cancellation made the rollback.
 func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {

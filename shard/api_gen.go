@@ -3,12 +3,11 @@
 package shard
 
 import (
-	"io"
-
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard/internal/codec"
 	"github.com/scrip-engine/scrip/shard/internal/record"
 	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"io"
 )
 
 // ErrFormat is wrapped by all errors for a malformed command, record or snapshot. In a committed
@@ -119,12 +118,27 @@ func AppendUnits(details []byte, units int64) []byte {
 	return record.AppendUnits(details, units)
 }
 
+// AppendSpent states what a refund excludes because it was spent from sold gift cards. Unless that is zero,
+// it needs format 9.
+func AppendSpent(details []byte, amount int64) []byte {
+	return record.AppendSpent(details, amount)
+}
+
+// sale that GivesBack: only its cards are rolled back
+const TagKeepsCodes = record.TagKeepsCodes
+
+// return, rollback, order change or sale: see Record.Spent
+const TagSpent = record.TagSpent
+
+// rollback that undoes a paid sale, or the first sale record after it: see Record.Undoes
+const TagUndone = record.TagUndone
+
 // AppendUnquoted appends TagUnquoted to the details of a redemption, unless amount is zero.
 func AppendUnquoted(details []byte, amount int64) []byte {
 	return record.AppendUnquoted(details, amount)
 }
 
-// CardsBack is the count and sale amount of the gift cards revoked by a return.
+// CardsBack is the count and sale amount of the gift cards revoked by a return or rollback.
 type CardsBack = record.CardsBack
 
 // Cause is the accounting reason for a gift card balance change (TagCause).
@@ -496,7 +510,7 @@ const TagCard = record.TagCard
 // sale: see SoldCard
 const TagCards = record.TagCards
 
-// return: see CardsBack
+// return or rollback: see CardsBack
 const TagCardsBack = record.TagCardsBack
 
 // balance change: see Cause

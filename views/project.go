@@ -16,12 +16,12 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindRedeem:
 		return true, errors.Join(p.redeem(rec), p.addRedemptionResults(rec))
 	case shard.KindRollback:
-		return true, p.rollback(rec)
+		return true, errors.Join(p.rollback(rec), p.returnedCards(rec))
 	case shard.KindOrder:
 		p.family.start(rec)
 		return true, errors.Join(p.emptySelection(rec), p.excess(rec))
 	case shard.KindOrderRollback:
-		return true, errors.Join(p.endOfEmptySelection(rec), p.excess(rec))
+		return true, errors.Join(p.endOfEmptySelection(rec), p.returnedCards(rec), p.excess(rec))
 	case shard.KindCreate:
 		return true, p.create(rec)
 	case shard.KindImport:

@@ -118,7 +118,7 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 		return err
 	}
 	var last shard.Record
-	if known > 0 {
+	if areEnded := shard.HasField(rec.Details, shard.TagUndone); known > 0 && !areEnded {
 		if err := p.newestSale(order, &last); err != nil {
 			return err
 		}
@@ -141,7 +141,7 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 	return err
 }
 
-// returnedCards counts sold gift cards canceled by a return.
+// returnedCards counts sold gift cards canceled by a return or rollback.
 func (p *projector) returnedCards(rec *shard.Record) error {
 	back, err := rec.CardsBack()
 	if err != nil || back.Count == 0 {

@@ -179,6 +179,9 @@ func (v *RedeemResponse) append(w *writer) {
 	if v.Repricing != "" {
 		b = appendString(append(b, `,"repricing":`...), v.Repricing)
 	}
+	if v.SpentCardAmount.Set {
+		b = appendOptInt(append(b, `,"spent_card_amount":`...), v.SpentCardAmount)
+	}
 	if v.SpentOfCards.Set {
 		b = appendOptInt(append(b, `,"spent_of_cards":`...), v.SpentOfCards)
 	}
@@ -265,6 +268,12 @@ func (v *Rollback) append(w *writer) {
 	if v.RefundAmount.Set {
 		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
 	}
+	if v.SpentCardAmount.Set {
+		b = appendOptInt(append(b, `,"spent_card_amount":`...), v.SpentCardAmount)
+	}
+	if v.CancellationRefundAmount.Set {
+		b = appendOptInt(append(b, `,"cancellation_refund_amount":`...), v.CancellationRefundAmount)
+	}
 	if v.Notice != "" {
 		b = appendString(append(b, `,"notice":`...), v.Notice)
 	}
@@ -327,6 +336,12 @@ func (v *RollbacksResponse) append(w *writer) {
 	}
 	if v.RefundAmount.Set {
 		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
+	}
+	if v.SpentCardAmount.Set {
+		b = appendOptInt(append(b, `,"spent_card_amount":`...), v.SpentCardAmount)
+	}
+	if v.CancellationRefundAmount.Set {
+		b = appendOptInt(append(b, `,"cancellation_refund_amount":`...), v.CancellationRefundAmount)
 	}
 	w.buf = closeObject(b, start)
 }
@@ -1065,6 +1080,9 @@ func (v *OrderCalculated) append(w *writer) {
 	}
 	if v.RefundAmount.Set {
 		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
+	}
+	if v.SpentCardAmount.Set {
+		b = appendOptInt(append(b, `,"spent_card_amount":`...), v.SpentCardAmount)
 	}
 	if v.Past {
 		b = appendBool(append(b, `,"past":`...), v.Past)

@@ -26,6 +26,8 @@ type OrderCalculated struct {
 	RefundedAmount Opt[int64] `json:"refunded_amount,omitzero"`
 	// RefundAmount is the cash to refund for a cancellation. Only its response has it. Scrip extension.
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
+	// SpentCardAmount is what RefundAmount excludes, as in Return. Scrip extension.
+	SpentCardAmount Opt[int64] `json:"spent_card_amount,omitzero"`
 	// Past marks a historical order from before the migration to Scrip. Scrip extension.
 	Past       bool                  `json:"past,omitempty"`
 	Items      []OrderItemCalculated `json:"items,omitempty"`

@@ -12,6 +12,9 @@ type OrderPut struct {
 	// Past marks a historical order, which counts for its customer but earns nothing. It is fixed
 	// on creation. Scrip extension.
 	Past Opt[bool] `json:"past,omitzero"`
+	// KeepCodes makes a cancellation leave the order's codes and promotions used. Cards and cash are
+	// refunded regardless. Scrip extension.
+	KeepCodes Opt[bool] `json:"keep_codes,omitzero"`
 
 	hasItems, hasCodes bool
 	space              []byte
@@ -20,7 +23,8 @@ type OrderPut struct {
 
 // orderPutFields extends orderFields.
 var orderPutFields = fieldNames{"id", "source_id", "status", "currency", "amount",
-	"initial_amount", "discount_amount", "items", "metadata", "customer", "updated_at", "created_at", "customer_id", "past", "redeemables"}
+	"initial_amount", "discount_amount", "items", "metadata", "customer", "updated_at", "created_at", "customer_id", "past", "redeemables",
+	"keep_codes"}
 
 // Decode reads a body. The error is a *FieldError.
 func (o *OrderPut) Decode(body []byte) error {
@@ -58,6 +62,8 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 				return syntaxErr()
 			}
 			o.hasCodes = true
+		case len(orderFields) + 6:
+			f.done(r.optBool(&o.KeepCodes))
 		case 7:
 			o.hasItems = true
 			fallthrough
@@ -115,6 +121,7 @@ func (o *OrderPut) AppendJSON(dst []byte) []byte {
 	w.optTime("updated_at", o.UpdatedAt.Or(0))
 	w.optTime("created_at", o.CreatedAt.Or(0))
 	w.optBool("past", o.Past)
+	w.optBool("keep_codes", o.KeepCodes)
 	w.close()
 	return w.buf
 }

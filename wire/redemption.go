@@ -107,8 +107,11 @@ type RedeemResponse struct {
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// Repricing is RepricingAsSold in the preview of a change that is priced on the terms of its sale.
 	Repricing string `json:"repricing,omitempty"`
-	// SpentOfCards is the amount already spent from sold gift cards that the change cancels.
-	// DifferenceDue excludes it.
+	// SpentCardAmount was already spent from the sold gift cards that the change removes. DifferenceDue
+	// includes it.
+	SpentCardAmount Opt[int64] `json:"spent_card_amount,omitzero"`
+	// SpentOfCards is what the shop must still add to DifferenceDue: zero, except in the retry of a change
+	// from before format 9.
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 	// BeyondLimit lists the parts of an offline sale that could not be redeemed. Scrip extension.
 	BeyondLimit []BeyondLimit `json:"beyond_limit,omitempty"`

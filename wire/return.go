@@ -59,8 +59,9 @@ type Return struct {
 	Reason           Nullable `json:"reason"`
 	TrackingID       Nullable `json:"tracking_id"`
 	Metadata         Raw      `json:"metadata"`
-	// SpentOfCards is the amount already spent from returned gift cards. It is not deducted from
-	// Amount.
+	// SpentCardAmount is not refunded, because it was already spent from the returned gift cards.
+	SpentCardAmount Opt[int64] `json:"spent_card_amount,omitzero"`
+	// SpentOfCards is zero whenever SpentCardAmount is set, because shops subtract it from Amount.
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 	// IdempotencyKey and Replayed are as in Redemption.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`

@@ -31,6 +31,11 @@ type Rollback struct {
 	// RefundAmount is the cash to refund: all that remains if this undoes a paid order, otherwise zero.
 	// It is absent on the children of a parent, and if Scrip knows of no payment. Scrip extension.
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
+	// SpentCardAmount is what RefundAmount excludes, as in Return. Scrip extension.
+	SpentCardAmount Opt[int64] `json:"spent_card_amount,omitzero"`
+	// CancellationRefundAmount is the cash that the order's cancellation has already stated. Only the
+	// response has it. Scrip extension.
+	CancellationRefundAmount Opt[int64] `json:"cancellation_refund_amount,omitzero"`
 	// Notice explains why the refunded value cannot currently be spent. Scrip extension.
 	Notice string `json:"notice,omitempty"`
 	// Replacement holds the refund if the gift card was deleted. Scrip extension.
@@ -53,6 +58,9 @@ type RollbacksResponse struct {
 	Order  *OrderCalculated `json:"order,omitempty"`
 	// RefundAmount is the cash to refund for all of the rollbacks. Scrip extension.
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
+	// SpentCardAmount and CancellationRefundAmount are as in Rollback. Scrip extension.
+	SpentCardAmount          Opt[int64] `json:"spent_card_amount,omitzero"`
+	CancellationRefundAmount Opt[int64] `json:"cancellation_refund_amount,omitzero"`
 }
 
 // RollbackRequest is the body of POST /v1/redemptions/{id}/rollback and

@@ -27,7 +27,7 @@ func TestDeletedCardReportsOnlyActualSpending(t *testing.T) {
 				_, err := w.DeleteCampaign(t.Context(), w.forced(), "Presents")
 				w.ok(err)
 			}
-			same(t, "spent_of_cards", w.comesBack(w.c, redemption, `{"items":[{"line":1}],"dry":true}`).SpentOfCards.Value, tc.spent)
+			same(t, "spent_card_amount", w.comesBack(w.c, redemption, `{"items":[{"line":1}],"dry":true}`).SpentCardAmount.Value, tc.spent)
 			w.writeOrder(`{"source_id":"17","status":"CANCELED"}`)
 			ended := w.eventsOf(wire.EventCardEnded)
 			same(t, "events", len(ended), 1)

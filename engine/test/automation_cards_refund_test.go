@@ -92,15 +92,15 @@ func TestARefundReportsWhatWasSpentOfItsCards(t *testing.T) {
 	w.shop().Redeem(cards[0].Code, `,"order":{"amount":3000}`)
 	w.shop().Redeem(cards[1].Code, `,"order":{"amount":400}`)
 
-	same(t, "of tea", w.comesBack(w.c, red, `{"items":[{"line":0}],"dry":true}`).SpentOfCards.Set, false)
-	same(t, "of both", w.comesBack(w.c, red, `{"items":[{"line":1},{"line":2}],"dry":true}`).SpentOfCards.Value, 3400)
+	same(t, "of tea", w.comesBack(w.c, red, `{"items":[{"line":0}],"dry":true}`).SpentCardAmount.Set, false)
+	same(t, "of both", w.comesBack(w.c, red, `{"items":[{"line":1},{"line":2}],"dry":true}`).SpentCardAmount.Value, 3400)
 	for range 2 {
-		same(t, "of a return", w.comesBack(w.shop().Keyed("back"), red, `{"items":[{"line":1}]}`).SpentOfCards.Value, 3000)
+		same(t, "of a return", w.comesBack(w.shop().Keyed("back"), red, `{"items":[{"line":1}]}`).SpentCardAmount.Value, 3000)
 	}
 	cheaper := present(1, 4000, `"to":"Cleo"`)
-	same(t, "of a change that is tried", w.changesTo(w.c, "17", `,"dry":true`, someTea, cheaper).SpentOfCards.Value, 400)
+	same(t, "of a change that is tried", w.changesTo(w.c, "17", `,"dry":true`, someTea, cheaper).SpentCardAmount.Value, 400)
 	for range 2 {
-		same(t, "of a change", w.changesTo(w.shop().Keyed("edit"), "17", "", someTea, cheaper).SpentOfCards.Value, 400)
+		same(t, "of a change", w.changesTo(w.shop().Keyed("edit"), "17", "", someTea, cheaper).SpentCardAmount.Value, 400)
 	}
 	w.cardsAre("17", "ENDED 0, ENDED 0, DELIVERED 4000")
 }
@@ -179,12 +179,12 @@ func TestCardIsVoidedBeforeRefundReturns(t *testing.T) {
 		"returned": func(red string) string {
 			out, err := w.Return(t.Context(), w.c, red, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
 			w.ok(err)
-			return fmt.Sprint(out.SpentOfCards.Value)
+			return fmt.Sprint(out.SpentCardAmount.Value)
 		},
 		"changed": func(string) string {
 			out := new(wire.RedeemResponse)
 			w.ok(w.ChangeOrder(t.Context(), w.c, "changed", bootstraptest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`]}}`), out))
-			return fmt.Sprint(out.SpentOfCards.Value)
+			return fmt.Sprint(out.SpentCardAmount.Value)
 		},
 		"cancelled": func(string) string {
 			out, err := w.UpdateOrder(t.Context(), w.c, "cancelled", &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}})
@@ -206,10 +206,10 @@ func TestCardIsVoidedBeforeRefundReturns(t *testing.T) {
 			t.Errorf("a queue is told %+v", d)
 		}
 	}
-	if d := w.eventsOf(wire.EventGoodsReturned)[0]; d.RefundAmount.Value != 5000 || d.OrderSourceID != "returned" {
+	if d := w.eventsOf(wire.EventGoodsReturned)[0]; d.RefundAmount.Value != 5000-1234 || d.OrderSourceID != "returned" {
 		t.Errorf("of the return a queue is told %+v", d)
 	}
-	if !slices.ContainsFunc(w.eventsOf(wire.EventOrderUpdated), func(d wire.EventData) bool { return d.DifferenceDue.Value == -5000 && d.OrderSourceID == "changed" }) {
+	if !slices.ContainsFunc(w.eventsOf(wire.EventOrderUpdated), func(d wire.EventData) bool { return d.DifferenceDue.Value == 1234-5000 && d.OrderSourceID == "changed" }) {
 		t.Errorf("of the change a queue is told %+v", w.eventsOf(wire.EventOrderUpdated))
 	}
 }
@@ -268,7 +268,7 @@ func TestReturnedCardStaysVoided(t *testing.T) {
 		w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
 	}
 	out := w.changesTo(w.c, "changed", "", someTea, present(1, 5000, `"to":"Ben"`))
-	same(t, "due", fmt.Sprint(out.DifferenceDue.Value, out.SpentOfCards.Value), "5000 0")
+	same(t, "due", fmt.Sprint(out.DifferenceDue.Value, out.SpentCardAmount.Value), "5000 0")
 	w.cardsAre("changed", "ENDED 0, DELIVERED 5000")
 	o, err := w.UpdateOrder(t.Context(), w.c, "cancelled", &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}})
 	w.ok(err)
@@ -299,4 +299,29 @@ func TestReturnedCardIsReversedOnceInDailyTotals(t *testing.T) {
 	f("4 18000 3 13000")
 	w.writeOrder(bobs("17", "CANCELED", present(2, 5000, "")))
 	f("4 18000 4 18000")
+}
+
+func TestUndoneCardIsReversedOnceInDailyTotals(t *testing.T) {
+	w, _ := cardShop(t, 1)
+
+	totalsAre := func(want string) {
+		t.Helper()
+
+		sums, err := w.DaySums(t.Context(), w.c, "")
+		w.ok(err)
+		same(t, "cards sold and undone", fmt.Sprint(sums.Total[0].CardsSold, sums.Total[0].CardsCanceled), want)
+	}
+
+	_, err := w.Rollbacks(t.Context(), w.c, w.paidWithCode("17", someTea, present(1, 5000, "")), &wire.RollbackRequest{})
+	w.ok(err)
+	totalsAre("1 1")
+
+	w.writeOrder(`{"source_id":"17","status":"FULFILLED"}`)
+	w.cardsAre("17", "ENDED 0")
+	w.writeOrder(`{"source_id":"17","status":"CANCELED"}`)
+	totalsAre("1 1")
+
+	w.writeOrder(`{"source_id":"17","status":"PAID"}`)
+	w.cardsAre("17", "DELIVERED 5000")
+	totalsAre("2 1")
 }

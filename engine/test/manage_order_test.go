@@ -266,6 +266,8 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	uses(3) // the project has not asked for it
 	_, err = w.access.UpdateProject(ctx, w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
 	w.ok(err)
+	_, err = w.changeOrder("o-1", `{"status":"CREATED"}`)
+	w.ok(err)
 	got, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)
 	w.ok(err)
 	uses(0)

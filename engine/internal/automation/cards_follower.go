@@ -11,7 +11,7 @@ import (
 
 // salesFollower processes card sales, returns and rollbacks.
 func (p *project) salesFollower() *follower.Follower {
-	return follower.New(p.core, p.cursor(ordersCursor, shard.KindSale, shard.KindReturn, shard.KindRollback), follower.Consumer{
+	return follower.New(p.core, p.cursor(ordersCursor, shard.KindSale, shard.KindReturn, shard.KindRollback, shard.KindOrderRollback), follower.Consumer{
 		Wants:  func(rec *shard.Record) bool { return rec.Project == p.ordinal && mayAffectSoldCards(rec) },
 		Sync:   p.customers.AwaitViews,
 		Keys:   p.saleKeys,
@@ -24,15 +24,24 @@ func mayAffectSoldCards(rec *shard.Record) bool {
 	case shard.KindSale:
 		return shard.HasField(rec.Details, shard.TagCards)
 	case shard.KindRollback:
-		return rec.Money() > 0
+		return isCardRefund(rec) || endsCards(rec)
+	case shard.KindOrderRollback:
+		return endsCards(rec)
 	default:
 		return true
 	}
 }
 
-// saleKeys returns a rollback's card, or else the record's order with its customer and physical cards.
+func endsCards(rollback *shard.Record) bool {
+	return shard.HasField(rollback.Details, shard.TagCardsBack)
+}
+
+// isCardRefund reports whether rec pays money onto a card. That card's order sold no gift cards.
+func isCardRefund(rec *shard.Record) bool { return rec.Kind == shard.KindRollback && rec.Money() > 0 }
+
+// saleKeys returns a refunded card, or else the record's order with its customer and physical cards.
 func (p *project) saleKeys(rec *shard.Record) ([]follower.Key, error) {
-	if rec.Kind == shard.KindRollback {
+	if isCardRefund(rec) {
 		return []follower.Key{follower.CardKey(rec.ID.Slot, rec.Ordinal)}, nil
 	}
 
@@ -70,7 +79,7 @@ func appendPhysicalCard(keys []follower.Key, sold *shard.SoldCard) []follower.Ke
 }
 
 func (p *project) settleRecord(ctx context.Context, rec *shard.Record) error {
-	if rec.Kind == shard.KindRollback {
+	if isCardRefund(rec) {
 		return p.reportRefund(ctx, rec)
 	}
 

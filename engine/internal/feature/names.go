@@ -5,6 +5,7 @@ const (
 	KeptCardExpiry Feature = iota
 	ScopedTokens
 	ProjectMembers
+	UndoneSales
 
 	count
 )

@@ -12,6 +12,11 @@ var table = [count]Row{
 		Title:  "The `scope` of a bearer token",
 		Before: "A token has all the permissions of its key, and reports the scope `api`",
 	},
+	UndoneSales: {
+		Format: 9,
+		Title:  "Taking back sold gift cards and earned points: in rollbacks, refunds for partly spent cards, and `keep_codes`",
+		Before: "A rollback leaves earned points. The other requests return 503 `unavailable`",
+	},
 	ProjectMembers: {
 		Format: 9,
 		Title:  "Users who are limited to some projects",

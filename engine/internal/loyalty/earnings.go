@@ -213,7 +213,12 @@ func (ly *Loyalty) summarizeState(c *core.Call, o *earningOrder) error {
 
 	o.counts = slices.ContainsFunc(o.state.Requests, isActivePurchase)
 	if o.Sale != nil && o.Sale.Counted().Settled {
-		o.counts = o.Sale.Uses > 0
+		isUndone, err := ly.orderState.IsUndone(c, o.ShopOrder, o.state)
+		if err != nil {
+			return err
+		}
+
+		o.counts = o.IsPaid() && !isUndone
 	}
 
 	if customer := o.Customer(); customer != (coupon.ID{}) {

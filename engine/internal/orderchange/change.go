@@ -207,6 +207,12 @@ func (ch *change) accept(ctx context.Context, priced *redemption.Repricing) (due
 		return due, nil
 	}
 
+	if !ch.Request.Dry {
+		if err := ch.orderState.RequireSpent(ctx, ch.call, due.Spent); err != nil {
+			return due, err
+		}
+	}
+
 	return due, ch.orderState.ChargeSalesLimit(ctx, ch.call, ch.Project, ch.write.request, ch.Order, ch.Request.Dry)
 }
 
@@ -239,7 +245,7 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 		return true, err
 	}
 
-	return true, ch.cancelCards(ctx, out)
+	return true, ch.cancelCards(ctx, &rec, out)
 }
 
 // changeableUntil returns the end of the rollback window. It rejects an order that is past it, is
@@ -251,6 +257,13 @@ func (ch *change) changeableUntil() (until int64, err error) {
 
 	if err := ch.checkReplaceable(); err != nil {
 		return 0, err
+	}
+
+	switch isRefunded, err := ch.orderState.IsRefundedByCancellation(ch.call, ch.Order); {
+	case err != nil:
+		return 0, err
+	case isRefunded:
+		return 0, core.Declined(ch.call, coupon.AlreadyRolledBack, "")
 	}
 
 	until = shard.AlwaysUntil

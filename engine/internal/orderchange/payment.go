@@ -22,12 +22,13 @@ func (ch *change) loadPayment(order *ledger.Ledger, unrecorded int64) (err error
 // due compares the priced order with what was paid for it.
 func (ch *change) due(priced *redemption.Repricing) orderstate.AmountsDue {
 	order, kept := ch.beforeAndAfter(priced.Result())
+	if ch.write != nil {
+		kept.Spent = ch.write.spent
+	}
+
 	moved := settlement.Settle(order, kept)
 
-	due := orderstate.AmountsDue{Difference: -moved.Cash, Credits: -moved.To(settlement.GiftCard, order), Back: ch.cash.RolledBack}
-	if ch.write != nil {
-		due.Spent = ch.write.spent
-	}
+	due := orderstate.AmountsDue{Difference: -moved.Cash, Credits: -moved.To(settlement.GiftCard, order), Back: ch.cash.RolledBack, Spent: moved.Spent}
 
 	capturable := min(ch.cash.Uncaptured, ch.cash.Reserved) - max(due.Credits, 0)
 	due.Uncaptured = max(min(due.Difference, capturable), 0)

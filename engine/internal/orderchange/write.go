@@ -2,6 +2,7 @@ package orderchange
 
 import (
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -15,8 +16,9 @@ type orderWrite struct {
 	sale    *shard.Sale
 	slot    uint16
 
-	cancelledCards []int // indexes of the sold gift cards that it removes
-	spent          int64 // from those cards
+	endsCards    bool  // it leaves a sold gift card cancelled
+	removedCards []int // indexes of the cards whose lines it removes
+	spent        int64 // from those cards
 }
 
 // composeWrite builds the updated order record. If no redemptions remain, it is the order's only record.
@@ -38,8 +40,8 @@ func (ch *change) composeWrite() error {
 
 // readSpent reads how much was spent from the gift cards that the change removes.
 func (ch *change) readSpent() error {
-	before, err := ch.orderState.CardsOf(ch.Order)
-	if len(before) == 0 || err != nil {
+	before, err := ch.orderState.AfterReturns(ch.Order)
+	if before == nil {
 		return err
 	}
 
@@ -50,27 +52,26 @@ func (ch *change) readSpent() error {
 		return err
 	}
 
-	for k := range before {
-		if !before[k].Ended && after[k].Ended {
-			write.cancelledCards = append(write.cancelledCards, k)
-		}
-	}
-
-	write.spent, err = ch.orderState.Cards.SpentOfCards(ch.Order, before, write.cancelledCards)
+	write.endsCards = slices.ContainsFunc(after, func(card shard.SoldCard) bool { return card.Ended })
+	write.removedCards = slices.DeleteFunc(before.Held(), func(k int) bool { return after[k].Line != shard.NoLine })
+	write.spent, err = ch.orderState.Cards.SpentOfCards(ch.Order, before.Cards, write.removedCards)
 
 	return err
 }
 
-// cancelCards cancels those cards after the commit. More may have been spent since readSpent.
-func (ch *change) cancelCards(ctx context.Context, out *wire.RedeemResponse) error {
-	if ch.write == nil || len(ch.write.cancelledCards) == 0 {
+// cancelCards cancels those cards after the commit of rec. More may have been spent since readSpent.
+func (ch *change) cancelCards(ctx context.Context, rec *shard.Record, out *wire.RedeemResponse) error {
+	if ch.write == nil || !ch.write.endsCards {
 		return nil
 	}
 
-	spent, err := ch.orderState.CancelCards(ctx, ch.Order, ch.write.cancelledCards)
-	if spent > 0 {
-		out.SpentOfCards = wire.Some(spent)
+	spent, err := ch.orderState.CancelCards(ctx, ch.Order, ch.write.removedCards)
+	if err != nil {
+		return orderstate.ErrCardsPending(ch.call, err)
 	}
 
-	return orderstate.ErrCardsPending(ch.call, err)
+	due, _ := orderstate.DuesOf(rec)
+	due.Including(spent).Fill(out)
+
+	return nil
 }

@@ -8,6 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -60,43 +62,167 @@ func (r *ItemReturn) checkCardsCancellable(units []int64) error {
 	return nil
 }
 
-// cancelReturnedCards cancels the returned gift cards and reports how much of them was spent.
-func (r *ItemReturn) cancelReturnedCards(ctx context.Context, out *wire.Return) error {
-	v := r.Service.core.Catalog.View()
-	var now []wire.ReturnedItem
-	for _, it := range out.Items {
-		if it.Line < int64(len(r.Sold.Items)) && it.Quantity > 0 {
-			if g := r.Service.domain.LineProduct(v, r.Call.Caller.Project, &r.Sold.Items[it.Line]); g.IsCard() {
-				now = append(now, it)
-			}
+// cardLine is a line of gift cards from which units are returned.
+type cardLine struct {
+	line         int
+	units        int64
+	earlierUnits int64 // of earlier returns
+}
+
+func (r *ItemReturn) isCard(line int) bool {
+	if line >= len(r.Sold.Items) {
+		return false
+	}
+
+	g := r.Service.domain.LineProduct(r.Service.core.Catalog.View(), r.Call.Caller.Project, &r.Sold.Items[line])
+
+	return g.IsCard()
+}
+
+// readSpent sets r.spent to what has been spent from the gift cards among some units.
+func (r *ItemReturn) readSpent(ctx context.Context, units []int64, earlier *promo.Refund) (err error) {
+	var lines []cardLine
+
+	before := make([]int64, len(units))
+	copy(before, earlier.Units)
+
+	for line := range units {
+		if units[line] > 0 && r.isCard(line) {
+			lines = append(lines, cardLine{line, units[line], before[line]})
 		}
 	}
-	if len(now) == 0 {
+
+	r.spent = nil
+	if len(lines) == 0 {
 		return nil
 	}
-	o, err := r.Service.orderState.FindOrder(ctx, r.Call, domain.ProjectOf(r.Call, v), r.Service.core.Secret.FormatID(coupon.PrefixOrder, r.Sold.Parent.OrderID()))
+
+	o, err := r.orderWithCards(ctx)
 	if err != nil {
 		return err
 	}
+
+	r.spent, err = r.spentByLine(o, lines)
+
+	return domain.WireError(r.Call, err)
+}
+
+func (r *ItemReturn) orderWithCards(ctx context.Context) (*orderstate.ShopOrder, error) {
+	if r.order != nil {
+		return r.order, nil
+	}
+
+	id := r.Service.core.Secret.FormatID(coupon.PrefixOrder, r.Sold.Parent.OrderID())
+
+	return r.Service.orderState.FindOrder(ctx, r.Call, domain.ProjectOf(r.Call, r.Service.core.Catalog.View()), id)
+}
+
+// spentByLine returns what has been spent from the returned gift cards, for each line of the sale.
+func (r *ItemReturn) spentByLine(o *orderstate.ShopOrder, lines []cardLine) ([]int64, error) {
 	n, err := r.Service.orderState.NewCardCancellation(o)
 	if n == nil {
-		return domain.WireError(r.Call, err)
+		return nil, err
 	}
-	if !out.Dry {
-		if err := r.Service.orderState.Cards.EndCards(ctx, o); err != nil {
-			return err
+
+	sold, spent := orderstate.SaleForLedger(r.Sold), make([]int64, len(r.Sold.Items))
+
+	for _, returned := range lines {
+		n.CancelReturned(&sold, returned.line, returned.earlierUnits)
+		ended := n.CancelReturned(&sold, returned.line, returned.units)
+
+		if spent[returned.line], err = r.Service.orderState.Cards.SpentOfCards(o, n.Cards, ended); err != nil {
+			return nil, err
 		}
 	}
-	var ended []int
+
+	return spent, nil
+}
+
+// withholdSpent takes a spent amount out of the refunds of the gift cards' lines, as far as the customer
+// would get it. It returns that part.
+func (r *ItemReturn) withholdSpent(shares *promo.Refund, amount int64) int64 {
+	if amount == 0 {
+		return 0
+	}
+
+	weights := make([]int64, len(shares.Lines))
+	copy(weights, r.spent)
+
+	spent := owed.Fit(amount, weights, lessWithheld(*shares, r.withheld).Lines, 1)
+	total := owed.Sum(spent)
+
+	for line, overLimit := range r.withheld.Shares {
+		spent[line] += overLimit
+	}
+
+	r.withheld.Shares = spent
+
+	return total
+}
+
+// cancelReturnedCards cancels the gift cards of a stored return, and excludes from its response what was
+// spent since it was calculated.
+func (r *ItemReturn) cancelReturnedCards(ctx context.Context, out *wire.Return) error {
+	if out.Redemption != r.Service.domain.RedemptionID(r.Sold.Parent.ID) { // a retry after a change, with other lines
+		return nil
+	}
+
+	var lines []cardLine
+
 	sold := orderstate.SaleForLedger(r.Sold)
-	for _, it := range now {
-		returnedBefore := sold.Order.Items[it.Line].Quantity - it.Quantity - it.Left
-		n.CancelReturned(&sold, int(it.Line), returnedBefore)
-		ended = append(ended, n.CancelReturned(&sold, int(it.Line), it.Quantity)...)
+
+	for _, it := range out.Items {
+		if line := int(it.Line); it.Quantity > 0 && r.isCard(line) {
+			lines = append(lines, cardLine{line, it.Quantity, sold.Order.Items[line].Quantity - it.Quantity - it.Left})
+		}
 	}
-	spent, err := r.Service.orderState.Cards.SpentOfCards(o, n.Cards, ended)
-	if spent > 0 {
-		out.SpentOfCards = wire.Some(spent)
+
+	if len(lines) == 0 {
+		return nil
 	}
-	return domain.WireError(r.Call, err)
+
+	o, err := r.orderWithCards(ctx)
+	if err != nil || o.Sale == nil {
+		return err
+	}
+
+	if err := r.Service.orderState.Cards.EndCards(ctx, o); err != nil {
+		return err
+	}
+
+	spent, err := r.spentByLine(o, lines)
+	if err != nil {
+		return domain.WireError(r.Call, err)
+	}
+
+	excludeSpent(out, spent)
+
+	return nil
+}
+
+// excludeSpent lowers a return's amounts to exclude all that was spent, which is given by line.
+func excludeSpent(out *wire.Return, spent []int64) {
+	weights, room := make([]int64, len(out.Items)), make([]int64, len(out.Items))
+
+	for i, it := range out.Items {
+		room[i] = it.Amount
+		if it.Line < int64(len(spent)) {
+			weights[i] = spent[it.Line]
+		}
+	}
+
+	refund := orderstate.Refund{Cash: wire.Some(owed.Sum(room)), Spent: out.SpentCardAmount.Value}.Excluding(owed.Sum(spent))
+	more := refund.Spent - out.SpentCardAmount.Value
+
+	for i, share := range owed.Fit(more, weights, room, 1) {
+		out.Items[i].Amount -= share
+	}
+
+	out.Amount -= more
+	out.RefundAmount = wire.Some(out.Amount)
+	renderSpent(out, refund.Spent)
+}
+
+func renderSpent(out *wire.Return, spent int64) {
+	out.SpentCardAmount, out.SpentOfCards = orderstate.SpentAmount(spent), wire.Opt[int64]{Set: spent > 0}
 }

@@ -88,7 +88,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		err = svc.orderState.RecordPayment(c, was, sale)
 	}
 	if err == nil {
-		err = svc.stateRefundOfCancellation(c, p, was, sale)
+		err = svc.stateRefundOfCancellation(ctx, c, p, was, sale)
 	}
 	if err != nil {
 		return nil, err
@@ -205,6 +205,13 @@ func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalo
 	out, err := svc.renderWrite(ctx, c, g, o, rec)
 	if err != nil {
 		return nil, err
+	}
+
+	if out.RefundAmount.Set {
+		refund, err := svc.orderState.CancelRefundedCards(ctx, c, o, rec)
+		out.RefundAmount, out.SpentCardAmount = refund.Cash, orderstate.SpentAmount(refund.Spent)
+
+		return out, err
 	}
 
 	spent, err := svc.orderState.CancelRemovedCards(ctx, c, was, o)

@@ -15,9 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// With cancel_rolls_back, cancelling an order rolls back its redemptions. The cancellation record
-// is durable before the first rollback, so a restarted node or the leader can resume. A redemption
-// is rolled back at most once, so repeating is safe.
+// With cancel_rolls_back, cancelling an order rolls back its redemptions, or with keep_codes only
+// its cards. The cancellation record is durable before the first rollback, so a restarted node or the
+// leader can resume. A redemption is rolled back at most once, so repeating is safe.
 
 const (
 	rollbackRetryInterval = 5 * time.Second
@@ -166,25 +166,48 @@ func (svc *Service) rollBackOrder(ctx context.Context, at cancelledOrder) error 
 		if r.Group.Index == at.shard && r.Rec.Seq > at.seq || r.Rec.Stamp > sale.Stamp {
 			continue // the order was reopened
 		}
-		if err := svc.rollBackFor(ctx, &c, r); err != nil {
+		if err := svc.rollBackRequest(ctx, &c, r, sale.KeepsCodes()); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// rollBackFor rolls back one redemption of a cancelled order.
-func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, r *orderstate.RedeemedOn) error {
+// rollBackRequest rolls back one request of a cancelled order.
+func (svc *Service) rollBackRequest(ctx context.Context, c *core.Call, r *orderstate.RedeemedOn, keepsCodes bool) error {
 	hasActive, err := r.HasMember(ledger.Redemption.IsActive)
 	if err != nil || !hasActive {
 		return err
 	}
-	q := shard.Rollback{Redemption: r.Rec.ID, Project: r.Rec.Project, Amount: shard.RollbackAll,
+
+	keepsAny, err := r.HasMember(func(member ledger.Redemption) bool { return keepsCodes && member.IsDiscount && member.IsActive() })
+	if err != nil {
+		return err
+	}
+
+	if !keepsAny {
+		return svc.rollBackFor(ctx, c, r.Group, &r.Rec)
+	}
+
+	request := &orderstate.ShopOrder{Redemptions: []orderstate.RedeemedOn{*r}}
+
+	return request.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
+		if !isActive || red.IsDiscount() {
+			return nil
+		}
+
+		return svc.rollBackFor(ctx, c, r.Group, red)
+	})
+}
+
+// rollBackFor rolls back one redemption or parent of a cancelled order.
+func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, g *core.ShardGroup, red *shard.Record) error {
+	q := shard.Rollback{Redemption: red.ID, Project: red.Project, Amount: shard.RollbackAll,
 		Details: shard.AppendDetail(nil, shard.TagReason, []byte("order cancelled"))}
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
-	resolve := func() (coupon.ID, error) { return r.Rec.ID, nil } // a cancelled order cannot change
-	reply, err := onCurrentRedemption(ctx, c, r.Group, resolve, func(_ coupon.ID, seen uint64) (*shard.Reply, error) {
-		reply, err := svc.proposeRollback(ctx, c, r.Group, id, &r.Rec, &q, seen)
+	resolve := func() (coupon.ID, error) { return red.ID, nil } // a cancelled order cannot change
+	reply, err := onCurrentRedemption(ctx, c, g, resolve, func(_ coupon.ID, seen uint64) (*shard.Reply, error) {
+		reply, err := svc.proposeRollback(ctx, c, g, id, red, &q, seen)
 		return &reply, err
 	})
 	switch {
@@ -195,7 +218,7 @@ func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, r *orderstate
 	case reply.Outcome.Internal() || reply.Outcome == coupon.CapacityExceeded:
 		return &core.OutcomeError{Outcome: reply.Outcome}
 	case reply.Outcome != coupon.AlreadyRolledBack: // permanent, such as an expired rollback window
-		svc.core.Log.Warn("failed to roll back a redemption of a canceled order", "redemption", svc.domain.RedemptionID(r.Rec.ID), "reason", reply.Outcome.String())
+		svc.core.Log.Warn("failed to roll back a redemption of a canceled order", "redemption", svc.domain.RedemptionID(red.ID), "reason", reply.Outcome.String())
 	}
 	return nil
 }

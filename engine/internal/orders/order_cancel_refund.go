@@ -1,6 +1,8 @@
 package orders
 
 import (
+	"context"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -12,19 +14,25 @@ const windowPassedNotice = "Codes stay used and cards stay charged, because the 
 	"To refund a card, add the amount to its balance."
 
 // stateRefundOfCancellation adds the refund to a write that cancels and rolls back a paid order.
-func (svc *Service) stateRefundOfCancellation(c *core.Call, p *catalog.Project, was *orderstate.ShopOrder, sale *shard.Sale) error {
+func (svc *Service) stateRefundOfCancellation(ctx context.Context, c *core.Call, p *catalog.Project, was *orderstate.ShopOrder, sale *shard.Sale) error {
 	if !sale.GivesBack {
 		return nil
 	}
 
+	if shard.HasField(sale.Details, shard.TagKeepsCodes) {
+		if err := svc.orderState.RequireUndoneSales(ctx, c); err != nil {
+			return err
+		}
+	}
+
 	refund, err := svc.orderState.RefundOfCancellation(c, p, was)
-	if !refund.Set || err != nil {
+	if err != nil {
 		return err
 	}
 
-	sale.Details = shard.AppendRefund(sale.Details, was.Name, refund.Value)
+	sale.Details = refund.Append(sale.Details, was.Name)
 
-	return nil
+	return svc.orderState.RequireSpent(ctx, c, refund.Spent)
 }
 
 // cancellationNotice warns of the rollbacks that a cancellation could not make, or made to a canceled card.

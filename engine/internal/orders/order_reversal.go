@@ -81,7 +81,7 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: use POST /v1/redemptions/{id}/rollbacks")
 	}
 
-	requests, err := svc.requestsToRollBack(ctx, &c, ref)
+	order, requests, err := svc.requestsToRollBack(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -101,49 +101,52 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 		default:
 			all.Rollbacks = append(all.Rollbacks, result.Rollbacks...)
 			all.Parent, all.Order, hasResult = result.Parent, result.Order, true
-			addRefund(all, result.RefundAmount)
+			addRefund(all, result)
 		}
 	}
 
-	if !hasResult {
+	cancellation, err := svc.orderState.CancellationAfter(&c, order, order.LastRequestAt())
+
+	switch {
+	case err != nil && hasResult:
+		return nil, core.AfterCommit(&c, err)
+	case err != nil:
+		return nil, err
+	case cancellation != nil:
+		nameCancellation(all, cancellation)
+	case len(order.Redemptions) == 0:
+		return nil, errNoSale(&c)
+	case !hasResult:
 		return nil, core.Fail(&c, wire.KeyAlreadyRolledBack, "The order has no active redemption")
 	}
 
 	return all, nil
 }
 
-// requestsToRollBack returns the requests that a rollback of an order covers. A paid order without an active
-// one gets its sale first.
-func (svc *Service) requestsToRollBack(ctx context.Context, c *core.Call, ref string) ([]namedRequest, error) {
+// requestsToRollBack returns an order and the requests that its rollback covers. A paid order without an
+// active one gets its sale first.
+func (svc *Service) requestsToRollBack(ctx context.Context, c *core.Call, ref string) (*orderstate.ShopOrder, []namedRequest, error) {
 	order, requests, err := svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
 	if selected := toRollBack(requests); len(selected) > 0 {
-		return selected, nil
+		return order, selected, nil
 	}
 
 	pending, err := svc.orderState.SaleToOpen(c, domain.ProjectOf(c, svc.core.Catalog.View()), order)
-	if err != nil {
-		return nil, err
+	if pending == nil || err != nil {
+		return order, nil, err
 	}
 
-	if pending != nil {
-		if err := svc.orderState.OpenSale(ctx, c, order.ID); err != nil {
-			return nil, err
-		}
-
-		if _, requests, err = svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback); err != nil {
-			return nil, err
-		}
+	if err := svc.orderState.OpenSale(ctx, c, order.ID); err != nil {
+		return nil, nil, err
 	}
 
-	if len(requests) == 0 {
-		return nil, errNoSale(c)
-	}
+	order, requests, err = svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
 
-	return toRollBack(requests), nil
+	return order, toRollBack(requests), err
 }
 
 func errNoSale(c *core.Call) error {

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -98,11 +99,7 @@ func (svc *Service) checkReturn(c *core.Call, req *wire.ReturnRequest) (*Review,
 func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, seen uint64) (*wire.Return, error) {
 	e, c, g := r.Service, r.Call, r.Group
 	if r.Req.Dry {
-		out, err := r.dryRun(ctx, id, named)
-		if err != nil {
-			return nil, err
-		}
-		return out, r.cancelReturnedCards(ctx, out)
+		return r.dryRun(ctx, id, named)
 	}
 	reply, err := r.propose(ctx, named, seen)
 	if err != nil {
@@ -167,6 +164,7 @@ type ItemReturn struct {
 
 	payment  *orderstate.Payment // nil if the redemption has no order
 	withheld orderstate.Withheld // set by Command
+	spent    []int64             // from the returned gift cards, by line; set by Command
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.
@@ -183,6 +181,9 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	q, err := r.Command(ctx)
 	if err != nil {
 		return r.replayOr(err)
+	}
+	if err := r.Service.orderState.RequireSpent(ctx, r.Call, owed.Sum(r.spent)); err != nil {
+		return shard.Reply{}, err
 	}
 	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q), children: q.Children}
 	if r.Sold.IsJoined {
@@ -220,6 +221,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, err
 	}
 	s, c := r.Sold, r.Call
+	r.withheld = orderstate.Withheld{} // of an earlier attempt
 	before, sum, err := orderstate.ReturnedBefore(r.Group, s)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
@@ -231,6 +233,9 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	units, err := r.units(&sum)
 	if err == nil {
 		err = r.checkCardsCancellable(units)
+	}
+	if err == nil {
+		err = r.readSpent(ctx, units, &sum)
 	}
 	if err != nil {
 		return nil, err
@@ -257,7 +262,8 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
-	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Cash))
+	q.Details = shard.AppendSpent(q.Details, r.withholdSpent(&back, moved.Spent))
+	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Cash+moved.Spent))
 	q.Details = r.appendRefund(q.Details, &back)
 	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")

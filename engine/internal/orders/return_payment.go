@@ -86,8 +86,8 @@ func (r *ItemReturn) appendRefund(details []byte, shares *promo.Refund) []byte {
 	return shard.AppendRefund(details, r.Sold.Parent.OrderName(), refund.Total())
 }
 
-// checkNotCancelled rejects a return between a cancellation and its rollbacks, because the cancellation has
-// already stated the refund.
+// checkNotCancelled rejects a return whose refund a cancellation has already stated, although its rollbacks
+// are pending or it kept the codes.
 func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
 	if !r.Sold.HasOrder {
 		return nil
@@ -105,8 +105,9 @@ func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
 		}
 	}
 
-	if !order.IsCancelledAfter(request) {
-		return nil
+	isRefunded, err := r.Service.orderState.IsRefundedByCancellation(r.Call, order)
+	if err != nil || !isRefunded && !order.IsCancelledAfter(request) {
+		return err
 	}
 
 	return rollbackError(r.Call, coupon.AlreadyRolledBack, r.Service.domain.RedemptionID(request.ID), true)

@@ -59,6 +59,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
 		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
 	}
+	renderSpent(out, rec.Spent())
 	out.BranchID, out.TillID = domain.LocationIDs(svc.core.Catalog.View(), rec.Spot())
 	if r.Policy == promo.Recompute {
 		out.Policy = wire.PolicyRecompute

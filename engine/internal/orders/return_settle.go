@@ -4,11 +4,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/settlement"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 )
 
 // settle returns the movements for the shares of the returned goods, and limits the cash of those shares
-// to its movement. earlier is the sum of the sale's earlier returns.
+// to what leaves the order. earlier is the sum of the sale's earlier returns.
 func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlement.Movements, error) {
 	order := settlement.Order{Cash: shares.Total(), Uses: make([]settlement.Use, len(r.Sold.Children))}
 	if r.hasRecordedPayment() {
@@ -37,9 +38,11 @@ func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlem
 		return settlement.Movements{}, err
 	}
 
-	movements := settlement.Settle(order, order.Without(shares.Total(), steps))
+	kept := order.Without(shares.Total(), steps)
+	kept.Spent = owed.Sum(r.spent)
+	movements := settlement.Settle(order, kept)
 
-	left := movements.Cash
+	left := movements.Cash + movements.Spent
 	for line := range shares.Lines {
 		shares.Lines[line] = min(shares.Lines[line], left)
 		left -= shares.Lines[line]

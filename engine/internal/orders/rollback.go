@@ -16,7 +16,7 @@ import (
 
 // Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
 // back a parent reverses all its children. Without an idempotency key, a retry fails with
-// already_rolled_back.
+// already_rolled_back, unless the order's cancellation made the rollback.
 func (svc *Service) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
 	all, err := svc.rollBackByID(ctx, c, id, req, ofCode)
 	switch {
@@ -54,7 +54,12 @@ func (svc *Service) rollBackByID(ctx context.Context, c core.Call, id string, re
 	case len(again) == 1:
 		red = again[0].ID
 	}
-	return svc.rollback(ctx, &c, id, red, req, meant)
+	out, err := svc.rollback(ctx, &c, id, red, req, meant)
+	if err == nil && meant == ofCode { // it need not wait for the views
+		return out, nil
+	}
+
+	return svc.afterCancellation(ctx, &c, red, out, err)
 }
 
 // rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
@@ -76,7 +81,7 @@ func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shar
 			return nil, err // a retry replays the finished ones and continues
 		default:
 			all.Rollbacks, all.Order = append(all.Rollbacks, result.Rollbacks...), result.Order
-			addRefund(all, result.RefundAmount)
+			addRefund(all, result)
 		}
 	}
 	if len(all.Rollbacks) == 0 {
@@ -245,7 +250,7 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: svc.render.Channel(c, v, rec.Actor),
 
-		RefundAmount: orderstate.RefundOf(rec),
+		RefundAmount: orderstate.RefundOf(rec), SpentCardAmount: orderstate.SpentAmount(rec.Spent()),
 	}
 	if err := InheritReason(c, g, rec, &out.Reason); err != nil {
 		return nil, err

@@ -50,9 +50,12 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 	if err != nil {
 		return nil, err
 	}
+	if err := svc.cancelUndoneCards(ctx, c, &rec, whole); err != nil {
+		return nil, err
+	}
 	whole.Replayed = reply.Replayed
 	whole.Debts = svc.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
-	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order, RefundAmount: whole.RefundAmount}
+	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order, RefundAmount: whole.RefundAmount, SpentCardAmount: whole.SpentCardAmount}
 	if rec.Kind == shard.KindRollback {
 		out.Rollbacks = append(out.Rollbacks, *whole)
 		return out, nil

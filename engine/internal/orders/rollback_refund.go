@@ -3,6 +3,7 @@ package orders
 import (
 	"context"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -41,14 +42,37 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 		return domain.HistoryError(c, err)
 	}
 
-	refund, err := svc.orderState.RefundOfRollback(c, domain.ProjectOf(c, svc.core.Catalog.View()), order, rec.ID)
-	if !refund.Set || err != nil {
+	refund, undoes, err := svc.orderState.RefundOfRollback(c, domain.ProjectOf(c, svc.core.Catalog.View()), order, rec.ID)
+	if err != nil {
 		return err
 	}
 
-	q.Details = shard.AppendRefund(q.Details, rec.OrderName(), refund.Value)
+	q.Details = refund.Append(q.Details, rec.OrderName())
 
-	return nil
+	if undoes {
+		q.Details, err = svc.orderState.AppendUndone(ctx, c, order, q.Details)
+	}
+
+	return err
+}
+
+// cancelUndoneCards cancels the gift cards that a stored rollback takes back, and sets its final refund.
+func (svc *Service) cancelUndoneCards(ctx context.Context, c *core.Call, rollback *shard.Record, out *wire.Rollback) error {
+	if !shard.HasField(rollback.Details, shard.TagCardsBack) {
+		return nil
+	}
+
+	id := svc.core.Secret.FormatID(coupon.PrefixOrder, rollback.Ref)
+
+	order, err := svc.orderState.FindOrder(ctx, c, domain.ProjectOf(c, svc.core.Catalog.View()), id)
+	if err != nil {
+		return orderstate.ErrCardsPending(c, err)
+	}
+
+	refund, err := svc.orderState.CancelRefundedCards(ctx, c, order, rollback)
+	out.RefundAmount, out.SpentCardAmount = refund.Cash, orderstate.SpentAmount(refund.Spent)
+
+	return err
 }
 
 // orderOfRequest reads the order that a request belongs to.
@@ -68,8 +92,9 @@ func (svc *Service) orderOfRequest(ctx context.Context, c *core.Call, g *core.Sh
 }
 
 // addRefund adds the refund of one of a call's rollbacks to its response.
-func addRefund(all *wire.RollbacksResponse, refund wire.Opt[int64]) {
-	if refund.Set {
-		all.RefundAmount = wire.Some(all.RefundAmount.Value + refund.Value)
+func addRefund(all, one *wire.RollbacksResponse) {
+	if one.RefundAmount.Set {
+		all.RefundAmount = wire.Some(all.RefundAmount.Value + one.RefundAmount.Value)
+		all.SpentCardAmount = orderstate.SpentAmount(all.SpentCardAmount.Value + one.SpentCardAmount.Value)
 	}
 }

@@ -169,6 +169,12 @@ func TestReturnFailsBetweenACancellationAndItsRollbacks(t *testing.T) {
 
 			_, err := w.Orders.Return(w.Context(), w.Call, sale.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{SourceID: "hat"}}})
 			w.Wants(err, wire.KeyAlreadyRolledBack)
+
+			w.PutOrder(`{"id":"` + sale.Order.ID + `","status":"CANCELED"}`)
+
+			if uses := w.Voucher("TEN").Redemption.RedeemedQuantity; uses != 0 {
+				t.Errorf("uses after the retry of the cancellation = %d, want 0", uses)
+			}
 		})
 	}
 }

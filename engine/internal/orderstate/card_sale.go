@@ -24,7 +24,7 @@ import (
 //
 //   - A card stays with a line of its product and price, so correcting an address issues no new
 //     card.
-//   - It is inactive while the order is unpaid, and cancelled permanently once it has no line.
+//   - It is inactive while the order is unpaid or undone, and cancelled permanently once it has no line.
 //   - Units paid before their product became a gift card never issue one.
 
 // timersMax bounds a project's orders with scheduled card deliveries.
@@ -54,9 +54,9 @@ type cardSale struct {
 // cancelReturned cancels returned cards permanently, since an order change resets the order's
 // returns.
 func (s *cardSale) cancelReturned(was *ShopOrder) error {
-	now, err := s.e.CardsOf(was)
-	for n := range now {
-		if now[n].Ended && !s.was[n].Ended {
+	now, err := s.e.AfterReturns(was)
+	for n := range s.was {
+		if err == nil && now.counted[n] {
 			s.was[n].Line, s.was[n].Ended = shard.NoLine, true
 		}
 	}
@@ -110,13 +110,18 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
+	isUndone, err := s.applyRollbacks(ch, was)
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
 	if err := s.match(ch, was); err != nil {
 		return nil, err
 	}
+	isPaid := sale.Count > 0 && !isUndone
 	ch.sells = 0
 	for n := range s.cards {
 		card := &s.cards[n]
-		if card.Ended = sale.Count == 0 || card.Line == shard.NoLine; !card.Ended && (n >= len(s.was) || s.was[n].Ended) {
+		if card.Ended = !isPaid || card.Line == shard.NoLine; !card.Ended && (n >= len(s.was) || s.was[n].Ended) {
 			ch.sells += card.Amount
 		}
 	}

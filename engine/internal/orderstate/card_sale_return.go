@@ -41,13 +41,19 @@ func (svc *Service) NewCardCancellation(o *ShopOrder) (*cardCancellation, error)
 	return &cardCancellation{svc, o.Sale.Project, lines, cards, make([]bool, len(cards))}, nil
 }
 
-// CardsOf returns an order's sold gift cards with returns applied.
+// CardsOf returns an order's sold gift cards with returns and rollbacks applied.
 func (svc *Service) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
 	n, err := svc.AfterReturns(o)
 	if n == nil {
 		return nil, err
 	}
-	return n.Cards, nil
+
+	isUndone, err := svc.isUndoneSinceWrite(o)
+	if isUndone {
+		endAll(n.Cards)
+	}
+
+	return n.Cards, err
 }
 
 // AfterReturns returns nil for an order without cards.
@@ -92,6 +98,22 @@ func (svc *Service) appendReturnedCards(details []byte, was *ShopOrder) ([]byte,
 		}
 	}
 	return shard.AppendDetail(details, shard.TagCameBack, numbers), nil
+}
+
+// Held returns the indexes of the cards that are part of the order's price: those neither removed nor
+// returned. cc may be nil.
+func (cc *cardCancellation) Held() (held []int) {
+	if cc == nil {
+		return nil
+	}
+
+	for k := range cc.Cards {
+		if cc.Cards[k].Line != shard.NoLine && !cc.counted[k] {
+			held = append(held, k)
+		}
+	}
+
+	return held
 }
 
 // CancelReturned cancels a card per returned unit and returns their indexes. If the shop has already
@@ -176,7 +198,8 @@ func (svc *Service) CancelCards(ctx context.Context, o *ShopOrder, which []int) 
 	return svc.Cards.SpentOfCards(o, cards, which)
 }
 
-// CancelRemovedCards cancels the cards that a write removed, and warns about amounts already spent.
+// CancelRemovedCards cancels the cards that a write without a refund removed, and warns about amounts
+// already spent.
 func (svc *Service) CancelRemovedCards(ctx context.Context, c *core.Call, before, o *ShopOrder) (notice string, err error) {
 	cards, err := o.Sale.Cards()
 	if !slices.ContainsFunc(cards, func(card shard.SoldCard) bool { return card.Ended }) || core.CallerState(&c.Caller).DryRun {

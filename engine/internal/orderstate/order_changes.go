@@ -23,7 +23,8 @@ import (
 type AmountsDue struct {
 	Difference, Credits int64
 	Back                int64 // the part caused by earlier rollbacks
-	Spent               int64 // from sold gift cards that are cancelled
+	Spent               int64 // the part of Difference spent from removed gift cards; stored as shard.TagSpent
+	Unsettled           int64 // Spent of a change before format 9, whose Difference lacks it
 	Uncaptured          int64 // left to later captures; not part of TagDue
 
 	Refund wire.Opt[int64] // of a paid order; stored as shard.TagRefund
@@ -35,14 +36,27 @@ func (d AmountsDue) Fill(out *wire.RedeemResponse) {
 	if d.Back > 0 {
 		out.RolledBackDue = wire.Some(d.Back)
 	}
-	if d.Spent > 0 {
-		out.SpentOfCards = wire.Some(d.Spent)
+	out.SpentCardAmount = SpentAmount(d.Spent)
+	if d.Spent+d.Unsettled > 0 {
+		out.SpentOfCards = wire.Some(d.Unsettled)
 	}
+}
+
+// Including returns the amounts due for removed gift cards from which a total amount has been spent.
+func (d AmountsDue) Including(spent int64) AmountsDue {
+	if more := spent - d.Spent - d.Unsettled; more > 0 {
+		d.Difference, d.Spent = d.Difference+more, d.Spent+more
+		d.Refund.Value = max(d.Refund.Value-more, 0)
+	}
+
+	return d
 }
 
 func (d AmountsDue) Append(details []byte) []byte {
 	b := binary.AppendVarint(binary.AppendVarint(nil, d.Difference), d.Credits)
-	return shard.AppendDetail(details, shard.TagDue, binary.AppendVarint(binary.AppendVarint(b, d.Back), d.Spent))
+	details = shard.AppendDetail(details, shard.TagDue, binary.AppendVarint(binary.AppendVarint(b, d.Back), d.Unsettled))
+
+	return shard.AppendSpent(details, d.Spent)
 }
 
 func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
@@ -56,8 +70,8 @@ func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
 		return d, false
 	}
 	back, k := binary.Varint(b[n+m:])
-	spent, _ := binary.Varint(b[n+m+max(k, 0):])
-	return AmountsDue{Difference: difference, Credits: credits, Back: back, Spent: spent, Refund: RefundOf(rec)}, true
+	unsettled, _ := binary.Varint(b[n+m+max(k, 0):])
+	return AmountsDue{Difference: difference, Credits: credits, Back: back, Spent: rec.Spent(), Unsettled: unsettled, Refund: RefundOf(rec)}, true
 }
 
 // IsChange reports whether rec was written by an order change.

@@ -77,9 +77,6 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if now.Status == wire.OrderPaid || now.Status == wire.OrderFulfilled {
 		sale.Count = 1
 	}
-	// the previous system refunded it
-	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled()
-	sale.GivesBack = sale.Over && p.CancelRollsBack && !cancelledBeforeTheMove
 	cards, err := svc.sellCards(c, p, ch, was, lines, now, sale)
 	if err != nil {
 		return nil, err
@@ -89,6 +86,9 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	}
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
+	}
+	if err := markCancellation(c, p, ch.Req, was, sale); err != nil {
+		return nil, err
 	}
 	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, sale, now.Items)
 	if err == nil {
@@ -106,6 +106,10 @@ func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder
 
 	if ch.withholdsCards {
 		details = shard.AppendDetail(details, shard.TagWithheldCards, []byte{1})
+	}
+
+	if ch.followsUndo {
+		details = shard.AppendDetail(details, shard.TagUndone, []byte{1})
 	}
 
 	return was.appendWrittenOverLimit(details, ch, sale, items)
@@ -228,6 +232,7 @@ type OrderWrite struct {
 
 	assumesBuyer   bool // only checks a quote, whose redemption will have a customer
 	withholdsCards bool // set by ComposeSale
+	followsUndo    bool // a rollback has cancelled the stored gift cards; set by ComposeSale
 }
 
 // AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.

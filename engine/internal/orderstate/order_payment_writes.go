@@ -22,13 +22,19 @@ func (w paymentWrites) paidAt() ledger.Moment {
 	return ledger.MomentOf(w.firstPaid)
 }
 
+// LastRequestAt returns when the order was last redeemed on, or zero.
+func (o *ShopOrder) LastRequestAt() ledger.Moment {
+	if len(o.Redemptions) == 0 {
+		return ledger.Moment{}
+	}
+
+	return ledger.MomentOf(&o.Redemptions[len(o.Redemptions)-1].Rec)
+}
+
 func (svc *Service) paymentWritesOf(c *core.Call, o *ShopOrder) (found paymentWrites, err error) {
 	writes, err := svc.Writes(c, o)
 
-	var lastRequest ledger.Moment
-	if n := len(o.Redemptions); n > 0 {
-		lastRequest = ledger.MomentOf(&o.Redemptions[n-1].Rec)
-	}
+	lastRequest := o.LastRequestAt()
 
 	for _, write := range writes {
 		if isPaid := write.Uses > 0; isPaid && found.firstPaid == nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/settlement"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,36 +27,38 @@ func (o *ShopOrder) IsCancelledAfter(request *shard.Record) bool {
 	return o.Sale != nil && o.Sale.GivesBack() && ledger.MomentOf(request).IsBefore(o.Sale)
 }
 
-// RefundOfCancellation returns the cash to refund for a cancellation that rolls back an order. It is unset
-// if Scrip knows of no payment.
-func (svc *Service) RefundOfCancellation(c *core.Call, p *catalog.Project, o *ShopOrder) (wire.Opt[int64], error) {
-	cash, err := svc.heldCash(c, p, o)
-	if cash.Set {
-		cash.Value = settlement.Settle(settlement.Order{Cash: cash.Value}, settlement.Kept{}).Cash
-	}
-
-	return cash, err
-}
-
-// RefundOfRollback returns the cash to refund for the rollback of a whole request. The customer keeps the
-// goods while another request is active.
-func (svc *Service) RefundOfRollback(c *core.Call, p *catalog.Project, o *ShopOrder, request coupon.ID) (wire.Opt[int64], error) {
+// RefundOfCancellation returns the refund for a cancellation that rolls back an order.
+func (svc *Service) RefundOfCancellation(c *core.Call, p *catalog.Project, o *ShopOrder) (Refund, error) {
 	cash, err := svc.heldCash(c, p, o)
 	if !cash.Set || err != nil {
-		return cash, err
+		return Refund{}, err
+	}
+
+	refund, err := svc.refundOfAll(o, cash.Value)
+
+	return refund, domain.WireError(c, err)
+}
+
+// RefundOfRollback returns the refund for the rollback of a whole request, and whether that undoes a paid
+// order. The customer keeps the goods while another request is active.
+func (svc *Service) RefundOfRollback(c *core.Call, p *catalog.Project, o *ShopOrder, request coupon.ID) (refund Refund, undoes bool, err error) {
+	cash, err := svc.heldCash(c, p, o)
+	if !cash.Set || err != nil {
+		return Refund{}, false, err
 	}
 
 	requests, err := o.ReadRequests()
 	if err != nil {
-		return cash, domain.HistoryError(c, err)
+		return Refund{}, false, domain.HistoryError(c, err)
 	}
 
-	var kept settlement.Kept
 	if slices.ContainsFunc(requests, func(other *OrderRequest) bool { return other.IsActive() && other.Parent.ID != request }) {
-		kept.Cash = cash.Value
+		return Refund{Cash: wire.Some[int64](0)}, false, nil
 	}
 
-	return wire.Some(settlement.Settle(settlement.Order{Cash: cash.Value}, kept).Cash), nil
+	refund, err = svc.refundOfAll(o, cash.Value)
+
+	return refund, true, domain.WireError(c, err)
 }
 
 // heldCash returns the cash that the shop holds for an order. It is unset if Scrip knows of no payment.
@@ -116,7 +117,7 @@ func (svc *Service) isRefundedByRollback(l *ledger.Ledger) (bool, error) {
 		return false, nil
 	}
 
-	rollback, err := svc.endOf(&l.Requests[last])
+	rollback, err := svc.EndOf(&l.Requests[last])
 	if err != nil {
 		return false, err
 	}

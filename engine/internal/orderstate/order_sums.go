@@ -22,8 +22,8 @@ func (svc *Service) RenderCash(c *core.Call, p *catalog.Project, o *ShopOrder, o
 		return err
 	}
 
-	refunded, err := svc.refundedByRequests(o, payment.paidAt())
-	if err != nil {
+	var sum refundSum
+	if err := sum.addRequests(svc, o, payment.paidAt()); err != nil {
 		return domain.HistoryError(c, err)
 	}
 
@@ -33,55 +33,63 @@ func (svc *Service) RenderCash(c *core.Call, p *catalog.Project, o *ShopOrder, o
 	}
 
 	for _, write := range writes {
-		refunded += RefundOf(write).Value
+		sum.add(RefundOf(write).Value, write)
 	}
 
-	out.PaidAmount, out.RefundedAmount = wire.Some(held.Value+refunded), wire.Some(refunded)
+	out.PaidAmount, out.RefundedAmount = wire.Some(held.Value+sum.refunded+sum.spent), wire.Some(sum.refunded)
 
 	return nil
 }
 
-// refundedByRequests sums the refunds of an order's returns, changes and rollbacks.
-func (svc *Service) refundedByRequests(o *ShopOrder, paid ledger.Moment) (refunded int64, err error) {
+// refundSum totals the cash that has left an order: its refunds, and what they excluded as spent.
+type refundSum struct{ refunded, spent int64 }
+
+func (s *refundSum) add(refunded int64, rec *shard.Record) {
+	s.refunded, s.spent = s.refunded+refunded, s.spent+rec.Spent()
+}
+
+// addRequests adds the refunds of an order's returns, changes and rollbacks.
+func (s *refundSum) addRequests(svc *Service, o *ShopOrder, paid ledger.Moment) error {
 	l, err := o.Ledger()
 	if err != nil {
-		return 0, err
+		return err
 	}
 
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 
-		returned, err := refundedByReturns(on)
-		if err != nil {
-			return 0, err
+		if err := s.addReturns(on); err != nil {
+			return err
 		}
 
-		refunded += returned + refundedByChange(&on.Rec, paid)
+		s.add(refundedByChange(&on.Rec, paid), &on.Rec)
 
 		if request := &l.Requests[i]; request.IsRolledBack() {
-			rollback, err := svc.endOf(request)
+			rollback, err := svc.EndOf(request)
 			if err != nil {
-				return 0, err
+				return err
 			}
 
-			refunded += RefundOf(rollback).Value
+			s.add(RefundOf(rollback).Value, rollback)
 		}
 	}
 
-	return refunded, nil
+	return nil
 }
 
-func refundedByReturns(on *RedeemedOn) (refunded int64, err error) {
-	var booked, withheld int64
+func (s *refundSum) addReturns(on *RedeemedOn) error {
+	var booked int64
 
-	err = EachReturnOf(on.Group, &on.Rec, func(r *StoredReturn) bool {
+	err := EachReturnOf(on.Group, &on.Rec, func(r *StoredReturn) bool {
 		booked = max(booked, r.Totals.Sum.Total()) // cumulative
-		withheld += owed.Sum(r.Totals.Withheld.Shares)
+		s.add(-owed.Sum(r.Totals.Withheld.Shares), &r.Record)
 
 		return true
 	})
 
-	return booked - withheld, err
+	s.refunded += booked
+
+	return err
 }
 
 // refundedByChange returns the refund of a request that is a change. Before format 8, only its difference

@@ -18,7 +18,8 @@ import (
 //
 // Shares are a count, followed by the amounts.
 
-// Withheld is the over-limit part of the cash in a return's totals. The customer does not get it.
+// Withheld is the cash in a return's totals that the customer does not get: over-limit amounts and, in
+// Shares alone, what was spent from returned gift cards.
 type Withheld struct {
 	Total     int64   // of all the order's returns so far
 	Remaining int64   // on the kept goods

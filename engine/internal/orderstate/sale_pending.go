@@ -131,7 +131,7 @@ func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l 
 
 	var rollback *shard.Record
 	if last != ledger.None {
-		if rollback, err = svc.endOf(&l.Requests[last]); err != nil {
+		if rollback, err = svc.EndOf(&l.Requests[last]); err != nil {
 			return nil, err
 		}
 	}
@@ -165,8 +165,8 @@ func lastEnded(l *ledger.Ledger) (last int, at ledger.Moment) {
 	return last, at
 }
 
-// endOf returns the rollback that ended a request: that of its parent, or else of its last code.
-func (svc *Service) endOf(request *ledger.Request) (*shard.Record, error) {
+// EndOf returns the rollback that ended a request: that of its parent, or else of its last code.
+func (svc *Service) EndOf(request *ledger.Request) (*shard.Record, error) {
 	last := slices.MaxFunc(request.Redemptions, func(a, b ledger.Redemption) int { return a.EndedAt.Compare(b.EndedAt) })
 	g := svc.core.ShardOf(last.LastRollback.Slot)
 

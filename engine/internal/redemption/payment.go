@@ -50,10 +50,6 @@ func (r *Redemption) checkPayment() error {
 		return nil
 	}
 
-	if wire.Unnamed(r.req.Order.SourceID) {
-		return core.Field(r.Call, wire.KeyInvalidPayload, "order.source_id", "must identify a paid order, so that it is recorded only once")
-	}
-
 	return r.requireBarrier()
 }
 
@@ -80,7 +76,12 @@ func (co *checkout) loadPayment(ctx context.Context) (err error) {
 
 	co.payment.isRecorded = true
 
-	if !order.IsPaid() {
+	needsPayment, err := co.Service.orderState.NeedsPayment(order)
+	if err != nil {
+		return domain.HistoryError(co.Call, err)
+	}
+
+	if needsPayment {
 		co.payment.order, co.payment.write = order, orderstate.StatusWrite(order, co.req.Order.Status, co.Customer.ID)
 		co.payment.write.Session = co.session.name
 	}

@@ -29,6 +29,10 @@ type Kept struct {
 	Cash int64
 	Uses []int64 // by Order.Uses; missing entries are zero
 
+	// Spent is what has been spent from the sold gift cards that the customer gives back. They keep paying
+	// for it: a card for 50.00 that has paid 30.00 refunds 20.00.
+	Spent int64
+
 	// MayCharge lets a payer owe more than it has paid. Only an order change sets it.
 	MayCharge bool
 }
@@ -37,6 +41,9 @@ type Kept struct {
 type Movements struct {
 	Cash int64
 	Uses []int64 // by Order.Uses
+
+	// Spent is the cash that the shop keeps or charges for Kept.Spent. It no longer belongs to the order.
+	Spent int64
 }
 
 // Settle returns the movements that bring an order to the price of the kept goods. No payer gets back
@@ -51,7 +58,8 @@ func Settle(order Order, kept Kept) Movements {
 		return max(amount, 0)
 	}
 
-	movements := Movements{Cash: move(order.Cash, kept.Cash), Uses: make([]int64, len(order.Uses))}
+	movements := Movements{Cash: move(order.Cash, max(kept.Cash, 0)+kept.Spent), Uses: make([]int64, len(order.Uses))}
+	movements.Spent = move(order.Cash, kept.Cash) - movements.Cash
 
 	for i, use := range order.Uses {
 		var price int64

@@ -17,13 +17,16 @@ func TestSettle(t *testing.T) {
 		kept  Kept
 		want  Movements
 	}{
-		"nothing is kept":                 {paid, Kept{}, Movements{4500, []int64{1000, 4500}}},
-		"a return":                        {paid, paid.Without(1800, []int64{400, 1800}), Movements{1800, []int64{400, 1800}}},
-		"a return within the advance":     {credited, credited.Without(1800, []int64{400, 1800}), Movements{1800, []int64{400, 0}}},
-		"a return beyond the advance":     {credited, credited.Without(2700, []int64{600, 2700}), Movements{2700, []int64{600, 700}}},
-		"shares above what was paid":      {paid, paid.Without(9000, []int64{2000, 9000}), Movements{4500, []int64{1000, 4500}}},
-		"only a change charges":           {paid, Kept{Cash: 5000, Uses: []int64{1000, 5000}}, Movements{0, []int64{0, 0}}},
-		"a change charges cash and cards": {paid, Kept{Cash: 5000, Uses: []int64{0, 5000}, MayCharge: true}, Movements{-500, []int64{1000, -500}}},
+		"nothing is kept":                 {paid, Kept{}, Movements{4500, []int64{1000, 4500}, 0}},
+		"a return":                        {paid, paid.Without(1800, []int64{400, 1800}), Movements{1800, []int64{400, 1800}, 0}},
+		"a return within the advance":     {credited, credited.Without(1800, []int64{400, 1800}), Movements{1800, []int64{400, 0}, 0}},
+		"a return beyond the advance":     {credited, credited.Without(2700, []int64{600, 2700}), Movements{2700, []int64{600, 700}, 0}},
+		"shares above what was paid":      {paid, paid.Without(9000, []int64{2000, 9000}), Movements{4500, []int64{1000, 4500}, 0}},
+		"only a change charges":           {paid, Kept{Cash: 5000, Uses: []int64{1000, 5000}}, Movements{0, []int64{0, 0}, 0}},
+		"a change charges cash and cards": {paid, Kept{Cash: 5000, Uses: []int64{0, 5000}, MayCharge: true}, Movements{-500, []int64{1000, -500}, 0}},
+		"a sold card was partly spent":    {paid, Kept{Spent: 3000}, Movements{1500, []int64{1000, 4500}, 3000}},
+		"more was spent than is refunded": {paid, Kept{Cash: 3500, Spent: 3000}, Movements{0, []int64{1000, 4500}, 1000}},
+		"a change charges what was spent": {paid, Kept{Cash: 3500, Spent: 3000, MayCharge: true}, Movements{-2000, []int64{1000, 4500}, 3000}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -31,6 +34,10 @@ func TestSettle(t *testing.T) {
 			got := Settle(test.order, test.kept)
 			if got.Cash != test.want.Cash || !slices.Equal(got.Uses, test.want.Uses) {
 				t.Errorf("cash = %d and uses = %v, want %d and %v", got.Cash, got.Uses, test.want.Cash, test.want.Uses)
+			}
+
+			if got.Spent != test.want.Spent {
+				t.Errorf("spent = %d, want %d", got.Spent, test.want.Spent)
 			}
 
 			if cards := got.To(GiftCard, test.order); cards != test.want.Uses[1] {

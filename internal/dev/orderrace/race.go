@@ -159,7 +159,8 @@ func (r *race) send(ctx context.Context, id int, in linear.LifecycleInput) (out 
 			return out, err
 		}
 		i := slices.IndexFunc(res.Rollbacks, func(b wire.Rollback) bool { return b.Gift != nil })
-		if i < 0 { // only points were left
+		isOfCancellation := res.Parent != nil && res.Parent.Reason == "order cancelled"
+		if onlyPoints := i < 0; onlyPoints || isOfCancellation {
 			return linear.LifecycleOutput{Declined: true}, nil
 		}
 		out.Charge = -res.Rollbacks[i].Amount.Value

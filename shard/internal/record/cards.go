@@ -62,7 +62,7 @@ func (r *Record) Cards() (cards []SoldCard, err error) {
 	return cards, err
 }
 
-// CardsBack is the count and sale amount of the gift cards revoked by a return.
+// CardsBack is the count and sale amount of the gift cards revoked by a return or rollback.
 type CardsBack struct {
 	Count, Amount int64
 	Currency      uint32
@@ -82,9 +82,9 @@ func AppendCardsBack(details []byte, back CardsBack) []byte {
 	return AppendDetail(details, TagCardsBack, back.fields(codec.NewEncoder(nil)).Out)
 }
 
-// CardsBack returns the TagCardsBack field of a return.
+// CardsBack returns the TagCardsBack field of a return or rollback.
 func (r *Record) CardsBack() (back CardsBack, err error) {
-	if r.Kind == KindReturn && HasField(r.Details, TagCardsBack) {
+	if HasField(r.Details, TagCardsBack) {
 		err = back.fields(codec.NewDecoder(DetailOf(r.Details, TagCardsBack))).End()
 	}
 	return back, err

@@ -66,7 +66,7 @@ const (
 	TagCards         Tag = 55 // sale: see SoldCard
 	TagAdded         Tag = 63 // single redemption: cost of added free units, a uvarint
 	TagDeed          Tag = 56 // internal message: see Deed
-	TagCardsBack     Tag = 64 // return: see CardsBack
+	TagCardsBack     Tag = 64 // return or rollback: see CardsBack
 	TagCameBack      Tag = 65 // sale: indexes of cards revoked by returns, a byte each
 	TagSpot          Tag = 70 // store and register, see Spot
 	TagCause         Tag = 75 // balance change: see Cause
@@ -105,6 +105,10 @@ const (
 	TagQuoted  Tag = 122 // reported order: the total, item offers and gifts of the quote that it was sent with
 
 	TagCoverage Tag = 123 // child redemption of a tier: see orderstate.AppendCoverage
+
+	TagSpent      Tag = 124 // return, rollback, order change or sale: see Record.Spent
+	TagUndone     Tag = 125 // rollback that undoes a paid sale, or the first sale record after it: see Record.Undoes
+	TagKeepsCodes Tag = 126 // sale that GivesBack: only its cards are rolled back
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

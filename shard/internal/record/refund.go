@@ -13,8 +13,13 @@ import (
 const (
 	orderHashBytes = 8
 
-	// RefundFieldsBytesMax bounds TagRefund and TagKeepsSale, which a rollback has besides its request's fields.
-	RefundFieldsBytesMax = 2 + orderHashBytes + binary.MaxVarintLen64 + 3
+	refundBytesMax    = 2 + orderHashBytes + binary.MaxVarintLen64
+	flagBytes         = 3 // TagKeepsSale or TagUndone
+	spentBytesMax     = 2 + binary.MaxVarintLen64
+	cardsBackBytesMax = 2 + 3*binary.MaxVarintLen64
+
+	// RefundFieldsBytesMax bounds the fields that a rollback has besides its request's.
+	RefundFieldsBytesMax = refundBytesMax + flagBytes + spentBytesMax + cardsBackBytesMax
 )
 
 // AppendRefund states the cash that the shop refunds for a record of the named order. It needs format 8.
@@ -35,6 +40,26 @@ func (r *Record) Refund() (amount int64, isStated bool) {
 
 	return int64(value), n > 0
 }
+
+// AppendSpent states what a refund excludes because it was spent from sold gift cards. Unless that is zero,
+// it needs format 9.
+func AppendSpent(details []byte, amount int64) []byte {
+	if amount == 0 {
+		return details
+	}
+
+	return AppendDetail(details, TagSpent, binary.AppendUvarint(nil, uint64(amount)))
+}
+
+// Spent returns the cash that the shop keeps because it was spent from the gift cards that r takes back.
+func (r *Record) Spent() int64 {
+	amount, _ := binary.Uvarint(DetailOf(r.Details, TagSpent))
+
+	return int64(amount)
+}
+
+// Undoes reports whether r is a rollback that takes back the gift cards and points of a paid order.
+func (r *Record) Undoes() bool { return r.Kind != KindSale && HasField(r.Details, TagUndone) }
 
 // RefundedOrder returns the hash of the name of the order for which details state a refund.
 func RefundedOrder(details []byte) (name uint64, isStated bool) {

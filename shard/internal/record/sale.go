@@ -119,5 +119,8 @@ func (r *Record) Before() (before Counted) {
 // GivesBack reports whether r cancels an order and requests a rollback of its redemptions.
 func (r *Record) GivesBack() bool { return r.Kind == KindSale && r.Balance&2 != 0 }
 
+// KeepsCodes reports whether a cancellation leaves the order's discounts redeemed.
+func (r *Record) KeepsCodes() bool { return HasField(r.Details, TagKeepsCodes) }
+
 // IsCancelled reports whether r is a cancelled order.
 func (r *Record) IsCancelled() bool { return r.Kind == KindSale && r.Balance&1 != 0 }

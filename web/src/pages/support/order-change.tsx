@@ -145,7 +145,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
 function AmountDue({ answer, done, byCards }: { answer: Schemas['RedeemResponse']; done: boolean; /** The order was partly paid by gift card. */ byCards: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const { difference_due: due = 0, credits_due: credits = 0, spent_of_cards: spent = 0, order } = answer
+  const { difference_due: due = 0, credits_due: credits = 0, spent_card_amount: spent = 0, order } = answer
   const money = (n: number) => f.money(Math.abs(n), order?.currency)
   return (
     <Note tone={done ? 'ok' : 'plain'}>

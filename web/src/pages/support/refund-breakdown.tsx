@@ -33,7 +33,7 @@ export function RefundBreakdown({ refund }: { refund: Return }) {
       </dl>
 
       {cards.length > 0 && <p className="sub">{t.returns.cardsCredited}</p>}
-      {refund.spent_of_cards ? <Note tone="warn">{t.desk.cardsSpent(money(refund.spent_of_cards))}</Note> : null}
+      {refund.spent_card_amount ? <Note tone="plain">{t.desk.cardsSpent(money(refund.spent_card_amount))}</Note> : null}
       {!refund.dry && (
         <Note tone="ok">
           {t.returns.recorded} {refund.amount > 0 && <b>{t.returns.payOut(money(refund.amount))}</b>}
