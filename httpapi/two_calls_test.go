@@ -63,8 +63,6 @@ func TestEveryKindOfRedemptionCanPay(t *testing.T) {
 			s.wantEvents(name, "order.paid", 1)
 		}
 	}
-
-	s.post("/v1/vouchers/TEN/redemption", `{"order":{"status":"PAID","amount":1000}}`, jsonFields{"field": "order.source_id"})
 }
 
 func TestPaidStatusOnARedeemedOrder(t *testing.T) {

@@ -51,13 +51,11 @@ func (in *requestState) named() []loadedCode { return in.Codes[:len(in.Codes)-in
 
 // enableAutomatic validates the option.
 func (ld *loader) enableAutomatic() error {
-	switch order := ld.req.Order; {
+	switch {
 	case ld.req.Past:
 		return core.Field(ld.Call, wire.KeyNotSupported, automaticOption, "is not allowed with past: name the promotions that the order got")
-	case order == nil:
+	case ld.req.Order == nil:
 		return core.Field(ld.Call, wire.KeyInvalidPayload, "order", "is required for automatic promotions")
-	case !ld.quote && !ld.req.Dry && wire.Unnamed(order.SourceID):
-		return core.Field(ld.Call, wire.KeyInvalidPayload, "order.source_id", "is required for automatic promotions")
 	}
 
 	ld.automatic = automaticMode{enabled: true, selects: true}

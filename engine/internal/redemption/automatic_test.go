@@ -311,7 +311,6 @@ func TestAutomaticPromotionsNameWhatTheyNeed(t *testing.T) {
 
 	s := newStorefront(t)
 	s.rejects(wire.KeyInvalidPayload, automatically)
-	s.rejects(wire.KeyInvalidPayload, automatically, `"order":{"amount":100}`)
 	s.rejects(wire.KeyMissingAmount, automatically, `"order":{"source_id":"o"}`)
 	s.rejects(wire.KeyNotFound, automatically, order, withCodes("UNKNOWN"))
 	s.sell(100, `"options":{"automatic_promotions":true,"application_mode":"PARTIAL"}`, order, withCodes("UNKNOWN"))

@@ -23,7 +23,7 @@ type Redemption struct {
 func (svc *Service) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemption {
 	r := fromPool[Redemption](&svc.redemptions)
 	prefetch.Value(r)
-	r.init(svc, c, req)
+	r.init(svc, c, svc.withOrderNumber(c, req))
 	r.Call.Stale = false
 	prefetch.Value(&r.buf.loadState)
 	prefetch.Value(&r.buf.initial)

@@ -1,0 +1,34 @@
+package redemption
+
+import (
+	"fmt"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// withOrderNumber returns a request whose order has a source ID if it needs one: to be marked as paid, or
+// for automatic promotions. The customer may have paid already, so a missing one is generated. It derives
+// from the idempotency key, so that a retry gets the same.
+func (svc *Service) withOrderNumber(c *core.Call, req *wire.RedeemRequest) *wire.RedeemRequest {
+	reportsPayment := orderstate.ReportsPayment(req)
+	selects := req.Options.AutomaticPromotions && req.Order != nil && !req.Past
+
+	if !reportsPayment && !selects || !wire.Unnamed(req.Order.SourceID) {
+		return req
+	}
+
+	project := domain.ProjectOf(c, svc.core.Catalog.View())
+	if !selects && svc.orderState.EffectOfStatus(c, project) != orderstate.StatusPays {
+		return req
+	}
+
+	key := svc.identifyRedemption(c, project, req).Key
+
+	numbered, order := *req, *req.Order
+	numbered.Order, order.SourceID = &order, fmt.Sprintf("auto_%016x%016x", key.Hi, key.Lo)
+
+	return &numbered
+}
