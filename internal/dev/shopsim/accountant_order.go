@@ -15,6 +15,8 @@ type use struct {
 	request string // ID of the request's parent or only redemption
 	active  bool
 
+	isCancelled bool // a cancellation has rolled it back
+
 	value      int  // deducted from the order
 	added      int  // the part of the original value that paid for added free items
 	credits    int  // taken from a card, in money or points
@@ -40,6 +42,8 @@ type orderBook struct {
 	till    till
 	quote   *quote
 	amended bool // by a change, return or cancellation
+
+	wasCancelled bool // with a rollback
 
 	exchanges []*exchange
 	probed    map[invariant]*trail // see probe.evidence
@@ -306,6 +310,11 @@ func (b *orderBook) recordReturn(x *exchange) {
 }
 
 func (b *orderBook) recordRollback(x *exchange) {
+	if b.repeatsCancellation(x) {
+		b.equal(cashRefunds, "refund_amount after a cancellation", x.reply.Refund, 0)
+		return
+	}
+
 	isPartial := x.sent.Amount > 0
 	b.recordImpliedParent(x)
 
@@ -326,6 +335,17 @@ func (b *orderBook) recordRollback(x *exchange) {
 			b.till.withdraw(u.request, b.balance())
 		}
 	}
+}
+
+// repeatsCancellation reports whether a rollback lists only what a cancellation has rolled back.
+func (b *orderBook) repeatsCancellation(x *exchange) bool {
+	if len(x.reply.Rollbacks) == 0 {
+		return b.wasCancelled && len(b.activeUses()) == 0
+	}
+
+	u := b.find(x.reply.Rollbacks[0].Redemption)
+
+	return u != nil && u.isCancelled
 }
 
 // recordImpliedParent books the parent without children that Scrip gives a paid order with no active
@@ -385,8 +405,14 @@ func (b *orderBook) refund(m movement) *use {
 
 func (b *orderBook) recordCancellation() {
 	b.till.cancel()
-	if b.cancelRollsBack {
-		b.endUses()
+	if !b.cancelRollsBack {
+		return
+	}
+
+	b.wasCancelled = true
+
+	for _, u := range b.activeUses() {
+		u.active, u.isCancelled = false, true
 	}
 }
 

@@ -67,6 +67,7 @@ func (a *Accountant) CheckPaidOrders() {
 		o.evidence.equal(refundsAgree, "refund_amount of the events", events.takeRefunds(), o.refunded)
 	}
 
+	a.checkSoldCards(&s, events)
 	a.checkNothingHeld()
 }
 

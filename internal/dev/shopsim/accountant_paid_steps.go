@@ -200,7 +200,7 @@ func (o *paidOrder) refundInFull() {
 			o.rollBack()
 		}
 	case o.shop.has(featureAutoCancel) && o.chance(50):
-		o.endWith(o.send(kindCancel, put(o.cart.path(), object{"status": "CANCELED"})))
+		o.cancel()
 	default:
 		o.rollBack()
 
@@ -240,7 +240,21 @@ func (o *paidOrder) rollBack() {
 	o.endWith(x)
 }
 
-// endWith books the rollback or cancellation that ends all uses.
+// cancel also resends the cancellation and rolls the order back, which frees any kept codes. Neither may
+// refund anything again.
+func (o *paidOrder) cancel() {
+	refund := o.recordRefund(o.send(kindCancel, put(o.cart.path(), object{"status": "CANCELED", "keep_codes": o.chance(50)})))
+
+	o.uses = nil
+	o.checkStored()
+	o.recordRefund(o.send(kindCancel, put(o.cart.path(), object{"status": "CANCELED"})))
+
+	x := o.send(kindRollBack, post(o.cart.path()+"/rollbacks", object{}))
+	o.evidence.equal(refundsAgree, "cancellation_refund_amount", x.reply.CancellationRefund, refund)
+	o.endWith(x)
+}
+
+// endWith books the rollback that ends all uses.
 func (o *paidOrder) endWith(x *exchange) {
 	o.uses = nil
 	o.recordRefund(x)

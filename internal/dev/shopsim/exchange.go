@@ -80,6 +80,8 @@ type reply struct {
 	ParentRollback movement `json:"parent_rollback"`
 	Refund         int      `json:"refund_amount"`
 
+	CancellationRefund int `json:"cancellation_refund_amount"`
+
 	// A return.
 	Amount     int
 	Refundable int `json:"refundable_amount"`

@@ -43,6 +43,7 @@ const (
 	refundsAgree          invariant = "responses, events and the stored order state the same refunds"
 	resentOrderIsInert    invariant = "writing an order again alters no refund"
 	advanceCountsOnce     invariant = "a card's rollback by amount is an advance on its returns"
+	soldCardsAddUp        invariant = "a sold card is either refunded or spent"
 
 	unchangedIsFree   invariant = "as sold, an unchanged order moves nothing"
 	sizeIsFree        invariant = "as sold, another size moves nothing"
@@ -61,7 +62,7 @@ var commonInvariants = []invariant{
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
 	addedAtPagePrice, saleCountsOnce, lateIsQuoted, lateIsRecordedOnce,
-	paidIsRefundable, refundsWithinPayments, refundsAgree, resentOrderIsInert, advanceCountsOnce,
+	paidIsRefundable, refundsWithinPayments, refundsAgree, resentOrderIsInert, advanceCountsOnce, soldCardsAddUp,
 }
 
 func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }

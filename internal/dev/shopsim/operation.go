@@ -147,6 +147,7 @@ const (
 	kindCardHold     Kind = "card hold"
 	kindCopiedLines  Kind = "copied lines"
 	kindUnusableCard Kind = "unusable card"
+	kindSpentCard    Kind = "spent card"
 )
 
 // object is a JSON object under construction.

@@ -33,3 +33,44 @@ func unusableCard(d dice, name string) scenario {
 
 	return scenario{name: name, kind: kindUnusableCard, parts: parts, expires: true}
 }
+
+// spentCard sells a card for 50.00 and a mug for 9.00, and takes the card back after 30.00 were spent. The
+// refund must exclude that amount, and the card must stay empty when the order is resent.
+func spentCard(d dice, name string) scenario {
+	order, card := "/v1/orders/"+name, "/v1/vouchers/"+name
+
+	balanceIs := func(amount string) Operation {
+		read := expecting(get(card), fields{"gift.balance": amount})
+		read.Eventual = true
+
+		return read
+	}
+
+	lines := cardLines(5000, 1)
+	lines[0]["metadata"] = object{"gift_card": object{"code": name}}
+
+	sell := []Operation{
+		expecting(post("/v1/campaigns/"+soldCardCampaign+"/vouchers/"+name, object{}), nil),
+		expecting(post("/v1/redemptions", scenarioCheckout(object{"source_id": name, "items": lines})), nil),
+		expecting(put(order, object{"status": "PAID"}), nil),
+		balanceIs("5000"),
+	}
+	spend := post("/v1/redemptions", object{"redeemables": []object{voucher(name).entry}, "order": object{"amount": 3000}})
+
+	refunds := func(r Request, amount string) Operation {
+		return expecting(r, fields{"refund_amount": amount, "spent_card_amount": "3000"})
+	}
+	undo := pick(d,
+		refunds(post(order+"/returns", object{"items": []object{{"line": 0}}}), "2000"),
+		refunds(post(order+"/changes", object{"order": object{"items": lines[1:]}}), "2000"),
+		refunds(post(order+"/rollbacks", object{}), "2900"))
+
+	parts := [][]Operation{
+		sell,
+		{expecting(spend, nil)},
+		{undo, balanceIs("0")},
+		{expecting(put(order, object{"status": "FULFILLED"}), nil)},
+	}
+
+	return scenario{name: name, kind: kindSpentCard, parts: parts, audit: []Operation{balanceIs("0")}}
+}

@@ -55,6 +55,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, unusableCard(d, fmt.Sprint("unusable-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, spentCard(d, fmt.Sprint("spent-", start)))
+	}
+
 	return w
 }
 
