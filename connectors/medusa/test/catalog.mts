@@ -21,7 +21,7 @@ async function salePrices(skus: string[], headers = {}, region = known.regions.g
 export function catalog(): void {
   before(() => post('/test/options', { catalogMetadata: true }))
   after(() =>
-    post('/test/options', { catalogMetadata: false, automaticPromotions: false, keepCodesOfCancelled: false }),
+    post('/test/options', { catalogMetadata: false, automaticPromotions: false }),
   )
 
   it('a product joins and leaves a collection after the import, and its order keeps the quoted one', async () => {
@@ -105,17 +105,13 @@ export function catalog(): void {
     await assert.rejects(salePrices(['POT'], {}, 'nowhere'), { status: 400, message: /region_id/ })
   })
 
-  it('the check warns about a closed schema and about rolled-back cancellations', async (t) => {
+  it('the check warns about a closed schema', async (t) => {
     const project = await scrip.api('GET', 'project')
     const schemas = `../management/v1/projects/${project.id}/metadata-schemas`
     const schema = await create(schemas, { related_object: 'order_item', allow_defined_only: true, properties: {} })
     t.after(() => scrip.api('DELETE', `${schemas}/${schema.id}`))
 
-    await scrip.api('PUT', 'project', { cancel_rolls_back: true })
-    t.after(() => scrip.api('PUT', 'project', { cancel_rolls_back: project.cancel_rolls_back }))
-    await post('/test/options', { keepCodesOfCancelled: true })
-
     const keys = await findings()
-    assert.ok(keys.includes('order_item_schema') && keys.includes('cancel_rolls_back'), String(keys))
+    assert.ok(keys.includes('order_item_schema'), String(keys))
   })
 }

@@ -1,6 +1,6 @@
 // The part of the connection check that compares the shop's options with its project.
 
-import type { ApiResponse, Body } from './wire'
+import type { ApiResponse } from './wire'
 
 export type CatalogFields = Record<string, 'string' | 'string[]' | 'boolean'>
 
@@ -8,7 +8,6 @@ export type CatalogFields = Record<string, 'string' | 'string[]' | 'boolean'>
 export interface ShopSettings {
   currencies?: string[]
   automaticPromotions?: boolean
-  keepCodesOfCancelled?: boolean
   /** The keys and types of the lines' catalog metadata. */
   catalogFields?: CatalogFields
 }
@@ -21,23 +20,12 @@ interface Schema {
 type Get = (path: string) => Promise<ApiResponse>
 
 /** Returns the texts of the warnings by key. */
-export async function optionWarnings(
-  shop: ShopSettings,
-  project: Body,
-  get: Get,
-  now: number,
-): Promise<Record<string, string>> {
+export async function optionWarnings(shop: ShopSettings, get: Get, now: number): Promise<Record<string, string>> {
   const warnings: Record<string, string> = {}
 
   const promotions = shop.automaticPromotions === false ? await countPromotions(get, now) : 0
   if (promotions > 0) {
     warnings.automatic_promotions = `Running promotions that do not apply in this shop: ${promotions}. Remove the option automaticPromotions.`
-  }
-
-  if (shop.keepCodesOfCancelled && project.cancel_rolls_back === true) {
-    warnings.cancel_rolls_back =
-      'The option keepCodesOfCancelled has no effect, because Scrip rolls back canceled orders. ' +
-      'Set the project setting cancel_rolls_back to false.'
   }
 
   const conflicts = shop.catalogFields ? await schemaConflicts(get, shop.catalogFields) : []

@@ -46,7 +46,7 @@ export async function checkConnection(
   const findings = [...await rights(send), ...projectFindings(response.body, currency, shop.currencies ?? [])]
 
   const get = (path: string) => send({ method: 'GET', path }, checkMillisMax)
-  const warnings = await optionWarnings(shop, response.body, get, settings.now())
+  const warnings = await optionWarnings(shop, get, settings.now())
   findings.push(...Object.entries(warnings).map(([key, text]) => warning(key, text)))
 
   if (millis > settings.timeoutMs) {

@@ -104,7 +104,8 @@ function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step
   if (!note.cancelled) {
     const past = isPast(order, note, policy) ? { past: true, created_at: order.placedAt } : {}
     const unknown = note.written === undefined && !note.basket ? unknownOrder(order) : {}
-    yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...unknown, ...past }), effect: { kind: 'cancel' } }
+    const kept = policy.keepCodesOfCancelled ? { keep_codes: true } : {}
+    yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...kept, ...unknown, ...past }), effect: { kind: 'cancel' } }
   }
   // Safe even if the project rolls back cancelled orders automatically: Scrip never refunds twice.
   yield* live([...note.cards, ...policy.keepCodesOfCancelled ? [] : note.codes]).map((taken) => rollBack(taken, note))

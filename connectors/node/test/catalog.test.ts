@@ -105,19 +105,18 @@ test('the check compares the options with the project', async (t) => {
   const promote = (name: string, fields = {}) =>
     server.api('/v1/campaigns', { name, campaign_type: 'PROMOTION', automatic: true, promotion, ...fields })
 
-  await server.api('/v1/project', { repricing: 'as_sold', cancel_rolls_back: false }, 'PUT')
+  await server.api('/v1/project', { repricing: 'as_sold' }, 'PUT')
   await promote('Manual', { automatic: false })
   await promote('Future', { start_date: '2099-01-01T00:00:00Z' })
   await promote('Ended', { expiration_date: '2020-01-01T00:00:00Z' })
   await promote('Disabled', { active: false })
 
   const catalogFields = { tags: 'string[]' } as const
-  const strict = { automaticPromotions: false, keepCodesOfCancelled: true, catalogFields }
+  const strict = { automaticPromotions: false, catalogFields }
   assert.deepEqual(await keys(strict), [])
 
   await promote('Running')
-  await server.api('/v1/project', { cancel_rolls_back: true }, 'PUT')
-  assert.deepEqual(await keys(strict), ['automatic_promotions', 'cancel_rolls_back'])
+  assert.deepEqual(await keys(strict), ['automatic_promotions'])
   assert.deepEqual(await keys(), [])
 
   const tags = { type: 'string', array: true, optional: true }

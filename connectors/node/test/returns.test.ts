@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { DATED_DEFAULTS } from './server'
 import { openShop, paidOrder } from './shop'
 
 for (const repricing of ['fresh', 'as_sold']) {
@@ -28,3 +29,15 @@ for (const repricing of ['fresh', 'as_sold']) {
     }
   })
 }
+
+test('keepCodesOfCancelled keeps a code used, although Scrip rolls back the cancellation', async (t) => {
+  const { server, scrip, settle } = await openShop(t, DATED_DEFAULTS, { keepCodesOfCancelled: true })
+  await server.api('/v1/vouchers/TEN', { discount: { type: 'PERCENT', percent_off: 10 } })
+
+  const cart = { id: 'cart', currency: 'USD', lines: [{ id: '1', productId: 'shoe', quantity: 1, amount: 10_000 }], codes: ['TEN'] }
+  const order = { ...paidOrder('17', cart, await scrip.quote(cart)), cartId: cart.id }
+  await settle(order)
+
+  const { status, refunded_amount: refunded, total_discount_amount: discount } = await settle({ ...order, status: 'cancelled' })
+  assert.deepEqual([status, refunded, discount], ['CANCELED', 9000, 1000])
+})

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
-import { type Basket, MemoryStore, type Order, Outbox, type Quote, Scrip, totals } from '../src'
+import { type Basket, MemoryStore, type Order, Outbox, type OutboxOptions, type Quote, Scrip, totals } from '../src'
 import { httpTransport } from '../src/http'
 import { sum } from '../src/money'
 import type { Request } from '../src/wire'
 import { patientMs, Server } from './server'
 
-export async function openShop(t: TestContext, defaults?: string) {
+export async function openShop(t: TestContext, defaults?: string, outboxOptions?: OutboxOptions) {
   const server = await Server.open(defaults)
   t.after(() => server.close())
 
@@ -32,7 +32,7 @@ export async function openShop(t: TestContext, defaults?: string) {
   const outbox = new Outbox(scrip, store, {
     readOrder: async (ref) => orders.get(ref),
     changedSince: async () => ({ items: [] }),
-  })
+  }, outboxOptions)
 
   /** Reports an order, and returns it as Scrip has stored it. */
   async function settle(order: Order) {

@@ -13,7 +13,7 @@ final class Connection
     /**
      * @param list<string> $currencies the currencies of the shop
      * @param int $timeoutMs the checkout timeout
-     * @param array{automaticPromotions?: bool, keepCodesOfCancelled?: bool} $options the shop's options; omitted ones are not checked
+     * @param array{automaticPromotions?: bool} $options the shop's options; omitted ones are not checked
      * @return array{ok: bool, findings: list<array{level: 'error'|'warning', key: string, text: string}>} ok: no finding is an error
      */
     public static function check(Transport $transport, array $currencies, int $timeoutMs = 300, array $options = []): array
@@ -24,7 +24,7 @@ final class Connection
         if (!$project->succeeded() || !is_string($project->body['currency'] ?? null)) {
             return ['ok' => false, 'findings' => [self::failure($project)]];
         }
-        $findings = [...self::rights($transport), ...self::ofProject($project->body, $currencies), ...self::ofOptions($transport, $project->body, $options)];
+        $findings = [...self::rights($transport), ...self::ofProject($project->body, $currencies), ...self::ofOptions($transport, $options)];
         if ($millis > $timeoutMs) {
             $findings[] = self::finding('warning', 'slow', "Scrip took $millis ms, but the checkout timeout is $timeoutMs ms. Run Scrip closer to the shop or increase timeoutMs.");
         }
@@ -71,22 +71,12 @@ final class Connection
         return array_map(static fn (string $key): array => self::finding('warning', $key, $texts[$key]), array_keys($texts));
     }
 
-    private static function ofOptions(Transport $transport, array $project, array $options): array
+    private static function ofOptions(Transport $transport, array $options): array
     {
-        $findings = [];
-
         $promotions = ($options['automaticPromotions'] ?? true) ? 0 : self::countPromotions($transport);
-        if ($promotions > 0) {
-            $text = "Running promotions that do not apply in this shop: $promotions. Remove automaticPromotions from each cart.";
-            $findings[] = self::finding('warning', 'automatic_promotions', $text);
-        }
+        $text = "Running promotions that do not apply in this shop: $promotions. Remove automaticPromotions from each cart.";
 
-        if (!empty($options['keepCodesOfCancelled']) && !empty($project['cancel_rolls_back'])) {
-            $text = 'The option keepCodesOfCancelled has no effect, because Scrip rolls back canceled orders. Set the project setting cancel_rolls_back to false.';
-            $findings[] = self::finding('warning', 'cancel_rolls_back', $text);
-        }
-
-        return $findings;
+        return $promotions > 0 ? [self::finding('warning', 'automatic_promotions', $text)] : [];
     }
 
     /** A server without automatic promotions rejects the filter, which counts as none. */

@@ -117,6 +117,7 @@ final class Settle
         // Cancel first, so that Scrip declines any redemption still in flight.
         if (!$note->cancelled) {
             $body = ['source_id' => $note->orderId, 'status' => 'CANCELED'] + $this->past($order, $note)
+                + ($this->keepCodesOfCancelled ? ['keep_codes' => true] : [])
                 + ($note->written === null && $note->basket === null ? self::unknownOrder($order, $note) : []);
             yield ['request' => Wire::post('/v1/orders', $body), 'effect' => ['kind' => 'cancel']];
         }

@@ -22,6 +22,7 @@ final class Player implements Shop, Transport
     public MemoryStore $values;
     public int $timeoutMs = Server::PATIENT_MILLIS;
     public ?array $order = null;
+    public bool $keepCodesOfCancelled = false;
     private array $stores = [];
     private array $quotes = [];
     private array $step = [];
@@ -54,7 +55,7 @@ final class Player implements Shop, Transport
         $this->order = $step['settle'];
         $store = $this->stores[$this->order['id']] ??= new MemoryStore();
         $store->mark($this->order['id']);
-        (new Outbox($this->scrip(), $store, $this))->drain();
+        (new Outbox($this->scrip(), $store, $this, keepCodesOfCancelled: $this->keepCodesOfCancelled))->drain();
         return array_diff_key($store->get($this->order['id'])->describe(), ['problem' => 0]);
     }
 

@@ -29,4 +29,25 @@ $partlyDiscounted = static function (Server $server): void {
     }
 };
 
-return ["each return of a partly discounted line takes the shop's average" => Server::around($partlyDiscounted)];
+$keptCode = static function (Server $server): void {
+    $server->api('/v1/project', ['defaults' => Server::DATED_DEFAULTS], 'PUT');
+    $server->api('/v1/vouchers/TEN', ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]);
+
+    $shop = new Player(time() * 1000, static fn (array $request) => $server->shop->send($request, Server::PATIENT_MILLIS));
+    $shop->keepCodesOfCancelled = true;
+
+    $basket = ['currency' => 'USD', 'lines' => [['id' => '1', 'productId' => 'shoe', 'quantity' => 1, 'amount' => 10_000]]];
+    $quote = $shop->play(['quote' => ['id' => 'cart', 'codes' => ['TEN']] + $basket]);
+
+    foreach (['paid', 'cancelled'] as $status) {
+        $shop->play(['settle' => ['id' => '17', 'cartId' => 'cart', 'status' => $status, 'total' => 9000, 'discounts' => $quote['discounts']] + $basket]);
+    }
+
+    $stored = $server->api('/v1/orders/17');
+    Check::same([$stored['status'], $stored['refunded_amount'], $stored['total_discount_amount']], ['CANCELED', 9000, 1000]);
+};
+
+return [
+    "each return of a partly discounted line takes the shop's average" => Server::around($partlyDiscounted),
+    'keepCodesOfCancelled keeps a code used, although Scrip rolls back the cancellation' => Server::around($keptCode),
+];

@@ -33,16 +33,15 @@ $check = static function (Server $server): void {
 
 $checkOptions = static function (Server $server): void {
     $keys = static fn (array $options): array => array_column(Connection::check($server->shop, [], Server::PATIENT_MILLIS, $options)['findings'], 'key');
-    $options = ['automaticPromotions' => false, 'keepCodesOfCancelled' => true];
+    $options = ['automaticPromotions' => false];
 
-    $server->api('/v1/project', ['repricing' => 'as_sold', 'cancel_rolls_back' => false], 'PUT');
+    $server->api('/v1/project', ['repricing' => 'as_sold'], 'PUT');
     Check::same($keys($options), []);
 
     $tiers = [['name' => 'Ten', 'action' => ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]]];
     $server->api('/v1/campaigns', ['name' => 'Ten', 'campaign_type' => 'PROMOTION', 'automatic' => true, 'promotion' => ['tiers' => $tiers]]);
-    $server->api('/v1/project', ['cancel_rolls_back' => true], 'PUT');
 
-    Check::same($keys($options), ['automatic_promotions', 'cancel_rolls_back']);
+    Check::same($keys($options), ['automatic_promotions']);
     Check::same($keys([]), []);
 };
 

@@ -92,7 +92,6 @@ export class AdminResolver {
     return this.link.scrip.check({
       currencies: [...new Set(channels.flatMap((one) => [one.defaultCurrencyCode, ...(one.availableCurrencyCodes ?? [])]))],
       automaticPromotions: appliesPromotions(this.options),
-      keepCodesOfCancelled: this.options.keepCodesOfCancelled,
       catalogFields: this.options.catalogMetadata ? await this.catalog.fields(ctx) : undefined,
     })
   }

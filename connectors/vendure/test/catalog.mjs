@@ -26,7 +26,7 @@ async function salePrices(skus, shopper = new Shopper()) {
 
 export function catalog() {
   before(() => configure({ catalogMetadata: true }))
-  after(() => configure({ catalogMetadata: false, automaticPromotions: false, keepCodesOfCancelled: false }))
+  after(() => configure({ catalogMetadata: false, automaticPromotions: false }))
 
   it('a product gains and loses a facet value after the import, and its order keeps the quoted one', async () => {
     const input = `code: "range", isPrivate: true, ${named('Range')}, values: [{ code: "premium", ${named('Premium')} }]`
@@ -117,17 +117,13 @@ export function catalog() {
     await assert.rejects(salePrices(Array(201).fill('POT')), /at most 200/)
   })
 
-  it('the check warns about a closed schema and about rolled-back cancellations', async (t) => {
+  it('the check warns about a closed schema', async (t) => {
     const project = await scrip.api('project')
     const schemas = `../management/v1/projects/${project.id}/metadata-schemas`
     const schema = await create(schemas, { related_object: 'order_item', allow_defined_only: true, properties: {} })
     t.after(() => scrip.api(`${schemas}/${schema.id}`, undefined, 'DELETE'))
 
-    await scrip.api('project', { cancel_rolls_back: true }, 'PUT')
-    t.after(() => scrip.api('project', { cancel_rolls_back: project.cancel_rolls_back }, 'PUT'))
-    await configure({ keepCodesOfCancelled: true })
-
     const keys = await findings()
-    assert.ok(keys.includes('order_item_schema') && keys.includes('cancel_rolls_back'), String(keys))
+    assert.ok(keys.includes('order_item_schema'), String(keys))
   })
 }

@@ -21,7 +21,6 @@ export async function overview(container: MedusaContainer): Promise<Overview> {
   const connection = await client.check({
     currencies: [...new Set(regions.map((region) => region.currency_code))],
     automaticPromotions: settings.automaticPromotions,
-    keepCodesOfCancelled: settings.keepCodesOfCancelled,
     catalogFields: settings.catalogMetadata ? catalogFields : undefined,
   })
   const { rows, ...counts } = await tables.overview(listRows)
