@@ -8779,7 +8779,7 @@ components:
       properties:
         expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}, description: '`order` adds the priced order with its lines and offers to a minimal response. The other values have no effect.'}
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
-        automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. Redeeming requires `order.source_id`. *Scrip extension.*'}
+        automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. *Scrip extension.*'}
         in_store: {type: boolean, description: 'With `automatic_promotions`, selects only from `in_store` campaigns. A caller with a store always does. *Scrip extension.*'}
         unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The next best offer applies instead. Needs format 6. *Scrip extension.*'}
         near_misses: {type: boolean, description: 'With `automatic_promotions`, a validation lists the promotions that a larger order would get. *Scrip extension.*'}
@@ -8928,7 +8928,8 @@ components:
         rolled_back_due: {type: integer, description: 'The part of `difference_due` and `credits_due` caused by rollbacks since the customer paid. *Scrip extension.*'}
         refund_amount: {type: integer, minimum: 0, description: 'After the change of a paid order, the amount to refund through your payment provider: a negative `difference_due`, or zero. *Scrip extension.*'}
         repricing: {type: string, enum: [as_sold], description: 'Set in the preview of a change that is priced on the terms of its sale. *Scrip extension.*'}
-        spent_of_cards: {type: integer, description: 'The amount already spent from sold gift cards that this change cancels. Not included in `difference_due`. *Scrip extension.*'}
+        spent_card_amount: {type: integer, description: 'The amount already spent from sold gift cards that this change removes. `difference_due` includes it. *Scrip extension.*'}
+        spent_of_cards: {type: integer, deprecated: true, description: 'Zero, because `difference_due` includes `spent_card_amount`. *Scrip extension.*'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty, and `order` is omitted unless the report is stored as a sale. *Scrip extension.*'}
         paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
     LeftOut:
@@ -8957,6 +8958,7 @@ components:
         paid_amount: {type: integer, minimum: 0, description: 'What the customer has paid through your payment provider, before refunds. Included when you retrieve a paid order. *Scrip extension.*'}
         refunded_amount: {type: integer, minimum: 0, description: 'The part of `paid_amount` that returns, changes, rollbacks and cancellations have refunded. *Scrip extension.*'}
         refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider. Included in the response to a cancellation that rolls back a paid order. *Scrip extension.*'}
+        spent_card_amount: {type: integer, description: 'The amount already spent from the sold gift cards that this takes back. `refund_amount` excludes it. *Scrip extension.*'}
         past: {type: boolean, description: 'Whether this is a pre-migration order. *Scrip extension.*'}
         items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}, description: 'Your line items in order, followed by any free items.'}
         metadata: {type: object, description: 'Your own key-value data.'}
@@ -8995,6 +8997,7 @@ components:
             customer: {$ref: '#/components/schemas/CustomerRequest'}
             updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
             created_at: {type: string, format: date-time, description: 'With `past`, when the order was placed. A value equal to the stored one marks the request as a retrieved copy. Other values are ignored.'}
+            keep_codes: {type: boolean, description: 'With the status `CANCELED`, leaves the order''s codes and promotions used. Cards and cash are refunded regardless. *Scrip extension.*'}
             past: {type: boolean, description: 'Marks a pre-migration order, which counts toward the customer''s history but earns nothing. Can only be set at creation. *Scrip extension.*'}
     OrderChange:
       description: Changes to a redeemed order. Omitted fields are unchanged.
@@ -9182,6 +9185,8 @@ components:
         notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent, or that the card was extended or replaced. *Scrip extension.*'}
         replacement: {$ref: '#/components/schemas/ReplacementCard'}
         refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider: all that remains if this undoes a paid order, otherwise zero. Omitted on the children of a parent, and if Scrip knows of no payment. *Scrip extension.*'}
+        spent_card_amount: {type: integer, description: 'The amount already spent from the sold gift cards that this takes back. `refund_amount` excludes it. *Scrip extension.*'}
+        cancellation_refund_amount: {type: integer, minimum: 0, description: 'The `refund_amount` of the cancellation that preceded this rollback. Do not refund it twice. *Scrip extension.*'}
         rest_discount_amount: {type: integer, description: 'The discount that remained after earlier returns. *Scrip extension.*'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean, description: 'Whether this is the stored result of an earlier request.'}
@@ -9197,6 +9202,8 @@ components:
         parent_rollback: {$ref: '#/components/schemas/Rollback', description: 'The rollback of the parent redemption. Omitted for a single code.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider for all of these rollbacks. *Scrip extension.*'}
+        spent_card_amount: {type: integer, description: 'The amount already spent from the sold gift cards that this takes back. `refund_amount` excludes it. *Scrip extension.*'}
+        cancellation_refund_amount: {type: integer, minimum: 0, description: 'The `refund_amount` of the cancellation that preceded this rollback. Do not refund it twice. *Scrip extension.*'}
     ReturnRequest:
       description: The items to return from an order.
       type: object
@@ -9234,7 +9241,8 @@ components:
         redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'The redemptions whose credits were refunded to a card or whose discount was reduced.'}
         refund_amount: {type: integer, minimum: 0, description: 'Equals `amount`. Rollbacks, changes and cancellations have the same field.'}
         refundable_amount: {type: integer, description: 'The amount paid and not yet refunded by a return.'}
-        spent_of_cards: {type: integer, description: 'The amount already spent from returned gift cards. Not deducted from `amount`. Included only when the return is created.'}
+        spent_card_amount: {type: integer, description: 'The amount already spent from returned gift cards. `amount` excludes it.'}
+        spent_of_cards: {type: integer, deprecated: true, description: 'Zero, because `amount` excludes `spent_card_amount`.'}
         customer_id: {type: [string, 'null'], description: 'The ID of the customer, if known.'}
         reason: {type: [string, 'null'], description: 'A free-text reason, stored with the operation.'}
         tracking_id: {type: [string, 'null'], description: 'Your own reference for the request or visitor.'}
