@@ -143,8 +143,10 @@ func TestShortBodyGetsResponse(t *testing.T) {
 // Without this a request that a Windows program wrote is "invalid character 'ï'".
 func TestAByteOrderMark(t *testing.T) {
 	n := start(t, Limits{})
-	for _, path := range []string{"/v1/redemptions", "/v1/redemptions?tracking_id=x", "/v1/vouchers/A", "/v1/validations"} {
-		if a := n.as("user", "POST", path, "\uFEFF"+redeemBody); a.status != 200 {
+	for path, body := range map[string]string{
+		"/v1/redemptions": redeemBody, "/v1/redemptions?tracking_id=x": redeemBody, "/v1/validations": redeemBody, "/v1/vouchers/A": `{"active":true}`,
+	} {
+		if a := n.as("user", "POST", path, "\uFEFF"+body); a.status != 200 {
 			t.Errorf("%s: %d %s", path, a.status, a.body)
 		}
 	}

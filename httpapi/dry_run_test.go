@@ -173,11 +173,11 @@ func TestFastRoutesNeedNoDryCheck(t *testing.T) {
 }
 
 func TestUnsetDryFlagsExecute(t *testing.T) {
-	const unset = `"dry":false,"dry_run":null,"preview":true,"metadata":{"dry":true}}`
+	const unset = `"dry":false,"dry_run":null}`
 
 	n := startTeam(t, "null")
 	n.has(n.want(200, "first", post, "/v1/vouchers/CARD-0001/balance?dry=false", `{"amount":1,`+unset), `"balance":9001`)
-	n.want(200, "first", post, "/v1/orders", `{"source_id":"1","amount":1,`+unset)
+	n.want(200, "first", post, "/v1/orders", `{"source_id":"1","amount":1,"metadata":{"dry":true},`+unset)
 	n.want(200, "first", post, "/v1/campaigns/{RUNS}/disable?dryRun=null", `{`+unset)
 }
 

@@ -20,24 +20,29 @@ type noResponse struct{}
 
 // decode reads a body whose type has no decoder of its own. The body may repeat fields of Response.
 func decode[Request, Response any](x *exchange) (*Request, error) {
+	return decodeJSON[Request, Response](x, x.body)
+}
+
+// decodeJSON is decode for a part of the request other than its body.
+func decodeJSON[Request, Response any](x *exchange, text []byte) (*Request, error) {
 	req := new(Request)
 
-	ignored, err := wire.DecodeRequest[Response](x.body, req)
+	ignored, err := wire.DecodeRequest[Response](text, req)
 	if err != nil {
 		return nil, err
 	}
 
-	if invalid := x.checkIgnored(ignored); invalid != nil {
+	if invalid := x.checkIgnored(req, ignored); invalid != nil {
 		return nil, invalid
 	}
 
 	return req, nil
 }
 
-// withoutFields checks the body of a route that reads none of it. Only a strict project needs valid JSON.
+// withoutFields checks the body of a route that reads none of it. Voucherify accepts any body there.
 func withoutFields(next handler) handler {
 	return func(x *exchange) error {
-		if _, err := decode[struct{}, noResponse](x); err != nil && x.rejectsUnknownFields() {
+		if _, err := decode[struct{}, noResponse](x); err != nil && !x.followsVoucherify() {
 			return err
 		}
 
@@ -54,22 +59,23 @@ func (x *exchange) checkDecoded(req selfDecoding, err error) error {
 		return err
 	}
 
-	if invalid := x.checkIgnored(req.IgnoredFields()); invalid != nil {
+	if invalid := x.checkIgnored(req, req.IgnoredFields()); invalid != nil {
 		return invalid
 	}
 
 	return nil
 }
 
-// checkIgnored rejects the first of a request's unknown fields if the project is strict. It lists
-// all others for the response header.
-func (x *exchange) checkIgnored(fields []wire.IgnoredField) *wire.FieldError {
+// checkIgnored rejects the first of a request's unknown fields that is not tolerated. It lists all others
+// for the response header.
+func (x *exchange) checkIgnored(req any, fields []wire.IgnoredField) *wire.FieldError {
 	for _, field := range fields {
-		if field.Path == dryrun.Name {
+		if dryrun.IsName([]byte(field.Path)) {
 			continue // see checkDryRun
 		}
 
-		if !field.IsKnown && x.rejectsUnknownFields() {
+		isTolerated := field.IsKnown || x.toleratesOwnFields(req) && field.Resembles() == ""
+		if !isTolerated {
 			return field.Reject()
 		}
 
@@ -79,15 +85,22 @@ func (x *exchange) checkIgnored(fields []wire.IgnoredField) *wire.FieldError {
 	return nil
 }
 
-func (x *exchange) rejectsUnknownFields() bool {
-	return x.server.engine.Defaults(x.call) == wire.Defaults202701
+// toleratesOwnFields reports whether a request may have fields of the caller's own.
+func (x *exchange) toleratesOwnFields(req any) bool {
+	sale, ok := req.(interface{ FollowsPayment() bool })
+
+	return ok && sale.FollowsPayment() || x.followsVoucherify()
+}
+
+func (x *exchange) followsVoucherify() bool {
+	return x.server.engine.Defaults(x.call) == wire.DefaultsVoucherify
 }
 
 // checkIgnoredInBatch applies checkIgnored to each item, which fails on its own.
 func (x *exchange) checkIgnoredInBatch(items []wire.BatchItem) {
 	for i := range items {
 		if item := &items[i]; item.Invalid == nil {
-			item.Invalid = x.checkIgnored(item.IgnoredFields())
+			item.Invalid = x.checkIgnored(item, item.IgnoredFields())
 		}
 	}
 }

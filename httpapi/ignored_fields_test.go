@@ -8,8 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func TestRecommendedDefaultsRejectUnknownFields(t *testing.T) {
+func TestUnknownFieldsAreRejected(t *testing.T) {
 	s := startRecommendedShop(t)
+	s.admin(put, "/v1/project", `{"defaults":"scrip"}`)
+
 	cart := sneakerCart("o", "CREATED", "TEN")
 
 	for _, c := range []struct{ path, body, field, suggestion string }{
@@ -33,9 +35,44 @@ func TestRecommendedDefaultsRejectUnknownFields(t *testing.T) {
 	s.has(batch, jsonFields{"results.0.error.field": "colour", "results.1.status": "200"})
 }
 
-func TestOtherProjectsListIgnoredFields(t *testing.T) {
+func TestRequestsAfterPaymentRejectOnlyLookalikes(t *testing.T) {
 	s := startRecommendedShop(t)
-	s.admin(put, "/v1/project", `{"defaults":"scrip"}`)
+
+	const sale = `{"sold":true,"redeemables":[{"object":"voucher","id":"TEN","given":{"amount":100}}],"order":{"source_id":"sold","amount":1000,%s}}`
+
+	for _, c := range []struct{ method, path, body string }{
+		{post, "/v1/redemptions", sale},
+		{post, "/v1/orders/sold/changes", sale},
+		{post, "/v1/orders", `{"source_id":"written","status":"PAID","amount":1000,%s}`},
+		{put, "/v1/orders/written", `{"status":"CANCELED",%s}`},
+	} {
+		for _, lookalike := range []string{`"currency_code":"JPY"`, `"discountAmount":500`, `"items":[{"productId":"wine","price":1000}]`} {
+			s.has(s.call("first", c.method, c.path, fmt.Sprintf(c.body, lookalike)), jsonFields{"key": wire.KeyInvalidPayload})
+		}
+
+		if status, text := s.send("first", c.method, c.path, fmt.Sprintf(c.body, `"created_by":"ann","account":7`)); status != 200 {
+			t.Errorf("%s %s: status = %d: %s", c.method, c.path, status, text)
+		}
+	}
+}
+
+func TestFieldsOfVoucherifyAreKnown(t *testing.T) {
+	s := startRecommendedShop(t)
+
+	for path, body := range map[string]string{
+		"/v1/campaigns":        `{"name":"Codes","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1},"code_config":{"initial_count":1}}}`,
+		"/v1/qualifications":   `{"mode":"BASIC","order":{"referrer":{"source_id":"bob"},"items":[{"id":"ordli_1","price":1}]}}`,
+		"/v1/validation-rules": `{"name":"Blue","applicable_to":{"included":[{"object":"sku","source_id":"blue","product_source_id":"pot"}]}}`,
+	} {
+		if status, text := s.send("first", post, path, body); status != 200 {
+			t.Errorf("%s: status = %d: %s", path, status, text)
+		}
+	}
+}
+
+func TestVoucherifyProjectsListIgnoredFields(t *testing.T) {
+	s := startRecommendedShop(t)
+	s.admin(put, "/v1/project", `{"defaults":"voucherify"}`)
 
 	headerOf := func(body string) string {
 		status, text, response := s.asStaff("", post, "/v1/redemptions", body, "X-App-Id", "first", "X-App-Token", goodToken)
@@ -50,7 +87,7 @@ func TestOtherProjectsListIgnoredFields(t *testing.T) {
 
 	for body, want := range map[string]string{
 		cart: "",
-		withFields(cart, `"expectedTotal":1,"a,\r\nü":"secret"`):        "expectedTotal, a%2C%0D%0A%C3%BC",
+		withFields(cart, `"channel":1,"a,\r\nü":"secret"`):              "channel, a%2C%0D%0A%C3%BC",
 		strings.ReplaceAll(cart, `"price"`, `"colour":"red","price"`):   "order.items[0].colour",
 		strings.ReplaceAll(cart, `"price"`, `"adjustments":[],"price"`): "",
 	} {
@@ -58,6 +95,8 @@ func TestOtherProjectsListIgnoredFields(t *testing.T) {
 			t.Errorf("header = %q, want %q", got, want)
 		}
 	}
+
+	s.has(s.call("first", post, "/v1/redemptions", withFields(cart, `"expectedTotal":1`)), jsonFields{"field": "expectedTotal"})
 
 	for i := range 1000 {
 		cart = withFields(cart, fmt.Sprintf(`"extra%d":1`, i))
@@ -71,7 +110,6 @@ func TestOtherProjectsListIgnoredFields(t *testing.T) {
 // A new route must report its unknown fields, and accept its own responses.
 func TestEveryRouteChecksUnknownFields(t *testing.T) {
 	n := startPlantedShop(t)
-	n.want(200, "olga", put, "/v1/project", `{"defaults":"2027-01"}`)
 
 	for _, r := range routes() {
 		if r.body != bodyJSON || r.access <= accessToken || r.access >= accessClient {
@@ -83,7 +121,9 @@ func TestEveryRouteChecksUnknownFields(t *testing.T) {
 			body = withFields(known, `"zebra":"x"`)
 		}
 
-		if status, _ := n.send("olga", r.method, path, body); status < 400 {
+		followsPayment := r.name == "orders.put" || r.name == "orders.update"
+
+		if status, _ := n.send("olga", r.method, path, body); status < 400 && !followsPayment {
 			t.Errorf("%s accepts an unknown field", r.name)
 		}
 

@@ -21,8 +21,8 @@ func publishByQuery(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	req := new(wire.PublicationCreate)
-	if err := wire.Decode(body, req); err != nil {
+	req, err := decodeJSON[wire.PublicationCreate, noResponse](x, body)
+	if err != nil {
 		return err
 	}
 	return x.publish(req)

@@ -55,8 +55,7 @@ func (x *exchange) importFile(req *engine.ImportRequest) error {
 			if req.Campaign != "" {
 				return rejectField(wire.KeyInvalidPayload, "campaign", "The path already specifies the campaign")
 			}
-			req.Create = new(wire.CampaignCreate)
-			if err := wire.Decode(x.campaignPart, req.Create); err != nil {
+			if req.Create, err = decodeJSON[wire.CampaignCreate, wire.Campaign](x, x.campaignPart); err != nil {
 				return err
 			}
 		}

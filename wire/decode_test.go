@@ -160,9 +160,11 @@ func unbuiltTypes() map[string]func([]byte) error {
 		"RewardPrice":       into[RewardPrice],
 		"EarningRuleCreate": into[EarningRuleCreate],
 		"EarningRuleUpdate": into[EarningRuleUpdate],
+		"RewardProduct":     into[RewardProduct],
 		"EarnedPoints":      into[EarnedPoints],
 		"EarningRate":       into[EarningRate],
 
+		"StackingRulesUpdate":  into[StackingRulesUpdate],
 		"ValidationRuleCreate": into[ValidationRuleCreate],
 		"ValidationRuleUpdate": into[ValidationRuleUpdate],
 		"RuleTargetsAsked":     into[RuleTargetsAsked],

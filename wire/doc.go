@@ -10,10 +10,10 @@
 //     rejected. Numbers never pass through a float.
 //   - W3 null means absent, except in fields declared to distinguish the two (redemption.quantity,
 //     and fields a PUT can clear).
-//   - W4 Unknown fields are ignored. Unsupported Voucherify fields that restrict, lock or discount
-//     are rejected with not_supported, because silently dropping a limit gives money away
-//     (not_supported.go). So are aliases of limit, expiration, usage and discount fields
-//     (names_table.go).
+//   - W4 Decoders skip unknown fields and report them, for the server to reject (ignored_fields.go).
+//     They reject unsupported Voucherify fields that restrict, lock or discount with not_supported,
+//     because silently dropping a limit gives money away (not_supported.go). They also reject
+//     aliases of limit, expiration, usage and discount fields (names_table.go).
 //   - W5 Duplicate object keys are rejected. JSON leaves them undefined, and parsers that disagree
 //     about an amount are exploitable.
 //   - W6 Responses include every field that strict generated clients require. Cleared fields are

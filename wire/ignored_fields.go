@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,29 +15,64 @@ import (
 type IgnoredField struct {
 	// Path locates its first occurrence, as in "order.items[0].productId".
 	Path string
-	// IsKnown is set for a field of the response, which no project rejects.
+	// IsKnown is set for a field that Scrip or Voucherify describes, which no project rejects.
 	IsKnown bool
 
 	name  string
 	valid fieldNames // of the enclosing object
 }
 
-// Reject returns the error for a project that accepts no unknown fields.
+// lookalikes maps the folded names that shop systems use to the fields that they mean.
+var lookalikes = map[string]string{
+	"currencycode": "currency", "currencyiso": "currency", "ordercurrency": "currency",
+	"state": "status", "orderstatus": "status",
+}
+
+// Resembles returns the valid field that f is a misspelling or another name of, or "".
+func (f IgnoredField) Resembles() string {
+	for _, valid := range f.valid {
+		if IsNear(f.name, valid) || lookalikes[foldName(f.name)] == valid {
+			return valid
+		}
+	}
+
+	return ""
+}
+
+// Reject returns the error for an unknown field.
 func (f IgnoredField) Reject() *FieldError {
 	if f.Path == "order.customer" {
 		return fieldErr(KeyInvalidPayload, f.Path, "is not known; send customer at the top level")
 	}
 
-	nearest := Nearest(f.name, f.valid)
-	got, meant := foldName(f.name), foldName(nearest)
-
-	// A loose match can suggest a field with another meaning, such as "past" for "paid".
-	if nearest != "" && (strings.HasPrefix(meant, got) || editDistance(got, meant) <= len(meant)/3) {
-		return fieldErr(KeyInvalidPayload, f.Path, "is not known; did you mean %q?", nearest)
+	if meant := cmp.Or(f.Resembles(), f.nearest()); meant != "" {
+		return fieldErr(KeyInvalidPayload, f.Path, "is not known; did you mean %q?", meant)
 	}
 
 	return fieldErr(KeyInvalidPayload, f.Path, "is not known; valid fields: %s", strings.Join(f.valid, ", "))
 }
+
+// nearest returns a valid field that is close enough to suggest, or "".
+func (f IgnoredField) nearest() string {
+	nearest := Nearest(f.name, f.valid)
+	got, meant := foldName(f.name), foldName(nearest)
+
+	// A loose match can suggest a field with another meaning, such as "past" for "paid".
+	if strings.HasPrefix(meant, got) || editDistance(got, meant) <= len(meant)/3 {
+		return nearest
+	}
+
+	return ""
+}
+
+// FollowsPayment reports whether the customer may have paid already, so that a rejection could lose the sale.
+func (r *RedeemRequest) FollowsPayment() bool { return r.Sold }
+
+// FollowsPayment is as in RedeemRequest.
+func (c *OrderChange) FollowsPayment() bool { return c.Sold }
+
+// FollowsPayment is as in RedeemRequest. Shops record payments and cancellations by writing the order.
+func (o *OrderPut) FollowsPayment() bool { return true }
 
 // DecodeRequest is Decode that also returns the ignored fields, given the type of the response.
 func DecodeRequest[Response, Request any](body []byte, into *Request) ([]IgnoredField, error) {
@@ -121,7 +157,7 @@ const skippedFieldsMax = 256
 func (f *fields) noteSkipped() {
 	r, name := f.r, alias(f.it.key)
 
-	isKnown := f.isOrderCustomerID(name)
+	isKnown := f.isOrderCustomerID(name) || slices.Contains(harmlessFields[f.object], name)
 	if isKnown || !f.isEchoed(name) {
 		r.addSkipped(skippedField{offset: r.d.pos, name: name, valid: f.names, isKnown: isKnown})
 	}

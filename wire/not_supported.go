@@ -10,6 +10,7 @@ var unsupportedFields = map[string]fieldNames{
 	"RewardUse":      {"assignment_id"},
 	"RewardPut":      {"stock"},
 	"RewardCampaign": {"balance"},
+	"RewardProduct":  {"sku"},
 	"RewardAssign":   {"validation_rules"},
 	"RewardPrice":    {"auto_redeem"},
 	"Discount": {
@@ -20,7 +21,7 @@ var unsupportedFields = map[string]fieldNames{
 	"VoucherCreate":  append(fieldNames{"referrer_id", "is_referral_code"}, voucherUnsupported...),
 	"VoucherUpdate":  voucherUnsupported,
 	"CampaignCreate": append(fieldNames{"loyalty_card"}, campaignUnsupported...),
-	"CampaignUpdate": campaignUnsupported,
+	"CampaignUpdate": append(fieldNames{"unset_metadata_fields"}, campaignUnsupported...),
 	"CampaignVoucher": {
 		"validity_timeframe", "validity_hours", "validity_day_of_week",
 		"holder_id", "limits", "quantity", "per_customer",
@@ -32,12 +33,15 @@ var unsupportedFields = map[string]fieldNames{
 	"BalanceChange": {"expiration_date"},
 
 	"EarningRuleCreate": {"segment", "loyalty_tier"},
+	"EarningRuleUpdate": {"segment", "loyalty_tier"},
 	"EarnedPoints":      {"points_formula", "customer"},
 	"EarningRate":       {"points_formula", "currency"},
 	"CampaignLimit":     {"currency"},
 	"ReturnRequest":     {"now"},
 	"APIKeyCreate":      {"project", "roles"},
 	"RollbackRequest":   {"dry", "now"},
+
+	"StackingRulesUpdate": {"discount_calculation_mode", "initial_amount_mode_categories", "discounted_amount_mode_categories"},
 
 	"ValidationRuleCreate": {"bundle_rules"},
 	"ValidationRuleUpdate": {"bundle_rules"},

@@ -5,8 +5,7 @@ const (
 	DefaultsScrip      = "scrip"
 	DefaultsVoucherify = "voucherify"
 	// Defaults202701 is recommended for new shops. It adds to DefaultsScrip: RepricingAsSold,
-	// CancelRollsBack, a total in declined validations, an error for unknown fields, and redemptions that
-	// mark their order as paid.
+	// CancelRollsBack, a total in declined validations, and redemptions that mark their order as paid.
 	Defaults202701 = "2027-01"
 )
 

@@ -82,7 +82,8 @@ func (q *QualificationRequest) Decode(body []byte) error {
 // ignoredByBoth returns the ignored fields of a qualification, whose cart and terms are decoded separately.
 func ignoredByBoth(cart, terms *reader) []IgnoredField {
 	ofCart := slices.DeleteFunc(cart.ignoredFields(nil), func(f IgnoredField) bool {
-		return f.Path == "scenario" || strings.HasPrefix(f.Path, "options.")
+		// Voucherify's mode only trades completeness for speed.
+		return f.Path == "scenario" || f.Path == "mode" || strings.HasPrefix(f.Path, "options.")
 	})
 
 	ofTerms := slices.DeleteFunc(terms.ignoredFields(nil), func(f IgnoredField) bool {

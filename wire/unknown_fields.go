@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Unknown fields are ignored (W4) unless their name suggests, or nearly matches, a limit,
+// Unknown fields are skipped (W4) unless their name suggests, or nearly matches, a limit,
 // expiration, usage or discount. See names_table.go.
 
 // misspelling is an unknown field that was probably meant for a known one.

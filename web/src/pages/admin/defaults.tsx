@@ -44,7 +44,7 @@ export function DefaultsChanges({ from, to }: { from: Behavior; to: Behavior }) 
   if (to.defaults === recommendedDefaults) {
     if (from.repricing !== 'as_sold' && to.repricing === 'as_sold') changes.push(text.repricing)
     if (from.cancels !== 'back' && to.cancels === 'back') changes.push(text.cancels)
-    changes.push(text.strict, text.paid, text.total)
+    changes.push(text.paid, text.total)
   }
 
   return (
