@@ -54,7 +54,7 @@ func TestCollectionEditChangesPricesButNoRefund(t *testing.T) {
 
 	n.want(200, "first", put, teasPath, `{"products":[{"id":"MINT"}]}`)
 	n.want(404, "first", put, teasPath, `{"products":[{"id":"TEA"},{"id":"UNKNOWN"}]}`)
-	n.has(n.want(200, "first", put, teasPath, `{"products":[]}`), `"notices":["An empty products list`)
+	n.want(200, "first", put, teasPath, `{"products":null}`)
 	n.wantTeaTotal(1640)
 	n.has(n.want(200, "first", get, "/v1/product-collections?search={MINT}", ""), `"name":"Teas"`)
 

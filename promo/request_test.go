@@ -73,7 +73,7 @@ func TestFromRequest(t *testing.T) {
 	f(`{"type":"UNIT","effect":"ADD_MANY_ITEMS","units":[{"unit_off":1,"unit_type":"a"},{"unit_off":2,"unit_type":"b","effect":"ADD_NEW_ITEMS","product":{"name":"B"}}]}`,
 		Discount{Kind: Unit, Effect: AddManyItems, Units: []FreeUnits{
 			{Effect: AddMissingItems, UnitOff: 1, UnitType: "a"}, {Effect: AddNewItems, UnitOff: 2, UnitType: "b", Product: Ref{Name: "B"}}}})
-	f(`{"type":"AMOUNT","amount_off":5,"units":[],"applicable_to":[],"buy":null}`, amountOff(5))
+	f(`{"type":"AMOUNT","amount_off":5,"units":[],"applicable_to":null,"buy":null}`, amountOff(5))
 }
 
 // Requests that are refused: the error names the field, has the right key, and

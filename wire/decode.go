@@ -24,6 +24,7 @@ import (
 //	day:"whole"       accept a date for a Time
 //	check:"nonempty"  a list, if present, has at least one element
 //	null:"keep"       null is distinct in an Opt, and makes a list or pointer empty, not nil
+//	empty:"keep"      an empty list is not nil, and so differs from null
 //	copied:"true"     a time echoed from a response; other values are ignored
 //
 // Decode uses reflection and caches nothing between calls; hot requests have their own decoders. An
@@ -231,6 +232,9 @@ func (d *reflectDecoder) list(v reflect.Value, opts tagOptions) *FieldError {
 	if list.err == nil && opts.nonempty && v.Len() == 0 {
 		return fieldErr(KeyInvalidPayload, "", "must not be empty")
 	}
+	if opts.keepEmpty && v.IsNil() {
+		v.Set(reflect.MakeSlice(v.Type(), 0, 0))
+	}
 	return list.err
 }
 
@@ -280,6 +284,7 @@ type tagOptions struct {
 	signed      bool
 	copied      bool
 	keepNull    bool
+	keepEmpty   bool
 	day         bool
 	loose       bool
 }
@@ -322,15 +327,16 @@ func newPlan(t reflect.Type) *plan {
 
 func parseTagOptions(tag reflect.StructTag) tagOptions {
 	opts := tagOptions{
-		maxBytes: TextBytesMax,
-		maxItems: listMax,
-		currency: tag.Get("check") == "currency",
-		signed:   tag.Get("signed") == "true",
-		copied:   tag.Get("copied") == "true",
-		nonempty: tag.Get("check") == "nonempty",
-		keepNull: tag.Get("null") == "keep",
-		day:      tag.Get("day") == "whole",
-		loose:    tag.Get("loose") == "true",
+		maxBytes:  TextBytesMax,
+		maxItems:  listMax,
+		currency:  tag.Get("check") == "currency",
+		signed:    tag.Get("signed") == "true",
+		copied:    tag.Get("copied") == "true",
+		nonempty:  tag.Get("check") == "nonempty",
+		keepNull:  tag.Get("null") == "keep",
+		keepEmpty: tag.Get("empty") == "keep",
+		day:       tag.Get("day") == "whole",
+		loose:     tag.Get("loose") == "true",
 	}
 	if n, err := strconv.Atoi(tag.Get("max")); err == nil {
 		opts.maxBytes = n

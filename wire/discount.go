@@ -1,10 +1,5 @@
 package wire
 
-import (
-	"bytes"
-	"encoding/json"
-)
-
 // Kinds of discounts.
 const (
 	DiscountAmount  = "AMOUNT"
@@ -54,7 +49,7 @@ type Discount struct {
 	// AggregatedQuantityLimit caps the discounted units across all lines. Scrip extension.
 	AggregatedQuantityLimit Opt[int64] `json:"aggregated_quantity_limit,omitzero" null:"keep"`
 	// ApplicableTo lists the discounted products and SKUs. Scrip extension.
-	ApplicableTo []DiscountTarget `json:"applicable_to,omitzero" null:"keep"`
+	ApplicableTo TargetList `json:"applicable_to,omitzero" null:"keep" check:"nonempty"`
 	// Buy is the required purchase. Scrip extension.
 	Buy *DiscountBuy `json:"buy,omitempty" null:"keep"`
 	// Bundle makes the discount apply once to each complete set of these items. Scrip extension.
@@ -120,20 +115,35 @@ type DiscountTarget struct {
 	OrderItemIndices *[]int64 `json:"order_item_indices,omitempty"`
 }
 
+// TargetList restricts a discount to some products. In an update, nil keeps the restriction, and an empty
+// TargetList represents null, which removes it.
+type TargetList []DiscountTarget
+
+// MarshalJSON encodes an empty TargetList as null, because the API rejects an empty list.
+func (t TargetList) MarshalJSON() ([]byte, error) { return marshalOrNull([]DiscountTarget(t)) }
+
+func (t TargetList) append(w *writer) {
+	w.buf = append(w.buf, '[')
+	for i := range t {
+		w.comma()
+		t[i].append(w)
+	}
+	w.closeList()
+}
+
 // Bundle lists the items of a bundle. In an update, nil keeps the bundle, and an empty Bundle
 // represents null, which removes it.
 type Bundle []BundleItem
 
 // MarshalJSON encodes an empty Bundle as null, because the API rejects an empty list.
-func (b Bundle) MarshalJSON() ([]byte, error) {
-	if len(b) == 0 {
+func (b Bundle) MarshalJSON() ([]byte, error) { return marshalOrNull([]BundleItem(b)) }
+
+func marshalOrNull[T any](list []T) ([]byte, error) {
+	if len(list) == 0 {
 		return []byte("null"), nil
 	}
-	var text bytes.Buffer
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false) // left to the caller's encoder
-	err := encoder.Encode([]BundleItem(b))
-	return text.Bytes(), err
+
+	return marshalPlain(list)
 }
 
 func (b Bundle) append(w *writer) {
@@ -158,7 +168,7 @@ type BundleItem struct {
 type DiscountBuy struct {
 	Quantity Opt[int64]       `json:"quantity,omitzero"`
 	Repeat   Opt[int64]       `json:"repeat,omitzero"`
-	Of       []DiscountTarget `json:"of,omitzero" null:"keep"`
+	Of       []DiscountTarget `json:"of,omitzero" null:"keep" check:"nonempty"`
 }
 
 // BuyNothing returns a value that clears the purchase requirement in an update, like null.

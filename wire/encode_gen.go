@@ -747,12 +747,7 @@ func (v *Discount) append(w *writer) {
 	}
 	if len(v.ApplicableTo) > 0 {
 		w.buf = append(b, `,"applicable_to":`...)
-		w.buf = append(w.buf, '[')
-		for i := range v.ApplicableTo {
-			w.comma()
-			v.ApplicableTo[i].append(w)
-		}
-		w.closeList()
+		v.ApplicableTo.append(w)
 		b = w.buf
 	}
 	if v.Buy != nil {

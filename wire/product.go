@@ -119,9 +119,9 @@ type ProductCollectionUpdate struct {
 	Name   string `json:"name,omitempty" max:"255"`
 	Filter Raw    `json:"filter,omitempty"`
 	// Type cannot change, and may be sent back as it was read. Products replaces the members of a
-	// static collection, unless it is empty. An empty list that is not nil gets a notice.
+	// static collection, unless it is nil.
 	Type     string           `json:"type,omitempty" enum:"STATIC,AUTO_UPDATE"`
-	Products []CollectionItem `json:"products,omitempty" most:"20000" null:"keep"`
+	Products []CollectionItem `json:"products,omitzero" most:"20000" empty:"keep"`
 }
 
 // CollectionItem is a product or SKU of a static collection.

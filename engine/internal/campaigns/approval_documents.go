@@ -12,6 +12,7 @@ import (
 type documentEdit struct {
 	before, after *catalog.Document // nil if the document does not exist
 	members       domain.Members    // of a static set whose list is written
+	writesList    bool              // members may be empty
 }
 
 // documentEditOf returns false for a command that affects no document.
@@ -27,7 +28,7 @@ func documentEditOf(v catalog.View, body catalog.Body) (edit documentEdit, ok bo
 			first := b.Documents[0]
 			edit.before = v.Document(first.Document)
 			edit.after = &catalog.Document{Project: b.Project, Kind: first.Kind, Key: first.Key, Body: first.Body}
-			edit.members = domain.MembersOf(b.Documents)
+			edit.members, edit.writesList = domain.MembersOf(b.Documents), len(b.Documents) > 1
 		}
 	}
 

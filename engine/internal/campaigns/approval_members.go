@@ -29,7 +29,7 @@ func writesCollection(call *core.Repeat) bool {
 
 // memberEditOf returns nil unless the edit writes the products of a collection.
 func (svc *Service) memberEditOf(v catalog.View, edit documentEdit) *core.MemberEdit {
-	if len(edit.members) == 0 || edit.document().Kind != catalog.DocumentCollection {
+	if !edit.writesList || edit.document().Kind != catalog.DocumentCollection {
 		return nil
 	}
 
@@ -58,7 +58,7 @@ func (svc *Service) MemberEditOfCall(v catalog.View, project uint32, call *core.
 		return nil
 	}
 
-	edit := documentEdit{after: &catalog.Document{Kind: catalog.DocumentCollection, Key: req.Name}, members: members}
+	edit := documentEdit{after: &catalog.Document{Kind: catalog.DocumentCollection, Key: req.Name}, members: members, writesList: req.Products != nil}
 	if call.Route == updateCollectionRoute {
 		edit.before, _ = v.DocumentByRef(project, catalog.DocumentCollection, call.Params["productCollectionId"])
 	}
@@ -66,8 +66,8 @@ func (svc *Service) MemberEditOfCall(v catalog.View, project uint32, call *core.
 	return svc.memberEditOf(v, edit)
 }
 
-// BodyOfMemberEdit returns the body of the call that applies an edit. It reports false if the collection,
-// an added product or all remaining ones have been deleted.
+// BodyOfMemberEdit returns the body of the call that applies an edit. It reports false if the collection
+// or an added product has been deleted.
 func (svc *Service) BodyOfMemberEdit(v catalog.View, edit *core.MemberEdit) (string, bool) {
 	collection := v.Document(edit.Collection)
 	isDeleted := func(ordinal uint32) bool { return v.Document(ordinal) == nil }
@@ -87,14 +87,14 @@ func (svc *Service) BodyOfMemberEdit(v catalog.View, edit *core.MemberEdit) (str
 	// The body stays the same once the edit is applied, so that a repeated attempt is a retry.
 	slices.Sort(ordinals)
 
-	body := wire.ProductCollectionUpdate{Name: edit.Name}
+	body := wire.ProductCollectionUpdate{Name: edit.Name, Products: []wire.CollectionItem{}}
 
 	for _, ordinal := range slices.Compact(ordinals) {
 		item := v.Document(ordinal)
 		body.Products = append(body.Products, wire.CollectionItem{ID: item.ID, Object: item.Kind.String()})
 	}
 
-	return domain.MustJSON(&body), len(body.Products) > 0
+	return domain.MustJSON(&body), true
 }
 
 // RenderMemberEdit lists all products of an edit that still exist.

@@ -34,7 +34,7 @@ func (e documentEdit) setChanges() []wire.RequestChange {
 	}
 
 	changes := fieldChanges(shownSetFields(e.before), shownSetFields(e.after))
-	if len(e.members) > 0 {
+	if e.writesList {
 		changes = append(changes, vouchers.ChangeTo("members", len(e.members)))
 	}
 

@@ -114,7 +114,7 @@ func (svc *Service) storeFormerName(ctx context.Context, c *core.Call, d *catalo
 // it returns.
 func (svc *Service) UpdateProductCollection(ctx context.Context, c core.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	update := svc.editCollection
-	if len(req.Products) > 0 {
+	if req.Products != nil {
 		update = svc.replaceProducts
 	}
 
@@ -123,14 +123,7 @@ func (svc *Service) UpdateProductCollection(ctx context.Context, c core.Call, re
 		return nil, err
 	}
 
-	out := svc.render.Collection(svc.core.Catalog.View(), d)
-
-	// Released clients send an empty list with other changes, so it cannot mean "remove all".
-	if isEmptyList := req.Products != nil && len(req.Products) == 0; isEmptyList && len(out.Products) > 0 {
-		out.Notices = []string{"An empty products list is ignored, so the collection keeps its products. To remove them all, delete the collection"}
-	}
-
-	return out, nil
+	return svc.render.Collection(svc.core.Catalog.View(), d), nil
 }
 
 // editCollection applies the name and filter of an update.

@@ -57,7 +57,7 @@ func (svc *Service) requestedMembers(c *core.Call, old *catalog.Document, req *w
 		return nil, false, err
 	}
 
-	// A list that is sent back as it was read needs only its IDs.
+	// A list that is sent back as it was read needs only its IDs. That of a filter is empty.
 	if slices.EqualFunc(req.Products, current.Products, func(a, b wire.CollectionItem) bool { return a.ID == b.ID }) {
 		return nil, false, nil
 	}
