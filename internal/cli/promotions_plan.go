@@ -89,10 +89,9 @@ func showPlanNotes(t *table, plan *wire.PromotionPlan) {
 // mappingAdvice names the flag for each setting of a plan that has its default.
 func mappingAdvice(mapping []wire.ImportMapping) (advice []string) {
 	bySetting := map[string]string{
-		"@sheet":      "To read another sheet, pass --map '@sheet=NAME'",
-		"@in_store":   "To charge these prices at the point of sale too, pass --map @in_store=yes",
-		"@sale":       "To show these prices on product pages, pass --map @sale=yes",
-		"@zero_price": "To read a price of 0 as the regular price, pass --map @zero_price=regular",
+		"@sheet":    "To read another sheet, pass --map '@sheet=NAME'",
+		"@in_store": "To charge these prices at the point of sale too, pass --map @in_store=yes",
+		"@sale":     "To show these prices on product pages, pass --map @sale=yes",
 	}
 
 	for _, row := range mapping {

@@ -110,7 +110,7 @@ func TestDashesZerosAndFurtherHeaders(t *testing.T) {
 		"no amount":        {"SKU,Type,Discount\nTEA,Amount off,1\nMUG,Amount off,0.00", "", 700},
 		"beside a price":   {"SKU,Sale price,Discount %\nTEA,4,0\nMINT,-,0%\nMUG,-,10", "", 800},
 		"with an ID":       {"ID,SKU,% off,Amount off\nP,TEA,-,1\nQ,MUG,10,0", "", 700},
-		"free":             {"SKU,Sale price\nTEA,0", "", 300},
+		"free":             {"SKU,Sale price\nTEA,0", "@zero_price=free", 300},
 		"zero is regular":  {"SKU,Sale price\nTEA,4\nMINT,0.00", "@zero_price=regular", 800},
 
 		"new price":       {"SKU,New price,Notes\nTEA,4,Flyer", "", 700},

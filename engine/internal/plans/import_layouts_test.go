@@ -80,6 +80,7 @@ func TestAmbiguousLayoutsNameTheirCause(t *testing.T) {
 		"SKU,Sale price\nTEA,3.992":                           `"3.992"`,
 		"SKU,Sale price\nTEA,":                                "no sale price",
 		"SKU,Sale price\nTEA,-":                               "no sale price",
+		"SKU,Sale price\nTEA,4\nMUG,0":                        "price of 0 in line 3",
 		"SKU,Amount off\nTEA,0":                               "no sale price",
 		"ID,SKU,Amount off\nP,TEA,0":                          "must be more than 0",
 		"Name,Discount %\nWinter,20":                          "no column for IDs or products",

@@ -178,7 +178,11 @@ func (p *planReader) describe(r *wire.ImportReport) {
 	}
 
 	if p.hasZeroPrice {
-		d.Settings[zeroPrice] = zeroIsFree
+		d.Settings[zeroPrice] = zeroIsRegular
+	}
+
+	if p.hasZeroPrice && t.Setting(zeroPrice) == "" {
+		open[target{setting: zeroPrice}.String()] = zeroIsRegular
 	}
 
 	// Open rows have been reported above, or will be with their lines.

@@ -1,6 +1,7 @@
 package mapping
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 
@@ -13,7 +14,7 @@ import (
 // zeroPrice is the setting for what a price of 0 means in a price list.
 const (
 	zeroPrice     = "zero_price"
-	zeroIsFree    = "free" // the default
+	zeroIsFree    = "free"
 	zeroIsRegular = "regular"
 )
 
@@ -76,7 +77,12 @@ func (p *planReader) clearNonValues(r *wire.ImportReport) {
 		}
 	}
 
-	noteLines(r, "prices of 0, which a workbook may display as a dash: %d, the first in line %d. If they mean the regular price, select that in the mapping", freeLines)
+	switch {
+	case p.talk.Setting(zeroPrice) == zeroIsFree: // perhaps as saved for an earlier file
+		noteLines(r, "prices of 0, which a workbook may display as a dash: %d, the first in line %d. If they mean the regular price, select that in the mapping", freeLines)
+	case len(freeLines) > 0:
+		r.Refused = append(r.Refused, fmt.Sprintf("The price of 0 in line %d may mean free or not reduced: select which in the mapping", freeLines[0]))
+	}
 
 	if isErased && !hasValue {
 		r.Refused = append(r.Refused, noValues)

@@ -8,6 +8,8 @@ export const plans: Record<string, string> = {
     'Die Änderung wurde nach {1} von {2} Aktionen unterbrochen ({3}). Wiederholen Sie sie für die übrigen',
   'The plan is too large: split it, or use collections instead of long lists of products':
     'Der Plan ist zu groß: Teilen Sie ihn auf, oder verwenden Sie Kollektionen statt langer Produktlisten',
+  'The price of 0 in line {} may mean free or not reduced: select which in the mapping':
+    'Der Preis von 0 in Zeile {1} kann kostenlos oder nicht reduziert bedeuten: Wählen Sie das in der Zuordnung',
   'The order of day and month is unclear: select it in the mapping':
     'Die Reihenfolge von Tag und Monat ist unklar: Wählen Sie sie in der Zuordnung',
   'The column {} is unknown: map it to a field, or to ignore':
