@@ -17,6 +17,7 @@ func FromRequest(w *wire.Discount) (Discount, error) {
 	}
 	if err == nil {
 		d.Default()
+		d.defaultToOneUnit(w)
 		err = d.Validate()
 	}
 	if err != nil {
@@ -24,6 +25,16 @@ func FromRequest(w *wire.Discount) (Discount, error) {
 	}
 	return d, nil
 }
+
+// defaultToOneUnit limits a discount on the cheapest or most expensive item to one unit, unless the request
+// has a limit or null. The limit is stored, so a discount that has none keeps covering all tied units.
+func (d *Discount) defaultToOneUnit(w *wire.Discount) {
+	if d.Effect.choosesByPrice() && !w.AggregatedQuantityLimit.Set {
+		d.AggregatedQuantityLimit = 1
+	}
+}
+
+func (e Effect) choosesByPrice() bool { return e == ApplyToCheapest || e == ApplyToMostExpensive }
 
 func fromRequest(w *wire.Discount) (d Discount, err error) {
 	d = Discount{
@@ -118,6 +129,7 @@ func (d *Discount) renderInto(out *wire.Discount) *wire.Discount {
 	*out = wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
 		AmountLimit: renderLimit(d.AmountLimit), AggregatedAmountLimit: renderLimit(d.AggregatedAmountLimit),
 		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: appendShownTargets(out.ApplicableTo[:0], d.ApplicableTo)}
+	d.renderLiftedLimits(out)
 	d.renderValue(out)
 	d.renderBundle(out)
 	d.renderOptions(out)
@@ -129,6 +141,18 @@ func (d *Discount) renderInto(out *wire.Discount) *wire.Discount {
 	}
 	d.renderMoney(out)
 	return out
+}
+
+// renderLiftedLimits shows null for a limit that a new discount would otherwise get or require, so that
+// a response creates the same discount again.
+func (d *Discount) renderLiftedLimits(out *wire.Discount) {
+	if d.Effect.choosesByPrice() && d.AggregatedQuantityLimit == 0 {
+		out.AggregatedQuantityLimit = wire.Cleared[int64]()
+	}
+
+	if capsProducts := d.AmountLimit > 0 && d.Effect.onItems(); capsProducts && d.AggregatedAmountLimit == 0 {
+		out.AggregatedAmountLimit = wire.Cleared[int64]()
+	}
 }
 
 // evaluation returns the version of the pricing rules that the discount follows.

@@ -46,7 +46,8 @@ type Discount struct {
 	SKU                   ItemProduct     `json:"sku,omitzero"`
 	Units                 []DiscountUnits `json:"units,omitempty"` // with ADD_MANY_ITEMS
 
-	// AggregatedQuantityLimit caps the discounted units across all lines. Scrip extension.
+	// AggregatedQuantityLimit caps the discounted units across all lines. It defaults to 1 for the
+	// cheapest or most expensive item, where null covers all units at that price. Scrip extension.
 	AggregatedQuantityLimit Opt[int64] `json:"aggregated_quantity_limit,omitzero" null:"keep"`
 	// ApplicableTo lists the discounted products and SKUs. Scrip extension.
 	ApplicableTo TargetList `json:"applicable_to,omitzero" null:"keep" check:"nonempty"`

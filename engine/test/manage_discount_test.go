@@ -58,7 +58,7 @@ func TestEffectsFromRequestToReceipt(t *testing.T) {
 	f(`{"type":"AMOUNT","amount_off":28,"effect":"APPLY_TO_ITEMS_PROPORTIONALLY"}`, "280-28=252 20 5 3")
 	f(`{"type":"AMOUNT","amount_off":40,"effect":"APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY"}`, "280-40=240 20 10 10")
 	f(`{"type":"PERCENT","percent_off":50,"applicable_to":[{"id":"cap"},{"source_id":"mug"}]}`, "280-40=240 0 25 15")
-	f(`{"type":"PERCENT","percent_off":50,"amount_limit":20,"effect":"APPLY_TO_ITEMS"}`, "280-55=225 20 20 15")
+	f(`{"type":"PERCENT","percent_off":50,"amount_limit":20,"aggregated_amount_limit":null,"effect":"APPLY_TO_ITEMS"}`, "280-55=225 20 20 15")
 	f(`{"type":"FIXED","fixed_amount":60,"effect":"APPLY_TO_ITEMS"}`, "280-80=200 80 0 0")
 	f(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","buy":{"quantity":3}}`, "280-30=250 0 0 30")
 	f(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_MOST_EXPENSIVE","aggregated_quantity_limit":1}`, "280-100=180 100 0 0")

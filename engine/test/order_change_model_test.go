@@ -234,7 +234,7 @@ func TestLedgerBalancesAfterOrderChanges(t *testing.T) {
 	w.shop().Add("Sale", "TEN", `{}`)
 	const many = `"redemption":{"quantity":null},`
 	w.shop().Create("OFF", `{`+many+`"discount":{"type":"AMOUNT","amount_off":700,"currency":"USD","amounts":[{"currency":"HUF","amount_off":30000}]}}`)
-	w.shop().Create("CHEAP", `{`+many+`"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}}`)
+	w.shop().Create("CHEAP", `{`+many+`"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":null}}`)
 	w.shop().Create("SHIP", `{`+many+`"discount":{"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"}}`)
 	for n := range 300 {
 		b := &bought{world: w, rng: rng, number: fmt.Sprint("o-", n), currency: []string{"USD", "HUF"}[rng.IntN(2)], cards: map[string]int64{}}

@@ -284,7 +284,7 @@ func TestRefundsAddUpToWhatWasPaid(t *testing.T) {
 	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":700}`))
 	w.ok(err)
 	for code, discount := range map[string]string{"TEN": `{"type":"PERCENT","percent_off":10}`, "OFF": `{"type":"AMOUNT","amount_off":700}`,
-		"CHEAP": `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}`, "MUG": `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`} {
+		"CHEAP": `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":null}`, "MUG": `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`} {
 		w.shop().Create(code, `{"discount":`+discount+`,"redemption":{"quantity":null}}`)
 	}
 	for n := range 150 {

@@ -52,7 +52,7 @@ func openShop(w *world, rng *rand.Rand, stacked int) *shop {
 	for code, discount := range map[string]string{ // order: they are independent
 		"OFF":   `{"type":"AMOUNT","amount_off":700}`,
 		"IF3":   `{"type":"PERCENT","percent_off":20,"buy":{"quantity":3}}`,
-		"CHEAP": `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}`,
+		"CHEAP": `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":null}`,
 		"GIFT":  `{"type":"UNIT","unit_off":1,"unit_type":"pen","effect":"ADD_NEW_ITEMS","product":{"id":"pen","price":99}}`,
 		"TWO1":  `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS","product":{"id":"mug","price":350},"buy":{"quantity":2}}`,
 	} {

@@ -86,7 +86,7 @@ func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
 	w.shop().TenPercent("Sale", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "TEN", `{}`)
 	w.shop().Create("OFF", `{"redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":700}}`)
-	w.shop().Create("CHEAP", `{"redemption":{"quantity":null},"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}}`)
+	w.shop().Create("CHEAP", `{"redemption":{"quantity":null},"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":null}}`)
 	for n := range 60 {
 		cards := []string{fmt.Sprint("A", n), fmt.Sprint("B", n)}
 		for _, card := range cards {

@@ -49,7 +49,7 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 		w.Add(campaign, campaign+"-1", `{}`)
 	}
 	w.Create("ALONE", `{"discount":{"type":"AMOUNT","amount_off":70000}}`)
-	w.Create("CAPPED", `{"discount":{"type":"PERCENT","percent_off":10,"amount_limit":30000,"effect":"APPLY_TO_ITEMS"}}`)
+	w.Create("CAPPED", `{"discount":{"type":"PERCENT","percent_off":10,"amount_limit":30000,"aggregated_amount_limit":null,"effect":"APPLY_TO_ITEMS"}}`)
 	f := func(from string, to *world, code string, off int64, currency string) {
 		t.Helper()
 		d := to.Voucher(code).Discount

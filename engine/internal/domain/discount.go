@@ -37,6 +37,31 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 	return promo.AppendDiscount(nil, &d), nil
 }
 
+// capsOnlyProducts reports whether a discount, which may be nil, has a cap on each product but is silent on
+// the total. A cap of 10.00 then gives 30.00 on three products.
+func capsOnlyProducts(d *wire.Discount) bool {
+	if d == nil || d.AmountLimit.Value == 0 || d.AggregatedAmountLimit.Set {
+		return false
+	}
+
+	isOnItems := len(d.ApplicableTo)+len(d.Bundle) > 0 || d.Effect != "" && d.Effect != wire.EffectApplyToOrder
+	choosesByPrice := d.Effect == wire.EffectApplyToCheapest || d.Effect == wire.EffectApplyToMostExpensive
+	isOneUnit := d.AggregatedQuantityLimit.Value == 1 || choosesByPrice && !d.AggregatedQuantityLimit.Set
+
+	return isOnItems && !isOneUnit
+}
+
+// CheckTotalCap rejects a cap on each product that is easily mistaken for a cap on the order. Clients of
+// Voucherify mean the former.
+func (svc *Service) CheckTotalCap(c *core.Call, d *wire.Discount, path string) error {
+	if !capsOnlyProducts(d) || ProjectOf(c, svc.core.Catalog.View()).Defaults == wire.DefaultsVoucherify {
+		return nil
+	}
+
+	return core.Field(c, wire.KeyInvalidPayload, path+"discount.aggregated_amount_limit",
+		"is required, because amount_limit caps each product separately. Send null for no cap on the total")
+}
+
 // EvaluationOf returns the evaluation version of a project's new discounts.
 func EvaluationOf(p *catalog.Project) int64 { return int64(cmp.Or(p.Evaluation, wire.EvaluationOfAll)) }
 

@@ -43,13 +43,10 @@ func (v *Review) Defect(key, field, message string) {
 	}
 }
 
-// Discount adds a notice for a per-item cap that is easily mistaken for a cap on the order.
-func (v *Review) Discount(d *wire.Discount) {
-	if d == nil || d.AmountLimit.Value == 0 || d.AggregatedAmountLimit.Value > 0 || d.AggregatedQuantityLimit.Value == 1 {
-		return
-	}
-	if len(d.ApplicableTo) > 0 || d.Effect != "" && d.Effect != wire.EffectApplyToOrder {
-		v.Notices = append(v.Notices, "amount_limit caps each item separately. Set aggregated_amount_limit to cap the whole discount.")
+// Discount checks the discount of a new offer, which may be nil.
+func (v *Review) Discount(path string, d *wire.Discount) {
+	if v.Err == nil {
+		v.Err = v.e.domain.CheckTotalCap(v.c, d, path)
 	}
 }
 
@@ -112,7 +109,7 @@ func (v *Review) Tier(path string, campaign *catalog.Campaign, req *wire.Promoti
 	v.Limits(path, req.Limits)
 	v.Validity(path, campaign, req.StartDate, req.ExpirationDate, &req.Schedule)
 	if req.Action != nil {
-		v.Discount(req.Action.Discount)
+		v.Discount(path+"action.", req.Action.Discount)
 	}
 }
 

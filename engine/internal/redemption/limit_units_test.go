@@ -252,7 +252,7 @@ func TestUnitLimitRefunds(t *testing.T) {
 func TestUnitLimitOnCheapestItem(t *testing.T) {
 	t.Parallel()
 	for _, limits := range []string{"", `{"scope":"per_customer_per_campaign","units":2}`} {
-		s := newLimitedSale(t, `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}`, limits)
+		s := newLimitedSale(t, `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":null}`, limits)
 		r := s.buy(saleCart("a", 2, 5000), 5000)
 		s.change(r, 5000, 2, 5000, 2, 9000)
 		s.change(r, 100, 2, 5000, 2, 100)

@@ -368,7 +368,7 @@ func TestEndedOfferMayCoverMoreOfTheOldUnits(t *testing.T) {
 
 	eachRepricing(t, "unit limit", func(s termsShop) {
 		s.Product(`{"source_id":"coat"}`)
-		code := s.offer(`{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_MOST_EXPENSIVE"}`, campaignLimit("units", 5))
+		code := s.offer(`{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_MOST_EXPENSIVE","aggregated_quantity_limit":null}`, campaignLimit("units", 5))
 		sale := s.sellPaid("1*coat@10000 2*cap@1000", withCodes(code))
 
 		s.disable(code)

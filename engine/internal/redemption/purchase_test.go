@@ -139,7 +139,7 @@ func TestItemAmountsApplyPerProduct(t *testing.T) {
 	t.Parallel()
 	eachEvaluation(t, func(w *world, evaluation uint8) {
 		w.reusableCode("FIVE", `"type":"AMOUNT","amount_off":500,"effect":"APPLY_TO_ITEMS"`, "")
-		w.reusableCode("CAPPED", `"type":"PERCENT","percent_off":50,"amount_limit":500,"effect":"APPLY_TO_ITEMS"`, "")
+		w.reusableCode("CAPPED", `"type":"PERCENT","percent_off":50,"amount_limit":500,"aggregated_amount_limit":null,"effect":"APPLY_TO_ITEMS"`, "")
 		want := 4500
 		if evaluation == wire.Evaluation3 {
 			want = 5500

@@ -92,14 +92,3 @@ func TestDefectiveOffersAreRejectedOrReported(t *testing.T) {
 		}
 	})
 }
-
-func TestPerItemCapGetsANotice(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t, 1)
-	for field, want := range map[string]int{"amount_limit": 1, "aggregated_amount_limit": 0} {
-		out := w.Create("", `{"discount":{"type":"PERCENT","percent_off":10,"applicable_to":[{"id":"a"},{"id":"b"}],"`+field+`":3000}}`)
-		if len(out.Notices) != want {
-			t.Errorf("%s: notices %q, want %d", field, out.Notices, want)
-		}
-	}
-}

@@ -17,7 +17,7 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 		return nil, nil
 	}
 	if now == nil {
-		return svc.domain.CompileDiscount(c, requested, field, key)
+		return svc.compileUpdated(c, requested, field, key)
 	}
 	current, updated := *now, *requested
 	current.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see OmitImplicitEffect
@@ -29,7 +29,7 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 		if !requested.Evaluation.Set {
 			updated.Evaluation = current.Evaluation
 		}
-		return svc.domain.CompileDiscount(c, &updated, field, key)
+		return svc.compileUpdated(c, &updated, field, key)
 	}
 	free := requested.Buy != nil && requested.Buy.Nothing()
 	sameBundle := requested.Bundle == nil || JSONContains(requested.Bundle, now.Bundle) // it is replaced whole
@@ -57,10 +57,31 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	if err := overlay(&stored, &change); err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if stored.Type == wire.DiscountPercent && !stored.AmountLimit.Set && !stored.AggregatedAmountLimit.Set && requested.Currency == "" {
+	if stored.Type == wire.DiscountPercent && !stored.AmountLimit.Set && stored.AggregatedAmountLimit.Value == 0 && requested.Currency == "" {
 		stored.Currency, stored.Amounts = "", change.Amounts // they applied only to the caps
 	}
-	return svc.domain.CompileDiscount(c, &stored, field, key)
+	keepLiftedLimits(&stored, now, requested)
+
+	return svc.compileUpdated(c, &stored, field, key)
+}
+
+// keepLiftedLimits restores the nulls that overlay drops, where they differ from an absent field.
+func keepLiftedLimits(updated, now, requested *wire.Discount) {
+	if cmp.Or(requested.AggregatedQuantityLimit, now.AggregatedQuantityLimit).Null {
+		updated.AggregatedQuantityLimit = wire.Cleared[int64]()
+	}
+
+	if cmp.Or(requested.AggregatedAmountLimit, now.AggregatedAmountLimit).Null {
+		updated.AggregatedAmountLimit = wire.Cleared[int64]()
+	}
+}
+
+func (svc *Service) compileUpdated(c *core.Call, updated *wire.Discount, field, key string) ([]byte, error) {
+	if err := svc.domain.CheckTotalCap(c, updated, field); err != nil {
+		return nil, err
+	}
+
+	return svc.domain.CompileDiscount(c, updated, field, key)
 }
 
 // dropConflictingFields clears the fields that conflict with an update's products.
@@ -87,7 +108,7 @@ func omittedAmountField(now, requested *wire.Discount) string {
 		{"amount_off", now.AmountOff, requested.AmountOff}, {"fixed_amount", now.FixedAmount, requested.FixedAmount},
 		{"amount_limit", now.AmountLimit, requested.AmountLimit}, {"aggregated_amount_limit", now.AggregatedAmountLimit, requested.AggregatedAmountLimit},
 	} {
-		if m.now.Set && !m.said.Set {
+		if m.now.Set && !m.now.Null && !m.said.Set {
 			return m.name
 		}
 	}

@@ -18,7 +18,7 @@ func (svc *Service) reviewVoucher(c *core.Call, campaignRef string, req *wire.Vo
 	if domain.VoucherKind(campaign, req) == wire.VoucherDiscount { // a card holds money, whatever its dates
 		v.Validity("", campaign, req.StartDate, req.ExpirationDate, &req.Schedule)
 	}
-	v.Discount(req.Discount)
+	v.Discount("", req.Discount)
 	return v
 }
 
@@ -27,7 +27,6 @@ func (svc *Service) reviewVoucher(c *core.Call, campaignRef string, req *wire.Vo
 func (svc *Service) reviewVoucherUpdate(c *core.Call, campaign *catalog.Campaign, now *wire.Voucher, req *wire.VoucherUpdate) *orders.Review {
 	v := svc.orders.NewReview(c, req.IgnoredLimit)
 	v.Rescheduled(campaign, patchedTime(now.StartDate, req.StartDate), patchedTime(now.ExpirationDate, req.ExpirationDate), now.Schedule, &req.ScheduleUpdate)
-	v.Discount(req.Discount)
 	return v
 }
 
@@ -45,7 +44,7 @@ func (svc *Service) ReviewCampaign(c *core.Call, req *wire.CampaignCreate) *orde
 	svc.domain.ResolveDates(v.Project, campaign, &start, &end)
 	v.Validity("", campaign, start, end, &req.Schedule)
 	if req.Voucher != nil {
-		v.Discount(req.Voucher.Discount)
+		v.Discount("voucher.", req.Voucher.Discount)
 	}
 	if req.Promotion != nil {
 		campaign.Start, campaign.End = int64(start), int64(end)
@@ -62,9 +61,6 @@ func (svc *Service) ReviewCampaignUpdate(c *core.Call, now *catalog.Campaign, re
 	v.Rescheduled(&catalog.Campaign{TimeZone: req.TimeZone.Or(now.TimeZone)},
 		patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), domain.RenderSchedule(now.Schedule),
 		&wire.ScheduleUpdate{ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours})
-	if req.Voucher != nil {
-		v.Discount(req.Voucher.Discount)
-	}
 	return v
 }
 
@@ -75,9 +71,6 @@ func (svc *Service) ReviewTierUpdate(c *core.Call, id string, now *offerterms.Ti
 		v.Rescheduled(view.Campaign(d.Campaign),
 			patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), domain.RenderSchedule(now.Schedule),
 			&wire.ScheduleUpdate{ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours})
-	}
-	if req.Action != nil {
-		v.Discount(req.Action.Discount)
 	}
 	return v
 }

@@ -82,6 +82,10 @@ func bundle(d dice) object {
 // withEffect sets the effect of a discount and, for an effect on items, its products.
 func withEffect(d dice, effect string, discount object) object {
 	discount["effect"] = effect
+	if effect == wire.EffectApplyToMostExpensive && d.seed%2 == 0 {
+		discount["aggregated_quantity_limit"] = nil // the other shops get the default of one unit
+	}
+
 	if effect != wire.EffectApplyToOrder {
 		discount["applicable_to"] = targets(d)
 	}

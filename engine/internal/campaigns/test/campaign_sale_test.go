@@ -68,7 +68,7 @@ func TestSaleTiersPriceEachUnit(t *testing.T) {
 	for name, discount := range map[string]string{
 		"order":    `"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ORDER"`,
 		"cheapest": `"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_CHEAPEST"`,
-		"cap":      `"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","amount_limit":500`,
+		"cap":      `"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","amount_limit":500,"aggregated_amount_limit":null`,
 		"buy":      `"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","buy":{"quantity":2}`,
 		"per line": `"type":"AMOUNT","amount_off":100,"effect":"APPLY_TO_ITEMS"`,
 		"bundle":   `"type":"FIXED","fixed_amount":100,"bundle":[{"quantity":2}]`,
