@@ -30,7 +30,7 @@ func (ps *pass) check(p *Verdict) {
 func checkEffect(cart *Cart, p *Verdict) (isIdle bool) {
 	outcome := &p.Facts.Evaluated
 
-	if *outcome == coupon.OK && p.countsOrder(true) {
+	if *outcome == coupon.OK && (p.countsOrder(true) || escapesBudget(cart, p)) {
 		*outcome = cart.checkPriced()
 	}
 

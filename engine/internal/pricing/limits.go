@@ -56,6 +56,14 @@ func (p *Verdict) left(measure shard.Measure) int64 {
 	return left
 }
 
+// escapesBudget reports whether a discount's budget could not count it, because its cost depends on an
+// order that the request lacks.
+func escapesBudget(cart *Cart, p *Verdict) bool {
+	isBudget := func(usage shard.Take) bool { return usage.Measure == shard.MeasureDiscount && usage.Limit != CountOnly }
+
+	return !cart.HasOrder && p.Discount != nil && p.Use.Applied == 0 && slices.ContainsFunc(p.Usages, isBudget)
+}
+
 // An order amount budget counts each order once, however many of the campaign's codes it uses,
 // until the last of them is rolled back. It counts the undiscounted amount in the project's
 // currency.
