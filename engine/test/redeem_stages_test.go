@@ -32,7 +32,7 @@ func TestBorrowedResponseEqualsReplay(t *testing.T) {
 	w.shop().Create("ORDER", `{"metadata":{"a":"b"},"discount":{"type":"PERCENT","percent_off":10}`+unlimited)
 	w.shop().Create("ITEMS", `{"discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS"}`+unlimited)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000000}`+unlimited)
-	const line = `{"source_id":"p","related_object":"sku","quantity":2,"price":500,"discount_amount":7,"metadata":{"note":"é\n"}}`
+	const line = `{"source_id":"p","related_object":"sku","quantity":2,"price":500,"discount_amount":7,"object":"order_item","metadata":{"note":"é\n"}}`
 	n := 0
 	for _, customer := range []string{`{"source_id":"N","email":"N@x.example"}`, `{"source_id":"ann","name":"N"}`, `{"source_id":"ann"}`, `{"email":"g@x.example"}`, `null`} {
 		for _, codes := range []string{"CARD", "ORDER", "ITEMS ORDER CARD", "ITEMS"} {

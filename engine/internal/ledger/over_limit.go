@@ -16,6 +16,9 @@ type OverLimit struct {
 	Shares []int64 // by line, followed by the unitemized amount
 }
 
+// OwnDiscount is the Code of a discount that the shop has written without a code.
+const OwnDiscount = 0
+
 // Total returns the sum of the shares.
 func (o OverLimit) Total() int64 { return sum(o.Shares) }
 

@@ -125,8 +125,12 @@ func TestLatePaymentSpendsPointsBesideAnExclusivePromotion(t *testing.T) {
 }
 
 func TestLatePaymentSpendsPointsThatPayNothing(t *testing.T) {
-	p := newPayer(t)
+	p := &payer{world: newWorld(t, 1)}
+	p.card = p.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
+	p.give(p.card, 500)
+
 	sale := p.quote(`"points":120`)
+	p.priced(`"parameters":{"coin":{"exchange_ratio":"20","points_ratio":"100"}}`, "") // too late for the quote
 
 	p.Advance(time.Hour)
 	p.Campaign(`{"name":"new","campaign_type":"PROMOTION","automatic":true,

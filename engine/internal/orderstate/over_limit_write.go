@@ -72,7 +72,7 @@ func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, sale *shard.Sale, items [
 	stated := o.Excess()
 
 	for _, one := range l.OverLimitOn(items) {
-		if one.Code == ownDiscount || slices.ContainsFunc(stated, func(e shard.Excess) bool { return e.Code == one.Code }) {
+		if one.Code == ledger.OwnDiscount || slices.ContainsFunc(stated, func(e shard.Excess) bool { return e.Code == one.Code }) {
 			discounts = append(discounts, one)
 		} else {
 			cards = append(cards, one)
@@ -91,7 +91,7 @@ func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, sale *shard.Sale, items [
 	}
 
 	if discounts.Total() == 0 {
-		discounts, totals = ledger.OverLimits{{Code: ownDiscount, Shares: slices.Clone(room)}}, []int64{1}
+		discounts, totals = ledger.OverLimits{{Code: ledger.OwnDiscount, Shares: slices.Clone(room)}}, []int64{1}
 	}
 
 	for i, amount := range owed.Divide(sale.Discount, totals, 1) {
@@ -104,9 +104,6 @@ func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, sale *shard.Sale, items [
 
 	return append(discounts, cards...), true
 }
-
-// ownDiscount is the ledger.OverLimit.Code of a discount that the shop has written without a code.
-const ownDiscount = 0
 
 func appendRestated(details []byte, requests int) []byte {
 	if requests == 0 {

@@ -25,6 +25,9 @@ type Earlier struct {
 	OtherCards int64 // paid by cards not in this request
 	Taken      int64 // by all codes and cards
 
+	// OwnDiscount is the part of Taken that the shop wrote on the order, and that no record has yet.
+	OwnDiscount int64
+
 	Cards          []PaidByCard
 	PaysPerRequest bool // those payments are independent of this one
 

@@ -157,6 +157,9 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 	if err := co.price(ctx); err != nil {
 		return err
 	}
+	if err := co.priceAfterOwnDiscount(ctx); err != nil {
+		return err
+	}
 	if o := co.req.Order; o != nil && orderstate.HasTax(o.Items) {
 		if err := orderstate.CheckTax(co.Call, "order.amount", co.result.Cart.Completed); err != nil {
 			return err

@@ -197,9 +197,9 @@ func (b *commandBuilder) withTerms(details []byte) []byte {
 // and its over-limit amounts. Both lower the total without being a step of the request.
 func (b *commandBuilder) withPriorDeduction(details []byte) []byte {
 	taken := b.cart.PriorDeduction()
-	if b.req.Sold || b.replaces != nil {
+	if own := b.result.OwnDiscount(); own != nil || b.req.Sold || b.replaces != nil {
 		overLimit := b.result.OverLimit()
-		details = shard.AppendExcess(orderstate.AppendOverLimit(details, overLimit), b.excess(overLimit))
+		details = shard.AppendExcess(orderstate.AppendOverLimit(details, append(own, overLimit...)), b.excess(overLimit))
 		taken += overLimit.Total()
 	}
 	if taken == 0 {

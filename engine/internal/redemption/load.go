@@ -180,6 +180,9 @@ func (ld *loader) checkLoaded(ctx context.Context) error {
 	if err := orderstate.CheckResolved(ld.Call, "order.items", ld.effectiveItems()); err != nil {
 		return err
 	}
+	if err := ld.checkPointsHaveUse(); err != nil {
+		return err
+	}
 	return ld.checkCount()
 }
 

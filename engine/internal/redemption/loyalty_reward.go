@@ -6,9 +6,11 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // A reward redemption stores the assignment that it paid for. The reward's code is a publication
@@ -47,6 +49,27 @@ func (ld *loader) assignedReward(p *loadedCode, d *catalog.Document) *pricing.Re
 		out.Campaign = given.Ordinal
 	}
 	return out
+}
+
+// checkPointsHaveUse rejects points that could pay for the order, but would only be spent for lack of the
+// reward's ID. Those beside a discount code are its price.
+func (ld *loader) checkPointsHaveUse() error {
+	for i := range ld.named() {
+		code := &ld.Codes[i]
+		if reward := code.Requested.Reward; reward.Points.Value == 0 || reward.ID != "" || code.Campaign == nil {
+			continue
+		}
+
+		order := ld.effectiveOrder()
+		hasPrice := order != nil && (order.Amount.Set || len(order.Items) > 0)
+		isRecorded := ld.req.Sold || ld.isPaid || ld.replaces != nil
+
+		if hasPrice && !isRecorded && !ld.namesDiscountCode() && len(ld.paymentRewards(code)) > 0 {
+			return core.Field(ld.Call, wire.KeyInvalidPayload, "reward.id", "is required to pay an order with points. To only spend them, omit the order")
+		}
+	}
+
+	return nil
 }
 
 // withReward appends the reward's assignment and campaign to details.

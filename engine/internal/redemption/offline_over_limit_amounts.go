@@ -38,19 +38,24 @@ func (ld *loader) loadPriorOverLimit() error {
 		return domain.WireError(ld.Call, err)
 	}
 
-	ld.paid.Taken += remaining
-
-	if ld.req.Sold { // its amounts are given
-		return nil
-	}
-
-	ld.paid.Discount += remaining
-
-	if ld.dependsOnPriorSteps() {
-		ld.paid.Steps = append(ld.paid.Steps, pricing.PriorStep{Off: remaining})
-	}
+	ld.deductUnredeemed(remaining)
 
 	return nil
+}
+
+// deductUnredeemed lowers the order's balance by an amount that has no redemption.
+func (ld *loader) deductUnredeemed(amount int64) {
+	ld.paid.Taken += amount
+
+	if ld.req.Sold { // its amounts are given
+		return
+	}
+
+	ld.paid.Discount += amount
+
+	if ld.dependsOnPriorSteps() {
+		ld.paid.Steps = append(ld.paid.Steps, pricing.PriorStep{Off: amount})
+	}
 }
 
 // readPriorOverLimit sets in.paid.overLimit, and returns what remains of the amounts after returns.

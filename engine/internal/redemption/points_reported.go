@@ -31,11 +31,8 @@ func (ld *loader) loadReportedPoints(p *loadedCode) {
 	}
 }
 
-// inferPaymentReward returns the program's only reward with an exchange rate, or else the one whose rate
-// gives the report's points. It returns nil if there is none.
-func (ld *loader) inferPaymentReward(p *loadedCode) *pricing.Reward {
-	var rewards []*pricing.Reward
-
+// paymentRewards returns the rewards with an exchange rate in a card's program.
+func (ld *loader) paymentRewards(p *loadedCode) (rewards []*pricing.Reward) {
 	for _, d := range ld.View.DocumentsOfCampaign(p.Campaign.Ordinal) {
 		if d.Kind != catalog.DocumentAssignment {
 			continue
@@ -45,6 +42,14 @@ func (ld *loader) inferPaymentReward(p *loadedCode) *pricing.Reward {
 			rewards = append(rewards, reward)
 		}
 	}
+
+	return rewards
+}
+
+// inferPaymentReward returns the program's only reward with an exchange rate, or else the one whose rate
+// gives the report's points. It returns nil if there is none.
+func (ld *loader) inferPaymentReward(p *loadedCode) *pricing.Reward {
+	rewards := ld.paymentRewards(p)
 
 	if len(rewards) > 1 {
 		home := orderlines.HomeCurrency(ld.Project)

@@ -90,6 +90,8 @@ func (svc *Service) redeemAsQuoted(ctx context.Context, c *core.Call, req, repor
 	r := &quotedCheckout{Redemption: svc.NewRedemption(c, &ordinary), quoted: req.Quote}
 	defer r.Release()
 
+	r.isPaid = true
+
 	if err := r.Begin(ctx); err != nil {
 		return nil, r.failed(err)
 	}

@@ -198,6 +198,9 @@ func (r *Redemption) decideEvaluated(ctx context.Context) (Action, error) {
 	if r.result.IsEmptyReport() {
 		return action, r.concludeEmptyReport()
 	}
+	if err := r.rejectOwnDiscount(ctx); err != nil {
+		return 0, err
+	}
 	return action, r.checkExpectedTotal(ctx)
 }
 

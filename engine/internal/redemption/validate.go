@@ -205,6 +205,10 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 
 	action, err := val.quoteInput(ctx)
 	if err == nil && action != actionDecline {
+		if err := val.checkOwnDiscount(); err != nil {
+			return 0, err
+		}
+
 		return action, val.checkCardSale(ctx)
 	}
 
