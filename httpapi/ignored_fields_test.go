@@ -154,9 +154,9 @@ func TestKnownFieldsWithoutEffectAreListed(t *testing.T) {
 	}
 
 	for _, c := range []struct{ path, body, want string }{
-		{"/v1/validations", redeem("o", `"customer_id":"ann","discount_amount":500`), both},
+		{"/v1/validations", redeem("o", `"customer_id":"ann","discount_amount":500`), "order.discount_amount"},
 		{"/v1/validations", redeem("o", `"customer_id":null,"discount_amount":0`), ""},
-		{"/v1/redemptions", redeem("o", `"customer_id": "ann","discount_amount": 500`), both},
+		{"/v1/redemptions", redeem("o", `"customer_id": "ann","discount_amount": 500`), "order.discount_amount"},
 		{"/v1/orders/o/changes", `{"order":{"customer_id":"ann","discount_amount":500,"amount":6000}}`, both},
 		{"/v1/redemptions", withFields(redeem("old", `"discount_amount":500`), `"past":true,"created_at":"2020-01-01T00:00:00Z"`), ""},
 		{"/v1/orders", `{"source_id":"written","customer_id":"ann","amount":5000,"discount_amount":500}`, ""},

@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"bytes"
 	"cmp"
 	"reflect"
 	"slices"
@@ -11,7 +10,7 @@ import (
 )
 
 // IgnoredField is a field of a request body that has no effect. Fields of the response are not reported,
-// because clients send objects back, except for two that callers expect to change the price.
+// because clients send objects back, except for an order's customer and discount.
 type IgnoredField struct {
 	// Path locates its first occurrence, as in "order.items[0].productId".
 	Path string
@@ -41,10 +40,6 @@ func (f IgnoredField) Resembles() string {
 
 // Reject returns the error for an unknown field.
 func (f IgnoredField) Reject() *FieldError {
-	if f.Path == "order.customer" {
-		return fieldErr(KeyInvalidPayload, f.Path, "is not known; send customer at the top level")
-	}
-
 	if meant := cmp.Or(f.Resembles(), f.nearest()); meant != "" {
 		return fieldErr(KeyInvalidPayload, f.Path, "is not known; did you mean %q?", meant)
 	}
@@ -157,8 +152,8 @@ const skippedFieldsMax = 256
 func (f *fields) noteSkipped() {
 	r, name := f.r, alias(f.it.key)
 
-	isKnown := f.isOrderCustomerID(name) || slices.Contains(harmlessFields[f.object], name)
-	if isKnown || !f.isEchoed(name) {
+	isKnown := slices.Contains(harmlessFields[f.object], name)
+	if isKnown || !slices.Contains(echoedFields[f.object], name) {
 		r.addSkipped(skippedField{offset: r.d.pos, name: name, valid: f.names, isKnown: isKnown})
 	}
 }
@@ -171,17 +166,6 @@ func (r *reader) addSkipped(field skippedField) {
 	}
 }
 
-// isOrderCustomerID reports whether the current field names a customer inside the order of a checkout.
-func (f *fields) isOrderCustomerID(name string) bool {
-	if f.object != "Order" || name != "customer_id" {
-		return false
-	}
-
-	ahead := f.r.d
-
-	return ahead.Next() != jx.Null
-}
-
 // decodeIgnoredDiscount reads the discount_amount of a checkout's order, which lowers no price.
 func (o *Order) decodeIgnoredDiscount(f *fields) {
 	field := skippedField{offset: f.r.d.pos, name: orderFields[orderDiscountField], valid: f.names, isKnown: true}
@@ -191,20 +175,6 @@ func (o *Order) decodeIgnoredDiscount(f *fields) {
 	if o.DiscountAmount.Value != 0 {
 		f.r.addSkipped(field)
 	}
-}
-
-// isEchoed reports whether the current field may have been copied from a response.
-func (f *fields) isEchoed(name string) bool {
-	if f.object != "Order" || name != "customer" {
-		return slices.Contains(echoedFields[f.object], name)
-	}
-
-	// An order write has its customer here, so callers expect a checkout to read it too.
-	ahead := f.r.d
-	isNull := ahead.Next() == jx.Null
-	value, err := ahead.Raw()
-
-	return isNull || err == nil && bytes.Contains(value, []byte(`"object"`))
 }
 
 // ignoredFields returns the skipped fields of a valid body that are not part of response, which may be nil.

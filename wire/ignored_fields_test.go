@@ -49,17 +49,34 @@ func TestIgnoredFieldsHaveTheirPaths(t *testing.T) {
 	}
 }
 
-func TestCustomerInsideAnOrderIsReportedUnlessEchoed(t *testing.T) {
+func TestCustomerInsideAnOrder(t *testing.T) {
 	t.Parallel()
 
-	for customer, want := range map[string]int{`{"source_id":"ann"}`: 1, `"ann"`: 1, `null`: 0, `{"id":"cust_1","object":"customer"}`: 0} {
+	for _, c := range []struct {
+		inside, outside string
+		want            string // the customer's ID or source ID
+		wantIgnored     int
+	}{
+		{`"customer":{"source_id":"ann"}`, ``, "ann", 0},
+		{`"customer": "ann"`, ``, "ann", 0},
+		{`"customer_id":"cust_1"`, ``, "cust_1", 0},
+		{`"customer_id":"cust_1","customer":{"id":"cust_1","object":"customer"}`, ``, "cust_1", 0},
+		{`"customer_id":null,"customer":null`, ``, "", 0},
+		{`"customer_id":"ann"`, `,"customer":"bob"`, "bob", 1},
+		{`"customer_id":"ann"`, `,"tracking_id":"bob"`, "", 1},
+	} {
 		var req RedeemRequest
-		if err := req.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"A"}],"order":{"customer": ` + customer + `,"amount":1}}`)); err != nil {
+		if err := req.DecodeCart([]byte(`{"order":{` + c.inside + `,"amount":1}` + c.outside + `}`)); err != nil {
 			t.Fatal(err)
 		}
 
-		if got := req.IgnoredFields(); len(got) != want {
-			t.Errorf("%s: ignored fields = %v, want %d", customer, got, want)
+		var got string
+		if req.Customer != nil {
+			got = req.Customer.ID + req.Customer.SourceID
+		}
+
+		if ignored := len(req.IgnoredFields()); got != c.want || ignored != c.wantIgnored {
+			t.Errorf("%s%s: customer = %q with %d ignored fields, want %q with %d", c.inside, c.outside, got, ignored, c.want, c.wantIgnored)
 		}
 	}
 }

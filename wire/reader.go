@@ -21,7 +21,8 @@ type reader struct {
 
 	ignoredLimit string // path of the first field for which isIgnoredLimit holds
 
-	skipped []skippedField
+	skipped       []skippedField
+	orderCustomer *orderCustomer // nil unless the order names one
 }
 
 // start runs whole-body checks and resets r to body. An empty body counts as {}, since the SDK

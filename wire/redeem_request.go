@@ -265,6 +265,7 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 	if r.customer.adoptID(customerID) {
 		r.Customer = &r.customer
 	}
+	r.adoptOrderCustomer(in)
 	return f.err
 }
 

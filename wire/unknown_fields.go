@@ -47,6 +47,10 @@ func (f *fields) findAlias(key []byte) (m misspelling, ok bool) {
 
 // unknown skips an unknown field and records near misses.
 func (f *fields) unknown() *FieldError {
+	if f.isOrderCustomer() {
+		return f.decodeOrderCustomer()
+	}
+
 	f.noteDryFlag()
 	f.noteSkipped()
 
