@@ -42,6 +42,8 @@ type CreateCampaign struct {
 	Automatic    bool            `json:"automatic,omitempty"`
 	Sale         bool            `json:"sale,omitempty"`
 	JoinBy       int64           `json:"join_by,omitempty"`
+	// OneCodePerOrder is as in Campaign.
+	OneCodePerOrder bool `json:"one_code_per_order,omitempty" since:"9"`
 	// Draft marks the campaign as a draft, inactive until SetCampaignEnabled.
 	Draft bool `json:"draft,omitempty"`
 	// Rule is the ordinal of a validation rule to assign, or 0.
@@ -186,7 +188,7 @@ func (b *CreateCampaign) Campaign() *Campaign {
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
-		Automatic: b.Automatic, Sale: b.Sale, JoinBy: b.JoinBy,
+		Automatic: b.Automatic, Sale: b.Sale, JoinBy: b.JoinBy, OneCodePerOrder: b.OneCodePerOrder,
 		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing,
 	}
 }

@@ -76,7 +76,7 @@ func TestReleasedCampaignFieldsKeepTheirEffects(t *testing.T) {
 	}
 
 	want := slices.Concat(campaignPaths(reflect.TypeFor[VoucherSpec](), "Voucher."), campaignPaths(reflect.TypeFor[Publishing](), ""),
-		strings.Fields("Start End Limits Schedule TimeZone SessionSeconds PublicCodes AskPIN Exclusive InStore Branches Automatic JoinBy Sale"))
+		strings.Fields("Start End Limits Schedule TimeZone SessionSeconds PublicCodes AskPIN Exclusive InStore Branches Automatic JoinBy Sale OneCodePerOrder"))
 	got := paths(campaignfield.Redemptions)
 	slices.Sort(want)
 	slices.Sort(got)

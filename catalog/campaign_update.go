@@ -54,6 +54,8 @@ type UpdateCampaign struct {
 	JoinBy       Patch[int64]           `json:"join_by,omitzero"`
 	// KeepsCards leaves existing gift cards their expiration if End is earlier; see EarlierEnd.
 	KeepsCards bool `json:"keeps_cards,omitempty" since:"9"`
+
+	OneCodePerOrder Patch[bool] `json:"one_code_per_order,omitzero" since:"9"`
 	// Rules replaces the assigned validation rules, by ordinal.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
@@ -192,6 +194,7 @@ func (b *UpdateCampaign) applyTo(m *Campaign) []string {
 	b.PublicCodes.applyTo(&m.PublicCodes, "public_codes", &changed)
 	b.AskPIN.applyTo(&m.AskPIN, "ask_pin", &changed)
 	b.Exclusive.applyTo(&m.Exclusive, "exclusive", &changed)
+	b.OneCodePerOrder.applyTo(&m.OneCodePerOrder, "one_code_per_order", &changed)
 	b.InStore.applyTo(&m.InStore, "in_store", &changed)
 	b.Automatic.applyTo(&m.Automatic, "automatic", &changed)
 	b.Sale.applyTo(&m.Sale, "sale", &changed)

@@ -177,6 +177,8 @@ type Campaign struct {
 	DisplayNames json.RawMessage `json:"display_names,omitempty"`
 	// Exclusive prevents combination with other discounts.
 	Exclusive bool `json:"exclusive,omitempty"`
+	// OneCodePerOrder prevents an order from combining the campaign's discount codes.
+	OneCodePerOrder bool `json:"one_code_per_order,omitempty" since:"9"`
 	// InStore makes the point of sale apply the promotion automatically.
 	InStore bool `json:"in_store,omitempty"`
 	// Automatic lets Scrip select the promotion's tiers for requests that opt in.

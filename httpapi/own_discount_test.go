@@ -114,11 +114,11 @@ func TestOwnDiscountInACheckoutIsRejected(t *testing.T) {
 	s := startRecommendedShop(t)
 
 	for order, field := range map[string]string{
-		twoCoats + `,"discount_amount":2000`:                                                  "order.discount_amount",
-		twoCoats + `,"discount_amount":2000,"object":"order","total_discount_amount":1000`:    "order.discount_amount",
-		`"items":[{"price":5000},{"product_id":"coat","price":5000,"discount_amount":2000}]`:  "order.items[1].discount_amount",
-		twoCoats + `,"discount_amount":1000`:                                                  "", // as Scrip calculates it
-		`"items":[{"product_id":"coat","price":5000,"quantity":2,"discount_amount":1000}]`:    "",
+		twoCoats + `,"discount_amount":2000`:                                                 "order.discount_amount",
+		twoCoats + `,"discount_amount":2000,"object":"order","total_discount_amount":1000`:   "order.discount_amount",
+		`"items":[{"price":5000},{"product_id":"coat","price":5000,"discount_amount":2000}]`: "order.items[1].discount_amount",
+		twoCoats + `,"discount_amount":1000`:                                                 "", // as Scrip calculates it
+		`"items":[{"product_id":"coat","price":5000,"quantity":2,"discount_amount":1000}]`:   "",
 	} {
 		for _, path := range []string{"/v1/validations", "/v1/redemptions"} {
 			s.post(path, checkoutOf(tenCode, order), jsonFields{"field": field}, "Idempotency-Key", path+order)

@@ -147,6 +147,9 @@ type CampaignTerms struct {
 	DisplayNames Raw    `json:"display_names,omitempty"`
 	// Exclusive prevents stacking with other discounts. Gift cards and points still apply.
 	Exclusive Opt[bool] `json:"exclusive,omitzero"`
+	// OneCodePerOrder prevents an order from combining the campaign's discount codes. It defaults to true
+	// in a request, except with DefaultsVoucherify.
+	OneCodePerOrder Opt[bool] `json:"one_code_per_order,omitzero"`
 	// InStore makes the point of sale apply a promotion automatically.
 	InStore Opt[bool] `json:"in_store,omitzero"`
 	// Automatic lets Scrip select a promotion's tiers for requests with
@@ -193,6 +196,7 @@ type CampaignUpdate struct {
 	DisplayName       Opt[string]            `json:"display_name,omitzero" null:"keep"`
 	DisplayNames      Opt[Raw]               `json:"display_names,omitzero" null:"keep"`
 	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`
+	OneCodePerOrder   Opt[bool]              `json:"one_code_per_order,omitzero"`
 	InStore           Opt[bool]              `json:"in_store,omitzero" null:"keep"`
 	Automatic         Opt[bool]              `json:"automatic,omitzero" null:"keep"`
 	Sale              Opt[bool]              `json:"sale,omitzero" null:"keep"`

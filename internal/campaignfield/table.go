@@ -13,6 +13,7 @@ var table = []Field{
 	{Path: "Sale", Affects: Redemptions | PricingIfSet, Generous: WhenChanged, Shown: "sale", Copied: "Sale"},
 	{Path: "Limits", Affects: Redemptions | Pricing | Grants, Generous: WhenEntryLoosened, Shown: "limits", Copied: "Limits"},
 	{Path: "Rules", Affects: Pricing, Generous: WhenEntryLoosened, Shown: "rules", Copied: "ValidationRules"},
+	{Path: "OneCodePerOrder", Affects: Redemptions | PricingIfSet, Generous: WhenCleared, Shown: "one_code_per_order"},
 
 	// When, where and for whom the campaign is valid.
 	{Path: "Active", Generous: WhenSet, Shown: "active", Copied: "Active"},

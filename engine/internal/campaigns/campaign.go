@@ -94,6 +94,9 @@ func (svc *Service) CompileCampaignUpdate(c *core.Call, campaign *catalog.Campai
 	}
 	body.Type, body.AskPIN = patchUnlessEmpty(req.Type), patchUnlessEmpty(req.AskPIN)
 	body.Exclusive = domain.PatchOf(req.Exclusive)
+	if req.OneCodePerOrder.Or(campaign.OneCodePerOrder) != campaign.OneCodePerOrder { // older nodes cannot decode it
+		body.OneCodePerOrder = domain.PatchOf(req.OneCodePerOrder)
+	}
 	if body.Branches, err = svc.patchBranches(c, campaign, req.BranchIDs); err != nil {
 		return body, err
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
@@ -46,6 +47,9 @@ func (svc *Service) CreateCampaign(ctx context.Context, c core.Call, req *wire.C
 			body.Voucher.Quantity = catalog.Unlimited
 		}
 		body.Voucher.EffectUnsaid = defaults.VoucherifyFormat && w.Discount != nil && w.Discount.Effect == ""
+	}
+	if body.CampaignType == wire.CampaignDiscountCoupons && !req.OneCodePerOrder.Set && !defaults.CombinesCodes {
+		body.OneCodePerOrder = svc.core.Features().Has(feature.OneCodePerOrder)
 	}
 	if err = svc.ResolveCampaignRule(ctx, &c, req, body); err == nil {
 		err = cmp.Or(svc.checkFirstTiers(ctx, &c, body.Campaign(), req), svc.checkNewSale(&c, body, req))
@@ -155,7 +159,7 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 	if body.JoinBy, err = svc.compileJoinBy(c, p, req); err != nil {
 		return nil, err
 	}
-	body.Sale = req.Sale.Or(false)
+	body.Sale, body.OneCodePerOrder = req.Sale.Or(false), req.OneCodePerOrder.Or(false)
 	if body.Automatic, err = svc.compileAutomatic(c, req); err != nil {
 		return nil, err
 	}

@@ -110,8 +110,8 @@ func (svc *Service) campaignSnapshot(m *catalog.Campaign) any {
 		Branches                              []string
 		Automatic                             bool
 		JoinBy                                int64
-		Sale                                  bool `json:",omitempty"`
-	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches, m.Automatic, m.JoinBy, m.Sale}
+		Sale, OneCodePerOrder                 bool `json:",omitempty"`
+	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches, m.Automatic, m.JoinBy, m.Sale, m.OneCodePerOrder}
 }
 
 func (svc *Service) beginCampaignEdit(m *catalog.Campaign) *domain.Edit {

@@ -22,6 +22,8 @@ type Defaults struct {
 	AnyRedeemer bool
 	// OffersStandalone includes discount codes without a campaign or owner in qualifications.
 	OffersStandalone bool
+	// CombinesCodes lets an order have several discount codes of a new campaign.
+	CombinesCodes bool
 	// shortCodes makes voucherifyCodeConfig the default format, except for gift cards.
 	shortCodes bool
 	// sharesSchema validates campaign metadata against the voucher schema by default.
@@ -43,7 +45,7 @@ type Defaults struct {
 func DefaultsOf(p *catalog.Project) Defaults {
 	if p.Defaults == wire.DefaultsVoucherify { // values from StackingRules in its OpenAPI spec
 		return Defaults{applicable: 5, perCategory: 1, NoEffect: wire.NoEffectRedeem, unlimited: true, AnyRedeemer: true, OffersStandalone: true,
-			shortCodes: true, sharesSchema: true, VoucherifyFormat: true}
+			CombinesCodes: true, shortCodes: true, sharesSchema: true, VoucherifyFormat: true}
 	}
 
 	d := Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}

@@ -6,6 +6,7 @@ const (
 	ScopedTokens
 	ProjectMembers
 	UndoneSales
+	OneCodePerOrder
 
 	count
 )

@@ -22,4 +22,9 @@ var table = [count]Row{
 		Title:  "Users who are limited to some projects",
 		Before: "Limiting a user, or inviting one through the management API, returns 503 `unavailable`",
 	},
+	OneCodePerOrder: {
+		Format: 9,
+		Title:  "`one_code_per_order` of a campaign",
+		Before: "A new campaign combines its codes, and setting the field returns 503 `unavailable`",
+	},
 }

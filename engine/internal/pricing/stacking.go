@@ -26,7 +26,17 @@ func (p *Offer) class() selection.Class {
 		SparesSales:  mayExclude && p.Discount != nil && p.Discount.ExcludeSaleItems,
 		SaleCampaign: p.saleCampaign(),
 		CodeCampaign: p.codeCampaign(),
+		OneCodeOf:    p.OneCodeOf(),
 	}
+}
+
+// OneCodeOf returns selection.Class.OneCodeOf.
+func (p *Offer) OneCodeOf() uint32 {
+	if p.codeCampaign() == "" || !p.Campaign.OneCodePerOrder {
+		return 0
+	}
+
+	return p.Campaign.Ordinal
 }
 
 func (p *Offer) saleCampaign() uint32 {

@@ -114,6 +114,12 @@ func (ld *loader) stackedCodeOf(red *shard.Record, look *shard.Look) selection.M
 // restrictsStacking reports whether the project limits combinations at all. Other projects with
 // evaluation 1 redeem without reading the order.
 func (ld *loader) restrictsStacking() bool {
+	for i := range ld.Codes {
+		if ld.Codes[i].OneCodeOf() != 0 {
+			return true
+		}
+	}
+
 	return min(ld.rules.ApplicableLimit, ld.rules.ApplicablePerCategory) < wire.RedeemablesMax ||
 		len(ld.rules.ExclusiveCategories) > 0 || ld.View.HasExclusiveCampaign(ld.Project.Ordinal)
 }

@@ -191,6 +191,9 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	if m.Exclusive {
 		out.Exclusive = wire.Some(true)
 	}
+	if m.OneCodePerOrder {
+		out.OneCodePerOrder = wire.Some(true)
+	}
 	if m.Automatic {
 		out.Automatic = wire.Some(true)
 	}

@@ -14,6 +14,11 @@ type Filter struct {
 
 	sole      *Member  // the request's first code of an exclusive campaign
 	exclusive []Member // its exclusive codes that fit the order
+
+	// campaigns starts with the Class.OneCodeOf of each admitted code that has one. An array saves an
+	// allocation, and a request has no more codes.
+	campaigns     [wire.RedeemablesMax]uint32
+	campaignCount int
 }
 
 // NewFilter returns a filter for an order that has some members already.
@@ -66,15 +71,23 @@ func (f *Filter) Admit(m Member) (skip string) {
 		return ""
 	}
 
-	if f.yieldsToSole(&m) || f.yieldsToCategory(&m) || f.Conflicts(m) {
+	isSecondCode := slices.Contains(f.campaigns[:f.campaignCount], m.OneCodeOf)
+	if isSecondCode || f.yieldsToSole(&m) || f.yieldsToCategory(&m) || f.Conflicts(m) {
 		return wire.SkipExclusion
 	}
 
-	if skip = f.exceededLimit(&m); skip == "" {
-		f.add(&m)
+	if skip = f.exceededLimit(&m); skip != "" {
+		return skip
 	}
 
-	return skip
+	f.add(&m)
+
+	if m.OneCodeOf != 0 && f.campaignCount < len(f.campaigns) {
+		f.campaigns[f.campaignCount] = m.OneCodeOf
+		f.campaignCount++
+	}
+
+	return ""
 }
 
 // Place is Admit, and also puts an admitted code on the order, where it excludes later ones.

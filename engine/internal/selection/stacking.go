@@ -23,6 +23,9 @@ type Class struct {
 
 	SaleCampaign uint32 // the ordinal of a sale's campaign
 	CodeCampaign string // the ID of a code's campaign; see Offer.Follows
+
+	// OneCodeOf is the ordinal of a discount code's campaign if an order can have only one of its codes.
+	OneCodeOf uint32
 }
 
 // Member is a discount or payment of an order.
@@ -81,7 +84,11 @@ func (p *Policy) yieldsToCategories(c Class) bool {
 }
 
 // Conflicts reports whether either member excludes the other.
-func (p *Policy) Conflicts(a, b *Member) bool { return p.excludes(a, b) || p.excludes(b, a) }
+func (p *Policy) Conflicts(a, b *Member) bool {
+	areAlternatives := a.OneCodeOf != 0 && a.OneCodeOf == b.OneCodeOf
+
+	return areAlternatives || p.excludes(a, b) || p.excludes(b, a)
+}
 
 func (p *Policy) excludes(a, b *Member) bool {
 	if a.IsPromotion && b.IsPayment {

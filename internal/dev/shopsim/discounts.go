@@ -17,7 +17,7 @@ func amountOff(d dice) object {
 func percentOff(d dice) object {
 	discount := object{"type": wire.DiscountPercent, "percent_off": d.between(5, 60)}
 	if d.chance(25) {
-		discount["amount_limit"] = d.between(500, 3000)
+		discount["amount_limit"], discount["aggregated_amount_limit"] = d.between(500, 3000), nil
 	}
 
 	effect := pick(d, wire.EffectApplyToOrder, wire.EffectApplyToItems, wire.EffectApplyToEvery,

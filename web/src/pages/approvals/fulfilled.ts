@@ -17,7 +17,7 @@ function fieldsOf(c: Campaign): Record<string, unknown> {
   const budget = (period?: string) => c.limits?.filter((l) => l.period === period).map(budgetIn).find((sum) => sum !== undefined)
   return {
     budget: budget(), 'budget.day': budget('day'), 'budget.week': budget('week'), 'budget.month': budget('month'), limits: others?.length ? others : undefined,
-    name: c.name, start_date: c.start_date, expiration_date: c.expiration_date, exclusive: c.exclusive || undefined, in_store: c.in_store || undefined, automatic: c.automatic || undefined, sale: c.sale || undefined, join_by: c.join_by, discount: c.voucher?.discount, gift_amount: c.voucher?.gift?.amount,
+    name: c.name, start_date: c.start_date, expiration_date: c.expiration_date, exclusive: c.exclusive || undefined, one_code_per_order: c.one_code_per_order || undefined, in_store: c.in_store || undefined, automatic: c.automatic || undefined, sale: c.sale || undefined, join_by: c.join_by, discount: c.voucher?.discount, gift_amount: c.voucher?.gift?.amount,
     quantity: c.voucher?.redemption?.quantity ?? undefined, per_customer: c.voucher?.redemption?.per_customer ?? undefined,
   }
 }
