@@ -17,7 +17,7 @@ info:
     Amounts are integers in the minor unit of the currency: 500 is 5.00 USD, or 500 JPY. Timestamps are RFC 3339 in UTC,
     with milliseconds. Send an `Idempotency-Key` header to retry a `POST` safely.
 
-    Projects with the defaults `2027-01` reject unknown fields. Others list them in `X-Scrip-Ignored-Fields`; see
+    Unknown fields are rejected, except after payment and with the defaults `voucherify`; see
     `docs/reference/api.md`. `null` means absent unless the field is nullable. Unsupported Voucherify fields that would
     restrict, reserve or discount are rejected with `not_supported`.
 
@@ -9576,7 +9576,7 @@ components:
         effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS, APPLY_TO_ITEMS_PROPORTIONALLY, APPLY_TO_ITEMS_BY_QUANTITY, APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY, APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, ADD_MISSING_ITEMS, ADD_NEW_ITEMS, ADD_MANY_ITEMS], description: 'What the discount applies to, and how it is allocated.'}
         amount_off: {type: integer, minimum: 0, description: 'The amount that an `AMOUNT` discount deducts, in minor units.'}
         percent_off: {type: number, minimum: 0, multipleOf: 0.01, description: 'The percentage that a `PERCENT` discount deducts, such as 12.5.'}
-        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a `PERCENT` discount. With an effect on items it caps each product separately (each line before evaluation 3); `aggregated_amount_limit` caps their sum.'}
+        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a `PERCENT` discount. With an effect on items it caps each product separately (each line before evaluation 3); `aggregated_amount_limit` caps their sum. That is then required, or `null`, unless the project has the `voucherify` defaults.'}
         fixed_amount: {type: integer, minimum: 0, description: 'The price that a `FIXED` discount sets, in minor units.'}
         aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum `AMOUNT` or `PERCENT` discount across all lines, allocated in proportion to their discounts. With `evaluation` 1, it is allocated in line order.'}
         unit_off: {type: integer, minimum: 0, description: 'The number of free units.'}
@@ -9584,8 +9584,8 @@ components:
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
         units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With `ADD_MANY_ITEMS`, the free units of each product. Replaces the single-product unit fields.'}
-        aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. *Scrip extension.*'}
-        applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
+        aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. Defaults to 1 with `APPLY_TO_CHEAPEST` and `APPLY_TO_MOST_EXPENSIVE`, where `null` covers all units at that price. *Scrip extension.*'}
+        applicable_to: {type: [array, 'null'], minItems: 1, items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
         bundle: {type: [array, 'null'], minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
         same: {type: [string, 'null'], enum: [SKU, PRODUCT, null], description: 'Counts `buy` or `bundle` separately for each SKU or product. All lists of products must be equal. Not allowed with `UNIT`. *Scrip extension.*'}
         exclude_sale_items: {type: [boolean, 'null'], description: 'Leaves out the units that a sale reduced. They also do not count toward `buy` or `bundle`. Requires `evaluation` 3. *Scrip extension.*'}
@@ -10017,6 +10017,7 @@ components:
         claimable: {type: boolean, description: 'Whether each customer can claim one code in the customer portal. *Scrip extension.*'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        one_code_per_order: {type: boolean, description: 'Prevents an order from combining the discount codes of this campaign. A new campaign has it unless the project has the `voucherify` defaults. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
         sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
@@ -10099,6 +10100,7 @@ components:
         claimable: {type: boolean, description: 'Whether each customer can claim one code in the customer portal. *Scrip extension.*'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        one_code_per_order: {type: boolean, description: 'Prevents an order from combining the discount codes of this campaign. A new campaign has it unless the project has the `voucherify` defaults. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
         sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
@@ -10135,6 +10137,7 @@ components:
         claimable: {type: [boolean, 'null']}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
         exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        one_code_per_order: {type: boolean, description: 'Prevents an order from combining the discount codes of this campaign. A new campaign has it unless the project has the `voucherify` defaults. *Scrip extension.*'}
         in_store: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         automatic: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
         sale: {type: [boolean, 'null'], description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
@@ -10877,7 +10880,7 @@ components:
         image_url: {type: [string, 'null'], maxLength: 1024}
         metadata: {type: [object, 'null']}
     ProductCollectionUpdate:
-      description: 'The collection fields to update. `products` replaces the list of a `STATIC` collection; an empty list counts as absent, and gets a notice. `type` is immutable, but you can send back its current value.'
+      description: 'The collection fields to update. `products` replaces the list of a `STATIC` collection; an empty list removes all products. `type` is immutable, but you can send back its current value.'
       type: object
       properties:
         name: {type: string, maxLength: 255}
