@@ -140,7 +140,12 @@ func KeyOf(err error) string {
 // Campaign creates a campaign, like POST /v1/campaigns.
 func (w *World) Campaign(body string) *wire.Campaign {
 	w.Helper()
-	out, err := w.Campaigns.CreateCampaign(w.Context(), w.Call, Decode[wire.CampaignCreate](w, body))
+
+	// Tests of shared limits stack the codes of one campaign.
+	req := Decode[wire.CampaignCreate](w, body)
+	req.OneCodePerOrder = wire.Some(req.OneCodePerOrder.Or(false))
+
+	out, err := w.Campaigns.CreateCampaign(w.Context(), w.Call, req)
 	w.OK(err)
 	return out
 }
