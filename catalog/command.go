@@ -45,6 +45,7 @@ const (
 	KindCancelJob          Kind = 26
 	KindApplyPlan          Kind = 27
 	KindEndChangeRun       Kind = 28
+	KindUpgradeProject     Kind = 29
 )
 
 // newBody returns an empty body of a kind, or nil for a kind that this version
@@ -107,6 +108,8 @@ func newBody(kind Kind) Body {
 		return new(ApplyPlan)
 	case KindEndChangeRun:
 		return new(EndChangeRun)
+	case KindUpgradeProject:
+		return new(UpgradeProject)
 	}
 	return nil
 }

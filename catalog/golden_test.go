@@ -241,7 +241,7 @@ func goldenCommands(t *testing.T, name string, all []Body) {
 // Every kind has a golden: a new command without one fails here.
 func TestEveryKindHasAGolden(t *testing.T) {
 	seen := map[Kind]bool{}
-	for _, b := range slices.Concat(everyCommand(), everyAccess(), everyRule(), everyDocument(), everyPut(), everyNote(), everyCancel(), everyPlan(), everyRunCommand()) {
+	for _, b := range slices.Concat(everyCommand(), everyAccess(), everyRule(), everyDocument(), everyPut(), everyNote(), everyCancel(), everyPlan(), everyRunCommand(), everyUpgrade()) {
 		seen[b.kind()] = true
 	}
 	for kind := range Kind(1000) {

@@ -85,11 +85,9 @@ type Project struct {
 	Evaluation uint8 `json:"evaluation,omitempty"`
 	// Defaults is the API name of the defaults for omitted request fields. Empty selects Scrip's.
 	Defaults string `json:"defaults,omitempty"`
-	// Compatibility is the release whose behaviour an administrator has chosen. Empty means the
-	// one that the engine determined from the data.
-	Compatibility string `json:"compatibility,omitempty"`
-	// PricingCompatibility and ImportCompatibility are the same for the differences between v1.5.0
-	// and v1.6.0.
+	// Compatibility, PricingCompatibility and ImportCompatibility selected the behaviour of an earlier
+	// release. Only the migration reads them.
+	Compatibility        string `json:"compatibility,omitempty"`
 	PricingCompatibility string `json:"pricing_compatibility,omitempty"`
 	ImportCompatibility  string `json:"import_compatibility,omitempty"`
 	// Repricing is the API name of the policy that new sales record for their changes and returns.
@@ -102,6 +100,10 @@ type Project struct {
 	// Shipping and Fees identify order lines that are not merchandise.
 	Shipping []string `json:"shipping,omitempty"`
 	Fees     []string `json:"fees,omitempty"`
+	// Upgraded is the time of the project's UpgradeProject, or 0 if it has needed none.
+	Upgraded int64 `json:"upgraded,omitempty"`
+	// HadParcels means that until then, each gift card payment could cover a separate part of its order.
+	HadParcels bool `json:"had_parcels,omitempty"`
 	// PublicKeys configures browser access with ClientKey keys.
 	PublicKeys PublicKeys `json:"public_keys,omitzero"`
 	Active     bool       `json:"active"`

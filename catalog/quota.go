@@ -143,7 +143,7 @@ func (x *txn) fitsReserve(q QuotaUsage, before *root, body Body) bool {
 func isAdministration(body Body) bool {
 	switch b := body.(type) {
 	case *DeleteCampaign, *DeleteDocument, *DeleteRule, *UnassignRule, *CancelJob, *Note,
-		*CreateKey, *RotateKey, *RevokeKey, *UpdateProject:
+		*CreateKey, *RotateKey, *RevokeKey, *UpdateProject, *UpgradeProject:
 		return true
 	case *SetCampaignEnabled:
 		return !b.Enabled

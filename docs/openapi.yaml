@@ -7238,7 +7238,7 @@ paths:
         - {name: by, in: query, schema: {type: string}, description: 'Part of a user''s email address or an API key''s name.'}
         - {name: event, in: query, schema: {type: string}, description: 'An event name such as `campaign.updated`, or its first segment.'}
         - {name: resource, in: query, schema: {type: string}, description: 'The ID of the changed resource.'}
-        - {name: view, in: query, schema: {type: string, enum: [readable]}, description: 'Omits internal entries, which leaves gaps in the IDs, and formats changes for display. Otherwise, projects with `compatibility` v1.1.0 list changes with their stored names and types.'}
+        - {name: view, in: query, schema: {type: string, enum: [readable]}, description: 'Omits internal entries, which leaves gaps in the IDs.'}
         - {$ref: '#/components/parameters/CreatedAfter'}
         - {$ref: '#/components/parameters/CreatedBefore'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -12782,7 +12782,6 @@ components:
         created_at: {type: string, format: date-time}
         revoked_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        legacy_rights: {type: boolean, description: 'Whether the key retains the broader permissions that its scopes had in v1.1.0. Included only in lists.'}
         maker_id: {type: string, description: 'The user who created the key, if known. Included only in lists.'}
         last_used_at: {type: string, format: date-time, description: 'When the key was last used, rounded down to the hour. Included only in lists.'}
         object: {type: string, const: api_key}
@@ -12816,9 +12815,9 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: project}
-        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'The release whose behavior the project follows where releases differ. Defaults to the release that last served the project.'}
-        pricing_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, `same: PRODUCT` counts each imported variant as a product, and generated IDs break ties between products.'}
-        import_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, product imports do not detect headers such as `Nom` and `List price`, and do not trim cells.'}
+        compatibility: {type: string, enum: [v1.2.0], description: 'The same in every project.'}
+        pricing_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
+        import_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
         sessions_take_over: {type: boolean, description: 'Whether a new session takes over the same customer''s other reservations, except those with a payment in progress.'}
         releases: {$ref: '#/components/schemas/Releases'}
         session_ttl_max: {type: integer, description: 'The longest reservation in seconds, unless a campaign has its own maximum.'}
@@ -12858,9 +12857,9 @@ components:
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
-        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'Changing it requires an `ADMIN` key without scopes. It never disables a stored PIN or widens a key created since v1.2.0.'}
-        pricing_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, `same: PRODUCT` counts each imported variant as a product, and generated IDs break ties between products. Past sales keep their prices.'}
-        import_compatibility: {type: string, enum: [v1.5.0, v1.6.0], description: 'With `v1.5.0`, product imports do not detect headers such as `Nom` and `List price`, and do not trim cells.'}
+        compatibility: {type: string, enum: [v1.2.0], description: 'The same in every project.'}
+        pricing_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
+        import_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
         sessions_take_over: {type: [boolean, 'null']}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
         session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'The longest reservation in seconds. Needs format 7.'}
@@ -12990,7 +12989,7 @@ components:
         changes: {type: array, items: {$ref: '#/components/schemas/AuditChange'}}
         object: {type: string, const: audit_entry}
     AuditChange:
-      description: 'A change to one field. Values are strings, numbers or booleans; projects with compatibility v1.1.0 return the stored JSON value. For customers, only field names are recorded.'
+      description: 'A change to one field. Values are strings, numbers or booleans. For customers, only field names are recorded.'
       type: object
       required: [field]
       properties:

@@ -28,9 +28,8 @@ func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err err
 // renumberers cover all documents of the catalog that refer to records by sequence.
 var renumberers = []core.Renumber{loyalty.Renumber, automation.Renumber, events.Renumber}
 
-// Zone returns the time zone of dates without a time in the caller's queries: the project's, or
-// UTC if the project has the behaviour of v1.1.0.
-func (e *Engine) Zone(c Call) *time.Location { return e.domain.QueryZone(&c) }
+// Zone returns the time zone of dates without a time in the caller's queries.
+func (e *Engine) Zone(c Call) *time.Location { return e.domain.ProjectZone(&c) }
 
 // Defaults returns the project's defaults profile: one of the values of wire.Project.Defaults.
 func (e *Engine) Defaults(c Call) string { return e.domain.WhoseDefaults(c) }

@@ -45,10 +45,6 @@ func (x *exchange) authorizeScopedKey() error {
 		return nil
 	}
 	x.redaction = redaction{codes: !redeems && !c.May(staff.Codes, staff.Read) && x.route.data != dataAssigned, customers: !c.May(staff.Customers, staff.Read)}
-	if c.LegacyRights && x.redaction.customers {
-		x.redaction.legacy = true
-		x.redaction.customers = !redeems
-	}
 	return x.checkRedactedQuery()
 }
 

@@ -13,9 +13,6 @@ import (
 // redaction selects the data to redact from a response.
 type redaction struct {
 	codes, customers bool
-	// legacy limits customer redaction to that of v1.1.0: the customer object, but not metadata or
-	// tracking IDs.
-	legacy bool
 }
 
 func redactionFor(r staff.Role) redaction {
@@ -62,9 +59,6 @@ var safeFilterFields = map[string]bool{
 }
 
 func (h redaction) allowsParam(name, value string) bool {
-	if h.legacy && !h.codes {
-		return true
-	}
 	if name == "order" {
 		return !(h.codes && strings.Contains(value, "code")) && !(h.customers && strings.Contains(value, "customer"))
 	}
@@ -140,16 +134,14 @@ func (h redaction) walk(v any) any {
 			switch {
 			case h.customers && name == "customer":
 				v[name] = onlyID(field)
-			case h.legacy && name == "stop_url": // added in v1.2.0
-				delete(v, name)
-			case h.customers && !h.legacy && identifiesCustomer(v, name):
+			case h.customers && identifiesCustomer(v, name):
 				switch delete(v, name); name {
 				case "metadata":
 					v[name] = map[string]any{}
 				case "tracking_id":
 					v[name] = nil
 				}
-			case h.customers && !h.legacy && name == "metadata" && isVoucher(v):
+			case h.customers && name == "metadata" && isVoucher(v):
 				stripPersonalData(field)
 			case !h.codes:
 				v[name] = h.walk(field)

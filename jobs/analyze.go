@@ -120,9 +120,6 @@ func (r *Runner) analyze(ctx context.Context, name string, q *Asked, seen header
 	if s.ignoredLimit != "" {
 		out.Report.Notes = append(out.Report.Notes, fmt.Sprintf(ignoredLimitNote, s.ignoredLimit))
 	}
-	if s.droppedPIN {
-		out.Report.Notes = append(out.Report.Notes, pinIgnoredNote)
-	}
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
 			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total

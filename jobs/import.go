@@ -22,9 +22,6 @@ func (w *jobRun) importFile(ctx context.Context) error {
 	if p.Refused != "" {
 		return failf(wire.KeyInvalidPayload, "%s", p.Refused)
 	}
-	if p.Reading != nil {
-		p.Reading.Legacy = isLegacy(w.r.cfg.Host, w.job.Project)
-	}
 	w.file = &p
 	if !isUploadName(w.job.Spool) {
 		return failf(wire.KeyInternalError, "the job has no spooled file")

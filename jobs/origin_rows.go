@@ -63,9 +63,6 @@ func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*t
 	case from.Bare() && reading.Type == "":
 		return nil, failf(wire.KeyInvalidPayload, "%s: the file has no discount values. Choose a campaign with the same discount using --campaign", from.Title())
 	}
-	if reading.Legacy {
-		from = from.WithPersonalData()
-	}
 	if reading.KeepFreeShipping {
 		from = from.KeepingFreeShipping(wire.FreeShippingCampaign)
 	}

@@ -40,8 +40,6 @@ type source struct {
 	header func(column string) string
 	// ambiguity rejects an ambiguous file, unless its job has already started.
 	ambiguity error
-	// droppedPIN is set once dropLegacyPIN has changed a row.
-	droppedPIN bool
 	// ignoredLimit is an unsupported limiting field of some JSON row, if any has one.
 	ignoredLimit string
 
@@ -220,7 +218,6 @@ func (s *source) eachJSON(yield func(record) error) error {
 		rec := record{row: int64(i) + 1, bad: bad, code: item.Code}
 		if bad == nil {
 			rec.item = cloneItem(item)
-			s.dropLegacyPIN(rec.item)
 			if item.IgnoredLimit != "" {
 				s.ignoredLimit = item.IgnoredLimit
 			}

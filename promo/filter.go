@@ -15,9 +15,6 @@ import (
 // Filter is a conjunction or disjunction of field conditions, used by lists, exports, segments and
 // collections. It is immutable and safe for concurrent use.
 type Filter struct {
-	// UTCBounds makes $after and $before read dates without a time as UTC days.
-	UTCBounds bool
-
 	any        bool // "or" junction
 	conditions []filterCondition
 }
@@ -211,7 +208,7 @@ func (f *Filter) Meets(now int64, zone *time.Location, of func(field string) []b
 	at := time.UnixMilli(now).In(zone)
 	for i := range f.conditions {
 		c := &f.conditions[i]
-		if c.meets(at, boundsZone(zone, f.UTCBounds), of(c.field)) == f.any {
+		if c.meets(at, zone, of(c.field)) == f.any {
 			return f.any
 		}
 	}
@@ -223,14 +220,6 @@ func (f *Filter) Dated() bool {
 	return slices.ContainsFunc(f.conditions, func(c filterCondition) bool {
 		return len(c.dates) > 0 || slices.ContainsFunc(c.tests, func(t test) bool { return t.operator.compares() })
 	})
-}
-
-// boundsZone returns the time zone of dates in $after and $before.
-func boundsZone(zone *time.Location, utc bool) *time.Location {
-	if utc {
-		return time.UTC
-	}
-	return zone
 }
 
 func (c *filterCondition) meets(now time.Time, bounds *time.Location, member []byte) bool {
@@ -282,7 +271,7 @@ func (f *Filter) Between(field string, zone *time.Location) (from, until int64) 
 		if t.operator != opAfter && t.operator != opBefore {
 			return
 		}
-		switch at := int64(t.values[0].time.In(boundsZone(zone, f.UTCBounds), false)); {
+		switch at := int64(t.values[0].time.In(zone, false)); {
 		case t.operator == opAfter:
 			from = max(from, at+1)
 		case until == 0 || at < until:

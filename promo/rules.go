@@ -38,8 +38,6 @@ type RuleRequest struct {
 	// Now is the evaluation time in Unix milliseconds, interpreted in Zone.
 	Now  int64
 	Zone *time.Location
-	// UTCBounds makes $after and $before read dates without a time as UTC days.
-	UTCBounds bool
 	// Context supplies stored data. If nil, that data is unknown.
 	Context RuleContext
 	// Codes supplies the order's discount codes. If nil, it has none.
@@ -351,7 +349,7 @@ func (c *condition) meetsMember(q *RuleRequest, metadata wire.Raw) bool {
 // meetsValue tests a canonical JSON value, which is empty if absent.
 func (c *condition) meetsValue(q *RuleRequest, value []byte) bool {
 	for i := range c.tests {
-		if !c.tests[i].meets(boundsZone(q.zone(), q.UTCBounds), value) {
+		if !c.tests[i].meets(q.zone(), value) {
 			return false
 		}
 	}

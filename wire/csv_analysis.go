@@ -98,7 +98,7 @@ func (v *VoucherCSV) Columns() (all []ImportColumn) {
 		switch {
 		case c.header == "":
 			continue
-		case c.set == nil && v.omits(c):
+		case c.set == nil && c.personal:
 			item.Field = ""
 		case c.set == nil:
 			item.Field = "metadata." + c.key

@@ -39,15 +39,10 @@ func NamesSomebody(name string) (yes bool) {
 // TellsSomebody is like NamesSomebody but also checks the value: Mobile=yes is not personal data.
 func TellsSomebody(name, value string) bool { return NamesSomebody(name) && isPerson(name, value) }
 
-// omits reports whether a column is excluded from metadata because it holds personal data.
-func (v *VoucherCSV) omits(c *csvColumn) bool {
-	return c.personal && (v.analyzer == nil || !v.analyzer.Legacy)
-}
-
 // Metadata lists the columns that are kept as metadata.
 func (v *VoucherCSV) Metadata() (headers []string) {
 	for _, c := range v.columns {
-		if c.set == nil && !v.omits(&c) {
+		if c.set == nil && !c.personal {
 			headers = append(headers, c.header)
 		}
 	}
@@ -58,7 +53,7 @@ func (v *VoucherCSV) Metadata() (headers []string) {
 // even after the customer is erased.
 func (v *VoucherCSV) omittedColumns() (headers []string) {
 	for i := range v.columns {
-		if c := &v.columns[i]; c.set == nil && v.omits(c) {
+		if c := &v.columns[i]; c.set == nil && c.personal {
 			headers = append(headers, c.header)
 		}
 	}

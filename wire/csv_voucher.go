@@ -343,7 +343,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, rejected 
 			if v.analyzer != nil && column.key != column.header { // "metadata." prefix, as in exports
 				cell = FromSheet(cell)
 			}
-			if !v.omits(column) {
+			if !column.personal {
 				row.metadata = append(row.metadata, csvMember{column.key, cell})
 			}
 			row.hasInitialBalance = row.hasInitialBalance || column.name == "began"

@@ -77,9 +77,6 @@ type ImportReading struct {
 	Minus string `json:"minus,omitempty"`
 	// Kinds holds the answers about type names, which are listed in Works.
 	Kinds []ColumnMeaning `json:"kinds,omitempty"`
-	// Legacy keeps names and addresses as metadata and ignores the JSON field pin, as v1.1.0 did.
-	// It follows the project's compatibility setting and is not stored with a job.
-	Legacy bool `json:"-"`
 }
 
 // Answered reports whether r has answers or corrections, which the first releases did not support.

@@ -44,8 +44,6 @@ type APIKey struct {
 	CreatedAt Time      `json:"created_at"`
 	RevokedAt Time      `json:"revoked_at,omitzero"`
 	ExpiresAt Time      `json:"expires_at,omitzero"`
-	// LegacyRights marks, in lists, a key that keeps the wider rights its scopes had in v1.1.0.
-	LegacyRights bool `json:"legacy_rights,omitempty"`
 	// MakerID is the team member who created the key, if known. It is set in lists. Scrip
 	// extension.
 	MakerID string `json:"maker_id,omitempty"`

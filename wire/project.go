@@ -50,10 +50,8 @@ type Project struct {
 	// SessionsTakeOver lets a session take over the same customer's other reservations, unless they
 	// are being paid.
 	SessionsTakeOver bool `json:"sessions_take_over"`
-	// Compatibility selects v1.1.0 or v1.2.0 behaviour where they differ.
-	Compatibility string `json:"compatibility,omitempty"`
-	// PricingCompatibility and ImportCompatibility select v1.5.0 or v1.6.0 behaviour: for variants
-	// and ties between products, and for the headers and cells of product files.
+	// Compatibility, PricingCompatibility and ImportCompatibility are the same in every project.
+	Compatibility        string `json:"compatibility,omitempty"`
 	PricingCompatibility string `json:"pricing_compatibility,omitempty"`
 	ImportCompatibility  string `json:"import_compatibility,omitempty"`
 	// Releases defines which changes require approval.
@@ -107,9 +105,9 @@ type ProjectUpdate struct {
 	SessionsTakeOver      Opt[bool]                `json:"sessions_take_over,omitzero" null:"keep"`
 	Releases              Opt[ReleasesUpdate]      `json:"releases,omitzero" null:"keep"`
 	DisplayName           Opt[string]              `json:"display_name,omitzero" null:"keep" max:"255"`
-	Compatibility         string                   `json:"compatibility,omitempty" enum:"v1.1.0,v1.2.0"`
-	PricingCompatibility  string                   `json:"pricing_compatibility,omitempty" enum:"v1.5.0,v1.6.0"`
-	ImportCompatibility   string                   `json:"import_compatibility,omitempty" enum:"v1.5.0,v1.6.0"`
+	Compatibility         string                   `json:"compatibility,omitempty"`
+	PricingCompatibility  string                   `json:"pricing_compatibility,omitempty"`
+	ImportCompatibility   string                   `json:"import_compatibility,omitempty"`
 	// Currency can change while the project is empty, and CaseSensitive never. Both may be echoed back.
 	Currency      string      `json:"currency,omitempty"`
 	CaseSensitive Opt[bool]   `json:"case_sensitive,omitzero"`

@@ -12,11 +12,10 @@ import (
 
 // formatFiles are the engine files that may name or read a data format, besides the feature table.
 var formatFiles = map[string]string{
-	"engine/internal/core/version.go":                     "turns the active format into features",
-	"engine/internal/bootstrap/compatibility.go":          "infers the last release from the format",
-	"engine/internal/bootstrap/compatibility_products.go": "infers the last release from the format",
-	"engine/internal/migrate/format.go":                   "raises the format at startup",
-	"engine/internal/migrate/merge.go":                    "sets the format of the merged log",
+	"engine/internal/core/version.go":         "turns the active format into features",
+	"engine/internal/migrate/last_release.go": "infers the last release from the format",
+	"engine/internal/migrate/format.go":       "raises the format at startup",
+	"engine/internal/migrate/merge.go":        "sets the format of the merged log",
 }
 
 var (

@@ -133,7 +133,6 @@ func (r *release) ask(t *testing.T, dir string, restored bool) {
 	t.Helper()
 	for _, name := range []string{"asked", "changed"} {
 		n := open(t, dir, r.stopped.Add(time.Second), func(c *engine.Config) { c.EndRecovery = restored })
-		r.checkCompatibility(t, n)
 		unfinished := r.questions(t, "unfinished")
 		got := r.compare(t, n, &unfinished[0], !restored)
 		settle(t, n, got.Answer)

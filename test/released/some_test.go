@@ -143,7 +143,6 @@ func TestBackupsOfClusters(t *testing.T) {
 func (r *release) askSome(t *testing.T, n *node) {
 	t.Helper()
 	viewed(t, n)
-	r.checkCompatibility(t, n)
 	all := r.questions(t, "asked")
 	for i := range all {
 		r.compare(t, n, &all[i], true)

@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/staff"
@@ -26,8 +25,7 @@ type AuditQuery struct {
 	After, Before wire.Time
 	Cursor        string
 	Limit         int
-	// Readable selects the console's view: no bookkeeping entries, and changes formatted for
-	// people whatever the project's compatibility setting is.
+	// Readable omits bookkeeping entries.
 	Readable bool
 }
 
@@ -45,7 +43,6 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 	out := lists.EmptyList[wire.AuditEntry](wire.ListData)
 	v, releasers := p.core.Catalog.View(), p.listAppliedApprovals(&c)
 	isBy := p.actorFilter(v, q.By)
-	legacy := !q.Readable && p.core.IsLegacy(domain.ProjectOf(&c, v))
 	hidesTeam := p.isLimitedMember(v, &c.Caller) // the first project's log has the team of all projects
 	v.AuditBefore(before, func(r *catalog.Record) bool {
 		if hidesTeam && strings.HasPrefix(r.Kind, "staff_member.") {
@@ -57,11 +54,7 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 		out.Total++
 		if len(out.Data) < limit {
 			entry := p.renderAudit(v, r)
-			if legacy {
-				entry.Changes = p.legacyChanges(v, r)
-			} else {
-				entry.Changes = append(append(p.formatChanges(v, r), p.balanceChangeReason(r)...), releasers.of(r)...)
-			}
+			entry.Changes = append(append(p.formatChanges(v, r), p.balanceChangeReason(r)...), releasers.of(r)...)
 			out.Data = append(out.Data, entry)
 			out.NextCursor = strconv.FormatUint(r.Seq, 10)
 		}

@@ -74,7 +74,6 @@ func (e *Service) caller(v catalog.View, k *catalog.Key, token *catalog.Digest25
 	core.CallerState(&caller).Token = token.Mark()
 	if core.TableRole(k.Role) != 0 || len(k.Scopes)+len(k.Networks) > 0 {
 		caller.Limits, caller.Bound = core.LimitsOf(k), len(k.Networks) > 0
-		caller.LegacyRights = e.core.HasLegacyRights(p, k)
 	}
 	if class == catalog.ManagementKey {
 		caller.Role = core.RoleAdmin
@@ -92,7 +91,6 @@ func (p *Service) ActsAs(project uint32, key string) (core.Caller, bool) {
 	}
 	caller, ok := p.caller(v, k, new(catalog.Digest256), catalog.ServerKey)
 	core.CallerState(&caller).Token, caller.Bound = 0, false
-	caller.LegacyRights = false // v1.1.0 had no queue sources
 	if ok {
 		p.keyUses.record(k.Ordinal, p.core.Clock.UnixMilli())
 	}

@@ -141,7 +141,6 @@ func (p *Service) FilteredKeys(ctx context.Context, c core.Call, filters string)
 	for _, k := range v.Keys(c.Caller.Project) {
 		shown := renderKey(k)
 		shown.LastUsedAt = p.lastUsed(v, k)
-		shown.LegacyRights = p.core.HasLegacyRights(v.Project(k.Project), k)
 		if k.Maker != 0 {
 			shown.MakerID = p.renderActor(&c, k.Maker|catalog.ActorStaff).ID
 		}

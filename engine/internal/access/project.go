@@ -57,12 +57,6 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	if err := p.patchSettings(&c, req, body); err != nil {
 		return nil, err
 	}
-	if err := p.patchCompatibility(&c, req.Compatibility, body); err != nil {
-		return nil, err
-	}
-	if err := p.patchProductCompatibility(&c, req, body); err != nil {
-		return nil, err
-	}
 	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
@@ -79,13 +73,13 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	return p.renderProject(p.core.Catalog.View().Project(c.Caller.Project)), nil
 }
 
-// checkFixed rejects changes to settings that are fixed at creation.
+// checkFixed rejects changes to settings that are fixed at creation, or the same in all projects.
 func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error {
 	const fixed = "is fixed when a project is created: create a new one with scrip projects create"
 	if req.CaseSensitive.Or(p.CaseSensitive) != p.CaseSensitive {
 		return core.Field(c, wire.KeyNotSupported, "case_sensitive", fixed)
 	}
-	return nil
+	return checkConstants(c, req)
 }
 
 // patchSettings adds the requested limit, reservation and stacking settings to body.
@@ -158,8 +152,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
 	out.PriceLists = domain.PriceListsOf(p)
 	out.Empty = e.isKnownEmpty(p)
-	out.Compatibility = e.core.CompatibilityOf(p)
-	out.PricingCompatibility, out.ImportCompatibility = e.core.PricingCompatibilityOf(p), e.core.ImportCompatibilityOf(p)
+	setConstants(out)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}

@@ -133,8 +133,6 @@ func (b *Base) Open() error {
 		return fmt.Errorf("index the product identifiers: %w", err)
 	}
 
-	b.logLegacyProjects()
-	b.logProjectsOfV150()
 	b.Core.GoWork(b.Lists.RunIndexer)
 	if err := b.openViews(); err != nil {
 		return err

@@ -34,11 +34,8 @@ func (b *Base) replayCatalog() error {
 	}
 	ctx, cancel := b.Node.StartWait()
 	defer cancel()
-	if err := b.recordUpgrade(ctx); err != nil {
+	if err := b.migration.RecordLastRelease(ctx); err != nil {
 		return fmt.Errorf("record which release last served the data: %w", err)
-	}
-	if err := b.recordProductUpgrade(ctx); err != nil {
-		return fmt.Errorf("record whether v1.6.0 served the data: %w", err)
 	}
 	return nil
 }

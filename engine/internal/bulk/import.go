@@ -277,7 +277,7 @@ func (b *Bulk) createdCampaigns(job uint32) (created []wire.CampaignMade) {
 // analysisRequest combines req with campaign and project defaults.
 func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportRequest, campaign *catalog.Campaign) *jobs.Asked {
 	p := domain.ProjectOf(c, b.core.Catalog.View())
-	opts := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency, Legacy: b.core.IsLegacy(p)}
+	opts := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency}
 	if campaign == nil {
 		opts.Zone = b.domain.ZoneOf(p, &catalog.Campaign{}).String()
 	} else {

@@ -87,9 +87,6 @@ func (j *jobRunner) Project(ordinal uint32) *catalog.Project {
 	return j.e.core.Catalog.View().Project(ordinal)
 }
 
-// IsLegacy reports whether imports into a project are read as in v1.1.0.
-func (j *jobRunner) IsLegacy(project uint32) bool { return j.e.core.IsLegacy(j.Project(project)) }
-
 // Zone satisfies jobs.Host.
 func (j *jobRunner) Zone(project uint32, campaign *catalog.Campaign) *time.Location {
 	if campaign == nil {

@@ -292,7 +292,7 @@ func (b *Bulk) authorizeCardChanges(ctx context.Context, c *core.Call, put *cata
 			return domain.WireError(c, err)
 		}
 		setsHolder := req.HolderID.Value != "" || req.Holder != nil
-		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {
+		if setsHolder || req.PIN.Set && !l.View.PIN.IsZero() {
 			return vouchers.AuthorizeCardIssue(c, l.View.IsGift && l.View.Balance > 0)
 		}
 		return b.vouchers.AuthorizeCardChange(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})

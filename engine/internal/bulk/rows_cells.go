@@ -22,7 +22,7 @@ func (b *Bulk) cleanProductCells(c *core.Call, k *rowKind, row *jobs.Row, curren
 	}
 
 	cells, columns := make([]string, len(row.Cells)), k.columnsOf(row.Header)
-	v, keepsSpaces := b.core.Catalog.View(), b.importsAsV150(c)
+	v := b.core.Catalog.View()
 
 	for i, written := range row.Cells {
 		cell := strings.TrimSpace(written)
@@ -34,8 +34,6 @@ func (b *Bulk) cleanProductCells(c *core.Call, k *rowKind, row *jobs.Row, curren
 			cell, _ = roundPrice(cell, currency)
 		case productkeys.IsDamaged(cell) && isBarcodeColumn(row.Header[i]):
 			cell = ""
-		case keepsSpaces:
-			cell = written // trimming could move the product into or out of a collection
 		}
 
 		cells[i] = cell

@@ -110,7 +110,6 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 		session.Map(req.Map)
 		session.Bind(k.detect(header), nil, opts)
 		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: opts}).Meant(header))
-		list.BasicHeadersOnly = b.importsAsV150(c)
 	}
 	f.params.Variants = req.Kind == wire.AsyncProductsImport
 	file, err := b.Jobs.Runner.RowsWith(ctx, name, req.Kind, &f.params, func(row *jobs.Row) {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/products"
 	"github.com/scrip-engine/scrip/promo"
@@ -12,11 +11,6 @@ import (
 
 func (k *rowKind) isProduct() bool {
 	return k.schema == domain.SchemaProduct || k.schema == domain.SchemaSKU
-}
-
-// importsAsV150 reports whether the caller's project reads product files as v1.5.0 did.
-func (b *Bulk) importsAsV150(c *core.Call) bool {
-	return b.core.ImportCompatibilityOf(domain.ProjectOf(c, b.core.Catalog.View())) == core.ReleaseV150
 }
 
 // settleVariants keeps ImportParams.Variants only if the file needs it.

@@ -19,9 +19,6 @@ func (svc *Service) AuthorizeCatalogGrant(c *core.Call, body catalog.Body) error
 		return nil
 	}
 	v := svc.core.Catalog.View()
-	if c.Caller.LegacyRights && vouchers.LegacyRightsCover(v, body) {
-		return nil
-	}
 	switch b := body.(type) {
 	case *catalog.CreateCampaign:
 		return domain.AuthorizeGrant(c, nil, campaignGrant(v, &catalog.Campaign{Project: b.Project, Voucher: b.Voucher, Publishing: b.Publishing}))

@@ -22,8 +22,6 @@ type Caller struct {
 	Scopes staff.TokenScopes
 	// Bound reports whether the key has a network allowlist; see Engine.OpensFrom.
 	Bound bool
-	// LegacyRights marks a key that keeps the wider rights its scopes had in v1.1.0.
-	LegacyRights bool
 
 	state callerState
 }
@@ -61,7 +59,7 @@ func TableRole(role string) staff.Role {
 // EchoesOnly reports whether the caller is a key whose responses may contain only the customer data
 // of its own request.
 func (c *Caller) EchoesOnly() bool {
-	return c.Limits != 0 && !c.LegacyRights && !c.May(staff.Customers, staff.Read)
+	return c.Limits != 0 && !c.May(staff.Customers, staff.Read)
 }
 
 // callerState holds the caller state that only the engine may set.

@@ -33,11 +33,9 @@ type Core struct {
 	Catalog   *catalog.Catalog
 	CatLog    Log[catalog.Reply]
 	Shards    []*ShardGroup
-	upgrade   atomic.Pointer[UpgradeRecord] // nil while another node may still write it
-	products  atomic.Pointer[ProductRecord] // nil if the catalog had none at startup
-	members   atomic.Pointer[membership]    // see hasOtherNodesCached
-	Applied   Signal                        // notified after every shard entry
-	Freshness *CatalogFreshness             // nil on a standalone node
+	members   atomic.Pointer[membership] // see hasOtherNodesCached
+	Applied   Signal                     // notified after every shard entry
+	Freshness *CatalogFreshness          // nil on a standalone node
 	Gate      gate
 
 	Standalone    bool   // the node cannot have peers

@@ -63,8 +63,6 @@ func (svc *Service) summaryOf(p *catalog.Project, id coupon.ID) (wire.Raw, bool)
 }
 
 // meetsFilter evaluates the filter of a segment.
-func (svc *Service) meetsFilter(p *catalog.Project, stored *promo.Filter, now int64, field func(string) []byte) bool {
-	filter := *stored
-	filter.UTCBounds = svc.core.IsLegacy(p)
+func (svc *Service) meetsFilter(p *catalog.Project, filter *promo.Filter, now int64, field func(string) []byte) bool {
 	return filter.Meets(now, svc.domain.ZoneOf(p, new(catalog.Campaign)), field)
 }

@@ -123,11 +123,6 @@ func (svc *Service) readCollection(v catalog.View, d *catalog.Document) (product
 	return productindex.Definition{Filter: set.Filter, Members: set.Members}, true
 }
 
-// CalendarOf returns how the project's filters read dates.
-func (svc *Service) CalendarOf(p *catalog.Project) productindex.Calendar {
-	return productindex.Calendar{Zone: svc.zoneOrUTC(p.TimeZone), UTCBounds: svc.core.IsLegacy(p)}
-}
-
 // ProductsAt returns a project's product index for a catalog version.
 func (svc *Service) ProductsAt(v catalog.View, project uint32) *productindex.Index {
 	return svc.ProductIndexes.At(v, project)

@@ -73,8 +73,13 @@ func (svc *Service) zoneOrUTC(name string) *time.Location {
 }
 
 // ProjectZone returns the time zone of the caller's project.
-func (svc *Service) ProjectZone(c core.Call) *time.Location {
-	return svc.ZoneOf(ProjectOf(&c, svc.core.Catalog.View()), new(catalog.Campaign))
+func (svc *Service) ProjectZone(c *core.Call) *time.Location {
+	return svc.ZoneOfProject(ProjectOf(c, svc.core.Catalog.View()))
+}
+
+// ZoneOfProject returns the time zone of the project's dates without a time.
+func (svc *Service) ZoneOfProject(p *catalog.Project) *time.Location {
+	return svc.zoneOrUTC(p.TimeZone)
 }
 
 // ZoneName returns a zone's name in responses.
@@ -83,19 +88,4 @@ func ZoneName(name string) string {
 		return time.UTC.String()
 	}
 	return name
-}
-
-// QueriesInUTC reports whether a date without a time in a query means a UTC day. The console
-// displays the project's days, so staff sessions always use those.
-func (svc *Service) QueriesInUTC(c *core.Call, p *catalog.Project) bool {
-	return c.Caller.Staff == 0 && svc.core.IsLegacy(p)
-}
-
-// QueryZone returns the time zone of dates without a time in the caller's queries.
-func (svc *Service) QueryZone(c *core.Call) *time.Location {
-	p := ProjectOf(c, svc.core.Catalog.View())
-	if svc.QueriesInUTC(c, p) {
-		return time.UTC
-	}
-	return svc.ZoneOf(p, new(catalog.Campaign))
 }

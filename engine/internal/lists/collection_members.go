@@ -25,13 +25,9 @@ func (svc *Service) CollectionMembers(ctx context.Context, v catalog.View, p *ca
 		return objectsOf(found, v.Document), nil
 	}
 
-	calendar := svc.domain.CalendarOf(p)
-	filter := *set.Filter
-	filter.UTCBounds = calendar.UTCBounds
-
 	var columns []listindex.Column
 
-	for _, field := range filter.Fields() {
+	for _, field := range set.Filter.Fields() {
 		column, err := svc.indexes.At(ctx, v, p.Ordinal, memberColumn(field))
 		if err != nil {
 			return nil, err
@@ -40,7 +36,7 @@ func (svc *Service) CollectionMembers(ctx context.Context, v catalog.View, p *ca
 		columns = append(columns, column)
 	}
 
-	return objectsOf(filterRows(columns, &filter, svc.core.Clock.UnixMilli(), calendar.Zone), v.Document), nil
+	return objectsOf(filterRows(columns, set.Filter, svc.core.Clock.UnixMilli(), svc.domain.ZoneOfProject(p)), v.Document), nil
 }
 
 // filterRows applies a filter to the columns of its fields, which have the same rows.

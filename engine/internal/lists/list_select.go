@@ -79,7 +79,6 @@ func (svc *Service) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, requ
 				f.Fold(name)
 			}
 		}
-		f.UTCBounds = svc.domain.QueriesInUTC(c, p)
 		w.filters = append(w.filters, f)
 		w.sources = append(w.sources, wire.Raw(text))
 	}

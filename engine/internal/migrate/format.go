@@ -2,18 +2,36 @@ package migrate
 
 import (
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 )
 
-// oldestServedFormat is that of v1.7.0. The engine uses its features without a check.
-const oldestServedFormat = catalog.Format8
+const (
+	// oldestServedFormat is that of v1.7.0. The engine uses its features without a check. Data is raised no
+	// further than it must be, so that v1.7.0 can still open the result.
+	oldestServedFormat = catalog.Format8
 
-func (m *Migration) raiseCatalog(ctx context.Context) error { return m.raise(ctx, m.node.CatLog) }
+	// upgradedFormat excludes the nodes that would still follow a project's removed settings.
+	upgradedFormat = catalog.Format9
+)
 
+func (m *Migration) raiseCatalog(ctx context.Context) error {
+	return m.raise(ctx, m.node.CatLog, oldestServedFormat)
+}
+
+// raiseShard also completes a raise that reached only the catalog, whose format stands for both logs. A
+// cluster without upgraded projects leaves that to finalize, so that a node can start while another is down.
 func (m *Migration) raiseShard(ctx context.Context) error {
+	isUpgraded := func(p *catalog.Project) bool { return p.Upgraded != 0 }
+
+	format := uint32(oldestServedFormat)
+	if m.node.IsStandalone() || slices.ContainsFunc(m.node.Catalog.View().Projects(), isUpgraded) {
+		format = max(format, m.node.CatLog.ActiveVersion())
+	}
+
 	for _, g := range m.node.Shards {
-		if err := m.raise(ctx, g.Log); err != nil {
+		if err := m.raise(ctx, g.Log, format); err != nil {
 			return err
 		}
 	}
@@ -21,10 +39,11 @@ func (m *Migration) raiseShard(ctx context.Context) error {
 	return nil
 }
 
-// raise goes no further than it must, so that v1.7.0 can still open the result.
-func (m *Migration) raise(ctx context.Context, log raftLog) error {
-	// Only a test that writes the data of an earlier release supports less.
-	format := min(oldestServedFormat, m.node.MaxLogVersion)
+// supports is false only in a test that writes the data of an earlier release.
+func (m *Migration) supports(format uint32) bool { return format <= m.node.MaxLogVersion }
+
+func (m *Migration) raise(ctx context.Context, log raftLog, format uint32) error {
+	format = min(format, m.node.MaxLogVersion)
 
 	before := log.Status()
 	if before.ActiveVersion >= format {
@@ -36,7 +55,10 @@ func (m *Migration) raise(ctx context.Context, log raftLog) error {
 	}
 
 	m.node.Log.Info("raised the data format", "group", before.Name, "from", before.ActiveVersion, "to", format)
-	m.raised = append(m.raised, log)
+
+	if !slices.Contains(m.raised, log) {
+		m.raised = append(m.raised, log)
+	}
 
 	return nil
 }

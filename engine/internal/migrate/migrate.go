@@ -2,8 +2,12 @@ package migrate
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -27,6 +31,7 @@ var steps = []struct {
 }{
 	{CatalogReplayed, "check the number of logs", (*Migration).requireOneLog},
 	{CatalogReplayed, "raise the format of the catalog", (*Migration).raiseCatalog},
+	{CatalogReplayed, "upgrade the projects", (*Migration).upgradeProjects},
 	{ShardReplayed, "raise the format of the shard", (*Migration).raiseShard},
 	{ShardReplayed, "take snapshots", (*Migration).takeSnapshots},
 }
@@ -36,6 +41,8 @@ type Migration struct {
 	node *node.Node
 	// raised are the logs that were in an old format when this start replayed them.
 	raised []raftLog
+	// changes are those that this start has made.
+	changes []Change
 }
 
 // raftLog is a log with any reply type.
@@ -60,4 +67,32 @@ func (m *Migration) Run(stage Stage) error {
 	}
 
 	return nil
+}
+
+// Changes returns what the steps so far have changed in the behaviour of projects.
+func (m *Migration) Changes() []Change { return m.changes }
+
+// commit retries across leader changes, which are common during an upgrade. The command must be
+// idempotent, or have a key.
+func (m *Migration) commit(ctx context.Context, key coupon.Hash, command catalog.Body) error {
+	header := catalog.Header{Key: key}
+	if !key.IsZero() {
+		header.Flags = catalog.FlagMinted
+	}
+
+	for {
+		header.NotAfter = m.node.NotAfter()
+		_, err := m.node.Change(ctx, header, command)
+
+		isTransient := errors.Is(err, raftstore.ErrNotProposed) || errors.Is(err, raftstore.ErrUnknown)
+		if !isTransient || m.node.IsStandalone() {
+			return err
+		}
+
+		select {
+		case <-time.After(node.PollInterval):
+		case <-ctx.Done():
+			return err
+		}
+	}
 }

@@ -71,7 +71,7 @@ func (svc *Service) hasParcels(c *core.Call, requests []namedRequest) bool {
 		all[i] = requests[i].OrderRequest
 	}
 
-	return svc.redemption.PaysPerRequest(domain.ProjectOf(c, svc.core.Catalog.View())) && areParcels(all)
+	return svc.areParcels(c, all)
 }
 
 // RollBackOrder is Rollbacks for all active redemptions of an order, given its ID or source ID. Each

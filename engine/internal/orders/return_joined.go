@@ -41,7 +41,7 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 	if err := r.loadPayment(o.Name, all); err != nil {
 		return err
 	}
-	if r.Service.redemption.PaysPerRequest(domain.ProjectOf(r.Call, r.Service.core.Catalog.View())) && areParcels(all) {
+	if r.Service.areParcels(r.Call, all) {
 		all = slices.DeleteFunc(all, func(s *orderstate.OrderRequest) bool { return s.StoredOrder != r.named })
 		if err := r.loadParcelPayment(o.Name, all); err != nil {
 			return err
@@ -189,10 +189,19 @@ func (r *ItemReturn) namedAmong(all []*orderstate.OrderRequest) *orderstate.Orde
 	return nil
 }
 
-// areParcels reports whether the card payments of an order were for separate parts of it: they
-// have different lines, or together exceed the largest order amount. Each is then returned on its
-// own; joined into one sale, the return of one parcel would refund all of them.
-func areParcels(all []*orderstate.OrderRequest) bool {
+// areParcels reports whether the card payments of an order were for separate parts of it, as v1.1.0
+// allowed. Each is then returned on its own; joined into one sale, the return of one parcel would refund
+// all of them.
+func (svc *Service) areParcels(c *core.Call, all []*orderstate.OrderRequest) bool {
+	p := domain.ProjectOf(c, svc.core.Catalog.View())
+	precedesUpgrade := func(s *orderstate.OrderRequest) bool { return s.Parent.Stamp <= p.Upgraded }
+
+	return p.HadParcels && slices.ContainsFunc(all, precedesUpgrade) && paySeparateParts(all)
+}
+
+// paySeparateParts reports whether card payments have different lines, or together exceed the largest
+// order amount.
+func paySeparateParts(all []*orderstate.OrderRequest) bool {
 	var paid, largest int64
 	var lines []promo.Item
 	differ := false

@@ -76,15 +76,11 @@ func (in *Input) requestedArithmetic() (found arithmetic) {
 	return found
 }
 
-// chooseTies keeps generated IDs out of the price, unless the order or the project depends on them.
+// chooseTies keeps generated IDs out of the price, unless the order depends on them.
 // A cart without catalog products has none.
 func (c *Cart) chooseTies() {
 	hasProducts := len(c.lines) > 0
 	if !hasProducts || c.hasOlderTies() {
-		return
-	}
-
-	if c.in.Decoded.HasV150Pricing(c.in.Project) && !c.hasEarlierStep(func(step promo.Step) bool { return step.TiesBySource }) {
 		return
 	}
 

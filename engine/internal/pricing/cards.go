@@ -109,7 +109,7 @@ func balanceDue(cart *Cart) int64 {
 // balanceDueFrom is balanceDue less what the request's other cards have paid earlier.
 func balanceDueFrom(cart *Cart, card *Verdict, applied []*Verdict) int64 {
 	due := min(balanceDue(cart), dueBesideOverLimit(cart, applied))
-	if len(cart.in.Earlier.Cards) == 0 || cart.in.Earlier.PaysPerRequest || cart.in.IsReconciled {
+	if len(cart.in.Earlier.Cards) == 0 || cart.in.IsReconciled {
 		return due
 	}
 
@@ -124,7 +124,7 @@ func balanceDueFrom(cart *Cart, card *Verdict, applied []*Verdict) int64 {
 
 // DuplicatePayment returns the earlier payment that the request would duplicate, or nil.
 func (r *Result) DuplicatePayment() *shard.Record {
-	if len(r.Input.Earlier.Cards) == 0 || r.Input.Earlier.PaysPerRequest {
+	if len(r.Input.Earlier.Cards) == 0 {
 		return nil
 	}
 	if r.Input.IsReconciled {

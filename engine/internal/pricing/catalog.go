@@ -22,13 +22,6 @@ type Decoded interface {
 	// RulesOf returns nil for a rule that is nil or unreadable.
 	RulesOf(rule *catalog.ValidationRule) *promo.Rules
 	HierarchyOf(category *catalog.Document) int64
-
-	// IsLegacy reports whether a project behaves as in v1.1.0.
-	IsLegacy(p *catalog.Project) bool
-
-	// HasV150Pricing reports whether a project counts each variant as a product, and breaks ties by
-	// generated IDs.
-	HasV150Pricing(p *catalog.Project) bool
 }
 
 // ZoneOf returns the time zone of a campaign, or the project's if that is nil.

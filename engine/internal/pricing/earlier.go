@@ -28,8 +28,7 @@ type Earlier struct {
 	// OwnDiscount is the part of Taken that the shop wrote on the order, and that no record has yet.
 	OwnDiscount int64
 
-	Cards          []PaidByCard
-	PaysPerRequest bool // those payments are independent of this one
+	Cards []PaidByCard
 
 	FreeItems []ledger.Gift // added by codes; nil once the order has returns
 	Repriced  int64         // cost of the free items that this request's codes added before

@@ -201,8 +201,6 @@ type emptyCatalog struct{ Decoded }
 
 func (emptyCatalog) ZoneOf(*catalog.Project, *catalog.Campaign) *time.Location { return time.UTC }
 func (emptyCatalog) RulesOf(*catalog.ValidationRule) *promo.Rules              { return nil }
-func (emptyCatalog) HasV150Pricing(*catalog.Project) bool                      { return false }
-func (emptyCatalog) IsLegacy(*catalog.Project) bool                            { return false }
 
 // guest has no profile. No example has a rule on the customer, so pricing must not ask for one.
 type guest struct{ Facts }

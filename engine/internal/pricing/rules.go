@@ -164,7 +164,7 @@ func (k RuleChecker) orderRequest(p *Verdict) promo.RuleRequest {
 	q := promo.RuleRequest{
 		Order: k.cart.Completed, Items: k.cart.Order.Items, Metadata: in.Metadata, Unpriced: k.cart.Outcome,
 		Amount: p.Before.Amount, InitialAmount: p.Before.Initial, TotalAmount: p.Before.Total,
-		Now: in.Now, Zone: in.ZoneOf(p.Campaign), UTCBounds: in.Decoded.IsLegacy(in.Project),
+		Now: in.Now, Zone: in.ZoneOf(p.Campaign),
 		Context: &p.ruleContext, Codes: &p.ruleContext, Languages: in.Facts.Languages(), HideCustomer: in.HidesCustomer,
 		AnyOrder: in.Assume.AnyOrder, AnyCustomer: in.Assume.AnyCustomer, AnySale: in.Assume.AnyChannel, FirstOrder: in.Assume.FirstOrder,
 	}

@@ -107,7 +107,7 @@ func (ws *Workspace) resolve(c *Catalog, items []wire.OrderItem) *resolvedCart {
 }
 
 func (cart *resolvedCart) resolve(c *Catalog, index *productindex.Index, items []wire.OrderItem) {
-	cart.Resolve(index, items, c.Decoded.CalendarOf(c.Project))
+	cart.Resolve(index, items, c.Decoded.ZoneOfProject(c.Project))
 
 	if !index.HasCollections() {
 		return

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
@@ -43,11 +44,11 @@ type Line struct {
 }
 
 // Resolve replaces the cart's lines. It refers to items, which must not change while it is in use.
-func (c *Cart) Resolve(ix *Index, items []wire.OrderItem, calendar Calendar) {
+func (c *Cart) Resolve(ix *Index, items []wire.OrderItem, zone *time.Location) {
 	ix.Prefetch(items)
 
 	c.Reset()
-	c.index, c.epoch = ix, ix.collections.epochAt(calendar, c.now)
+	c.index, c.epoch = ix, ix.collections.epochAt(zone, c.now)
 	c.Lines = slices.Grow(c.Lines, len(items))[:len(items)]
 
 	for i := range items {
@@ -78,7 +79,7 @@ func (c *Cart) SetTime(now int64) {
 
 func (c *Cart) moveTo(now int64) {
 	previous := c.epoch
-	c.now, c.epoch = now, c.index.collections.epochAt(c.epoch.Calendar, now)
+	c.now, c.epoch = now, c.index.collections.epochAt(c.epoch.zone, now)
 
 	if c.epoch == previous {
 		return
@@ -224,7 +225,7 @@ func (l *Line) storedCollections() *membership {
 		return known
 	}
 
-	found := l.collectionsWhere(func(c *collection) bool { return c.contains(&l.Item, cart.epoch.Calendar, cart.now) })
+	found := l.collectionsWhere(func(c *collection) bool { return c.contains(&l.Item, cart.epoch.zone, cart.now) })
 	l.compiled.collections.Store(found)
 
 	return found

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/postings"
@@ -21,7 +22,7 @@ type CollectionReader func(catalog.View, *catalog.Document) (Definition, bool)
 
 // contains reports whether a stored item is a member. A listed product includes its SKUs; a filter
 // tests the item itself.
-func (d *Definition) contains(item *Item, calendar Calendar, now int64) bool {
+func (d *Definition) contains(item *Item, zone *time.Location, now int64) bool {
 	isListed := func(member *catalog.Document) bool {
 		if member == nil {
 			return false
@@ -36,7 +37,7 @@ func (d *Definition) contains(item *Item, calendar Calendar, now int64) bool {
 		return isListed(item.Sku) || isListed(item.Product)
 	}
 
-	return item.Exists() && calendar.meets(d.Filter, now, item.Field)
+	return item.Exists() && d.Filter.Meets(now, zone, item.Field)
 }
 
 // collection is one version of a collection.

@@ -57,7 +57,7 @@ func (l *Line) describedCollections() *membership {
 	}
 
 	found := l.collectionsWhere(func(c *collection) bool {
-		return c.Filter != nil && cart.epoch.meets(c.Filter, cart.now, l.Field)
+		return c.Filter != nil && c.Filter.Meets(cart.now, cart.epoch.zone, l.Field)
 	})
 	table.add(description, found)
 

@@ -8,36 +8,22 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/postings"
 	"github.com/scrip-engine/scrip/internal/idfilter"
-	"github.com/scrip-engine/scrip/promo"
 )
-
-// Calendar determines how filters read dates.
-type Calendar struct {
-	Zone      *time.Location
-	UTCBounds bool // see promo.Filter
-}
-
-func (c Calendar) meets(stored *promo.Filter, now int64, field func(string) []byte) bool {
-	filter := *stored
-	filter.UTCBounds = c.UTCBounds
-
-	return filter.Meets(now, c.Zone, field)
-}
 
 // epoch is everything besides a product that its collections depend on.
 type epoch struct {
-	Calendar
+	zone        *time.Location
 	collections *byte // see collections.identity
 
 	// The local date, or zero if no filter depends on it. None depends on the time of day.
 	year, day int
 }
 
-func (cs *collections) epochAt(calendar Calendar, now int64) epoch {
-	e := epoch{Calendar: calendar, collections: cs.identity}
+func (cs *collections) epochAt(zone *time.Location, now int64) epoch {
+	e := epoch{zone: zone, collections: cs.identity}
 
 	if cs.dated > 0 {
-		local := time.UnixMilli(now).In(calendar.Zone)
+		local := time.UnixMilli(now).In(zone)
 		e.year, e.day = local.Year(), local.YearDay()
 	}
 

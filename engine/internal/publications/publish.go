@@ -176,7 +176,7 @@ func (pub *Request) resolveCode(ctx context.Context) error {
 		return err
 	}
 	v := &l.View
-	if err := vouchers.AuthorizeCardPublication(pub.Call, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
+	if err := vouchers.AuthorizeCardIssue(pub.Call, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
 		return err
 	}
 	if v.Campaign != 0 {
@@ -206,7 +206,7 @@ func (pub *Request) resolveCampaign(ctx context.Context) (err error) {
 	if offerterms.IsPromotion(pub.campaign) {
 		return domain.ErrPromotionHasNoCodes(pub.Call)
 	}
-	if err = vouchers.AuthorizeCardPublication(pub.Call, domain.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {
+	if err = vouchers.AuthorizeCardIssue(pub.Call, domain.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {
 		return err
 	}
 	pub.want = int(input.Count.Or(1))

@@ -3,9 +3,7 @@ package redemption
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
@@ -44,7 +42,7 @@ func (ld *loader) loadPriorPayments(ctx context.Context) error {
 		return nil
 	}
 	follows := ld.dependsOnPriorSteps()
-	if !follows && (ld.quote || !ld.hasGiftCard() || ld.paysPerRequest()) {
+	if !follows && (ld.quote || !ld.hasGiftCard()) {
 		return nil
 	}
 	ld.paid.checked = !ld.quote
@@ -137,7 +135,6 @@ func (ld *loader) addPriorRedemption(l *ledger.Ledger, red *shard.Record, back i
 				return
 			}
 		}
-		ld.paid.PaysPerRequest = ld.paysPerRequest()
 		ld.paid.Cards = append(ld.paid.Cards, pricing.PaidByCard{Index: own.Index, Sum: red.Money() - back, First: *red})
 	}
 }
@@ -185,14 +182,6 @@ func (in *requestState) orderCurrency() uint16 {
 	}
 	return orderlines.HomeCurrency(in.Project).Numeric()
 }
-
-// PaysPerRequest reports whether gift card payments for one order are independent of each other.
-// The idempotency source "order" did not exist in v1.1.0 and asks for the opposite.
-func (svc *Service) PaysPerRequest(p *catalog.Project) bool {
-	return p.IdempotencySource != core.SourceOrder && svc.core.IsLegacy(p)
-}
-
-func (in *requestState) paysPerRequest() bool { return in.Service.PaysPerRequest(in.Project) }
 
 // isInOrderCurrency reports whether red's amounts are in the request's currency. Points pay in the
 // project's.

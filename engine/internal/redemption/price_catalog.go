@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -25,8 +24,8 @@ func (d decodedCatalog) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Lo
 	return d.svc.domain.ZoneOf(p, c)
 }
 
-func (d decodedCatalog) CalendarOf(p *catalog.Project) productindex.Calendar {
-	return d.svc.domain.CalendarOf(p)
+func (d decodedCatalog) ZoneOfProject(p *catalog.Project) *time.Location {
+	return d.svc.domain.ZoneOfProject(p)
 }
 
 func (d decodedCatalog) ProductsAt(v catalog.View, project uint32) *productindex.Index {
@@ -41,12 +40,6 @@ func (d decodedCatalog) RulesOf(rule *catalog.ValidationRule) *promo.Rules {
 
 func (decodedCatalog) HierarchyOf(category *catalog.Document) int64 {
 	return domain.RenderCategory(category).Hierarchy
-}
-
-func (d decodedCatalog) IsLegacy(p *catalog.Project) bool { return d.svc.core.IsLegacy(p) }
-
-func (d decodedCatalog) HasV150Pricing(p *catalog.Project) bool {
-	return d.svc.core.PricingCompatibilityOf(p) == core.ReleaseV150
 }
 
 // ItemAt resolves an order line for evaluating rules at a given time.

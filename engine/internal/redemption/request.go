@@ -67,5 +67,5 @@ func (in *requestState) SimulatedTime() int64 {
 	if !in.req.Now.IsDay() {
 		return int64(in.req.Now)
 	}
-	return int64(in.req.Now.In(in.Service.domain.QueryZone(in.Call), false))
+	return int64(in.req.Now.In(in.Service.domain.ProjectZone(in.Call), false))
 }

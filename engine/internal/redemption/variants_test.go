@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,38 +49,5 @@ func TestImportedVariantsCountAsOneProduct(t *testing.T) {
 	for _, sale := range []*wire.RedeemResponse{changed, returned, quoted} {
 		s.takeBack(3000, sale, "cap", wire.PolicyRecompute)
 		s.takeBack(0, sale, "medium", wire.PolicyRecompute)
-	}
-}
-
-func TestOrdersKeepTheirPricingCompatibility(t *testing.T) {
-	t.Parallel()
-
-	const lines = "1*small@1000 1*medium@1000 2*cap@3000"
-
-	for _, tc := range []struct {
-		before, after             string
-		total, refund, laterTotal int64
-	}{
-		{core.ReleaseV150, core.ReleaseV160, 5000, 1000, 4000},
-		{core.ReleaseV160, core.ReleaseV150, 4000, 0, 5000},
-	} {
-		t.Run("sold as "+tc.before, func(t *testing.T) {
-			s := newVariantShop(t)
-			code := withCodes(s.offer(twoForOneOfAProduct))
-
-			switchTo := func(release string) {
-				update := &catalog.UpdateProject{Project: s.Call.Caller.Project, PricingCompatibility: catalog.Set(release)}
-				_, err := s.Core.ChangeCatalog(s.Context(), &s.Call, core.OpUpdate, nil, update)
-				s.OK(err)
-			}
-
-			switchTo(tc.before)
-			sale := s.sell(tc.total, code, orderOf("o", lines))
-
-			switchTo(tc.after)
-			s.wantDue(0, orderOf("o", lines))
-			s.takeBack(tc.refund, sale, "medium", wire.PolicyRecompute)
-			s.sell(tc.laterTotal, code, orderOf("later", lines))
-		})
 	}
 }

@@ -198,7 +198,7 @@ func (svc *Service) RefusalCounts(ctx context.Context, c core.Call, q RefusalCou
 	cq := refusals.CountQuery{Project: p.Ordinal, Key: q.Key, Operation: op, StepMinutes: step, ByCause: q.ByCause,
 		From: int64(q.After), Until: int64(q.Before)}
 	if q.Step == "day" {
-		cq.Days = svc.declineDays(svc.domain.QueryZone(&c))
+		cq.Days = svc.declineDays(svc.domain.ProjectZone(&c))
 	}
 	known := true
 	if q.Campaign != "" {

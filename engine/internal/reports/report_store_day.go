@@ -45,7 +45,7 @@ func (svc *Service) TillDay(ctx context.Context, c core.Call) (*wire.DaySums, er
 }
 
 func (svc *Service) emptyDay(c *core.Call, date string) (*wire.DaySums, error) {
-	zone, at := svc.domain.ProjectZone(*c), svc.core.Clock.Now()
+	zone, at := svc.domain.ProjectZone(c), svc.core.Clock.Now()
 	if date != "" {
 		day, err := time.Parse(time.DateOnly, date)
 		if err != nil || day.Year() < 2000 {

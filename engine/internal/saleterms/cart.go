@@ -41,7 +41,7 @@ func (t *Terms) Cart(order *wire.Order, now int64) *Cart {
 	c.priced.Fill(project, order)
 
 	items := slices.Clone(order.Items)
-	c.today.Resolve(decoded.ProductsAt(t.catalog.View, project.Ordinal), items, decoded.CalendarOf(project))
+	c.today.Resolve(decoded.ProductsAt(t.catalog.View, project.Ordinal), items, decoded.ZoneOfProject(project))
 	c.today.SetTime(now)
 
 	for i := range c.Lines {

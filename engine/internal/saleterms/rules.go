@@ -29,7 +29,6 @@ func (c *Cart) MeetsRequest(offer *Offer, q promo.RuleRequest) bool {
 		return true
 	}
 
-	source := c.terms.catalog
 	context := &ruleContext{cart: c, asPurchased: q.OfGoods}
 	q.Order = c.order
 
@@ -41,7 +40,7 @@ func (c *Cart) MeetsRequest(offer *Offer, q promo.RuleRequest) bool {
 	c.Attach(q.Items)
 
 	q.Context, q.OrderAlone, q.Room = context, true, nil
-	q.Now, q.Zone, q.UTCBounds = offer.At, offer.Zone, source.Decoded.CalendarOf(source.Project).UTCBounds
+	q.Now, q.Zone = offer.At, offer.Zone
 
 	for _, rules := range offer.Rules {
 		if decline, _ := rules.Check(&q); decline != coupon.OK {

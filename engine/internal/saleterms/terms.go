@@ -24,7 +24,7 @@ type Catalog struct {
 // Decoded supplies the decoded forms of catalog data, which are cached between requests.
 type Decoded interface {
 	ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location
-	CalendarOf(p *catalog.Project) productindex.Calendar
+	ZoneOfProject(p *catalog.Project) *time.Location
 	ProductsAt(v catalog.View, project uint32) *productindex.Index
 }
 

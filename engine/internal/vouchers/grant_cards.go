@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,12 +22,15 @@ func AuthorizeCardIssue(c *core.Call, some bool) error {
 	return domain.AuthorizeGrant(c, nil, new(domain.Grant))
 }
 
-// AuthorizeCardPublication is AuthorizeCardIssue for a publication, which v1.1.0 allowed with the scope codes.
-func AuthorizeCardPublication(c *core.Call, some bool) error {
-	if c.Caller.LegacyRights && c.Caller.May(staff.Codes, staff.Change) {
-		return nil
+// authorizeCardUpdate rejects an update that makes a card easier to spend, unless the caller may change
+// balances.
+func (svc *Service) authorizeCardUpdate(c *core.Call, v *shard.CodeView, q *shard.Update) error {
+	before := *v
+	if q.Set.Mask&shard.SpecUntil != 0 && domain.HoldsMoney(v) { // the new date overrides the campaign's
+		before.Until = domain.CodeExpiry(v, svc.core.Catalog.View().Campaign(v.Campaign))
 	}
-	return AuthorizeCardIssue(c, some)
+
+	return domain.AuthorizeGrant(c, cardGrant(&before, &shard.Update{}), cardGrant(v, q))
 }
 
 // cardGrant returns a card's grant after update q.
@@ -67,7 +69,7 @@ func (svc *Service) HasBalance(p *catalog.Project, code string) bool {
 // authorizeTermsChange guards removing a rule or schedule from a card with a balance.
 func (svc *Service) authorizeTermsChange(c *core.Call, p *catalog.Project, previous, current *offerterms.CodeTerms) error {
 	dropped := previous.Rule != "" && previous.Rule != current.Rule || len(previous.Schedule) > 0 && !bytes.Equal(previous.Schedule, current.Schedule)
-	if !dropped || domain.CanGrantValue(c) || c.Caller.LegacyRights {
+	if !dropped || domain.CanGrantValue(c) {
 		return nil
 	}
 	return AuthorizeCardIssue(c, svc.HasBalance(p, previous.Code))

@@ -35,7 +35,6 @@ func (svc *Service) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN,
 // compilePINUpdate compiles a PIN change. by seeds a generated PIN.
 func (svc *Service) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
 	switch {
-	case w.PIN.Set && !w.DrawPIN && v.PIN.IsZero() && svc.ignoresPIN(c):
 	case w.PIN.Set && (!w.PIN.Null || w.DrawPIN):
 		q.Set.PIN, err = svc.givenPIN(c, w.PIN.Value, w.DrawPIN)
 	case w.DrawPIN:

@@ -61,12 +61,6 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 	if p := domain.ProjectOf(c, v); !p.WholeDays {
 		svc.domain.ResolveDates(p, nil, &req.StartDate, &req.ExpirationDate)
 	}
-	pinIgnored := req.PIN != "" && !req.HasPIN && !req.DrawPIN && svc.ignoresPIN(c)
-	if pinIgnored {
-		without := *req
-		without.PIN = ""
-		req = &without
-	}
 	review := svc.reviewVoucher(c, ref, req)
 	if review.Err != nil {
 		return nil, review.Err
@@ -92,9 +86,6 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 	if err == nil {
 		campaign, _ := svc.core.Catalog.View().CampaignByRef(n.p.Ordinal, out.CampaignID)
 		out.Notices = append(svc.unredeemableNotices(out, campaign, false), initialUsageNotices(out, copied)...)
-		if pinIgnored {
-			out.Notices = append(out.Notices, pinIgnoredNotice)
-		}
 		out.Notices = append(out.Notices, review.Notices...)
 		out.Notices = append(out.Notices, svc.CodeConflicts(n.p.Ordinal, out)...)
 		if parts := giftMinorUnitNotice(out.Gift); parts != "" {

@@ -24,9 +24,6 @@ func (svc *Service) UpdateVoucher(ctx context.Context, c core.Call, ref string, 
 		if err == nil && req.DrawPIN {
 			err = svc.renderGeneratedPIN(&c, out, pinSeed)
 		}
-		if err == nil && req.PIN.Value != "" && !out.HasPIN && svc.ignoresPIN(&c) {
-			out.Notices = append(out.Notices, pinIgnoredNotice)
-		}
 		if err == nil {
 			out.Notices = append(out.Notices, svc.CodeConflicts(c.Caller.Project, out)...)
 		}

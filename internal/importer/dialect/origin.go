@@ -102,19 +102,6 @@ func Names() (names []string) {
 // SameName compares headers, ignoring case and separators.
 func SameName(a, b string) bool { return fold(a) == fold(b) }
 
-// WithPersonalData returns a translator that stores names and addresses as metadata. Call it before
-// Skip and Drop.
-func (o *Origin) WithPersonalData() *Origin {
-	s := *o.sys
-	s.columns = slices.Clone(s.columns)
-	for i := range s.columns {
-		if c := &s.columns[i]; c.parse == personalData {
-			c.parse, c.doc = asMetadata, "kept as metadata"
-		}
-	}
-	return open(&s, o.header)
-}
-
 func open(s *system, header []string) *Origin {
 	o := &Origin{sys: s, header: header, at: map[string]int{}, lost: make([]Loss, len(header)), skipped: make([]bool, len(header)), dropped: make([]bool, len(header))}
 	o.row.o = o

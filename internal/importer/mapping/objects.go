@@ -14,9 +14,6 @@ import (
 type Objects struct {
 	Survey
 
-	// BasicHeadersOnly leaves headers such as "Nom" to questions and metadata, as up to v1.5.0.
-	BasicHeadersOnly bool
-
 	missing []string // fields to ask about
 	needs   []string // required fields
 }
@@ -56,9 +53,7 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		}
 		t.raiseColumn(newColumnQuestion(member, candidates, !slices.Contains(l.needs, member)), taken)
 	}
-	if !l.BasicHeadersOnly {
-		t.detectProductColumns(l.missing, rest, taken)
-	}
+	t.detectProductColumns(l.missing, rest, taken)
 	t.Read(how)
 	for _, c := range l.columns {
 		if c.field == "" {

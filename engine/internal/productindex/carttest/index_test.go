@@ -27,7 +27,7 @@ func (l compiledLine) In(collection string) promo.Answer { return l.Line.In(coll
 
 func (s *randomShop) resolve(v catalog.View, items []wire.OrderItem) *productindex.Cart {
 	cart := new(productindex.Cart)
-	cart.Resolve(s.Domain.ProductIndexes.At(v, s.project()), items, s.calendar)
+	cart.Resolve(s.Domain.ProductIndexes.At(v, s.project()), items, s.zone)
 	cart.SetTime(s.now)
 
 	for i := range items {
@@ -197,7 +197,7 @@ func TestDescribedLinesAreMatchedOnce(t *testing.T) {
 		s.OK(err)
 
 		allocations := testing.AllocsPerRun(100, func() {
-			cart.Resolve(index, items, s.calendar)
+			cart.Resolve(index, items, s.zone)
 			cart.Lines[0].IsMerchandise = true
 
 			if cart.Lines[0].In("shoes", true) != promo.Yes {

@@ -106,13 +106,12 @@ func (l *interpretedLine) isMemberOf(set productindex.Definition) bool {
 	}
 
 	filter := *set.Filter
-	filter.UTCBounds = l.shop.calendar.UTCBounds
 
 	if l.asPurchased {
-		return l.isMerchandise && filter.Meets(l.shop.now, l.shop.calendar.Zone, l.purchasedField)
+		return l.isMerchandise && filter.Meets(l.shop.now, l.shop.zone, l.purchasedField)
 	}
 
-	return l.Exists() && filter.Meets(l.shop.now, l.shop.calendar.Zone, l.Field)
+	return l.Exists() && filter.Meets(l.shop.now, l.shop.zone, l.Field)
 }
 
 func (l *interpretedLine) purchasedField(name string) []byte {

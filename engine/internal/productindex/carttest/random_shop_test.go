@@ -29,8 +29,8 @@ type randomShop struct {
 
 	ids, collectionIDs []string // the newest ones, some of them deleted
 
-	now      int64
-	calendar productindex.Calendar
+	now  int64
+	zone *time.Location
 }
 
 func newRandomShop(t *testing.T) *randomShop {
@@ -138,7 +138,7 @@ func (s *randomShop) changeTime() {
 	zone, err := s.Domain.Zones.Find(s.pick("UTC", "Asia/Tokyo"))
 	s.OK(err)
 
-	s.calendar = productindex.Calendar{Zone: zone, UTCBounds: s.rng.IntN(4) == 0}
+	s.zone = zone
 }
 
 func (s *randomShop) cart() []wire.OrderItem {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records the fixtures of compatibility_test.go with the released binaries.
+# Records the fixtures of settings_test.go with the released binaries.
 # Usage: record.sh SCRIP_V1.1.0 SCRIP_V1.2.0 PORT    (uses PORT and PORT+1 on loopback)
 set -euo pipefail
 out=$(cd "$(dirname "$0")" && pwd)

@@ -43,7 +43,6 @@ export function Keys() {
                 {t.keyRoles[k.role] ?? k.role}
                 <span className="sub">{[...(k.scopes ?? []).map((s) => t.keyAreas[s] ?? s), ...(k.networks ? [t.keyFrom(k.networks.join(', '))] : [])].join(' · ')}</span>
                 {k.role === 'MANAGEMENT' && <span className="sub">{t.keyRolesHelp.MANAGEMENT}</span>}
-                {k.legacy_rights && <span className="sub">{t.keyLegacyRights}</span>}
               </td>
               <td className="a3">{f.time(k.created_at)}{k.maker_id && <span className="sub">{did({ type: 'staff', id: k.maker_id })}</span>}<span className="sub">{k.last_used_at ? t.keyUsed(f.time(k.last_used_at)) : t.keyNeverUsed}</span></td>
               <td className="a4">

@@ -1,4 +1,4 @@
-package bootstrap_test
+package migrate_test
 
 import (
 	"sync"
@@ -36,54 +36,49 @@ func restart(w *bootstraptest.World, withViews bool) {
 	w.UpgradeTo(catalog.NewestVersion)
 }
 
-func wantCompatibility(w *bootstraptest.World, project uint32, pricing, imports string) {
-	w.Helper()
+const (
+	oldPricing = "pricing_compatibility: v1.5.0"
+	oldImports = "import_compatibility: v1.5.0"
+)
 
-	p := w.Core.Catalog.View().Project(project)
-	if gotPricing, gotImports := w.Core.PricingCompatibilityOf(p), w.Core.ImportCompatibilityOf(p); gotPricing != pricing || gotImports != imports {
-		w.Errorf("%s prices as %s and imports as %s, want %s and %s", p.Name, gotPricing, gotImports, pricing, imports)
-	}
-}
-
-func TestProductCompatibilityOfOneServer(t *testing.T) {
+func TestLastReleaseOfOneServer(t *testing.T) {
 	t.Parallel()
 
 	for name, tc := range map[string]struct {
 		format   uint32
 		hasViews bool
-		want     string
+		want     []string
 	}{
-		"new directory, restored": {catalog.NewestVersion, false, core.ReleaseV160},
-		"served by v1.6.0":        {catalog.Format6, true, core.ReleaseV160},
-		"format 7, restored":      {catalog.Format7, false, core.ReleaseV160},
-		"format 6, restored":      {catalog.Format6, false, core.ReleaseV150},
+		"new directory, restored": {catalog.NewestVersion, false, nil},
+		"served by v1.6.0":        {catalog.Format6, true, nil},
+		"format 7, restored":      {catalog.Format7, false, nil},
+		"format 6, restored":      {catalog.Format6, false, []string{oldPricing, oldImports}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := bootstraptest.New(t, 1, bootstraptest.Older(tc.format))
 			w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 
 			restart(w, tc.hasViews)
-			wantCompatibility(w, 1, tc.want, tc.want)
+			wantNotes(w, tc.want...)
 
-			later := w.Project("later", core.RoleAdmin).Caller.Project
+			w.Project("later", core.RoleAdmin)
 			w.OK(w.Core.RequireFormat(t.Context(), catalog.NewestVersion))
 
 			restart(w, true)
-			wantCompatibility(w, 1, tc.want, tc.want)
-			wantCompatibility(w, later, core.ReleaseV160, core.ReleaseV160)
+			wantNotes(w, tc.want...)
 		})
 	}
 }
 
-func TestProductCompatibilityOfCluster(t *testing.T) {
+func TestLastReleaseOfCluster(t *testing.T) {
 	t.Parallel()
 
 	for name, tc := range map[string]struct {
 		hasStamp bool
-		imports  string
+		want []string
 	}{
-		"from v1.5.0":                {false, core.ReleaseV150},
-		"from v1.6.0, not finalized": {true, core.ReleaseV160},
+		"from v1.5.0":                {false, []string{oldPricing, oldImports}},
+		"from v1.6.0, not finalized": {true, []string{oldPricing}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var c *bootstraptest.Cluster
@@ -108,7 +103,7 @@ func TestProductCompatibilityOfCluster(t *testing.T) {
 			starting.Wait()
 
 			for _, w := range c.Nodes {
-				wantCompatibility(w, 1, core.ReleaseV150, tc.imports)
+				wantNotes(w, tc.want...)
 			}
 		})
 	}

@@ -1,0 +1,39 @@
+package access
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The read-only properties that have the same value in every project.
+const (
+	compatibility        = "v1.2.0"
+	productCompatibility = "v1.6.0"
+)
+
+func setConstants(out *wire.Project) {
+	out.Compatibility = compatibility
+	out.PricingCompatibility, out.ImportCompatibility = productCompatibility, productCompatibility
+}
+
+// checkConstants lets a request omit or repeat each of them.
+func checkConstants(c *core.Call, req *wire.ProjectUpdate) error {
+	for _, property := range []struct {
+		field            string
+		value, requested any
+	}{
+		{"compatibility", compatibility, cmp.Or(req.Compatibility, compatibility)},
+		{"pricing_compatibility", productCompatibility, cmp.Or(req.PricingCompatibility, productCompatibility)},
+		{"import_compatibility", productCompatibility, cmp.Or(req.ImportCompatibility, productCompatibility)},
+	} {
+		if property.requested != property.value {
+			return core.Field(c, wire.KeyNotSupported, property.field,
+				fmt.Sprintf("is always %v. Remove it, and follow its step under Upgrading from v1.7.0 in the changelog", property.value))
+		}
+	}
+
+	return nil
+}

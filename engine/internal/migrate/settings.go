@@ -1,0 +1,139 @@
+package migrate
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/staff"
+)
+
+// removedSettings are the project settings that this release ignores, with their former values. A text
+// must fit an audit record, which holds 500 bytes per value.
+var removedSettings = []struct {
+	name, was      string
+	applies        func(*oldProject) bool
+	effect, action string
+}{
+	{
+		name: "compatibility", was: "v1.1.0", applies: (*oldProject).followsV110,
+		effect: "A gift card cannot pay twice for the same part of an order. Dates without a time in queries and rules use the " +
+			"project's time zone. The audit log formats its values. Imports omit names and addresses, and the field pin sets a PIN.",
+		action: "To charge a card per parcel, send the whole order each time, with the parcel's amount in gift.credits. " +
+			"Add a time to dates that mean UTC. Remove the field pin unless you want a PIN.",
+	},
+	{
+		name: "pricing_compatibility", was: "v1.5.0", applies: (*oldProject).pricesAsV150,
+		effect: "With same: PRODUCT, the imported variants of a product count together. Source IDs break ties between equally " +
+			"priced products. Past sales keep their prices.",
+		action: "Review running discounts with same: PRODUCT. Use same: SKU to count each variant separately.",
+	},
+	{
+		name: "import_compatibility", was: "v1.5.0", applies: (*oldProject).importsAsV150,
+		effect: "Product imports trim their cells. Headers such as Nom and List price supply the name and price if no other column does.",
+		action: "Check your product feed with --dry-run. Map a column to metadata if a collection filters on it.",
+	},
+}
+
+// oldProject is a project as an earlier release stored it.
+type oldProject struct {
+	*catalog.Project
+
+	view catalog.View
+	now  int64
+	v110 recordOfV110
+	v150 recordOfV150
+}
+
+func readOldProject(v catalog.View, p *catalog.Project, now int64) (*oldProject, error) {
+	old := &oldProject{Project: p, view: v, now: now}
+
+	return old, errors.Join(readRecord(v, keyOfV110, &old.v110), readRecord(v, keyOfV150, &old.v150))
+}
+
+func (p *oldProject) followsV110() bool {
+	return p.follows("v1.1.0", p.Compatibility, p.v110.LastProject)
+}
+
+func (p *oldProject) pricesAsV150() bool {
+	return p.follows("v1.5.0", p.PricingCompatibility, p.v150.LastPricingProject)
+}
+
+func (p *oldProject) importsAsV150() bool {
+	return p.follows("v1.5.0", p.ImportCompatibility, p.v150.LastImportProject)
+}
+
+// follows prefers the release that an administrator chose to the one that was recorded.
+func (p *oldProject) follows(release, chosen string, lastRecorded uint32) bool {
+	if chosen != "" {
+		return chosen == release
+	}
+
+	return p.Ordinal <= lastRecorded
+}
+
+// changes lists what behaves differently once the project is upgraded.
+func (p *oldProject) changes() ([]Change, error) {
+	var all []Change
+
+	for _, s := range removedSettings {
+		if s.applies(p) {
+			all = append(all, Change{Project: p.Name, Object: "project", ID: p.ID, Name: p.Name,
+				Setting: s.name, Was: s.was, Effect: s.effect, Action: s.action})
+		}
+	}
+
+	for _, added := range p.addedScopes() {
+		key := p.view.Key(added.Key)
+
+		all = append(all, Change{Project: p.Name, Object: "key", ID: key.ID, Name: key.Name, Setting: "legacy_rights", Was: "true",
+			Effect: "The key receives scopes for what it could already do: " + strings.Join(added.Scopes, ", ") + ". They also allow more.",
+			Action: "Replace the key with one that has only the scopes it needs."})
+	}
+
+	return all, nil
+}
+
+// command returns what must outlast the removed settings.
+func (p *oldProject) command() *catalog.UpgradeProject {
+	// The idempotency source order is newer than v1.1.0, and excluded parcels.
+	hadParcels := p.followsV110() && p.IdempotencySource != core.SourceOrder
+
+	return &catalog.UpgradeProject{Project: p.Ordinal, HadParcels: hadParcels, Keys: p.addedScopes()}
+}
+
+// addedScopes covers the valid keys that kept the rights of v1.1.0. A checkout key had none.
+func (p *oldProject) addedScopes() (all []catalog.AddedScopes) {
+	if !p.followsV110() {
+		return nil
+	}
+
+	for _, k := range p.view.Keys(p.Ordinal) {
+		hasOldRights := k.Ordinal <= p.v110.LastKey && k.Role != core.RoleCheckout
+
+		if scopes := scopesOfV110(k); hasOldRights && k.Open(p.now) && len(scopes) > 0 {
+			all = append(all, catalog.AddedScopes{Key: k.Ordinal, Scopes: scopes})
+		}
+	}
+
+	return all
+}
+
+// scopesOfV110 returns the scopes that k lacks for what its own allowed in v1.1.0: enabling, extending and
+// publishing cards, creating earning rules, and reading the metadata of orders.
+func scopesOfV110(k *catalog.Key) (missing []string) {
+	limits := core.LimitsOf(k)
+	mayChange := func(area staff.Area) bool { return k.Role != core.RoleViewer && limits.May(area, staff.Change) }
+
+	if slices.ContainsFunc([]staff.Area{staff.Codes, staff.Offers}, mayChange) && !mayChange(staff.Balances) {
+		missing = append(missing, "balances")
+	}
+
+	if limits.May(staff.Redemptions, staff.Read) && !limits.May(staff.Customers, staff.Read) {
+		missing = append(missing, "customers:read")
+	}
+
+	return missing
+}

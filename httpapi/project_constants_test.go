@@ -1,0 +1,30 @@
+package httpapi
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func TestRemovedSettingsAreReadOnly(t *testing.T) {
+	t.Parallel()
+
+	s := startRecommendedShop(t)
+
+	for _, tc := range []struct{ field, body, only, old string }{
+		{"compatibility", `{"compatibility":%s}`, `"v1.2.0"`, `"v1.1.0"`},
+		{"pricing_compatibility", `{"pricing_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
+		{"import_compatibility", `{"import_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
+	} {
+		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
+
+		rejected := s.call("first", put, "/v1/project", fmt.Sprintf(tc.body, tc.old))
+		if rejected["outcome"] != wire.KeyNotSupported || !strings.HasPrefix(rejected["details"], tc.field+" ") {
+			t.Errorf("%s = %s: %v", tc.field, tc.old, rejected)
+		}
+
+		s.get("/v1/project", jsonFields{tc.field: strings.Trim(tc.only, `"`)})
+	}
+}
