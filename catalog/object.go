@@ -78,7 +78,7 @@ type Project struct {
 	QuestionsStop bool `json:"questions_stop_imports,omitempty"`
 	// DisplayName is the shop's public name.
 	DisplayName string `json:"display_name,omitempty"`
-	// SessionsTakeOver lets a session take over the same customer's other reservations.
+	// SessionsTakeOver is a removed setting, which new projects store as true for older nodes.
 	SessionsTakeOver bool     `json:"sessions_take_over,omitempty"`
 	Releases         Releases `json:"releases,omitzero"`
 	// Evaluation is the default evaluation version of new discounts; 0 means 1.

@@ -12818,7 +12818,7 @@ components:
         compatibility: {type: string, enum: [v1.2.0], description: 'The same in every project.'}
         pricing_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
         import_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
-        sessions_take_over: {type: boolean, description: 'Whether a new session takes over the same customer''s other reservations, except those with a payment in progress.'}
+        sessions_take_over: {type: boolean, description: 'Always `true`.'}
         releases: {$ref: '#/components/schemas/Releases'}
         session_ttl_max: {type: integer, description: 'The longest reservation in seconds, unless a campaign has its own maximum.'}
     NotGoods:
@@ -12860,7 +12860,7 @@ components:
         compatibility: {type: string, enum: [v1.2.0], description: 'The same in every project.'}
         pricing_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
         import_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
-        sessions_take_over: {type: [boolean, 'null']}
+        sessions_take_over: {type: [boolean, 'null'], description: 'Must be `true`.'}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
         session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'The longest reservation in seconds. Needs format 7.'}
     PublicKeys:

@@ -17,6 +17,7 @@ func TestRemovedSettingsAreReadOnly(t *testing.T) {
 		{"compatibility", `{"compatibility":%s}`, `"v1.2.0"`, `"v1.1.0"`},
 		{"pricing_compatibility", `{"pricing_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
 		{"import_compatibility", `{"import_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
+		{"sessions_take_over", `{"sessions_take_over":%s}`, "true", "false"},
 	} {
 		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
 

@@ -47,8 +47,7 @@ type Project struct {
 	CreatedAt  Time       `json:"created_at"`
 	UpdatedAt  Time       `json:"updated_at,omitzero"`
 	Object     string     `json:"object"` // project
-	// SessionsTakeOver lets a session take over the same customer's other reservations, unless they
-	// are being paid.
+	// SessionsTakeOver is always true.
 	SessionsTakeOver bool `json:"sessions_take_over"`
 	// Compatibility, PricingCompatibility and ImportCompatibility are the same in every project.
 	Compatibility        string `json:"compatibility,omitempty"`

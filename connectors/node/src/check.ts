@@ -87,9 +87,6 @@ function projectFindings(project: Body, currency: string, currencies: readonly s
   if (Number(project.evaluation ?? 1) < 2) {
     findings.push(warning('evaluation', 'This project also applies percentage discounts to shipping. You can change this in the console settings.'))
   }
-  if (project.sessions_take_over !== true) {
-    findings.push(warning('sessions_take_over', 'Customers cannot move a reserved code between their carts. Enable the project setting sessions_take_over.'))
-  }
   // Older servers lack the setting.
   if (project.repricing === 'fresh') {
     findings.push(warning('repricing', 'Order edits can charge or refund for items that the customer keeps. Set the project setting repricing to as_sold: '

@@ -61,8 +61,6 @@ final class Connection
             'currency' => $others === '' ? null : "The project currency is {$project['currency']}, but the shop sells in $others. Percentage discounts work; "
                 . 'fixed amounts and gift cards must specify that currency.',
             'evaluation' => ($project['evaluation'] ?? 1) >= 2 ? null : 'This project also applies percentage discounts to shipping. You can change this in the console settings.',
-            'sessions_take_over' => ($project['sessions_take_over'] ?? false) ? null
-                : 'Customers cannot move a reserved code between their carts. Enable the project setting sessions_take_over.',
             // Older servers lack the setting.
             'repricing' => ($project['repricing'] ?? null) !== 'fresh' ? null
                 : 'Order edits can charge or refund for items that the customer keeps. Set the project setting repricing to as_sold: '

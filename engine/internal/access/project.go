@@ -105,10 +105,6 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 	body.GoodwillADay = domain.PatchOf(req.GoodwillADay)
 	body.TimeZone, body.SessionsPerCustomer = domain.PatchOf(req.TimeZone), domain.PatchOf(req.SessionsPerCustomer)
 	body.QuestionsStop = domain.PatchOf(req.QuestionsStopImports)
-	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && domain.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
-		// omitted if still off: clients echo it
-		body.SessionsTakeOver = catalog.Set(on)
-	}
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
 	}
@@ -147,7 +143,7 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: domain.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
-	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
+	out.QuestionsStopImports = p.QuestionsStop
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
 	out.PriceLists = domain.PriceListsOf(p)

@@ -17,6 +17,7 @@ const (
 func setConstants(out *wire.Project) {
 	out.Compatibility = compatibility
 	out.PricingCompatibility, out.ImportCompatibility = productCompatibility, productCompatibility
+	out.SessionsTakeOver = true
 }
 
 // checkConstants lets a request omit or repeat each of them.
@@ -28,6 +29,7 @@ func checkConstants(c *core.Call, req *wire.ProjectUpdate) error {
 		{"compatibility", compatibility, cmp.Or(req.Compatibility, compatibility)},
 		{"pricing_compatibility", productCompatibility, cmp.Or(req.PricingCompatibility, productCompatibility)},
 		{"import_compatibility", productCompatibility, cmp.Or(req.ImportCompatibility, productCompatibility)},
+		{"sessions_take_over", true, req.SessionsTakeOver.Or(true)},
 	} {
 		if property.requested != property.value {
 			return core.Field(c, wire.KeyNotSupported, property.field,

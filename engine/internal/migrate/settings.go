@@ -35,6 +35,11 @@ var removedSettings = []struct {
 		effect: "Product imports trim their cells. Headers such as Nom and List price supply the name and price if no other column does.",
 		action: "Check your product feed with --dry-run. Map a column to metadata if a collection filters on it.",
 	},
+	{
+		name: "sessions_take_over", was: "false", applies: func(p *oldProject) bool { return !p.SessionsTakeOver },
+		effect: "A customer's new cart takes over the reservations of their other carts, unless those are being paid.",
+		action: "Send session.paying in the last validation before a payment.",
+	},
 }
 
 // oldProject is a project as an earlier release stored it.

@@ -66,7 +66,7 @@ func (co *checkout) markPaying() {
 
 func (co *checkout) mayTakeOver() bool {
 	commitsSession := !co.session.name.IsZero() && !co.readOnly && co.result.SessionLimit == nil
-	if !commitsSession || !co.Project.SessionsTakeOver || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
+	if !commitsSession || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
 		return false
 	}
 

@@ -3,7 +3,6 @@ package redemption_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -102,11 +101,6 @@ func TestTakeoverRestrictions(t *testing.T) {
 	w.reserves("ONCE", inCart("ann", "claimed", ""), wire.KeyLockedBySession)
 	page(ann)
 	w.reserves("ONCE", inCart("ann", "signed in", ""), "")
-
-	w.Call = server
-	_, err := w.Core.ChangeCatalog(t.Context(), &server, core.OpUpdate, "off", &catalog.UpdateProject{Project: server.Caller.Project, SessionsTakeOver: catalog.Set(false)})
-	w.OK(err)
-	w.reserves("ONCE", inCart("ann", "laptop", ""), wire.KeyLockedBySession)
 }
 
 // Without this a cart that was deleted keeps the last use of a promotion, which no code names.

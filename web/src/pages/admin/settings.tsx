@@ -34,7 +34,7 @@ const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_cus
 
 const formOf = (p: Project, f: Formats) => ({
   shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
-  questions: p.questions_stop_imports ? 'stop' : 'go', carts: p.sessions_take_over ? 'newer' : 'older',
+  questions: p.questions_stop_imports ? 'stop' : 'go',
   window: p.rollback_window_seconds !== null, days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: Boolean(p.goodwill_a_day), aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
   sales: Boolean(p.card_sales_a_day), sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
@@ -66,7 +66,6 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window ? (readCount(now.days) ?? 1) * daySeconds : null }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
-    ...(!same('carts') && { sessions_take_over: now.carts === 'newer' }),
     ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill ? (amount(now.aDay) ?? null) : null }),
     ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales ? (amount(now.sold) ?? null) : null }),
     ...(hasAny(keys) && { public_keys: keys }),
@@ -180,7 +179,6 @@ function Edit({ project }: { project: Project }) {
           onChange={(e) => set({ minutes: e.currentTarget.value })}
         />
         {(readCount(form.minutes) ?? 0) > reservationMinutesDefault && <Note tone="warn">{t.u.publicReservations}</Note>}
-        <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
       </SettingsSection>
       <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
         <Choice
