@@ -13112,7 +13112,7 @@ components:
         subject: {type: string, description: 'The NATS subject, RabbitMQ queue or Kafka topic.'}
         key_id: {type: string, description: 'The API key whose permissions apply to commands.'}
         active: {type: boolean}
-        require_ids: {type: boolean, description: 'Commands without an ID, except `customer.put`, become dead letters. Set on new sources of projects created since v1.3.0.'}
+        require_ids: {type: boolean, description: 'Always `true`: commands without an ID, except `customer.put`, become dead letters.'}
         taken: {type: integer, minimum: 0, description: 'The number of messages executed.'}
         refused: {type: integer, minimum: 0, description: 'The number of rejected messages. Each emits a `message.refused` event.'}
         known: {type: integer, minimum: 0, description: 'The number of duplicate messages.'}

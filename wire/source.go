@@ -11,7 +11,7 @@ type Source struct {
 	Subject string `json:"subject"` // NATS subject, RabbitMQ queue or Kafka topic
 	KeyID   string `json:"key_id"`  // API key whose permissions apply
 	Active  bool   `json:"active"`
-	// RequireIDs is set if commands that can move money must have an ID.
+	// RequireIDs is always true: commands that can move money must have an ID.
 	RequireIDs bool `json:"require_ids,omitempty"`
 	// Taken, Refused and Known count executed, rejected and duplicate messages. TakenAt is the
 	// latest arrival.

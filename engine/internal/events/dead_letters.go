@@ -219,7 +219,7 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: input})
 	m.dedupKey = cmp.Or(l.KnownBy, m.dedupKey)
 	policy := body.policy(e.sourceState(sourceDoc))
-	policy.requireIDs = false // the operator has reviewed this command
+	policy.isReviewed = true
 	outcome, cause, err := e.executeMessage(ctx, caller, m, policy)
 	if errors.Is(err, errStreamChanged) {
 		return core.Fail(&c, wire.KeyInvalidPayload, err.Error())

@@ -30,7 +30,7 @@ type sourceBody struct {
 	// Generation is the catalog generation in which the source was enabled. A restore changes it,
 	// which pauses the source: the original server may still be consuming the queue.
 	Generation uint16 `json:"generation,omitempty"`
-	// RequireIDs rejects commands without an ID that can move money. Format 4, like Resume.
+	// RequireIDs is a removed setting, which new sources store as true for older nodes.
 	RequireIDs bool            `json:"require_ids,omitempty"`
 	Resume     *streamDecision `json:"resume,omitempty"`
 }
@@ -75,15 +75,13 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSource) >= sourcesMax {
 		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d sources", sourcesMax))
 	}
-	body := sourceBody{Active: true, Generation: e.generation(), Settings: sinks.Settings{Subject: defaultSourceSubject}}
+	body := sourceBody{Active: true, RequireIDs: true, Generation: e.generation(), Settings: sinks.Settings{Subject: defaultSourceSubject}}
 	if k := e.core.Catalog.View().Key(c.Caller.Key); k != nil && k.Project == c.Caller.Project {
 		body.KeyID = k.ID
 	}
 	if err := e.changeSource(&c, &body, req); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
-	body.RequireIDs = requiresCommandIDs(v, v.Project(c.Caller.Project))
 	text, err := json.Marshal(&body)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
@@ -173,7 +171,7 @@ func (e *Events) renderSource(d *catalog.Document) *wire.Source {
 		return out
 	}
 	out.Name, out.Address, out.User, out.Subject, out.KeyID, out.Active = body.Name, body.Address, body.User, body.Subject, body.KeyID, body.Active
-	out.RequireIDs = body.RequireIDs
+	out.RequireIDs = true
 	state := e.sourceState(d)
 	out.Taken, out.Refused, out.Known, out.TakenAt = state.Taken, state.Refused, state.Known, wire.Time(state.At)
 	out.DeadLetters = e.countDeadLetters(d)

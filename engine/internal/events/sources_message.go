@@ -163,7 +163,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	case repeated:
 		return "", nil, errStreamChanged
 	}
-	if policy.requireIDs && m.id == "" && m.command.Type != wire.CommandPutCustomer {
+	if lacksID := m.id == "" && m.command.Type != wire.CommandPutCustomer; lacksID && !policy.isReviewed {
 		return messageDead, errIDRequired, nil
 	}
 	core.CallerState(&caller).Message = known

@@ -37,13 +37,13 @@ type streamDecision struct {
 
 // dedupPolicy is how a source treats commands without an ID.
 type dedupPolicy struct {
-	requireIDs bool
+	isReviewed bool     // an operator retries the command
 	streams    []string // the identities under which a command may have been applied
 	sameStream bool     // an operator has confirmed that they are one stream
 }
 
 func (b *sourceBody) policy(state *sourceState) dedupPolicy {
-	p := dedupPolicy{requireIDs: b.RequireIDs, streams: state.Streams}
+	p := dedupPolicy{streams: state.Streams}
 	if len(p.streams) > 0 && b.Resume != nil && slices.Equal(b.Resume.Streams, p.streams) {
 		p.sameStream = b.Resume.As == resumeSameStream
 		if b.Resume.As == resumeNewStream {

@@ -2,12 +2,10 @@ package events
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
@@ -21,35 +19,29 @@ func received(id, place, body string) sinks.Received {
 	return sinks.Received{ID: id, Place: place, Body: []byte(body)}
 }
 
-// newLegacyInbox is newInbox with a source as v1.2.0 stored it, which accepts commands without IDs.
-func newLegacyInbox(t *testing.T, q *inbox, shards int) (*world, func() *wire.Source) {
-	t.Helper()
-	w, state := newInbox(t, q, shards)
-	_, err := w.Core.EditDocument(t.Context(), &w.Call, sourceKind, state().ID, nil, func(d *catalog.Document) (string, json.RawMessage, error) {
-		return "", json.RawMessage(strings.Replace(string(d.Body), `,"require_ids":true`, "", 1)), nil
-	})
-	w.OK(err)
-	return w, state
-}
-
-// restartWith restarts the engine on a stream of redemptions without IDs. place formats a position.
-func (w *world) restartWith(q *inbox, place string, codes ...string) {
+// restartWith restarts the engine on a stream of commands without IDs. place formats a position.
+func (w *world) restartWith(q *inbox, place string, commands ...string) {
 	w.reopen(nil)
 	q.set(func() {
 		q.messages, q.done = nil, 0
-		for i, code := range codes {
-			q.messages = append(q.messages, received("", fmt.Sprintf(place, i), redeems(code)))
+		for i, command := range commands {
+			q.messages = append(q.messages, received("", fmt.Sprintf(place, i), command))
 		}
 	})
 	w.takes()
 }
 
-func TestSourcePausesWhenStreamIdentityChanges(t *testing.T) {
+// putsCustomer returns the only kind of command that needs no ID.
+func putsCustomer(id string) string {
+	return `{"type":"customer.put","body":{"source_id":"` + id + `"}}`
+}
+
+func TestSourceParunsWhenStreamIdentityChanges(t *testing.T) {
 	t.Parallel()
 	a, b := strings.Repeat("a", 32), strings.Repeat("b", 32)
 	for _, tc := range []struct {
 		name, before, after, resumeAs string
-		uses                          int64
+		runs                          int64
 	}{
 		{"NATS", "SHOP/created/%d", "SHOP/edited/%d", "same_stream", 3},
 		{"RabbitMQ", a + "/%d/" + a, b + "/%d/" + a, "same_stream", 3},
@@ -58,23 +50,23 @@ func TestSourcePausesWhenStreamIdentityChanges(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
 			q := new(inbox)
-			w, state := newLegacyInbox(t, q, 1)
-			w.Create("TEA", reusableCode)
-			w.restartWith(q, tc.before, "TEA", "TEA")
+			w, state := newInbox(t, q, 1)
+			put := putsCustomer("ann")
+			w.restartWith(q, tc.before, put, put)
 			await.Until(t, "the first stream", q.isDone)
 
-			w.restartWith(q, tc.after, "TEA", "TEA", "TEA")
+			w.restartWith(q, tc.after, put, put, put)
 			await.Until(t, "the pause", func() bool { return q.isDone() || state().Error != "" })
-			if n := w.used("TEA"); n != 2 || q.isDone() {
-				t.Fatalf("%d uses, want 2 and a paused source", n)
+			if n := w.customerPuts.Load(); n != 2 || q.isDone() {
+				t.Fatalf("%d commands ran, want 2 and a paused source", n)
 			}
 			_, err := w.events.UpdateSource(t.Context(), w.Call, state().ID, bootstraptest.Decode[wire.SourcePut](t, `{"resume_as":"`+tc.resumeAs+`"}`))
 			w.OK(err)
 			await.Until(t, "the second stream", q.isDone)
-			w.restartWith(q, tc.after, "TEA", "TEA", "TEA")
+			w.restartWith(q, tc.after, put, put, put)
 			await.Until(t, "the second stream again", q.isDone)
-			if n := w.used("TEA"); n != tc.uses {
-				t.Errorf("%d uses, want %d", n, tc.uses)
+			if n := w.customerPuts.Load(); n != tc.runs {
+				t.Errorf("%d commands ran, want %d", n, tc.runs)
 			}
 		})
 	}
@@ -83,24 +75,23 @@ func TestSourcePausesWhenStreamIdentityChanges(t *testing.T) {
 func TestSourceReadsNewStreamWithOtherCommands(t *testing.T) {
 	t.Parallel()
 	q := new(inbox)
-	w, _ := newLegacyInbox(t, q, 1)
-	for _, code := range []string{"TEA", "POT"} {
-		w.Create(code, reusableCode)
-		w.restartWith(q, "SHOP/"+code+"/%d", code)
+	w, _ := newInbox(t, q, 1)
+	for i, customer := range []string{"ann", "bob"} {
+		w.restartWith(q, "SHOP/"+customer+"/%d", putsCustomer(customer))
 		await.Until(t, "the stream", q.isDone)
-		if n := w.used(code); n != 1 {
-			t.Errorf("%s has %d uses, want 1", code, n)
+		if n := w.customerPuts.Load(); n != int64(i+1) {
+			t.Errorf("%d commands ran after that for %s, want %d", n, customer, i+1)
 		}
 	}
 }
 
-func TestNewSourceRequiresCommandIDs(t *testing.T) {
+func TestSourceRequiresCommandIDs(t *testing.T) {
 	t.Parallel()
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Create("TEA", reusableCode)
 	for _, place := range []string{"SHOP/created/%d", "SHOP/edited/%d"} {
-		w.restartWith(q, place, "TEA")
+		w.restartWith(q, place, redeems("TEA"))
 		await.Until(t, "the stream", q.isDone)
 	}
 	letters, err := w.events.DeadLetters(t.Context(), w.Call, state().ID)
@@ -154,16 +145,15 @@ func (r *trimmedReader) TakeGaps() (gaps []string) {
 func TestSourceReportsGapOnce(t *testing.T) {
 	t.Parallel()
 	q := new(inbox)
-	w, state := newLegacyInbox(t, q, 1)
-	w.Create("TEA", reusableCode)
+	w, state := newInbox(t, q, 1)
 	w.queues = trimmedInbox{q}
 	for range 2 {
-		w.restartWith(q, "SHOP/created/%d", "TEA")
+		w.restartWith(q, "SHOP/created/%d", putsCustomer("ann"))
 		await.Until(t, "the stream", q.isDone)
 	}
 	letters, err := w.events.DeadLetters(t.Context(), w.Call, state().ID)
 	w.OK(err)
-	if len(letters.Data) != 1 || letters.Data[0].Type != "gap" || !strings.Contains(letters.Data[0].Reason, "6 to 25") || w.used("TEA") != 1 {
-		t.Errorf("%d uses, dead letters %+v", w.used("TEA"), letters.Data)
+	if len(letters.Data) != 1 || letters.Data[0].Type != "gap" || !strings.Contains(letters.Data[0].Reason, "6 to 25") || w.customerPuts.Load() != 1 {
+		t.Errorf("%d commands ran, dead letters %+v", w.customerPuts.Load(), letters.Data)
 	}
 }

@@ -103,6 +103,9 @@ func (w *world) takes() {
 				return err
 			}
 			return w.Redemption.Redeem(ctx, c, &req, new(wire.RedeemResponse))
+		case wire.CommandPutCustomer:
+			w.customerPuts.Add(1)
+			return nil
 		case wire.CommandPutOrder:
 			var req wire.OrderPut
 			if err := req.Decode(cmd.Body); err != nil {
@@ -125,18 +128,15 @@ func redeems(code string) string {
 func TestQueueRedeliveryIsIdempotent(t *testing.T) {
 	rng := suite.Rand(t)
 	q := &inbox{lost: rand.New(rand.NewPCG(rng.Uint64(), 1))}
-	w, state := newLegacyInbox(t, q, 1)
+	w, state := newInbox(t, q, 1)
 	const codes = 30
 	w.Create("ONCE", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":1}}`)
 	for i := range codes {
 		code := fmt.Sprint("C", i)
 		w.Create(code, plainCode)
 		id := fmt.Sprint("m", i)
-		if i%3 == 0 {
-			id = "" // it is known by its place
-		}
 		q.put(id, redeems(code))
-		if id != "" {
+		if i%3 != 0 {
 			q.put(id, redeems(code))
 		}
 	}

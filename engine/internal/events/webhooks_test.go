@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -88,6 +89,8 @@ type world struct {
 
 	mu   sync.Mutex
 	told []string // the mails to the admins; guarded by mu
+
+	customerPuts atomic.Int64 // commands that takes has run
 }
 
 func newWorld(t *testing.T, shards int, to WebhookSender) *world {

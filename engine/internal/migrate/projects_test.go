@@ -119,3 +119,18 @@ func TestClusterWithRemovedSettingUpgradesTogether(t *testing.T) {
 		wantNotes(w, oldPricing)
 	}
 }
+
+func TestSourceWithoutIDsIsAudited(t *testing.T) {
+	t.Parallel()
+
+	w := bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format8))
+
+	for _, body := range []string{`{"name":"old"}`, `{"name":"new","require_ids":true}`} {
+		source := &catalog.PutDocument{Project: w.Call.Caller.Project, Kind: catalog.DocumentSource, Body: json.RawMessage(body)}
+		_, err := w.Core.Change(w.Context(), catalog.Header{NotAfter: w.Core.NotAfter()}, source)
+		w.OK(err)
+	}
+
+	w.UpgradeTo(catalog.NewestVersion)
+	wantNotes(w, "require_ids: false")
+}

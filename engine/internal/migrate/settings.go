@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"encoding/json"
 	"errors"
 	"slices"
 	"strings"
@@ -98,7 +99,28 @@ func (p *oldProject) changes() ([]Change, error) {
 			Action: "Replace the key with one that has only the scopes it needs."})
 	}
 
-	return all, nil
+	sources, err := p.sourceChanges()
+
+	return append(all, sources...), err
+}
+
+func (p *oldProject) sourceChanges() (all []Change, err error) {
+	p.view.EachDocument(p.Ordinal, catalog.DocumentSource, func(d *catalog.Document) {
+		var source struct {
+			Name       string `json:"name"`
+			RequireIDs bool   `json:"require_ids"`
+		}
+
+		err = errors.Join(err, json.Unmarshal(d.Body, &source))
+
+		if !source.RequireIDs {
+			all = append(all, Change{Project: p.Name, Object: "source", ID: d.ID, Name: source.Name, Setting: "require_ids", Was: "false",
+				Effect: "A command without an ID becomes a dead letter, unless it is customer.put.",
+				Action: "Give each command an id before you upgrade. Retrying a dead letter applies it."})
+		}
+	})
+
+	return all, err
 }
 
 // command returns what must outlast the removed settings.
