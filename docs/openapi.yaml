@@ -7238,7 +7238,6 @@ paths:
         - {name: by, in: query, schema: {type: string}, description: 'Part of a user''s email address or an API key''s name.'}
         - {name: event, in: query, schema: {type: string}, description: 'An event name such as `campaign.updated`, or its first segment.'}
         - {name: resource, in: query, schema: {type: string}, description: 'The ID of the changed resource.'}
-        - {name: view, in: query, schema: {type: string, enum: [readable]}, description: 'Omits internal entries, which leaves gaps in the IDs.'}
         - {$ref: '#/components/parameters/CreatedAfter'}
         - {$ref: '#/components/parameters/CreatedBefore'}
         - {$ref: '#/components/parameters/Cursor'}

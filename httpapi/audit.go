@@ -21,7 +21,6 @@ func listAudit(x *exchange) error {
 	wanted := engine.AuditQuery{By: q.text("by"), Event: q.text("event"), Resource: q.text("resource"),
 		After: q.instant("created_at[after]"), Before: q.instant("created_at[before]"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
-	wanted.Readable = q.oneOf("view", "readable") != ""
 	return handleQuery(x, q, wanted, x.server.engine.Audit)
 }
 

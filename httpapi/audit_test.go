@@ -81,7 +81,7 @@ func TestTheAuditLogIsReadable(t *testing.T) {
 	var lines strings.Builder
 	seen := map[string]bool{}
 	for cursor := ""; ; {
-		status, response := n.ask("owner", get, "/staff/v1/audit?view=readable&limit=100&cursor="+cursor, "")
+		status, response := n.ask("owner", get, "/staff/v1/audit?limit=100&cursor="+cursor, "")
 		var list wire.List[wire.AuditEntry]
 		if err := json.Unmarshal([]byte(response), &list); err != nil || status != 200 {
 			t.Fatal(status, err, response)

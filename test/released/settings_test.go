@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -186,18 +185,13 @@ func (a apiClient) removedSettings(object string) (settings []string) {
 	return settings
 }
 
-func TestAuditListHasNoGaps(t *testing.T) {
+func TestAuditListOmitsBookkeeping(t *testing.T) {
 	t.Parallel()
 	a := serveFixture(t, unpackFixture(t, "v1.2.0-data"))
 	export := a.ok("POST /v1/exports", `{"exported_object":"voucher","parameters":{"fields":["code"]}}`)
 	a.await(fmt.Sprint("/v1/exports/", export.at("id")))
-	a.ok("POST /v1/keys", `{"name":"last","role":"VIEWER"}`)
-	entries := a.ok("GET /staff/v1/audit?limit=100", "").list("data")
-	if newest := entries[0].at("id"); newest != strconv.Itoa(len(entries)) {
-		t.Errorf("%d entries up to id %v", len(entries), newest)
-	}
-	if shown := a.ok("GET /staff/v1/audit?event=export.updated&view=readable", "").list("data"); len(shown) > 0 {
-		t.Errorf("the readable view lists export progress: %v", shown)
+	if shown := a.ok("GET /staff/v1/audit?event=export.updated", "").list("data"); len(shown) > 0 {
+		t.Errorf("the audit log lists export progress: %v", shown)
 	}
 }
 

@@ -25,11 +25,9 @@ type AuditQuery struct {
 	After, Before wire.Time
 	Cursor        string
 	Limit         int
-	// Readable omits bookkeeping entries.
-	Readable bool
 }
 
-// Audit lists audit entries, newest first. Some roles see only their own actions.
+// Audit lists audit entries, newest first, without bookkeeping. Some roles see only their own actions.
 func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
 	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
@@ -48,7 +46,7 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 		if hidesTeam && strings.HasPrefix(r.Kind, "staff_member.") {
 			return true
 		}
-		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || q.Readable && isBookkeeping(r) {
+		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || isBookkeeping(r) {
 			return true
 		}
 		out.Total++

@@ -8,6 +8,6 @@ const keys = { page: (filter: Query): Key => ['audit', filter] }
 
 export const page = (filter: Query) => {
   const { by, event, resource, cursor } = filter
-  const query = { limit: 50, view: 'readable' as const, ...(by && { by }), ...(event && { event }), ...(resource && { resource }), ...(cursor && { cursor }) }
+  const query = { limit: 50, ...(by && { by }), ...(event && { event }), ...(resource && { resource }), ...(cursor && { cursor }) }
   return queryOptions({ queryKey: keys.page(filter), queryFn: ({ signal }) => unwrap(api.GET('/staff/v1/audit', { signal, params: { query } })) })
 }
