@@ -74,7 +74,7 @@ type Project struct {
 	// CardSalesADay is the daily gift card sales limit of a key or member without the balances
 	// permission; 0 allows none.
 	CardSalesADay int64 `json:"card_sales_a_day,omitempty"`
-	// QuestionsStop blocks imports that have unresolved questions.
+	// QuestionsStop is a removed setting, which new projects store as true for older nodes.
 	QuestionsStop bool `json:"questions_stop_imports,omitempty"`
 	// DisplayName is the shop's public name.
 	DisplayName string `json:"display_name,omitempty"`

@@ -12084,7 +12084,7 @@ components:
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'The column''s values, or a sample. Secrets are never included.'}
         answers: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}}
         answer: {type: string, description: 'The chosen answer, in the format of the `answers` parameter.'}
-        stops: {type: boolean, description: 'Whether the question blocks the import until answered, in projects with `questions_stop_imports`.'}
+        stops: {type: boolean, description: 'Whether the question blocks the import until answered.'}
         remembered: {type: boolean, description: 'Whether the answer was saved from an earlier import.'}
         digits: {type: integer, description: 'The number of digits in a secret column, if all values are numbers of the same length.'}
         supposes: {type: string, description: 'The first amount in the file, if the totals of the choices assume that it is a gift card balance.'}
@@ -12802,7 +12802,7 @@ components:
         time_zone: {type: string, description: 'The IANA time zone for daily, weekly and monthly limits, unless a campaign overrides it.'}
         sessions_per_customer: {type: integer, description: 'The maximum number of open reservations per customer.'}
         goodwill_a_day: {type: [integer, 'null'], description: 'The daily goodwill that each support user can credit to gift cards, in minor units. `null` allows none.'}
-        questions_stop_imports: {type: boolean, description: 'Whether unanswered questions block an import. `true` in new projects.'}
+        questions_stop_imports: {type: boolean, description: 'Always `true`.'}
         display_name: {type: string, description: 'The shop name shown to customers and users.'}
         card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. `null` allows none.'}
         evaluation: {type: integer, minimum: 1, description: 'The default `evaluation` of new discounts. From 3, offers that can never apply, and offers or returns with an unsupported limiting field, are rejected instead of accepted with a notice.'}
@@ -12847,7 +12847,7 @@ components:
         time_zone: {type: [string, 'null'], maxLength: 64}
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
         goodwill_a_day: {type: [integer, 'null'], minimum: 1}
-        questions_stop_imports: {type: [boolean, 'null']}
+        questions_stop_imports: {type: [boolean, 'null'], description: 'Must be `true`.'}
         display_name: {type: [string, 'null'], maxLength: 255}
         card_sales_a_day: {type: [integer, 'null'], minimum: 1}
         evaluation: {type: integer, minimum: 1}

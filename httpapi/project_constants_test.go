@@ -18,6 +18,7 @@ func TestRemovedSettingsAreReadOnly(t *testing.T) {
 		{"pricing_compatibility", `{"pricing_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
 		{"import_compatibility", `{"import_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
 		{"sessions_take_over", `{"sessions_take_over":%s}`, "true", "false"},
+		{"questions_stop_imports", `{"questions_stop_imports":%s}`, "true", "false"},
 	} {
 		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
 

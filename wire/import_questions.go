@@ -63,7 +63,7 @@ type ImportQuestion struct {
 	// Values lists or samples the column's values. Secrets are never included.
 	Values  []ImportValue  `json:"values,omitempty"`
 	Answers []ImportChoice `json:"answers"`
-	// Stops reports whether the question blocks the import under QuestionsStopImports.
+	// Stops reports whether the question blocks the import until it is answered.
 	Stops bool `json:"stops,omitempty"`
 	// Answer is the chosen answer in ImportHints.Answers form. Remembered reports that it came from
 	// an earlier import.

@@ -31,7 +31,7 @@ type Project struct {
 	SessionsPerCustomer int64 `json:"sessions_per_customer"`
 	// CancelRollsBack rolls back an order's redemptions when it becomes CANCELED.
 	CancelRollsBack bool `json:"cancel_rolls_back"`
-	// QuestionsStopImports blocks imports with unanswered questions.
+	// QuestionsStopImports is always true.
 	QuestionsStopImports bool `json:"questions_stop_imports"`
 	// GoodwillADay is the daily gift card credit each support member may grant. null means none.
 	GoodwillADay Opt[int64] `json:"goodwill_a_day"`

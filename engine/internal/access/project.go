@@ -104,7 +104,6 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 	body.CardSalesADay = domain.PatchOf(req.CardSalesADay)
 	body.GoodwillADay = domain.PatchOf(req.GoodwillADay)
 	body.TimeZone, body.SessionsPerCustomer = domain.PatchOf(req.TimeZone), domain.PatchOf(req.SessionsPerCustomer)
-	body.QuestionsStop = domain.PatchOf(req.QuestionsStopImports)
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
 	}
@@ -143,7 +142,6 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: domain.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
-	out.QuestionsStopImports = p.QuestionsStop
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
 	out.PriceLists = domain.PriceListsOf(p)

@@ -17,7 +17,7 @@ const (
 func setConstants(out *wire.Project) {
 	out.Compatibility = compatibility
 	out.PricingCompatibility, out.ImportCompatibility = productCompatibility, productCompatibility
-	out.SessionsTakeOver = true
+	out.SessionsTakeOver, out.QuestionsStopImports = true, true
 }
 
 // checkConstants lets a request omit or repeat each of them.
@@ -30,6 +30,7 @@ func checkConstants(c *core.Call, req *wire.ProjectUpdate) error {
 		{"pricing_compatibility", productCompatibility, cmp.Or(req.PricingCompatibility, productCompatibility)},
 		{"import_compatibility", productCompatibility, cmp.Or(req.ImportCompatibility, productCompatibility)},
 		{"sessions_take_over", true, req.SessionsTakeOver.Or(true)},
+		{"questions_stop_imports", true, req.QuestionsStopImports.Or(true)},
 	} {
 		if property.requested != property.value {
 			return core.Field(c, wire.KeyNotSupported, property.field,

@@ -93,7 +93,7 @@ func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportH
 		options.Sort = extsort.Config{CreateFile: b.createSortFile, Step: ctx.Err}
 		file, saved, err := openOrders(open, options, opts, b.savedAnswers(c), report)
 		learned = saved
-		b.stopAtQuestions(c, report)
+		stopAtQuestions(report)
 		if len(report.Refused) > 0 {
 			return &spreadsheet.FileError{Message: strings.Join(report.Refused, ". ")}
 		}

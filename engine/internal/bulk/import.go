@@ -111,7 +111,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	}
 	products.addToReport(analysis.Report)
 	analysis.Params.File.Name = strings.ToValidUTF8(req.Name[:min(len(req.Name), wire.IDBytesMax)], "")
-	b.stopAtQuestions(&c, analysis.Report)
+	stopAtQuestions(analysis.Report)
 	collections, err := b.planCollections(ctx, &c, analysis)
 	if err != nil {
 		b.Jobs.Runner.Discard(name)

@@ -83,8 +83,8 @@ func sameAnswer(a, b *wire.ImportAnswer) bool {
 	return a.Kind == b.Kind && a.Means == b.Means && slices.Equal(a.Works, b.Works) && slices.Equal(a.Off, b.Off)
 }
 
-// stopAtQuestions rejects a file with open questions if the project requires it.
-func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
+// stopAtQuestions rejects a file with open questions that could change what it imports.
+func stopAtQuestions(r *wire.ImportReport) {
 	var keys []string
 	stops := false
 	for _, q := range r.Questions {
@@ -93,7 +93,7 @@ func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 			keys = append(keys, mapping.KeysOf(&q)...)
 		}
 	}
-	if stops && domain.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
+	if stops {
 		r.Refused = append(r.Refused,
 			"the meaning of "+strings.Join(keys, ", ")+" is unclear: set it with --map, as listed by a dry run",
 			"this project blocks imports with open questions: upload the file again with answers to "+strings.Join(keys, ", "))

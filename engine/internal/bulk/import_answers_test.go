@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
@@ -50,12 +49,6 @@ func (w *world) answersTo(kind, file string, texts ...string) (answers string) {
 func (w *world) importAnswering(kind, file string, texts ...string) *wire.Accepted {
 	w.Helper()
 	return w.importJob(w.Call, &ImportRequest{Kind: kind, Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answersTo(kind, file, texts...)}}, file)
-}
-
-func (w *world) stopAtOpenQuestions(stop bool) {
-	w.Helper()
-	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "stop", &catalog.UpdateProject{Project: w.Call.Caller.Project, QuestionsStop: catalog.Set(stop)})
-	w.OK(err)
 }
 
 func (w *world) forgetAnswers() {
@@ -136,7 +129,6 @@ func TestAnswerShowsAffectedCodes(t *testing.T) {
 // Without this next month's list is asked again, or its cards pay under a value that nobody has seen.
 func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	month := func(n int, sold ...string) (file string) {
 		for i, cell := range sold {
 			file += fmt.Sprintf("M%d-%d,50.00,%s,Ulm\n", n, i, cell)
@@ -177,8 +169,8 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 	}
 }
 
-// Without this a program's nightly list is refused for a new column, or passes though the project says otherwise.
-func TestOpenQuestionsBlockImportIfConfigured(t *testing.T) {
+// Without this a program's nightly list is refused for a new column that is harmless, or passes with one that is not.
+func TestOpenQuestionsBlockImport(t *testing.T) {
 	w := newWorld(t, 1)
 	night := func(file string) *wire.AsyncAction {
 		t.Helper()
@@ -186,10 +178,6 @@ func TestOpenQuestionsBlockImportIfConfigured(t *testing.T) {
 		w.OK(err)
 		return job
 	}
-	w.stopAtOpenQuestions(false)
-	w.hasAll(night("Code,Discount,Done,Email\nN-1,10%,x,ann@shop.example\nN-2,10%,,\n"), `"DONE"`, `"done_count":2`, `"column":"Done"`, `"column":"Email"`, `!ann@`)
-	w.hasAll(w.Voucher("N-1"), `"active":true`, `"Done":"x"`)
-	w.stopAtOpenQuestions(true)
 	w.hasAll(night("Code,Discount,Done\nN-3,10%,x\nN-4,10%,\n"), `"FAILED"`, `"done_count":0`, "blocks imports with open questions", `"column":"Done"`)
 	w.hasAll(night("Code,Discount,Occasion\nN-5,10%,Wedding\n"), `"DONE"`, `"kind":"common"`)
 	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
@@ -199,7 +187,6 @@ func TestOpenQuestionsBlockImportIfConfigured(t *testing.T) {
 // Without this whoever sees a card, a report or a job reads the PIN.
 func TestAPINIsNoMetadata(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	for i, name := range []string{"PIN", "Security code", "Validation code", "One Time PIN", "Senha", "CVV"} {
 		file := fmt.Sprintf("Card No,%s,Balance\n8800%d,7788,30.50\n", name, i)
 		w.hasAll(w.dry("", file, ""), `"kind":"secret"`, "!7788")
@@ -248,7 +235,6 @@ func TestCustomerAndProductFilesPrompt(t *testing.T) {
 // Without this nobody sees that a card was refunded, a job keeps its code, or a question hides the value that matters.
 func TestQuestionsShowWhatMatters(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	const file = "Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n"
 	q := w.dry("", file, "").Questions[0]
 	w.hasAll(q, `"values":[{"value":"refunded in cash","rows":1,"line":2,"code":"REM-1"}]`)

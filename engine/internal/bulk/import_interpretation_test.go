@@ -43,7 +43,6 @@ func (w *world) importedAs(campaign, format, file string, opts wire.ImportHints)
 // ends and states for metadata.
 func TestImportsMisreadNothing(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	w.TenPercent("offers", "", "")
 	w.Campaign(`{"name":"cards","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	terms := func(campaign, file string, want ...string) {

@@ -81,7 +81,6 @@ func TestMappingTableShowsOpenRows(t *testing.T) {
 
 func TestInvalidMappingImportsNothing(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	const shopify = "Name,Value,Value Type,Type,Times Used In Total,Usage Limit Per Code\nT15,-15.0,percentage,Amount Off,0,9\n"
 	for entries, file := range map[string]string{
 		"Sold": stockCSV, "Sald=ignore": stockCSV, "Sold=?": stockCSV, "Sold[no]=?": stockCSV, "@total=lines": stockCSV,
@@ -103,17 +102,13 @@ func TestMappingIsSavedForTheSameHeader(t *testing.T) {
 	w.hasAll(tableOf(w.dryMapped("", stockCSV, "Card ID=code;Sold=auto")), "Card Unique Code=metadata", "Sold[yes]= open")
 }
 
-func TestAmbiguousValuesStopImportsOnlyIfConfigured(t *testing.T) {
+func TestAmbiguousValuesStopImports(t *testing.T) {
 	w := newWorld(t, 1)
-	files := map[string]string{wire.QuestionKind: fixedCSV, wire.QuestionLimit: "code,discount,limit\nA-1,10%,n/a\n"}
-	for _, stop := range []bool{false, true} {
-		w.stopAtOpenQuestions(stop)
-		for kind, file := range files {
-			r := w.dry("", file, "")
-			w.question(r, kind)
-			if rejected := len(r.Refused) > 0; rejected != stop {
-				t.Errorf("%s with questions_stop_imports=%t: refused = %q", kind, stop, r.Refused)
-			}
+	for kind, file := range map[string]string{wire.QuestionKind: fixedCSV, wire.QuestionLimit: "code,discount,limit\nA-1,10%,n/a\n"} {
+		r := w.dry("", file, "")
+		w.question(r, kind)
+		if len(r.Refused) == 0 {
+			t.Errorf("a file with an open question of the kind %s is accepted", kind)
 		}
 	}
 }

@@ -29,18 +29,13 @@ func TestUnknownLimitIsUnlimitedOnlyByAnswer(t *testing.T) {
 		{"", "code,discount,max_uses\nLIMIT-1,10%,undefined\n"},
 		{"", "code,discount,max_uses,Wave\nLIMIT-1,10%,n/a,7\n"},
 	} {
-		w.stopAtOpenQuestions(true)
 		w.hasAll(w.dryInto(tc.campaign, tc.file), `!"refused":[]`, "--map", "@limit", `"unlimited_count":0`)
 		w.hasAll(w.dryInto(tc.campaign, tc.file, "@limit=once"), `"quantity":1`, `"unlimited_count":0`)
 		w.hasAll(w.dryInto(tc.campaign, tc.file, "@limit=once_each"), `"per_customer":1`)
 		w.hasAll(w.dryInto(tc.campaign, tc.file, "@limit=unlimited"), `"unlimited_count":1`)
 	}
 
-	w.stopAtOpenQuestions(false)
 	w.hasAll(w.dryInto("ten", "Coupon code,Max uses\nLIMIT-1,1\nLIMIT-2,n/a\n").Mapping, `"key":"@limit","kind":"setting","column":"Max uses","example":"n/a"`)
-	job := w.importJob(w.Call, &ImportRequest{Campaign: "ten", Format: FormatCSV}, "Coupon code,Max uses\nLIMIT-1,n/a\n")
-	w.hasAll(job, `"kind":"limit"`)
-	w.hasAll(w.Voucher("LIMIT-1"), `"quantity":1,`)
 
 	w.hasAll(w.dryInto("", "code,gift_balance,max_uses\nCARD-1,25.50,n/a\n"), `!"kind":"limit"`, `"quantity":null`)
 }

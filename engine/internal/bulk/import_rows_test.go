@@ -54,7 +54,6 @@ func TestEmptyCellsAndDuplicatesRaiseQuestions(t *testing.T) {
 // Without this a remark like "min spend 20" has no way into its code, or a correction changes how other rows are read.
 func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	const file = "Code,Value,Balance,Max uses,Times used,Expires,Status,Remarks\n" +
 		"FIVER,$5 off,,9,,Dec-99,,min spend 20\nAMICA,10%,,,12,,,one each\nCOFFEE,free coffee,,9,,,,\nCARD-1,$30.00,$30.00,,,,,refunded\n" +
 		"CARD-2,$30.00,$30.00,,,2020-01-31,blocked,extended\nCARD-3,$30.00,$30.00,,,,,\n1.2E+11,$30.00,$30.00,,,,,\nCARD-4,$30.00,$30.00,,,,,\n"

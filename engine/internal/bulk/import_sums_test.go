@@ -61,7 +61,6 @@ func TestADryRunShowsEachCode(t *testing.T) {
 // Without this nobody sees that a card of 50 has 0.50, or that a code without a limit can be used once.
 func TestImportReportsSummary(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	w.TenPercent("offers", "", "")
 	terms := func(campaign, format, file string, want ...string) {
 		t.Helper()

@@ -43,7 +43,6 @@ func TestDefaultExportColumnsOmitTerms(t *testing.T) {
 // Without this an import of every night stops at a column that was metadata.
 func TestFiguresOfHarmlessNamesAreMetadata(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	const header, row = "code,voucher_type,value,discount_type,redemption_quantity,", ",DISCOUNT_VOUCHER,10,PERCENT,1,2027\n"
 	for i, name := range []string{"Season", "Wave", "Size", "Region Code", "Priority", "Shelf No", "Week", "Year", "Edition", "Druckauflage", "Saison"} {
 		code := fmt.Sprint("M-", i)

@@ -15,7 +15,6 @@ import (
 // a column that nobody knows became metadata.
 func TestColumnsOfFiguresAreNoMetadata(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	w.TenPercent("offers", "", "")
 	w.Campaign(`{"name":"cards","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Campaign(`{"name":"points","campaign_type":"LOYALTY_PROGRAM","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}}`)
@@ -89,7 +88,6 @@ func TestColumnsOfFiguresAreNoMetadata(t *testing.T) {
 // orders and people limit nothing.
 func TestOrdinaryColumnsAreMetadata(t *testing.T) {
 	w := newWorld(t, 1)
-	w.stopAtOpenQuestions(false)
 	w.Campaign(`{"name":"plain","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
 	got := w.imported("plain", FormatCSV, "code,shop,batch,note,phone,created at,email,to,from,order,age,PLZ,date\n"+
 		"UA-1,4,17,5,491511234567,1/4/2026 10:22,ann@example.com,Ann,Bob,1001,41,89073,2026-12-01\n")

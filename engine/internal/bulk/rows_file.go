@@ -162,7 +162,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	}
 	jobs.TellQuestions(session, r)
 	session.Report(r, detection)
-	b.stopAtQuestions(c, r)
+	stopAtQuestions(r)
 	f.learned = session.Learned()
 	return f, nil
 }

@@ -15,7 +15,6 @@ import (
 // find them, and the prices of half of Europe are refused.
 func TestNamesOfOtherSystems(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
-	w.stopAtOpenQuestions(false)
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "Customer ID,First Name,Last Name,Email,Default Address City,Phone,Tags\n"+
 		"'6940095431,Ann,Lee,ann@example.com,Ulm,'+49151,vip\n")
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Nachname;Vorname;E-Mail;Ort;Mail\r\nK-2;Maß;Bo;bo@example.com;Bonn;x\r\n")
@@ -93,7 +92,6 @@ func TestRowsWithoutAUsableName(t *testing.T) {
 // Without this everybody who may read customers reads their passwords.
 func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 	w, ctx := newWorld(t, 1), t.Context()
-	w.stopAtOpenQuestions(false)
 	headers := []string{"password", "passwd", "password_hash", "Encrypted Password", "user_pass", "Passwort", "mot de passe", "contraseña", "contrasen\u0303a",
 		"metadata.Password", "PWD", "Senha"}
 	for i, header := range headers {

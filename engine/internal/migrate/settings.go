@@ -41,6 +41,11 @@ var removedSettings = []struct {
 		effect: "A customer's new cart takes over the reservations of their other carts, unless those are being paid.",
 		action: "Send session.paying in the last validation before a payment.",
 	},
+	{
+		name: "questions_stop_imports", was: "false", applies: func(p *oldProject) bool { return !p.QuestionsStop },
+		effect: "A file with an open question that could change its codes, customers or products is rejected.",
+		action: "Check each scheduled import with --dry-run, and answer its questions once with --map.",
+	},
 }
 
 // oldProject is a project as an earlier release stored it.

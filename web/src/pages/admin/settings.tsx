@@ -34,7 +34,6 @@ const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_cus
 
 const formOf = (p: Project, f: Formats) => ({
   shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
-  questions: p.questions_stop_imports ? 'stop' : 'go',
   window: p.rollback_window_seconds !== null, days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: Boolean(p.goodwill_a_day), aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
   sales: Boolean(p.card_sales_a_day), sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
@@ -60,7 +59,6 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('zone') && { time_zone: now.zone }),
     ...(!same('email') && { email_identity: now.email }),
     ...(!same('twice') && { idempotency_source: now.twice }),
-    ...(!same('questions') && { questions_stop_imports: now.questions === 'stop' }),
     ...(!same('repricing') && { repricing: now.repricing }),
     ...(!same('priceLists') && { price_lists: now.priceLists }),
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
@@ -209,7 +207,6 @@ function Edit({ project }: { project: Project }) {
         <DefaultsField value={form.defaults} onChange={(defaults) => set(selectDefaults(defaults, was, form))} />
         {changes.defaults && <DefaultsChanges from={was} to={form} />}
         <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
-        <Choice label={t.u.questions} value={form.questions} onChange={(questions) => set({ questions })} options={[{ value: 'go', label: t.u.questionsGo }, { value: 'stop', label: t.u.questionsStop }]} />
         <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
         {form.origins.length > 0 && (
           <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>
