@@ -9368,7 +9368,7 @@ components:
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
-        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order, and is set in new projects. If omitted, it is `REQUESTED_ORDER`. *Scrip extension.*'}
+        gift_cards: {type: string, enum: [LAST], description: 'Gift cards always apply after all discounts. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         redeemables_products_application_mode: {type: string, enum: [STACK, ONCE], description: '`STACK` lets several item discounts apply to one unit, and `ONCE` only the first.'}
@@ -9458,7 +9458,7 @@ components:
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
         conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
-        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order, and is set in new projects. If omitted, it is `REQUESTED_ORDER`. *Scrip extension.*'}
+        gift_cards: {type: string, enum: [LAST], description: 'Gift cards always apply after all discounts. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         redeemables_products_application_mode: {type: string, enum: [STACK, ONCE], description: '`STACK` lets several item discounts apply to one unit, and `ONCE` only the first.'}
@@ -9512,7 +9512,7 @@ components:
         category_hierarchy: {type: [array, 'null'], items: {type: string}}
         redeemables_no_effect_rule: {type: [string, 'null'], enum: [REDEEM_ANYWAY, SKIP, null]}
         conflict_rule: {type: [string, 'null'], enum: [BEST_DEAL, FIRST, null], description: '*Scrip extension.*'}
-        gift_cards: {type: [string, 'null'], enum: [LAST, REQUESTED_ORDER, null], description: '*Scrip extension.*'}
+        gift_cards: {type: [string, 'null'], enum: [LAST, null], description: '*Scrip extension.*'}
         redeemables_products_application_mode: {type: string, enum: [STACK, ONCE]}
         redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER]}
     VoucherValidation:

@@ -19,6 +19,7 @@ func TestRemovedSettingsAreReadOnly(t *testing.T) {
 		{"import_compatibility", `{"import_compatibility":%s}`, `"v1.6.0"`, `"v1.5.0"`},
 		{"sessions_take_over", `{"sessions_take_over":%s}`, "true", "false"},
 		{"questions_stop_imports", `{"questions_stop_imports":%s}`, "true", "false"},
+		{"stacking_rules.gift_cards", `{"stacking_rules":{"gift_cards":%s}}`, `"LAST"`, `"REQUESTED_ORDER"`},
 	} {
 		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
 

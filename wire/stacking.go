@@ -14,11 +14,8 @@ const (
 	NoEffectRedeem = "REDEEM_ANYWAY" // consume a use
 )
 
-// Values of StackingRules.GiftCards.
-const (
-	CardsLast      = "LAST"            // cards pay after all discounts
-	CardsRequested = "REQUESTED_ORDER" // cards apply in request order
-)
+// CardsLast is the only value of StackingRules.GiftCards: cards pay after all discounts.
+const CardsLast = "LAST"
 
 // Values of StackingRules.ConflictRule.
 const (
@@ -61,7 +58,7 @@ type StackingRules struct {
 	// CategoryHierarchy is the category order for SortCategory. Other codes come last. Scrip
 	// extension.
 	CategoryHierarchy []string `json:"category_hierarchy,omitempty"`
-	// GiftCards sets when gift cards apply. It defaults to CardsRequested. Scrip extension.
+	// GiftCards is always CardsLast. Scrip extension.
 	GiftCards string `json:"gift_cards,omitempty"`
 	// ConflictRule chooses among discounts that cannot be combined. Empty means ConflictFirst. Scrip
 	// extension.
@@ -93,7 +90,7 @@ type StackingRulesUpdate struct {
 	SortingRule                    Opt[string]   `json:"redeemables_sorting_rule,omitzero" null:"keep" enum:"REQUESTED_ORDER,CATEGORY_HIERARCHY,ITEMS_FIRST"`
 	CategoryHierarchy              Opt[[]string] `json:"category_hierarchy,omitzero" null:"keep"`
 	NoEffectRule                   Opt[string]   `json:"redeemables_no_effect_rule,omitzero" null:"keep" enum:"REDEEM_ANYWAY,SKIP"`
-	GiftCards                      Opt[string]   `json:"gift_cards,omitzero" null:"keep" enum:"LAST,REQUESTED_ORDER"`
+	GiftCards                      Opt[string]   `json:"gift_cards,omitzero" null:"keep"`
 	ConflictRule                   Opt[string]   `json:"conflict_rule,omitzero" null:"keep" enum:"BEST_DEAL,FIRST"`
 	ProductsMode                   string        `json:"redeemables_products_application_mode,omitempty" enum:"STACK,ONCE"`
 	// RollbackOrderMode may be sent back as it was read.

@@ -65,7 +65,7 @@ func TestOffersMeanItems(t *testing.T) {
 		}
 		holds(c, c.Pays, s.everyWay(true))
 	}
-	w.set(`{"evaluation":1,"not_goods":{"shipping":[],"fees":[]},"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
+	w.set(`{"evaluation":1,"not_goods":{"shipping":[],"fees":[]}}`)
 	for _, c := range table.Cases {
 		if c.Before != "" {
 			holds(c, c.Before, w.saleOf(&table, c).everyWay(false))

@@ -98,7 +98,7 @@ func TestCardsPayLastButKeepRequestPosition(t *testing.T) {
 // Without this offers that run would change with the program, or with a setting that is for new ones.
 func TestOffersKeepHowTheyAreComputed(t *testing.T) {
 	w := newWorld(t, 1)
-	w.set(`{"evaluation":1,"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
+	w.set(`{"evaluation":1}`)
 	const old = `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`
 	w.shop().Create("OLD", old)
 	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "NEW", bootstraptest.Decode[wire.VoucherCreate](t, strings.Replace(old, `10}`, `10,"evaluation":2}`, 1)))

@@ -24,20 +24,20 @@ func (w *world) uses(code string, want int64) {
 // Without this a customer loses the only use of a code that made nothing cheaper.
 func TestZeroDiscountIsNotConsumed(t *testing.T) {
 	w := newWorld(t, 1)
-	w.set(`{"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":50000}}`)
+	w.shop().Create("ALL", `{"discount":{"type":"PERCENT","percent_off":100},"redemption":{"quantity":null}}`)
 	w.shop().Create("MINE", tenOff)
 	for _, mode := range []string{"", partial} {
-		out, err := w.tryStack("k"+mode, "CARD MINE", order100+mode)
+		out, err := w.tryStack("k"+mode, "ALL MINE", order100+mode)
 		w.ok(err)
 		for range 2 {
 			if len(out.Redemptions) != 1 || len(out.Inapplicable) != 0 || len(out.Skipped) != 1 || out.Skipped[0].ID != "MINE" || out.Skipped[0].Result.Details.Key != wire.SkipNoEffect {
 				t.Fatalf("%s", out.AppendJSON(nil))
 			}
-			out, err = w.tryStack("k"+mode, "CARD MINE", order100+mode) // the retry
+			out, err = w.tryStack("k"+mode, "ALL MINE", order100+mode) // the retry
 			w.ok(err)
 		}
-		if v := w.validateStack("CARD MINE", order100+mode); !v.Valid || len(v.Skipped) != 1 || v.Order.TotalAmount != 0 {
+		if v := w.validateStack("ALL MINE", order100+mode); !v.Valid || len(v.Skipped) != 1 || v.Order.TotalAmount != 0 {
 			t.Errorf("%s", v.AppendJSON(nil))
 		}
 	}

@@ -2,6 +2,7 @@ package test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,17 +13,21 @@ import (
 // after the other, each on what the one before has left.
 func TestAStackIsItsParts(t *testing.T) {
 	w := newWorld(t, 1)
-	w.set(`{"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
 	rng := suite.Rand(t)
 	for round := range 40 {
 		var codes []string
-		for i := range 2 + rng.IntN(5) {
+		kinds := make([]int, 2+rng.IntN(5))
+		for i := range kinds {
+			kinds[i] = rng.IntN(3)
+		}
+		slices.SortStableFunc(kinds, func(a, b int) int { return a/2 - b/2 }) // cards pay last
+		for i := range kinds {
 			n := 1 + rng.IntN(90)
 			spec := []string{
 				fmt.Sprintf(`{"discount":{"type":"AMOUNT","amount_off":%d},"redemption":{"quantity":null}}`, n),
 				fmt.Sprintf(`{"discount":{"type":"PERCENT","percent_off":%d.5},"redemption":{"quantity":null}}`, n/4),
 				fmt.Sprintf(`{"type":"GIFT_VOUCHER","gift":{"amount":%d},"redemption":{"quantity":null}}`, n),
-			}[rng.IntN(3)]
+			}[kinds[i]]
 			for _, kind := range []string{"STACK", "PART"} {
 				w.shop().Create(fmt.Sprint(kind, round, "-", i), spec)
 			}

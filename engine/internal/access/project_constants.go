@@ -31,6 +31,7 @@ func checkConstants(c *core.Call, req *wire.ProjectUpdate) error {
 		{"import_compatibility", productCompatibility, cmp.Or(req.ImportCompatibility, productCompatibility)},
 		{"sessions_take_over", true, req.SessionsTakeOver.Or(true)},
 		{"questions_stop_imports", true, req.QuestionsStopImports.Or(true)},
+		{"stacking_rules.gift_cards", wire.CardsLast, req.StackingRules.Value.GiftCards.Or(wire.CardsLast)},
 	} {
 		if property.requested != property.value {
 			return core.Field(c, wire.KeyNotSupported, property.field,

@@ -23,14 +23,6 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 	if w.NoEffectRule.Null {
 		w.NoEffectRule = wire.Some(domain.DefaultsOf(p).NoEffect)
 	}
-	switch requested := w.GiftCards.Value == wire.CardsRequested || w.GiftCards.Null && domain.EvaluationOf(p) == wire.EvaluationOfAll; {
-	case requested && p.Stacking.GiftCards == "":
-		w.GiftCards = wire.Opt[string]{} // unchanged
-	case requested:
-		w.GiftCards = wire.Cleared[string]()
-	case w.GiftCards.Null:
-		w.GiftCards = wire.Some(wire.CardsLast)
-	}
 	for _, n := range [...]struct {
 		field string
 		limit *wire.Opt[int64]
@@ -60,7 +52,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 		ExclusivePerCategory: domain.PatchOf(w.ApplicableExclusivePerCategory),
 		ExclusiveCategories:  domain.PatchOf(w.ExclusiveCategories), JointCategories: domain.PatchOf(w.JointCategories),
 		Mode: domain.PatchOf(w.ApplicationMode), Sorting: domain.PatchOf(w.SortingRule), Hierarchy: domain.PatchOf(w.CategoryHierarchy),
-		NoEffect: domain.PatchOf(w.NoEffectRule), GiftCards: domain.PatchOf(w.GiftCards), Conflict: patchConflictRule(p, w.ConflictRule),
+		NoEffect: domain.PatchOf(w.NoEffectRule), Conflict: patchConflictRule(p, w.ConflictRule),
 		Products: patchProductsMode(p, w.ProductsMode),
 	}, nil
 }
@@ -130,6 +122,6 @@ func noStackingRules() wire.StackingRulesUpdate {
 		RedeemablesLimit: number, ApplicableLimit: number, ApplicablePerCategory: number,
 		ApplicableExclusive: number, ApplicableExclusivePerCategory: number,
 		ExclusiveCategories: names, JointCategories: names, ApplicationMode: word, SortingRule: word,
-		CategoryHierarchy: names, NoEffectRule: word, GiftCards: word, ConflictRule: word, ProductsMode: wire.ProductsStack,
+		CategoryHierarchy: names, NoEffectRule: word, ConflictRule: word, ProductsMode: wire.ProductsStack,
 	}
 }

@@ -27,7 +27,7 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 	out.JointCategories = append(out.JointCategories, s.JointCategories...)
 	out.CategoryHierarchy = s.Hierarchy
 	out.NoEffectRule = cmp.Or(s.NoEffect, wire.NoEffectRedeem)
-	out.GiftCards = s.GiftCards
+	out.GiftCards = wire.CardsLast
 	out.ConflictRule = s.Conflict
 	out.ProductsMode = cmp.Or(s.Products, wire.ProductsStack)
 	if s.Mode != "" {

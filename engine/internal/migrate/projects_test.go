@@ -15,11 +15,12 @@ import (
 
 // oldSettings are commands that v1.7.0 accepted, by the setting that their audit record names.
 var oldSettings = map[string]catalog.UpdateProject{
-	"compatibility: v1.1.0":         {Compatibility: catalog.Set("v1.1.0")},
-	oldPricing:                      {PricingCompatibility: catalog.Set("v1.5.0")},
-	oldImports:                      {ImportCompatibility: catalog.Set("v1.5.0")},
-	"sessions_take_over: false":     {SessionsTakeOver: catalog.Set(false)},
-	"questions_stop_imports: false": {QuestionsStop: catalog.Set(false)},
+	"compatibility: v1.1.0":                      {Compatibility: catalog.Set("v1.1.0")},
+	oldPricing:                                   {PricingCompatibility: catalog.Set("v1.5.0")},
+	oldImports:                                   {ImportCompatibility: catalog.Set("v1.5.0")},
+	"sessions_take_over: false":                  {SessionsTakeOver: catalog.Set(false)},
+	"questions_stop_imports: false":              {QuestionsStop: catalog.Set(false)},
+	"stacking_rules.gift_cards: REQUESTED_ORDER": {Stacking: catalog.StackingPatch{GiftCards: catalog.Clear[string]()}},
 }
 
 // upgradeNotes returns the settings that the audit log lists, oldest first.

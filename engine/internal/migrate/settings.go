@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // removedSettings are the project settings that this release ignores, with their former values. A text
@@ -45,6 +46,11 @@ var removedSettings = []struct {
 		name: "questions_stop_imports", was: "false", applies: func(p *oldProject) bool { return !p.QuestionsStop },
 		effect: "A file with an open question that could change its codes, customers or products is rejected.",
 		action: "Check each scheduled import with --dry-run, and answer its questions once with --map.",
+	},
+	{
+		name: "stacking_rules.gift_cards", was: "REQUESTED_ORDER", applies: func(p *oldProject) bool { return p.Stacking.GiftCards != wire.CardsLast },
+		effect: "Gift cards pay after all discounts, so a card that is listed first no longer lowers a percentage discount.",
+		action: "Charge the total_amount of the validation, instead of computing it from the order of the codes.",
 	},
 }
 

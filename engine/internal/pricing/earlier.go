@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Codes sent in separate requests discount an order as if they were stacked in one. The steps of
@@ -91,9 +90,7 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 	}
 	c.replaySales(sequence)
 	c.stepsBefore = len(c.Stack.Steps())
-	if c.in.Stacking.GiftCards == wire.CardsLast {
-		c.Order.AlreadyPaid = max(c.in.Earlier.OtherCards-deducted, 0)
-	}
+	c.Order.AlreadyPaid = max(c.in.Earlier.OtherCards-deducted, 0)
 }
 
 // alignPriorSteps moves the steps of earlier requests to the current lines, so that their units are

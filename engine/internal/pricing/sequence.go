@@ -31,9 +31,7 @@ func (r *Result) sortCodes() {
 	if rules.SortingRule == wire.SortItemsFirst || r.Input.hasPromotions() {
 		slices.SortStableFunc(r.Sequence, compareStages)
 	}
-	if rules.GiftCards == wire.CardsLast || r.Input.isReport() {
-		slices.SortStableFunc(r.Sequence, func(a, b *Verdict) int { return cmp.Compare(a.PaymentRank(), b.PaymentRank()) })
-	}
+	slices.SortStableFunc(r.Sequence, func(a, b *Verdict) int { return cmp.Compare(a.PaymentRank(), b.PaymentRank()) })
 	if r.Input.isReport() && slices.ContainsFunc(r.Sequence, (*Verdict).isFollower) { // returns check them in this order
 		slices.SortStableFunc(r.Sequence, followersLast)
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // dependsOnPriorSteps reports whether earlier redemptions affect the request's codes.
@@ -56,10 +55,9 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder, l *ledger.Ledger) {
 
 // precedesRequest reports whether an earlier redemption reduces the amount that the request discounts.
 func (ld *loader) precedesRequest(red *shard.Record) bool {
-	paysLast := !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast
 	isPricedAgain := (ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil
 
-	return ld.isInOrderCurrency(red) && !paysLast && !isPricedAgain
+	return ld.isInOrderCurrency(red) && red.IsDiscount() && !isPricedAgain
 }
 
 // placeRetainedSteps keeps an item discount on its own lines after a return has reduced it. It would

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,34 +57,15 @@ func TestOfflineSaleSizeLimits(t *testing.T) {
 func TestOfflineSaleReportsADiscountAfterItsCard(t *testing.T) {
 	t.Parallel()
 
-	for _, position := range []string{wire.CardsLast, wire.CardsRequested} {
-		t.Run(position, func(t *testing.T) {
-			s := newOverLimitShop(newTermsShop(t, wire.RepricingFresh))
-			s.setStacking(catalog.StackingPatch{GiftCards: catalog.Set(position)})
-
-			sale := s.report("CARD" + paidBy(3000))
-
-			s.report(gave("FIVE", 6000, 0))
-			s.wantCash(1000)
-
-			s.takeBack(0, sale, "a", wire.PolicyKeep)
-			s.takeBack(500, sale, "b", wire.PolicyKeep)
-			s.takeBack(500, sale, "b", wire.PolicyKeep)
-			s.Ledger("CARD", 3000)
-		})
-	}
-}
-
-func TestOfflineDiscountMustFitAfterAPrecedingCard(t *testing.T) {
-	t.Parallel()
-
 	s := newOverLimitShop(newTermsShop(t, wire.RepricingFresh))
-	s.setStacking(catalog.StackingPatch{GiftCards: catalog.Set(wire.CardsRequested)})
-	s.report("CARD" + paidBy(3000))
 
-	_, err := s.redeemAll(isSold, naming(gave("FIVE", 6000, 1001)), orderOf("o", "1*a@6000 2*b@2000"))
-	s.Wants(err, wire.KeyInvalidAmount)
+	sale := s.report("CARD" + paidBy(3000))
 
-	s.report(gave("FIVE", 6000, 1000))
-	s.wantCash(0)
+	s.report(gave("FIVE", 6000, 0))
+	s.wantCash(1000)
+
+	s.takeBack(0, sale, "a", wire.PolicyKeep)
+	s.takeBack(500, sale, "b", wire.PolicyKeep)
+	s.takeBack(500, sale, "b", wire.PolicyKeep)
+	s.Ledger("CARD", 3000)
 }

@@ -3,9 +3,6 @@ package redemption_test
 import (
 	"fmt"
 	"testing"
-
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestCardsTogetherPayAtMostTheOrder(t *testing.T) {
@@ -45,8 +42,7 @@ func TestCardsTogetherPayAtMostTheOrder(t *testing.T) {
 func TestChangeKeepsALaterInstallmentAfterTheDiscount(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "cards in request order", func(s termsShop) {
-		s.setStacking(catalog.StackingPatch{GiftCards: catalog.Set(wire.CardsRequested)})
+	eachRepricing(t, "card listed first", func(s termsShop) {
 		s.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":50000}}`)
 
 		order := `"order":{"source_id":"o","amount":6000,"items":[` + taxedLine("lamp", 1, 1000) + `]}`

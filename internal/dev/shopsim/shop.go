@@ -144,7 +144,6 @@ func (s *shop) configureProject() {
 			"category_hierarchy":           sample(s.dice, len(categories), categories),
 			"redeemables_sorting_rule":     pick(s.dice, "REQUESTED_ORDER", "CATEGORY_HIERARCHY"),
 			"conflict_rule":                pick(s.dice, "BEST_DEAL", "FIRST"),
-			"gift_cards":                   pick(s.dice, "LAST", "REQUESTED_ORDER"),
 			"redeemables_no_effect_rule":   pick(s.dice, "SKIP", "REDEEM_ANYWAY"),
 		}
 	}

@@ -16,11 +16,11 @@ import { readCount } from '../../offer-form/form'
 import '../offers/offers.css'
 
 type Rules = Project['stacking_rules']
-type Form = { conflict: NonNullable<Rules['conflict_rule']>; mode: Rules['redeemables_application_mode']; sort: Rules['redeemables_sorting_rule']; order: string[]; most: string; each: string; exclusive: string[]; joint: string[]; effect: Rules['redeemables_no_effect_rule']; cards: 'LAST' | 'REQUESTED_ORDER'; units: Rules['redeemables_products_application_mode'] }
+type Form = { conflict: NonNullable<Rules['conflict_rule']>; mode: Rules['redeemables_application_mode']; sort: Rules['redeemables_sorting_rule']; order: string[]; most: string; each: string; exclusive: string[]; joint: string[]; effect: Rules['redeemables_no_effect_rule']; units: Rules['redeemables_products_application_mode'] }
 
 const formOf = (r: Rules): Form => ({
   mode: r.redeemables_application_mode, sort: r.redeemables_sorting_rule, order: r.category_hierarchy ?? [], most: String(r.applicable_redeemables_limit), each: String(r.applicable_redeemables_per_category_limit),
-  exclusive: r.exclusive_categories, joint: r.joint_categories, effect: r.redeemables_no_effect_rule, cards: r.gift_cards ?? 'REQUESTED_ORDER', conflict: r.conflict_rule ?? 'FIRST',
+  exclusive: r.exclusive_categories, joint: r.joint_categories, effect: r.redeemables_no_effect_rule, conflict: r.conflict_rule ?? 'FIRST',
   units: r.redeemables_products_application_mode,
 })
 
@@ -53,7 +53,7 @@ function Edit({ rules }: { rules: Rules }) {
     if (!most || !each) return
     save.mutate({ stacking_rules: {
       redeemables_application_mode: form.mode, redeemables_sorting_rule: form.sort, category_hierarchy: form.order, applicable_redeemables_limit: most, applicable_redeemables_per_category_limit: each,
-      exclusive_categories: form.exclusive, joint_categories: form.joint, redeemables_no_effect_rule: form.effect, gift_cards: form.cards,
+      exclusive_categories: form.exclusive, joint_categories: form.joint, redeemables_no_effect_rule: form.effect,
       ...(form.conflict !== formOf(rules).conflict && { conflict_rule: form.conflict }), // older clusters reject the field
       ...(form.units !== formOf(rules).units && { redeemables_products_application_mode: form.units }),
     } })
@@ -84,7 +84,6 @@ function Edit({ rules }: { rules: Rules }) {
             { value: 'ITEMS_FIRST', label: t.p.orderItems, help: t.p.orderItemsHelp },
             { value: 'CATEGORY_HIERARCHY', label: t.p.orderCategory, more: <Order names={form.order} onChange={(order) => set({ order })} /> },
           ]} />
-        <Choice label={t.p.cards} value={form.cards} onChange={(cards) => set({ cards })} options={[{ value: 'LAST', label: t.p.cardsLast, help: t.p.cardsLastHelp }, { value: 'REQUESTED_ORDER', label: t.p.cardsAsked }]} />
       </SettingsSection>
       {save.error && <Failed error={save.error} />}
       {save.isSuccess && <Note tone="ok">{t.p.saved}</Note>}
