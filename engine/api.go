@@ -25,6 +25,9 @@ func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err err
 	return node.RestoreTo(ctx, cfg, migrate.MergeRestored(renumberers...))
 }
 
+// UpgradeChange is a difference in behaviour that CheckUpgrade reports.
+type UpgradeChange = migrate.Change
+
 // renumberers cover all documents of the catalog that refer to records by sequence.
 var renumberers = []core.Renumber{loyalty.Renumber, automation.Renumber, events.Renumber}
 

@@ -82,6 +82,8 @@ type grammar struct {
 	Restore restoreCmd  `cmd:"" group:"backup" help:"Restore a data directory from a backup."`
 	Archive archiveCmds `cmd:"" group:"backup" help:"Repair the archive of a data directory."`
 
+	CheckUpgrade checkUpgradeCmd `cmd:"" group:"backup" help:"List the settings of a backup or stopped server that this version removes."`
+
 	Bench      benchCmd      `cmd:"" group:"other" help:"Benchmark a server and audit its responses."`
 	BenchBare  benchBareCmd  `cmd:"" group:"other" name:"bench-bare" hidden:""`
 	Capacity   capacityCmd   `cmd:"" group:"other" help:"Estimate the memory and disk needed for a workload."`

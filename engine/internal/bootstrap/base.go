@@ -164,6 +164,9 @@ func (b *Base) OpenCatalog() error {
 	return b.bootstrap(ctx)
 }
 
+// UpgradeChanges returns what opening the catalog has changed in the behaviour of projects.
+func (b *Base) UpgradeChanges() []migrate.Change { return b.migration.Changes() }
+
 // Stop cancels all work. In-flight requests succeed, fail or report an unknown outcome.
 func (b *Base) Stop() {
 	b.Core.ShuttingDown.Store(true)
