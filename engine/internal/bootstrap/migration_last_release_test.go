@@ -1,4 +1,4 @@
-package migrate_test
+package bootstrap_test
 
 import (
 	"sync"
