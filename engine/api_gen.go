@@ -79,7 +79,7 @@ func (e *Engine) AskForFile(ctx context.Context, c Call, req *wire.FileRequest) 
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 
-// Audit lists audit entries, newest first. Some roles see only their own actions.
+// Audit lists audit entries, newest first, without bookkeeping. Some roles see only their own actions.
 func (e *Engine) Audit(ctx context.Context, c Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
 	ctx, failure := e.core.BeginRequest(ctx, &c)
 	if failure != nil {
