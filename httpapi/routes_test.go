@@ -216,7 +216,7 @@ var calls = map[string]struct {
 	"customers.activity":           {"/v1/customers/ann/activity?type=customer.created", "", "Activities ann {Limit:10 Number:1 Type:customer.created}", 200},
 	"customers.activities":         {"/v1/customers/ann/activities", "", "Activities ann {Limit:10 Number:1}", 200},
 
-	"publications.create":        {"/v1/publications?join_once=true", `{"customer":{"source_id":"ann"},"campaign":{"id":"camp_1","name":"spring","count":2}}`, "Publish ann spring 2 true", 200},
+	"publications.create":        {"/v1/publications?join_once=true", `{"customer":{"source_id":"ann"},"campaign":{"id":"camp_1","name":"spring","count":2,"metadata":{},"description":null}}`, "Publish ann spring 2 true", 200},
 	"publications.list":          {"/v1/publications?voucher=A&customer=ann&source_id=s", "", "Publications {Limit:10 Number:1 Customer:ann Voucher:A SourceID:s}", 200},
 	"publications.create_by_get": {"/v1/publications/create?customer%5Bsource_id%5D=ann&campaign%5Bname%5D=spring&campaign%5Bcount%5D=3&join_once=false", "", "Publish ann spring 3 false", 200},
 	"vouchers.publish":           {"/v1/vouchers/publish", `{"customer":{"source_id":"ann"},"voucher":"MINE"}`, "Publish ann MINE false", 200},

@@ -181,9 +181,18 @@ func (a *application) stop(campaign string) {
 	a.call(http.MethodDelete, "/v1/campaigns/"+campaign+"?force=true", "")
 }
 
+// sendsOwnFields selects the defaults that tolerate those, until restore is called.
+func (a *application) sendsOwnFields() (restore func()) {
+	a.Helper()
+	a.call(http.MethodPut, "/v1/project", `{"defaults":"voucherify"}`)
+
+	return func() { a.call(http.MethodPut, "/v1/project", `{"defaults":"scrip"}`) }
+}
+
 // playStackOnPromotion: the shop adds up what each redeemable takes off, and leaves out what
 // takes off nothing.
 func playStackOnPromotion(a *application) {
+	defer a.sendsOwnFields()()
 	a.post("/v1/promotions/validation", `{"customer":{"id":"any text"},"order":{"amount":8000}}`).is("promotions", "[]")
 	a.promotion("hot", tierOff("Hot Promotion 1", "", 100), tierOff("Hot Promotion 2", "", 300))
 	defer a.stop("hot")
@@ -203,6 +212,7 @@ func playStackOnPromotion(a *application) {
 // playRewards: lines are the shop's own objects, with an id that is a number and fields that
 // nobody knows. All promotions are redeemed together, without the customer who was validated.
 func playRewards(a *application) {
+	defer a.sendsOwnFields()()
 	a.promotion("rewards", tierOff("Reward Promotion 1", "1.00 off", 100), tierOff("Reward Promotion 2", "2.00 off", 200))
 	defer a.stop("rewards")
 	offers := a.post("/v1/promotions/validation", `{"customer":{"source_id":"rick"},"order":{"amount":"5398.00","items":[

@@ -113,6 +113,7 @@ var echoedFields = map[string]fieldNames{
 	"Session":       jsonNames[SessionGranted](),
 	"Redeemable":    jsonNames[RedeemableResult](),
 
+	"PublishedCampaign":  jsonNames[Campaign](),
 	"qualificationTerms": requestFields, // the cart's decoder reads them
 }
 

@@ -21,6 +21,8 @@ func (co *checkout) storedOwnDiscount() (int64, error) {
 		return 0, nil
 	}
 
+	co.endSpeculation()
+
 	own, err := order.UnpricedDiscount()
 	if own == 0 || err != nil {
 		return 0, err

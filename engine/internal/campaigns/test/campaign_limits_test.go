@@ -17,7 +17,7 @@ func TestTermsOfCampaigns(t *testing.T) {
 	w := newWorld(t, 1)
 	const terms = `"limits":[{"scope":"per_customer_per_campaign","redemptions":2},
 		{"scope":"per_identifier","identifier":"device","period":"day","redemptions":3},
-		{"scope":"per_campaign","period":"month","discount_amount":500000}],"time_zone":"America/New_York","session_ttl_max":600,"one_code_per_order":true`
+		{"scope":"per_campaign","period":"month","discount_amount":500000}],"time_zone":"America/New_York","session_ttl_max":600`
 	want := bootstraptest.Decode[wire.CampaignCreate](t, `{`+terms+`}`).CampaignTerms
 	is := func(got *wire.Campaign, what string) {
 		t.Helper()
@@ -42,7 +42,7 @@ func TestTermsOfCampaigns(t *testing.T) {
 	want.Limits[0].Redemptions = wire.Some[int64](5)
 	is(edit(`{"limits":[{"scope":"per_customer_per_campaign","redemptions":5}],"time_zone":null}`), "changed")
 	want = wire.CampaignTerms{}
-	is(edit(`{"limits":[],"session_ttl_max":null,"one_code_per_order":false}`), "cleared")
+	is(edit(`{"limits":[],"session_ttl_max":null}`), "cleared")
 	w.Add("Limited", "FREE", `{}`)
 	w.Redeem("FREE", `,"order":{"amount":1000}`)
 }
