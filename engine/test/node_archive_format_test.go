@@ -8,6 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 )
 
+// writingFormat makes each start write the log and the archive of a format.
+func writingFormat(format *uint32) func(*Config) {
+	return func(cfg *Config) {
+		nodeConfig(cfg).Supports, nodeConfig(cfg).PlainSegments = *format, *format < catalog.Format8
+	}
+}
+
 // wantCompressed checks which segments of the archive are compressed.
 func (w *world) wantCompressed(want ...bool) {
 	w.t.Helper()
@@ -27,7 +34,7 @@ func (w *world) wantCompressed(want ...bool) {
 
 func TestPlainSegmentsStayBesideCompressedOnes(t *testing.T) {
 	supports := uint32(catalog.Format7)
-	w := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+	w := newWorld(t, 1, writingFormat(&supports))
 	sale := newArchivedSale(w, 1)
 
 	supports = catalog.NewestVersion
@@ -53,7 +60,7 @@ func TestRepairKeepsTheFormatOfASegment(t *testing.T) {
 
 	for format, isCompressed := range map[uint32]bool{catalog.Format7: false, catalog.NewestVersion: true} {
 		t.Run(fmt.Sprint("format ", format), func(t *testing.T) {
-			c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = format })
+			c := newCluster(t, 3, writingFormat(&format))
 			leader := c.lead(0)
 			newArchivedSale(leader, 1)
 
@@ -71,7 +78,7 @@ func TestRepairKeepsTheFormatOfASegment(t *testing.T) {
 
 func TestContinuousBackupSpansSegmentFormats(t *testing.T) {
 	supports := uint32(catalog.Format7)
-	server := newWorld(t, 1, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+	server := newWorld(t, 1, writingFormat(&supports))
 
 	sale := newArchivedSale(server, 1)
 

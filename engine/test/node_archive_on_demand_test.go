@@ -104,7 +104,7 @@ func TestRestoreOnDemandFillsANewLocation(t *testing.T) {
 func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {
 	for _, format := range []string{"one-off", "continuous"} {
 		t.Run(format, func(t *testing.T) {
-			w := newWorld(t, 1, func(c *Config) { nodeConfig(c).Supports = catalog.Format7 })
+			w := newWorld(t, 1, writingFormat(new(uint32(catalog.Format7))))
 			newArchivedSale(w, 3)
 			w.backUp(format)
 			w.ok(w.Close())

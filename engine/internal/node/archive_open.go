@@ -49,7 +49,7 @@ func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	stored, snapshotErr := storedArchive(n.FS, n.Settings.Dir, g)
 	cfg.FS, cfg.Dir = stored.FS, stored.Dir
 	cfg.OnDamage = func(name string) { n.archiveHealth.suspect(archiveSegment{g, name}) }
-	cfg.Compress = func() bool { return true }
+	cfg.Compress = func() bool { return !n.Settings.PlainSegments }
 	cfg.Remote = n.remote.readsOf(g)
 
 	if snapshotErr != nil && !errors.Is(snapshotErr, fs.ErrNotExist) {

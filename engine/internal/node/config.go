@@ -40,6 +40,8 @@ type Config struct {
 	ArchiveAboveBytes int64
 	// RetireEagerly makes tests retire every code as soon as its records are archived, even a live one.
 	RetireEagerly bool
+	// PlainSegments makes tests write the archive as releases before v1.7.0 did.
+	PlainSegments bool
 	// CopySmallViews makes tests copy views that would be quick to build.
 	CopySmallViews bool
 	// BusyViews is for counting instructions; see views.Config.AlwaysBusy.
