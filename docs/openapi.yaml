@@ -8780,7 +8780,7 @@ components:
         application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
         automatic_promotions: {type: boolean, description: 'Selects the best promotions of `automatic` campaigns for the order, and makes `redeemables` optional. The response shows the lines once, in `order`. *Scrip extension.*'}
         in_store: {type: boolean, description: 'With `automatic_promotions`, selects only from `in_store` campaigns. A caller with a store always does. *Scrip extension.*'}
-        unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The next best offer applies instead. Needs format 6. *Scrip extension.*'}
+        unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The next best offer applies instead. *Scrip extension.*'}
         near_misses: {type: boolean, description: 'With `automatic_promotions`, a validation lists the promotions that a larger order would get. *Scrip extension.*'}
     Session:
       description: 'A reservation. A validation creates it, and a redemption with the same `key` consumes it. Validating again with that key replaces the reservation.'
@@ -10432,7 +10432,7 @@ components:
       type: object
       properties:
         automatic_promotions: {type: boolean, description: 'Lets new promotions apply to the added units. Promotions on the order stay either way.'}
-        unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The order keeps the gifts that it has. Needs format 6.'}
+        unavailable_gifts: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Products and SKUs, by ID or source ID, that automatic promotions must not add. The order keeps the gifts that it has.'}
     AppliedOffer:
       description: A promotion, code or card that a request applied to its order.
       type: object
@@ -12837,7 +12837,7 @@ components:
       description: 'The project settings to update. `null` resets a setting to its default.'
       type: object
       properties:
-        currency: {type: string, description: 'A different value is rejected unless the project is `empty`. Changing it needs format 8.'}
+        currency: {type: string, description: 'A different value is rejected unless the project is `empty`.'}
         case_sensitive: {type: boolean, description: 'Immutable. A different value is rejected.'}
         defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: '`2027-01` is recommended, and also sets `repricing` and `cancel_rolls_back`. A change to or from `voucherify` sets `redeemables_no_effect_rule`. Settings in the same request take precedence.'}
         email_identity: {type: string, enum: [address, mailbox]}
@@ -12861,7 +12861,7 @@ components:
         import_compatibility: {type: string, enum: [v1.6.0], description: 'The same in every project.'}
         sessions_take_over: {type: [boolean, 'null'], description: 'Must be `true`.'}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
-        session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'The longest reservation in seconds. Needs format 7.'}
+        session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400, description: 'The longest reservation in seconds.'}
     PublicKeys:
       description: 'The project''s settings for browser requests with public keys. *Scrip extension.*'
       type: object
