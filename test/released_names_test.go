@@ -20,6 +20,10 @@ var removedNames = []string{
 	"cli.md: scrip restore --keep-logs",
 	"configuration.md: --shards",
 	"configuration.md: SCRIP_SHARDS",
+	"GET /staff/v1/audit view", // ignored
+	"GET /v1/keys 200 .data.legacy_rights",
+	"POST /v1/keys 200 .legacy_rights",
+	"POST /v1/keys/{keyId}/rotate 200 .legacy_rights",
 }
 
 // TestReleasedNames checks that today's references still have the names of the promised ones. Other tests
