@@ -26,7 +26,7 @@ import (
 // The file with the erasures, and the bytes of its header and of each entry.
 const erasuresFile, erasuresHeader, erasuresEntry = "erasures", 24, 24
 
-// listed is the list of erasures of a directory, by public id.
+// listed returns the IDs of the customers on the erasure list of a directory.
 func (w *world) listed(dir string) []string {
 	w.t.Helper()
 	list, torn, err := node.ReadErasures(w.fs, w.fs.PathJoin(dir, erasuresFile), node.ErasureTag(w.core.Secret))
@@ -36,7 +36,9 @@ func (w *world) listed(dir string) []string {
 	}
 	var ids []string
 	for _, f := range list {
-		ids = append(ids, w.domain.CustomerID(f.ID))
+		if isCustomer := f.ID.Slot != node.RevokedKeySlot; isCustomer {
+			ids = append(ids, w.domain.CustomerID(f.ID))
+		}
 	}
 	slices.Sort(ids)
 	return ids

@@ -30,7 +30,7 @@ func (svc *Service) OrderKeys(ctx context.Context, timeline views.ListQuery) (ke
 
 	for _, ref := range page.Refs {
 		var rec shard.Record
-		if found, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !found {
+		if found, err := readRequest(svc.core.Shards[ref.Shard], ref.Seq, &rec); !found {
 			return nil, info, domain.HistoryError(new(core.Call), err)
 		}
 
@@ -42,6 +42,16 @@ func (svc *Service) OrderKeys(ctx context.Context, timeline views.ListQuery) (ke
 	}
 
 	return keys, page.PageInfo, nil
+}
+
+// readRequest reads a record, or the parent of a child redemption, which has the key of their request.
+func readRequest(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
+	found, err := domain.Record(g, seq, rec)
+	if isChild := found && rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0; isChild {
+		return domain.Event(g, rec.Ref, rec)
+	}
+
+	return found, err
 }
 
 // orderKey identifies a request's order on the erasure list: by its number, or else by the idempotency key
