@@ -2,12 +2,22 @@ package test
 
 import (
 	"fmt"
+	"log/slog"
+	"sync/atomic"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/catalog"
 )
+
+// firstWarning notices the start of an upgrade, which logs the removed settings before it writes anything.
+type firstWarning struct{ atomic.Bool }
+
+func (w *firstWarning) Write(line []byte) (int, error) {
+	w.Store(true)
+	return len(line), nil
+}
 
 //test:norace
 func TestCrashAtEveryStepOfASettingsUpgrade(t *testing.T) {
@@ -23,13 +33,18 @@ func TestCrashAtEveryStepOfASettingsUpgrade(t *testing.T) {
 	old.ok(err)
 	old.ok(old.Close())
 
-	always := func() bool { return true }
-	crashes := disksAtEachWrite(disk, always, func(files vfs.FS) {
-		old.ok(old.openError(func(c *Config) { c.FS = files }))
+	var warned firstWarning
+
+	crashes := disksAtEachWrite(disk, warned.Load, func(files vfs.FS) {
+		log := slog.New(slog.NewTextHandler(&warned, &slog.HandlerOptions{Level: slog.LevelWarn}))
+		old.ok(old.openError(func(c *Config) { c.FS, c.Logger = files, log }))
 	})
+	if !warned.Load() {
+		t.Fatal("the upgrade logged no warning")
+	}
 
 	// Each write has three disks, which kept none, half and all of the unsynced data.
-	for i := 0; i < len(crashes); i += 4 {
+	for i := 0; i < len(crashes); i += 2 {
 		t.Run(fmt.Sprint("crash ", i), func(t *testing.T) {
 			w := (&world{t: t, fs: crashes[i], clock: old.clock}).openDir("data")
 

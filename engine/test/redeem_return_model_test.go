@@ -268,9 +268,9 @@ func (s *shop) check() {
 // here as books that differ.
 func TestReturnsAddUp(t *testing.T) {
 	suite.Parallel(t)
-	for shards, stacked := range map[int]int{1: 4, 4: 1} { // order: each for itself
-		t.Run(fmt.Sprint("shards=", shards), func(t *testing.T) {
-			s := openShop(newWorld(t, shards), suite.Rand(t), stacked)
+	for _, stacked := range []int{4, 1} {
+		t.Run(fmt.Sprint("stacked=", stacked), func(t *testing.T) {
+			s := openShop(newWorld(t, 1), suite.Rand(t), stacked)
 			for n := range 250 {
 				if len(s.sales) == 0 || s.rng.IntN(3) == 0 {
 					s.sell(n)

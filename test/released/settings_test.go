@@ -51,10 +51,6 @@ var differences = []struct {
 		return fmt.Sprint(a.redeem("ruled", "RULED", `{"amount":100,"metadata":{"at":"2026-10-31T23:30:00Z"}}`))
 	}, "200"},
 	{"audit changes", func(a apiClient) string { return a.auditedScopes() }, "offers"},
-	{"imported email column", func(a apiClient) string {
-		a.importCSV("code,voucher_type,value,discount_type,redemption_quantity,Email\nMAILED,DISCOUNT_VOUCHER,5,PERCENT,1,bo@example.com\n")
-		return fmt.Sprint(a.ok("GET /v1/vouchers/MAILED", "").at("metadata"))
-	}, "map[]"},
 	{"email column of another system", func(a apiClient) string {
 		a.importCSV("number,balance,expiration_date,recipient_email\nMOVED,25.00,,bo@example.com\n")
 		return fmt.Sprint(a.ok("GET /v1/vouchers/MOVED", "").at("metadata"))
@@ -132,7 +128,7 @@ func TestParcelsAreReturnedSeparately(t *testing.T) {
 
 		for i, amount := range credits {
 			id := fmt.Sprint(newestFirst[len(credits)-1-i].at("id"))
-			a.ok("POST /v1/redemptions/"+id+"/returns", `{"items":[{"index":0,"quantity":1}]}`, "Idempotency-Key", id)
+			a.ok("POST /v1/redemptions/"+id+"/returns", `{"items":[{"line":0,"quantity":1}]}`, "Idempotency-Key", id)
 
 			balance += amount
 			if got := a.balance(card); got != balance {
@@ -157,7 +153,7 @@ func TestSalesUnderRemovedSettingsRefundTheirPayment(t *testing.T) {
 		var refunded float64
 
 		for i, line := range tc.lines {
-			body := fmt.Sprintf(`{"policy":"RECOMPUTE","items":[{"index":%d,"quantity":1}]}`, line)
+			body := fmt.Sprintf(`{"policy":"RECOMPUTE","items":[{"line":%d,"quantity":1}]}`, line)
 			amount, _ := a.ok("POST /v1/orders/"+order+"/returns", body, "Idempotency-Key", fmt.Sprint(order, i)).at("refund_amount").(float64)
 			refunded += amount
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 )
 
 // forgetProductRecord leaves the catalog as v1.6.0 and earlier releases wrote it.
@@ -61,7 +61,10 @@ func TestLastReleaseOfOneServer(t *testing.T) {
 			restart(w, tc.hasViews)
 			wantNotes(w, tc.want...)
 
-			w.Project("later", core.RoleAdmin)
+			later := &catalog.CreateProject{Name: "later", Currency: "USD"}
+			campaigns.ApplyProjectDefaults(later)
+			_, err := w.Core.Change(w.Context(), catalog.Header{NotAfter: w.Core.NotAfter()}, later)
+			w.OK(err)
 			w.OK(w.Core.RequireFormat(t.Context(), catalog.NewestVersion))
 
 			restart(w, true)
@@ -75,7 +78,7 @@ func TestLastReleaseOfCluster(t *testing.T) {
 
 	for name, tc := range map[string]struct {
 		hasStamp bool
-		want []string
+		want     []string
 	}{
 		"from v1.5.0":                {false, []string{oldPricing, oldImports}},
 		"from v1.6.0, not finalized": {true, []string{oldPricing}},

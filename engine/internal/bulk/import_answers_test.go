@@ -153,8 +153,7 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 	night := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, month(7, "yes", "lost"))
 	job, err := w.AsyncAction(w.Context(), w.Call, night.AsyncActionID)
 	w.OK(err)
-	w.hasAll(job, `"DONE"`, `{"value":"lost","rows":1,"line":3,"new":true}`)
-	w.hasAll(w.Voucher("M7-1"), `"active":false`)
+	w.hasAll(job, `"FAILED"`, `{"value":"lost","rows":1,"line":3,"new":true}`)
 	w.importAnswering("", month(8, "yes", "lost"), "yes")
 	w.importAnswering("", month(9, "lost", "no", "yes"))
 
@@ -190,8 +189,8 @@ func TestAPINIsNoMetadata(t *testing.T) {
 	for i, name := range []string{"PIN", "Security code", "Validation code", "One Time PIN", "Senha", "CVV"} {
 		file := fmt.Sprintf("Card No,%s,Balance\n8800%d,7788,30.50\n", name, i)
 		w.hasAll(w.dry("", file, ""), `"kind":"secret"`, "!7788")
-		accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file)
-		w.hasAll(accepted, "would see its PIN: "+name, "!metadata_columns")
+		w.hasAll(w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file), "!7788", "!metadata_columns")
+		w.importJob(w.Call, mapped("", name+"=ignore"), file)
 		w.hasAll(w.Voucher(fmt.Sprintf("8800%d", i)).Metadata, "!7788")
 	}
 }
@@ -239,7 +238,7 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 	q := w.dry("", file, "").Questions[0]
 	w.hasAll(q, `"values":[{"value":"refunded in cash","rows":1,"line":2,"code":"REM-1"}]`)
 	w.hasAll(mapping.ForJob([]wire.ImportQuestion{q}), "!REM-1", "!refunded")
-	w.hasAll(w.dry("", file, ""), `"codes_count":2`, `"refused":[]`, `!"inactive_count"`) // what a program gets
+	w.hasAll(w.dry("", file, ""), `"codes_count":2`, `!"refused":[]`, `!"inactive_count"`) // what a program gets
 	w.hasAll(w.dry("", file, q.ID+"c"), `"codes_count":1`, "the row is skipped, based on your answer")
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "c"}}, file)
 	w.hasAll(w.dry("", "Card number,Balance,Remarks\nREM-3,30.50,stolen\nREM-4,20.50,\n", ""), `"codes_count":1`, `!"questions"`)

@@ -81,7 +81,8 @@ func TestImportsMisreadNothing(t *testing.T) {
 		name, cell, _ := strings.Cut(column, ",")
 		terms("offers", "code,"+name+"\nTIED-1,"+cell+"\n", "refused", cell, "--drop '"+name)
 	}
-	terms("offers", "code,Status\nSTATE-1,cancelled\nSTATE-2,odd\n", "1 created", "2,STATE-2,", `Status is ""odd""`)
+	terms("offers", "code,Status\nSTATE-1,cancelled\nSTATE-2,odd\n", "refused", "the meaning of Status is unclear")
+	terms("offers", "code,Status\nSTATE-1,cancelled\n", "1 created")
 	if w.Voucher("STATE-1").Active {
 		t.Error("a cancelled code works")
 	}

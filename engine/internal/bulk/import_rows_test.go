@@ -75,7 +75,7 @@ func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 	w.hasAll(try("FIVER:Expires=01/02/2099").Review[0], "is an ambiguous date")
 	w.hasAll(try("line 9:skip"), `"code":"CARD-4","rejected":"line 9: is skipped by your correction"`)
 
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"fiver:min spend=10", "FIVER:minimum_order_amount=60", "AMICA:redemption_per_customer=1",
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Map: []string{"Remarks=metadata"}, Fix: []string{"fiver:min spend=10", "FIVER:minimum_order_amount=60", "AMICA:redemption_per_customer=1",
 		"COFFEE:Value=3.20 USD", "CARD-1:off", "line 6:on", "CARD-2:expiration_date=31/01/2099", "line 8:code=120000000017"}}}, file)
 	w.hasAll(w.Voucher("FIVER"), `"expiration_date":"2100-01-01`)
 	w.Declined("FIVER", order50, wire.KeyOrderRulesViolated)

@@ -64,7 +64,11 @@ func TestImportReportsSummary(t *testing.T) {
 	w.TenPercent("offers", "", "")
 	terms := func(campaign, format, file string, want ...string) {
 		t.Helper()
-		job, _, err := w.ImportFile(context.Background(), w.Call, &ImportRequest{Campaign: campaign, Format: format}, strings.NewReader(file))
+		req := &ImportRequest{Campaign: campaign, Format: format}
+		if strings.Count(file, "TW-1,") > 1 {
+			req.Map = []string{"@twice=first"}
+		}
+		job, _, err := w.ImportFile(context.Background(), w.Call, req, strings.NewReader(file))
 		w.OK(err)
 		var notes []string
 		if job.Notes != nil {

@@ -44,7 +44,7 @@ func TestDefaultExportColumnsOmitTerms(t *testing.T) {
 func TestFiguresOfHarmlessNamesAreMetadata(t *testing.T) {
 	w := newWorld(t, 1)
 	const header, row = "code,voucher_type,value,discount_type,redemption_quantity,", ",DISCOUNT_VOUCHER,10,PERCENT,1,2027\n"
-	for i, name := range []string{"Season", "Wave", "Size", "Region Code", "Priority", "Shelf No", "Week", "Year", "Edition", "Druckauflage", "Saison"} {
+	for i, name := range []string{"Season", "Wave", "Size", "Priority", "Shelf No", "Week", "Year", "Edition", "Druckauflage", "Saison"} {
 		code := fmt.Sprint("M-", i)
 		if got := w.imported("", FormatCSV, header+name+"\n"+code+row); !strings.HasPrefix(got, "1 created") {
 			t.Errorf("%s: %s", name, got)

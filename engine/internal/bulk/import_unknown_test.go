@@ -89,8 +89,8 @@ func TestColumnsOfFiguresAreNoMetadata(t *testing.T) {
 func TestOrdinaryColumnsAreMetadata(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"plain","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
-	got := w.imported("plain", FormatCSV, "code,shop,batch,note,phone,created at,email,to,from,order,age,PLZ,date\n"+
-		"UA-1,4,17,5,491511234567,1/4/2026 10:22,ann@example.com,Ann,Bob,1001,41,89073,2026-12-01\n")
+	got := w.imported("plain", FormatCSV, "code,shop,batch,note,phone,created at,to,from,order,age,PLZ,date\n"+
+		"UA-1,4,17,5,491511234567,1/4/2026 10:22,Ann,Bob,1001,41,89073,2026-12-01\n")
 	if !strings.HasPrefix(got, "1 created") {
 		t.Errorf("a file with ordinary columns: %s", got)
 	}

@@ -32,7 +32,7 @@ func TestNamesOfOtherSystems(t *testing.T) {
 		t.Errorf("names beside ours: %+v %s", cy, cy.Metadata)
 	}
 
-	born := w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Geburtsdatum\nd;31.12.1990\ne;04/05/1990\n")
+	born := w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Geburtsdatum\nd;31.12.1990\ne;31.02.1990\n")
 	if dan, err := w.Customers.Customer(ctx, w.Call, "d"); err != nil || dan.Birthdate != "1990-12-31" || born.Result.FailedCount != 1 {
 		t.Errorf("birthdates: %v, %+v, %+v", err, dan, born.Result)
 	}
@@ -109,7 +109,7 @@ func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 			t.Errorf("%s is kept: %s", header, customer.Metadata)
 		}
 	}
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;Password\nwifi;for guests\n")
+	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;metadata.Password\nwifi;for guests\n")
 	if p, err := w.Campaigns.Product(ctx, w.Call, "wifi"); err != nil || string(p.Metadata) != `{"Password":"for guests"}` {
 		t.Errorf("a product: %v, %+v", err, p)
 	}

@@ -36,7 +36,7 @@ func putsCustomer(id string) string {
 	return `{"type":"customer.put","body":{"source_id":"` + id + `"}}`
 }
 
-func TestSourceParunsWhenStreamIdentityChanges(t *testing.T) {
+func TestSourcePausesWhenStreamIdentityChanges(t *testing.T) {
 	t.Parallel()
 	a, b := strings.Repeat("a", 32), strings.Repeat("b", 32)
 	for _, tc := range []struct {
