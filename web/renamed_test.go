@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
+	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -42,7 +44,7 @@ var releasedShopperKeys = []string{
 }
 
 // The server and shoppers sections of a language file are keyed by English text, so rewording a
-// released message requires an entry in languages/renamed.txt.
+// released message requires an entry in languages/renamed.txt, and deleting one in testdata/removed_texts.txt.
 func TestReleasedMessageKeys(t *testing.T) {
 	eachReleasedText(t, checkReleasedMessages)
 }
@@ -57,10 +59,26 @@ func checkReleasedMessages(t *testing.T, pages languages.Pages) {
 	if len(loaded.Server) == 0 || len(loaded.Shoppers) != len(releasedShopperKeys) {
 		t.Errorf("loaded %d server and %d shopper messages", len(loaded.Server), len(loaded.Shoppers))
 	}
-	for _, rejected := range loaded.Unfit {
+	for _, rejected := range withoutRemoved(t, loaded.Unfit) {
 		_, key, _ := strings.Cut(rejected[:strings.LastIndex(rejected, ": ")], ".")
 		t.Errorf("%s (checksum for languages/renamed.txt: %08x)", rejected, crc32.ChecksumIEEE([]byte(key)))
 	}
+}
+
+// withoutRemoved drops the rejections of texts that were deleted with their feature.
+func withoutRemoved(t *testing.T, rejections []string) []string {
+	t.Helper()
+
+	removed, err := os.ReadFile("testdata/removed_texts.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	keys := strings.Split(string(removed), "\n")
+
+	return slices.DeleteFunc(rejections, func(rejection string) bool {
+		return slices.Contains(keys, strings.TrimSuffix(rejection, ": unknown key in this version of Scrip"))
+	})
 }
 
 func TestCurrentMessageKeyTakesPrecedence(t *testing.T) {

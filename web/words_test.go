@@ -52,7 +52,7 @@ func checkReleasedKeys(t *testing.T, released languages.Pages) {
 	if len(loaded.Console) == 0 || len(loaded.Till) == 0 || len(loaded.Customer) == 0 {
 		t.Fatal("a section of the released texts is empty")
 	}
-	for _, rejected := range loaded.Unfit {
+	for _, rejected := range withoutRemoved(t, loaded.Unfit) {
 		t.Error(rejected)
 	}
 }
