@@ -1,12 +1,14 @@
 package orderrace
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
@@ -73,6 +75,8 @@ type race struct {
 	name       string
 	order      string
 	redemption string // the original ID, which must keep working after changes
+
+	rollbacks atomic.Int64 // numbers their reasons
 }
 
 func (r *race) card() string { return r.name + "-CARD" }
@@ -154,13 +158,17 @@ func (r *race) send(ctx context.Context, id int, in linear.LifecycleInput) (out 
 			}
 		}
 	case linear.RollbackOrder:
-		res, err := r.client.RollbackAll(ctx, r.redemption, &wire.RollbackRequest{})
+		reason := fmt.Sprint("rollback ", r.rollbacks.Add(1))
+		res, err := r.client.RollbackAll(ctx, r.redemption, &wire.RollbackRequest{Reason: reason})
 		if err != nil {
 			return out, err
 		}
 		i := slices.IndexFunc(res.Rollbacks, func(b wire.Rollback) bool { return b.Gift != nil })
-		isOfCancellation := res.Parent != nil && res.Parent.Reason == "order cancelled"
-		if onlyPoints := i < 0; onlyPoints || isOfCancellation {
+		if onlyPoints := i < 0; onlyPoints {
+			return linear.LifecycleOutput{Declined: true}, nil
+		}
+		// After a cancellation, the response lists whichever rollback has ended the order.
+		if top := cmp.Or(res.Parent, &res.Rollbacks[i]); string(top.Reason) != reason {
 			return linear.LifecycleOutput{Declined: true}, nil
 		}
 		out.Charge = -res.Rollbacks[i].Amount.Value
