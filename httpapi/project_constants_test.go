@@ -24,7 +24,7 @@ func TestRemovedSettingsAreReadOnly(t *testing.T) {
 		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
 
 		rejected := s.call("first", put, "/v1/project", fmt.Sprintf(tc.body, tc.old))
-		if rejected["outcome"] != wire.KeyNotSupported || !strings.HasPrefix(rejected["details"], tc.field+" ") {
+		if rejected["key"] != wire.KeyNotSupported || rejected["field"] != tc.field {
 			t.Errorf("%s = %s: %v", tc.field, tc.old, rejected)
 		}
 

@@ -87,7 +87,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 		t.Error("a cancelled code works")
 	}
 	terms("offers", "code,minimum_amount,status,Validation Rule ID,free_shipping\nFREE-1,0.00,active,,no\n", "1 created")
-	terms("offers", "code,,,channel,\nEMPTY-COLUMNS-1,,,x,\nEMPTY-COLUMNS-2,,5,,\n", "1 created", "2,EMPTY-COLUMNS-2,", "a column without a name")
+	terms("offers", "code,,,channel,\nEMPTY-COLUMNS-1,,,web,\nEMPTY-COLUMNS-2,,5,,\n", "1 created", "2,EMPTY-COLUMNS-2,", "a column without a name")
 	terms("offers", "code,minimum,usage_count,colour,quantity\nALL-1,5,1,red,0\n", "refused", "--drop 'minimum'", "--drop 'quantity'")
 	terms("offers", "code,expiraton date\nA-1,2199-01-01\n", "refused", "did you mean expiration_date?")
 	terms("offers", "code,Redemtion Quantity\nA-1,5\n", "refused", "did you mean redemption_quantity?")

@@ -97,6 +97,7 @@ func TestImportReportsSummary(t *testing.T) {
 		"codes that have already expired: 1. They cannot be redeemed", fmt.Sprintf(differ, 1), "TW-1: balance: 9.00 USD in this row, but it remains 16.50 USD", "disabled codes: 1",
 		"gift cards: 4, from 0.00 USD to 16.50 USD, together 28.50 USD", "active gift cards: 2, with 16.50 USD to spend")
 	w.awaitJobs()
+	w.forgetAnswers()
 	terms("", FormatCSV, cards+"TW-1,20.00,16.50,yes,\nTW-2,5.00,5.00,yes,\nTW-3,7.00,7.00,yes,2099-01-31\nTW-4,1.00,0.00,yes,\n", money, fmt.Sprintf(differ, 2),
 		"TW-2: active: true in this row, but it remains false", "TW-3: last day: 2099-01-31 in this row, but it remains 2001-01-31")
 	w.hasAll(w.dry("", "Code,Discount\nSAY-5,10%\nSAY-3,10%\n", ""), "SAY-5: gives: 10% off in this row, but it remains 0.05 USD off", "SAY-3: gives: 10% off in this row, but it remains 50.00 USD on a card")
