@@ -20,9 +20,7 @@ async function salePrices(skus: string[], headers = {}, region = known.regions.g
 
 export function catalog(): void {
   before(() => post('/test/options', { catalogMetadata: true }))
-  after(() =>
-    post('/test/options', { catalogMetadata: false, automaticPromotions: false }),
-  )
+  after(() => post('/test/options', { catalogMetadata: false, automaticPromotions: false }))
 
   it('a product joins and leaves a collection after the import, and its order keeps the quoted one', async () => {
     const name = await code(HALF_PRICE, await itemRule(create, 'excluded', 'collection', 'premium'))

@@ -34,10 +34,19 @@ test('keepCodesOfCancelled keeps a code used, although Scrip rolls back the canc
   const { server, scrip, settle } = await openShop(t, DATED_DEFAULTS, { keepCodesOfCancelled: true })
   await server.api('/v1/vouchers/TEN', { discount: { type: 'PERCENT', percent_off: 10 } })
 
-  const cart = { id: 'cart', currency: 'USD', lines: [{ id: '1', productId: 'shoe', quantity: 1, amount: 10_000 }], codes: ['TEN'] }
+  const cart = {
+    id: 'cart',
+    currency: 'USD',
+    lines: [{ id: '1', productId: 'shoe', quantity: 1, amount: 10_000 }],
+    codes: ['TEN'],
+  }
   const order = { ...paidOrder('17', cart, await scrip.quote(cart)), cartId: cart.id }
   await settle(order)
 
-  const { status, refunded_amount: refunded, total_discount_amount: discount } = await settle({ ...order, status: 'cancelled' })
+  const {
+    status,
+    refunded_amount: refunded,
+    total_discount_amount: discount,
+  } = await settle({ ...order, status: 'cancelled' })
   assert.deepEqual([status, refunded, discount], ['CANCELED', 9000, 1000])
 })

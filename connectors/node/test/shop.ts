@@ -29,10 +29,15 @@ export async function openShop(t: TestContext, defaults?: string, outboxOptions?
 
   const store = new MemoryStore()
   const orders = new Map<string, Order>()
-  const outbox = new Outbox(scrip, store, {
-    readOrder: async (ref) => orders.get(ref),
-    changedSince: async () => ({ items: [] }),
-  }, outboxOptions)
+  const outbox = new Outbox(
+    scrip,
+    store,
+    {
+      readOrder: async (ref) => orders.get(ref),
+      changedSince: async () => ({ items: [] }),
+    },
+    outboxOptions,
+  )
 
   /** Reports an order, and returns it as Scrip has stored it. */
   async function settle(order: Order) {

@@ -74,11 +74,7 @@ export function PromotionView({ showsFilters, ...props }: ListProps & { showsFil
       <RecentPlans />
       <PromotionList {...props} selected={selected} onToggle={toggle} />
       <p className="plan-links">
-        {may('try') && (
-          <Link to="/try">
-            {t.tried.onACart}
-          </Link>
-        )}
+        {may('try') && <Link to="/try">{t.tried.onACart}</Link>}
         <Link to="/combinations">{t.p.together}</Link>
       </p>
     </>
