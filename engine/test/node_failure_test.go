@@ -190,7 +190,7 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	w.shop().Add(w.shop().TenPercent("Dead", "", "").ID, "USED", `{}`)
 	w.shop().Redeem("USED", "")
-	w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+	_ = w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
 	w.shop().Create("LEFT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	toggle.On()
 	_, err = w.shop().Try("k", "LEFT", "")

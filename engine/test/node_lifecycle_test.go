@@ -213,8 +213,8 @@ func TestDiskWatermark(t *testing.T) {
 	w.ok(err)
 	disk.free.Store(1 << 10)
 	w.node.Disk.Refresh()
-	w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
-	w.shop().Declined("NONE", "", wire.KeyNotFound)
+	_ = w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+	_ = w.shop().Declined("NONE", "", wire.KeyNotFound)
 	if r, err := w.shop().Try("k", "USED", ""); err != nil || r.ID != first.ID {
 		t.Errorf("a replay below the watermark: %v", err)
 	}
@@ -424,7 +424,7 @@ func TestAClosedEngineRejectsNothing(t *testing.T) {
 	ctx := context.Background()
 	w.shop().Add(w.shop().TenPercent("Closed", "", "").ID, "USED", `{}`)
 	w.shop().Redeem("USED", "")
-	w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+	_ = w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
 	w.ok(w.Close())
 	for name, ask := range map[string]func() error{
 		"exhausted": func() error { _, err := w.shop().Try("", "USED", ""); return err },

@@ -118,7 +118,7 @@ func TestMergeCompletesAPendingFence(t *testing.T) {
 	for i := range 8 {
 		code := fmt.Sprint("OFTEN-", i)
 		w.shop().Redeem(code, `,"order":{"amount":700}`)
-		w.shop().Declined(code, `,"order":{"amount":700}`, wire.KeyQuantityExceeded)
+		_ = w.shop().Declined(code, `,"order":{"amount":700}`, wire.KeyQuantityExceeded)
 	}
 }
 

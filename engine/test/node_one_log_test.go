@@ -19,9 +19,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ofEachLog is so many of a kind that each of four logs has some.
-const ofEachLog = 16
-
 // twoDays is the shop of testdata/logs/two-days.tar.gz.
 type twoDays struct {
 	*world `json:"-"`

@@ -80,7 +80,7 @@ func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 		}
 		w.reopen()
 		w.Declined("ONCE", byMail("ann"), wire.KeyQuantityExceeded)
-		w.Declined("ONCE", `,"customer":{"source_id":"ann"}`+order50, wire.KeyQuantityExceeded)
+		_ = w.Declined("ONCE", `,"customer":{"source_id":"ann"}`+order50, wire.KeyQuantityExceeded)
 		for _, name := range []string{"ann", "bob", "dan"} {
 			w.Declined("FIRST", byMail(name), wire.KeyCustomerRulesViolated)
 		}

@@ -215,6 +215,20 @@ func (r *ItemReturn) coin() int64 {
 	return currency.Coin()
 }
 
+// loadUnits returns the requested units, and reads what was spent from the gift cards among them.
+func (r *ItemReturn) loadUnits(ctx context.Context, refunded *promo.Refund) ([]int64, error) {
+	units, err := r.units(refunded)
+	if err != nil {
+		return nil, err
+	}
+
+	if err := r.checkCardsCancellable(units); err != nil {
+		return nil, err
+	}
+
+	return units, r.readSpent(ctx, units, refunded)
+}
+
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved(), r.checkNotCancelled(ctx)); err != nil {
@@ -230,13 +244,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if policy == promo.Recompute && s.LacksDiscount() {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not stored with this redemption; use KEEP to refund the amount paid")
 	}
-	units, err := r.units(&sum)
-	if err == nil {
-		err = r.checkCardsCancellable(units)
-	}
-	if err == nil {
-		err = r.readSpent(ctx, units, &sum)
-	}
+	units, err := r.loadUnits(ctx, &sum)
 	if err != nil {
 		return nil, err
 	}

@@ -107,10 +107,5 @@ func (r *Redemption) separateOrder(ctx context.Context) error {
 	return errReload
 }
 
-// withholdsCards reports whether the order's writes must record that its gift cards await confirmation.
-func (co *checkout) withholdsCards() bool {
-	return co.isPublic() && !co.quote && co.result.Cart.SellsCards()
-}
-
 // isPublic reports whether the caller is a public key.
 func (in *requestState) isPublic() bool { return core.AsShopper(in.Call) != nil }
