@@ -145,7 +145,7 @@ await test(async () => {
   await points.getByText(/are worth \S*5\.46 toward an order of \S*60\.00 or more/).waitFor()
   await points.getByText('450 points in the Gold tier (187 to go): A mug').waitFor()
   // Points that an open order holds are not lost.
-  await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: member.code, reward: { points: 200 } }], order: { amount: 6000 }, customer: { source_id: 'ann' }, session: { type: 'LOCK', key: 'open' } })
+  await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: member.code, reward: { id: coin.id, points: 200 } }], order: { amount: 6000 }, customer: { source_id: 'ann' }, session: { type: 'LOCK', key: 'open' } })
   await later.reload()
   await points.getByText(/Reserved for a pending order until .*: 200 points\. Available: 73 points/).waitFor()
   await asks(olga, 'DELETE', `/v1/vouchers/${member.code}/sessions/open`)
