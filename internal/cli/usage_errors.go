@@ -13,7 +13,7 @@ import (
 
 var (
 	noNumber     = regexp.MustCompile(`^(.*)expected a valid \d+ bit u?int but got "(.*)"$`)
-	unknownFlag = regexp.MustCompile(`^unknown flag --([\w-]+)`)
+	unknownFlag  = regexp.MustCompile(`^unknown flag --([\w-]+)`)
 	noValue      = regexp.MustCompile(`^(.*)expected \S+ value but got "EOL" \(<EOL>\)$`)
 	flagForValue = regexp.MustCompile(`^(--[\w-]+): expected \S+ value but got "(.*)" \((?:short|long) flag\).*$`)
 )
