@@ -30,7 +30,7 @@ func (ps *pass) check(p *Verdict) {
 func checkEffect(cart *Cart, p *Verdict) (isIdle bool) {
 	outcome := &p.Facts.Evaluated
 
-	if *outcome == coupon.OK && (p.countsOrder(true) || escapesBudget(cart, p)) {
+	if *outcome == coupon.OK && p.countsOrder(true) {
 		*outcome = cart.checkPriced()
 	}
 
@@ -67,6 +67,11 @@ func (ps *pass) examine(p *Verdict) {
 		if p.Violation.Outcome != coupon.OK {
 			p.recordFailure(p.Violation.Outcome)
 		}
+	}
+
+	// This follows the declines that an order would not resolve.
+	if p.Facts.Evaluated == coupon.OK && escapesBudget(ps.cart, p) {
+		p.Facts.Evaluated = ps.cart.checkPriced()
 	}
 
 	p.Check, p.FailedLimit = shard.ExaminePart(&p.Look.View, &p.Facts, &p.Use, p.AdjustedCounters, nil)

@@ -183,10 +183,19 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: SaleReque
   // The server reports cart problems before limits, so check the code's own usage.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
   if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }
-  if (!(quantity && (used ?? 0) >= quantity && (error.lacks || error.key === 'quantity_exceeded'))) return { is: 'refused', code, voucher, error, ...(await behind(one, error, body)) }
+  if (!(quantity && (used ?? 0) >= quantity && (error.lacks || error.key === 'quantity_exceeded'))) return explained(one, error, body)
   const uses = await unwrap(api.GET('/v1/vouchers/{code}/redemption', { params: { path: { code } } }))
   const last = uses.redemption_entries.find((r) => r.object === 'redemption' && r.result === 'SUCCESS' && r.status !== 'ROLLED_BACK')
   return { is: 'refused', code, voucher, error, usedAt: last?.date }
+}
+
+/** Asks for the total if that is all the code lacks, as a code with a budget does. */
+async function explained(one: Known, error: ApiError, body: SaleRequest): Promise<LookupResult> {
+  const { code, voucher } = one
+  const underlying = await behind(one, error, body)
+  if (!underlying && error.key === 'missing_order') return { is: 'needs', what: 'sum', code, voucher, needs: [] }
+
+  return { is: 'refused', code, voucher, error, ...underlying }
 }
 
 /** Finds an underlying decline that applies to any cart. */
