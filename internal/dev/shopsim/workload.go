@@ -3,7 +3,9 @@ package shopsim
 import (
 	"fmt"
 	"net/http"
+	"path"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -115,6 +117,8 @@ type generator struct {
 	repricing  Repricing
 	activities [concurrentActivities][]Operation // the remaining operations of each
 
+	erased []string // source IDs of customers
+
 	orders    int
 	keys      int
 	sold      []*order
@@ -140,6 +144,10 @@ func (g *generator) next() Operation {
 		g.retryable = nil // their keys may expire
 	}
 	g.allowRetry(op)
+
+	if op.Kind == kindErase {
+		g.erased = append(g.erased, path.Base(path.Dir(op.Path)))
+	}
 
 	return op
 }
@@ -214,8 +222,17 @@ func (g *generator) allowRetry(op Operation) {
 	}
 }
 
+// rewritesOrderOfErased reports whether a retry is one that only a restored server accepts (docs/adr/0096).
+func (g *generator) rewritesOrderOfErased(retry Operation) bool {
+	isNamed := func(customer string) bool {
+		return strings.Contains(retry.Body, `"customer":{"source_id":"`+customer+`"`)
+	}
+
+	return retry.retries == kindRecord && slices.ContainsFunc(g.erased, isNamed)
+}
+
 func (g *generator) closing() []Operation {
-	operations := sample(g.shop.dice, closingSample, g.retryable)
+	operations := slices.DeleteFunc(sample(g.shop.dice, closingSample, g.retryable), g.rewritesOrderOfErased)
 
 	for _, o := range sample(g.shop.dice, closingSample, g.sold) {
 		o.returnItem()
