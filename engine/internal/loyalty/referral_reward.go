@@ -98,8 +98,8 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 	if err := ly.core.ShardOf(code.Slot).State.Lookup(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l); err != nil {
 		return err
 	}
-	if l.View.Holder == (coupon.ID{}) {
-		return nil
+	if ly.orderState.ExistingCustomer(l.View.Holder) == (coupon.ID{}) {
+		return nil // an erased referrer must not cost the friend their credit
 	}
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return err

@@ -210,3 +210,14 @@ func TestSelfReferralByPlusAddressIsDeclined(t *testing.T) {
 	w.Redeem(code, order+`{"email":"anna@home.example"}`)
 	w.Redeem(code, order+`{"source_id":"bob"}`)
 }
+
+func TestFriendOfAnErasedReferrerIsCredited(t *testing.T) {
+	w := newWorld(t, 1)
+	code := w.referral("")
+	w.OK(w.Customers.DeleteCustomer(t.Context(), w.Call, "ann"))
+
+	w.Redeem(code, `,"customer":{"source_id":"bob"},"order":{"amount":4000}`)
+
+	w.Customer(`{"source_id":"ann"}`) // a new customer, who has referred nobody
+	w.rewards("bob", "[]", 500)
+}
