@@ -48,7 +48,7 @@ func TestNoFileHasAKeyOfAnErasedCustomer(t *testing.T) {
 	ann, err := w.put("", `{"source_id":"ann-7","name":"Ann Unforgettable","email":"ann@unforgettable.example","phone":"+49 151 7654321"}`)
 	w.ok(err)
 	key := w.dataKey(ann.ID)
-	_, err = w.put("", `{"source_id":"ann-7","description":"moved"}`) // the log has her in more than one place
+	_, err = w.put("", `{"source_id":"ann-7","description":"moved"}`) // the log now has the customer twice
 	w.ok(err)
 	if len(w.filesWith(key)) == 0 {
 		t.Fatal("no file has the key: this test tests nothing")

@@ -22,10 +22,17 @@ func TestResendingWithoutAnOrderNumberRecreatesNoErasedCustomer(t *testing.T) {
 		"two codes": func(w *world, key string) {
 			w.mustSend(key, `{`+lostCodes+`,`+lostCustomer+`,"order":{"amount":100}}`)
 		},
+		"paid": func(w *world, key string) {
+			w.mustSend(key, `{`+lostCard+`,`+lostCustomer+`,"order":{"amount":100,"status":"PAID"}}`)
+		},
+		"automatic promotions": func(w *world, key string) {
+			w.mustSend(key, `{`+lostCard+`,`+lostCustomer+`,"order":{"amount":100},"options":{"automatic_promotions":true}}`)
+		},
+		"paid batch": func(w *world, key string) {
+			w.mustSendBatch(key, `{"amount":100,"status":"PAID"}`)
+		},
 		"batch": func(w *world, key string) {
-			var batch wire.BatchRequest
-			w.ok(batch.Decode([]byte(`{"redemptions":[{"idempotency_key":"` + key + `",` + lostCard + `,` + lostCustomer + `,"order":{"amount":100}}]}`)))
-			w.ok(w.RedeemBatch(w.t.Context(), w.c, &batch, new(wire.BatchResponse)))
+			w.mustSendBatch(key, `{"amount":100}`)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -49,6 +56,12 @@ func TestResendingWithoutAnOrderNumberRecreatesNoErasedCustomer(t *testing.T) {
 			r.hasCustomers(1)
 		})
 	}
+}
+
+func (w *world) mustSendBatch(key, order string) {
+	var batch wire.BatchRequest
+	w.ok(batch.Decode([]byte(`{"redemptions":[{"idempotency_key":"` + key + `",` + lostCard + `,` + lostCustomer + `,"order":` + order + `}]}`)))
+	w.ok(w.RedeemBatch(w.t.Context(), w.c, &batch, new(wire.BatchResponse)))
 }
 
 func TestResendingEveryOrderRecreatesNoErasedCustomer(t *testing.T) {

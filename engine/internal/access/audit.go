@@ -43,12 +43,16 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 	isBy := p.actorFilter(v, q.By)
 	hidesTeam := p.isLimitedMember(v, &c.Caller) // the first project's log has the team of all projects
 	v.AuditBefore(before, func(r *catalog.Record) bool {
-		if hidesTeam && strings.HasPrefix(r.Kind, "staff_member.") {
+		isOfProject := r.Project == c.Caller.Project || r.Project == 0
+		isHidden := own && r.Actor != me || hidesTeam && strings.HasPrefix(r.Kind, "staff_member.")
+		if !isOfProject || isHidden || isBookkeeping(r) {
 			return true
 		}
-		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || isBookkeeping(r) {
+
+		if !q.matches(r) || !isBy(r) {
 			return true
 		}
+
 		out.Total++
 		if len(out.Data) < limit {
 			entry := p.renderAudit(v, r)

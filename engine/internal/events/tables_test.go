@@ -216,7 +216,7 @@ func TestTablesReflectCurrentState(t *testing.T) {
 		return db.codes[gone].Deleted
 	})
 	if slices.ContainsFunc(slices.Collect(maps.Values(db.customers)), func(c sinks.Customer) bool { return c.Name == "N 1" }) {
-		t.Error("somebody who was erased is there")
+		t.Error("the table still has the erased customer")
 	}
 	db.mu.Lock()
 	db.place, db.codes = "", nil

@@ -11,7 +11,7 @@ import (
 
 // withOrderNumber returns a request whose order has a source ID if it needs one: to be marked as paid, or
 // for automatic promotions. The customer may have paid already, so a missing one is generated. It derives
-// from the idempotency key, so that a retry gets the same.
+// from the idempotency key, so that a retry gets the same. Call it before anything reads the number.
 func (svc *Service) withOrderNumber(c *core.Call, req *wire.RedeemRequest) *wire.RedeemRequest {
 	reportsPayment := orderstate.ReportsPayment(req)
 	selects := req.Options.AutomaticPromotions && req.Order != nil && !req.Past

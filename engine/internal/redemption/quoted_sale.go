@@ -33,8 +33,6 @@ var errOrderRedeemed = errors.New("the order was redeemed concurrently")
 
 // redeemSold is Redeem for a completed sale.
 func (svc *Service) redeemSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	req = svc.withOrderNumber(c, req) // once, for all attempts
-
 	if req.Quote == nil {
 		return svc.redeemOffline(ctx, c, withEchoedShares(req), nil, out)
 	}

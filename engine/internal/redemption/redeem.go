@@ -23,7 +23,7 @@ type Redemption struct {
 func (svc *Service) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemption {
 	r := fromPool[Redemption](&svc.redemptions)
 	prefetch.Value(r)
-	r.init(svc, c, svc.withOrderNumber(c, req))
+	r.init(svc, c, req)
 	r.Call.Stale = false
 	prefetch.Value(&r.buf.loadState)
 	prefetch.Value(&r.buf.initial)
@@ -41,9 +41,11 @@ func (r *Redemption) Release() {
 
 // Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	req = svc.withOrderNumber(&c, req)
 	if svc.needsStandIn(&c, req) {
 		return svc.redeemForStandIn(ctx, c, req, out)
 	}
+
 	return svc.redeem(ctx, &c, req, out)
 }
 

@@ -39,15 +39,13 @@ type async struct {
 // so when no log write is needed. Otherwise the engine owns req and out until it calls the
 // callback.
 func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
-	if svc.needsStandIn(&c, req) {
-		return false, svc.redeemForStandIn(ctx, c, req, out)
+	req = svc.withOrderNumber(&c, req)
+
+	isOrdinary := !req.Dry && req.Now == 0 && !req.Sold
+	if !isOrdinary || svc.needsStandIn(&c, req) {
+		return false, svc.Redeem(ctx, c, req, out)
 	}
-	if req.Dry || req.Now != 0 {
-		return false, svc.dryRun(ctx, &c, req, out)
-	}
-	if req.Sold {
-		return false, svc.redeemSold(ctx, &c, req, out)
-	}
+
 	r := svc.NewRedemption(&c, req)
 	if err := r.Begin(ctx); err != nil {
 		defer r.Release()

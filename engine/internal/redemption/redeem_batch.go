@@ -44,11 +44,20 @@ func (svc *Service) RedeemBatch(ctx context.Context, c core.Call, req *wire.Batc
 	out.Results = out.Results[:0]
 	for i := range b.items {
 		out.Results = append(out.Results, b.finish(ctx, &c, i))
+	}
+	return b.end()
+}
+
+// end erases the stand-ins of the batch, and releases its redemptions.
+func (b *batch) end() (err error) {
+	for i := range b.items {
 		if r := b.items[i].r; r != nil {
+			err = b.e.customers.EraseStandIn(r.Call, orderNumber(r.req), err)
 			r.Release()
 		}
 	}
-	return svc.eraseStandIns(&c, req)
+
+	return err
 }
 
 // batch is an in-flight request with many independent redemptions.
@@ -88,7 +97,7 @@ func (b *batch) resolve(c core.Call, v catalog.View, item *wire.BatchItem) (*Red
 		return nil, core.Field(&c, wire.KeyNotSupported, "redeemables[1]", "Each batch item must redeem exactly one voucher")
 	}
 	c.Key, c.SingleRedemption = item.IdempotencyKey, true
-	r := b.e.NewRedemption(&c, &item.RedeemRequest)
+	r := b.e.NewRedemption(&c, b.e.withOrderNumber(&c, &item.RedeemRequest))
 	r.UseView(v)
 	err := r.resolveCodes()
 	r.Codes[0].Ref.Prefetch()

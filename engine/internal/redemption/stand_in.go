@@ -25,20 +25,6 @@ func orderNumber(req *wire.RedeemRequest) string {
 	return req.Order.SourceID
 }
 
-// eraseStandIns ends a batch.
-func (svc *Service) eraseStandIns(c *core.Call, req *wire.BatchRequest) error {
-	for i := range req.Redemptions {
-		item, own := &req.Redemptions[i], *c
-		own.Key = item.IdempotencyKey
-
-		if err := svc.customers.EraseStandIn(&own, orderNumber(&item.RedeemRequest), nil); err != nil {
-			return err
-		}
-	}
-
-	return nil
-}
-
 // identifyCustomer resolves the request's customer. Only a redemption gets a stand-in, since nothing else
 // would erase it.
 func (ld *loader) identifyCustomer() (customers.CustomerRef, error) {
