@@ -237,8 +237,8 @@ sim: ## compare a cluster under faults with a healthy engine, on fixed seeds; TI
 
 LIFECYCLES ?= 100000
 .PHONY: accountant
-accountant: ## check the accounting invariants on LIFECYCLES (100000) random orders without faults, starting at SEED; REPRICING selects fresh or as_sold
-	go test -vet=off -count=1 -timeout 24h -v -run '^TestAccountant$$' ./engine/test -sim.seed=$(or $(SEED),0) -sim.lifecycles=$(LIFECYCLES) -sim.repricing=$(REPRICING)
+accountant: ## check the accounting invariants on LIFECYCLES (100000) random orders without faults, starting at SEED
+	go test -vet=off -count=1 -timeout 24h -v -run '^TestAccountant$$' ./engine/test -sim.seed=$(or $(SEED),0) -sim.lifecycles=$(LIFECYCLES)
 
 .PHONY: check
 check: lint check-web ## run lint and check-web, then check gofmt, internal/lint, tidy modules, generated files and web/dist

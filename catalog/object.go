@@ -66,7 +66,7 @@ type Project struct {
 	// SessionsPerCustomer limits a customer's reservations; 0 means unset.
 	SessionsPerCustomer int64         `json:"sessions_per_customer,omitempty"`
 	Stacking            StackingRules `json:"stacking_rules,omitzero"`
-	// CancelRollsBack rolls back the redemptions of cancelled orders.
+	// CancelRollsBack is a removed setting, which new projects store as true for older nodes.
 	CancelRollsBack bool `json:"cancel_rolls_back,omitempty"`
 	// GoodwillADay is the daily amount that a support member may credit to gift cards; 0 allows
 	// none.
@@ -83,24 +83,24 @@ type Project struct {
 	Releases         Releases `json:"releases,omitzero"`
 	// Evaluation is the default evaluation version of new discounts; 0 means 1.
 	Evaluation uint8 `json:"evaluation,omitempty"`
-	// Defaults is the API name of the defaults for omitted request fields. Empty selects Scrip's.
+	// Defaults is the API name of the defaults for omitted request fields. Earlier releases left it empty.
 	Defaults string `json:"defaults,omitempty"`
 	// Compatibility, PricingCompatibility and ImportCompatibility selected the behaviour of an earlier
 	// release. Only the migration reads them.
 	Compatibility        string `json:"compatibility,omitempty"`
 	PricingCompatibility string `json:"pricing_compatibility,omitempty"`
 	ImportCompatibility  string `json:"import_compatibility,omitempty"`
-	// Repricing is the API name of the policy that new sales record for their changes and returns.
-	// Empty means "fresh".
+	// Repricing is a removed setting, which new projects store as "as_sold" for older nodes.
 	Repricing string `json:"repricing,omitempty"`
-	// NewestPriceList lets the newest price list set a product's price, instead of the lowest.
+	// NewestPriceList is a removed setting. Older nodes need it to rank the lists that this release uploads.
 	NewestPriceList bool `json:"newest_price_list,omitempty"`
 	// SessionSeconds limits reservations of offers without a maximum of their own; 0 means unset.
 	SessionSeconds int64 `json:"session_ttl_max,omitempty"`
 	// Shipping and Fees identify order lines that are not merchandise.
 	Shipping []string `json:"shipping,omitempty"`
 	Fees     []string `json:"fees,omitempty"`
-	// Upgraded is the time of the project's UpgradeProject, or 0 if it has needed none.
+	// Upgraded is the time from which the removed settings are known not to apply: that of the
+	// project's UpgradeProject, or of its creation or choice of defaults in format 9. It may be 0.
 	Upgraded int64 `json:"upgraded,omitempty"`
 	// HadParcels means that until then, each gift card payment could cover a separate part of its order.
 	HadParcels bool `json:"had_parcels,omitempty"`

@@ -164,6 +164,7 @@ func (b *CreateProject) apply(x *txn) Reply {
 		QuestionsStop: b.QuestionsStop, Repricing: b.Repricing, CancelRollsBack: b.CancelRollsBack,
 		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
+	x.markUpgraded(p)
 	x.next.putProject(nil, p)
 	x.record("project.created", p.Ordinal, p.ID, summary{Name: p.Name})
 	return x.doneIfFits(p.ID, p.Ordinal)
@@ -213,6 +214,9 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Stacking.applyTo(&p.Stacking, &changed)
 	b.PublicKeys.applyTo(&p.PublicKeys, &changed)
 	p.Updated, p.Version = x.next.now, x.next.index
+	if p.Defaults != old.Defaults {
+		x.markUpgraded(&p)
+	}
 	x.retainProject(old, &p)
 	x.next.putProject(old, &p)
 	x.raiseFence(ProjectFence, p.Ordinal)

@@ -66,3 +66,11 @@ func (b *UpgradeProject) apply(x *txn) Reply {
 
 	return x.done(p.ID, p.Ordinal)
 }
+
+// markUpgraded keeps the migration from taking settings that were chosen in format 9 for those of an
+// earlier release. No node serves before it has upgraded all projects.
+func (x *txn) markUpgraded(p *Project) {
+	if x.version >= Format9 && p.Upgraded == 0 {
+		p.Upgraded = x.next.now
+	}
+}

@@ -77,11 +77,6 @@ func (c *Client) PromotionPlanResults(ctx context.Context, id string) (*wire.Lis
 	return get[wire.List[wire.PromotionResults]](ctx, c, readCall(plansPath, id, "results"))
 }
 
-// PreviewPriceLists returns the prices that would change if the project's price_lists had its other value.
-func (c *Client) PreviewPriceLists(ctx context.Context) (*wire.PriceListsPreview, error) {
-	return get[wire.PriceListsPreview](ctx, c, readCall(plansPath, "price-lists", "preview"))
-}
-
 // ApplyPromotionPlan applies a stored plan, at most once. Approving its request does so too. Options: Key.
 func (c *Client) ApplyPromotionPlan(ctx context.Context, id string, opts ...Option) (*wire.Accepted, error) {
 	return get[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, plansPath, id, "apply"))

@@ -4,6 +4,10 @@ package engine
 
 import (
 	"context"
+	"io"
+	"net/netip"
+	"time"
+
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
@@ -18,9 +22,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
-	"io"
-	"net/netip"
-	"time"
 )
 
 // AuditQuery filters the audit log. Empty fields match everything.
@@ -1498,16 +1499,6 @@ func (e *Engine) PromotionPlan(ctx context.Context, c Call, id string) (*wire.Pr
 		return nil, failure
 	}
 	r0, failure := e.plans.PromotionPlan(ctx, c, id)
-	return r0, e.core.EndRequest(ctx, &c, failure)
-}
-
-// PreviewPriceLists returns the listed prices that would change if the project's price_lists had the other value.
-func (e *Engine) PreviewPriceLists(ctx context.Context, c Call) (*wire.PriceListsPreview, error) {
-	ctx, failure := e.core.BeginRequest(ctx, &c)
-	if failure != nil {
-		return nil, failure
-	}
-	r0, failure := e.plans.PreviewPriceLists(ctx, c)
 	return r0, e.core.EndRequest(ctx, &c, failure)
 }
 

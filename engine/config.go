@@ -33,8 +33,7 @@ type Config struct {
 	CaseSensitive bool
 	// TimeZone is the default project's initial IANA time zone. Empty means UTC.
 	TimeZone string
-	// Defaults is the default project's initial profile: wire.Defaults202701, wire.DefaultsScrip or
-	// wire.DefaultsVoucherify.
+	// Defaults is the default project's initial profile: wire.DefaultsVoucherify, or else wire.Defaults202701.
 	Defaults string
 	AppID    string // of the first API key; generated if empty
 	AppToken string
@@ -134,8 +133,9 @@ func (c *Config) withDefaults() error {
 	if err := domain.ValidateTimeZone(c.TimeZone); err != nil {
 		errs = append(errs, fmt.Errorf("time zone: %q %w", c.TimeZone, err))
 	}
-	if !slices.Contains([]string{"", wire.Defaults202701, wire.DefaultsScrip, wire.DefaultsVoucherify}, c.Defaults) {
-		errs = append(errs, fmt.Errorf("defaults: %q is not %s, %s or %s", c.Defaults, wire.Defaults202701, wire.DefaultsScrip, wire.DefaultsVoucherify))
+	if !slices.Contains([]string{"", wire.Defaults202701, wire.DefaultsVoucherify}, c.Defaults) {
+		errs = append(errs, fmt.Errorf("defaults: %q is not %s or %s; for %s, see Upgrading from v1.7.0 in the changelog",
+			c.Defaults, wire.Defaults202701, wire.DefaultsVoucherify, wire.DefaultsScrip))
 	}
 	if (c.AppID == "") != (c.AppToken == "") {
 		errs = append(errs, errors.New("app ID and app token must be set together"))

@@ -24,7 +24,7 @@ func TestQuoteHoldsTheDailyCardLimit(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := startCardShop(t, "2027-01")
+			s := startCardShop(t)
 			s.admin(put, "/v1/project", `{"card_sales_a_day":50000}`)
 
 			for range 2 {
@@ -51,7 +51,7 @@ func TestQuoteHoldsTheDailyCardLimit(t *testing.T) {
 }
 
 func TestHoldLastsUntilTheCapture(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 	s.admin(put, "/v1/project", `{"card_sales_a_day":50000}`)
 
 	s.post("/v1/validations", cardCheckout("first", ""), jsonFields{"valid": "true"})
@@ -62,7 +62,7 @@ func TestHoldLastsUntilTheCapture(t *testing.T) {
 }
 
 func TestConcurrentQuotesShareTheDailyCardLimit(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 	s.admin(put, "/v1/project", `{"card_sales_a_day":100000}`)
 
 	var (

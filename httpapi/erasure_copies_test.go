@@ -17,7 +17,7 @@ func (s *cardShop) wantSecrets(path string, want bool) {
 }
 
 func TestErasureReachesCopiedLines(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 
 	const (
 		written  = `/v1/orders {"source_id":"NUMBER","customer":{"source_id":"NUMBER"},"metadata":{"note":"private"},"items":[` + engravedRing + `]}`
@@ -65,7 +65,7 @@ func TestErasureReachesCopiedLines(t *testing.T) {
 }
 
 func TestCopiedLinesAreErasedWithEitherCustomer(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 
 	for erased, own := range map[string]string{"owner": "kept", "redeemer": ""} {
 		s.admin(post, "/v1/orders", `{"source_id":"`+erased+`","customer":{"source_id":"`+erased+`-owner"},"items":[`+engravedRing+`]}`)

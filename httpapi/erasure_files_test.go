@@ -12,7 +12,7 @@ const zoesEmail = "zoe@example.com"
 func startShopWithZoe(t *testing.T) *cardShop {
 	t.Helper()
 
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 	s.admin(post, "/v1/customers", `{"source_id":"zoe","email":"`+zoesEmail+`"}`)
 
 	return s

@@ -566,10 +566,6 @@ func (f *fake) PreviewMatching(_ context.Context, c engine.Call, arg0 *wire.Matc
 	return new(wire.MatchingPreview), f.record(c, "PreviewMatching", arg0)
 }
 
-func (f *fake) PreviewPriceLists(_ context.Context, c engine.Call) (*wire.PriceListsPreview, error) {
-	return new(wire.PriceListsPreview), f.record(c, "PreviewPriceLists")
-}
-
 func (f *fake) PreviewPromotions(_ context.Context, c engine.Call, arg0 *wire.PlanImport, arg1 io.Reader) (*wire.PromotionPlan, error) {
 	return new(wire.PromotionPlan), f.record(c, "PreviewPromotions", arg0, arg1)
 }

@@ -10,7 +10,6 @@ import (
 
 func TestUnknownFieldsAreRejected(t *testing.T) {
 	s := startRecommendedShop(t)
-	s.admin(put, "/v1/project", `{"defaults":"scrip"}`)
 
 	cart := sneakerCart("o", "CREATED", "TEN")
 

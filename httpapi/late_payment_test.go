@@ -31,7 +31,7 @@ func (s *cardShop) quoteLate(lines ...string) string {
 }
 
 func TestLatePaymentKeepsTheDailyCardLimit(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 	payment := s.quoteLate(mugLine, cardLine)
 
 	s.admin(put, "/v1/project", `{"card_sales_a_day":100}`)
@@ -43,7 +43,7 @@ func TestLatePaymentKeepsTheDailyCardLimit(t *testing.T) {
 }
 
 func TestLatePaymentOfTheLargestCart(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 
 	line := fmt.Sprintf(`{"source_id":"mug","price":1000,"quantity":1,"metadata":{"text":"%0300d"}}`, 0)
 

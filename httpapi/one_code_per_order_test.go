@@ -24,7 +24,7 @@ func startCouponShop(t *testing.T, defaults, fields string) recommendedShop {
 }
 
 func TestOrderGetsOneCodeOfACampaign(t *testing.T) {
-	s := startCouponShop(t, wire.DefaultsScrip, "")
+	s := startCouponShop(t, wire.Defaults202701, "")
 	s.get("/v1/campaigns/Coupons", jsonFields{"one_code_per_order": "true"})
 
 	s.wantCoatsTotal("26000", "A", "B")
@@ -44,6 +44,6 @@ func TestOrderGetsOneCodeOfACampaign(t *testing.T) {
 }
 
 func TestCampaignCanCombineItsCodes(t *testing.T) {
-	startCouponShop(t, wire.DefaultsScrip, `"one_code_per_order":false,`).wantCoatsTotal("25000", "A", "B")
+	startCouponShop(t, wire.Defaults202701, `"one_code_per_order":false,`).wantCoatsTotal("25000", "A", "B")
 	startCouponShop(t, wire.DefaultsVoucherify, "").wantCoatsTotal("25000", "A", "B")
 }

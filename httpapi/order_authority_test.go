@@ -78,11 +78,11 @@ type cardShop struct {
 	orders int
 }
 
-func startCardShop(t *testing.T, defaults string) *cardShop {
+func startCardShop(t *testing.T) *cardShop {
 	t.Helper()
 
 	s := &cardShop{recommendedShop: startRecommendedShop(t)}
-	s.admin(put, "/v1/project", `{"defaults":"`+defaults+`","card_sales_a_day":100000000,"public_keys":{"origins":["https://shop.example"],"allow":["redeem","reserve"]}}`)
+	s.admin(put, "/v1/project", `{"card_sales_a_day":100000000,"public_keys":{"origins":["https://shop.example"],"allow":["redeem","reserve"]}}`)
 	s.admin(post, "/v1/products", `{"source_id":"card","gift_card":{"campaign":"Gifts","min_amount":100,"max_amount":50000}}`)
 
 	for _, code := range []string{"ONE-OFF", "OTHER"} {
@@ -189,14 +189,10 @@ func (s *cardShop) wantCards(number string, want int) {
 }
 
 func TestOnlyOrderWritersDecideAStatus(t *testing.T) {
-	for _, defaults := range []string{"scrip", "2027-01"} {
-		t.Run(defaults, func(t *testing.T) {
-			s := startCardShop(t, defaults)
+	s := startCardShop(t)
 
-			for _, request := range orderRequests {
-				s.checkWeakCallers(request)
-			}
-		})
+	for _, request := range orderRequests {
+		s.checkWeakCallers(request)
 	}
 }
 
@@ -225,28 +221,24 @@ func (s *cardShop) checkWeakCallers(request orderRequest) {
 }
 
 func TestOrderWritersDecideAStatus(t *testing.T) {
-	for _, defaults := range []string{"scrip", "2027-01"} {
-		t.Run(defaults, func(t *testing.T) {
-			s := startCardShop(t, defaults)
+	s := startCardShop(t)
 
-			for _, who := range []string{"first", "USER", "SHOP", "scoped writer", "ravi"} {
-				number, _ := s.sendStatus(who, orderRequests[0], "PAID", false)
-				if got := s.addNote(number); got != wire.OrderPaid {
-					t.Errorf("status after a redemption of %s = %q, want PAID", who, got)
-				}
+	for _, who := range []string{"first", "USER", "SHOP", "scoped writer", "ravi"} {
+		number, _ := s.sendStatus(who, orderRequests[0], "PAID", false)
+		if got := s.addNote(number); got != wire.OrderPaid {
+			t.Errorf("status after a redemption of %s = %q, want PAID", who, got)
+		}
 
-				s.wantCards(number, 1)
-			}
-
-			s.post("/v1/redemptions", redemptionOf("ONE-OFF", "ann", orderOf("changed", "", mugLine)), jsonFields{"key": ""})
-			s.post("/v1/orders/changed/changes", `{"order":{"status":"PAID"}}`, jsonFields{"order.status": "PAID"})
-			s.has(jsonFields{"status": s.addNote("changed")}, jsonFields{"status": "PAID"})
-		})
+		s.wantCards(number, 1)
 	}
+
+	s.post("/v1/redemptions", redemptionOf("ONE-OFF", "ann", orderOf("changed", "", mugLine)), jsonFields{"key": ""})
+	s.post("/v1/orders/changed/changes", `{"order":{"status":"PAID"}}`, jsonFields{"order.status": "PAID"})
+	s.has(jsonFields{"status": s.addNote("changed")}, jsonFields{"status": "PAID"})
 }
 
 func TestStatusKeepsItsOriginThroughLaterRequests(t *testing.T) {
-	s := startCardShop(t, "scrip")
+	s := startCardShop(t)
 	twoMugs := `{"order":{"items":[` + mugLine + `,` + mugLine + `]}}`
 
 	for number, c := range map[string]struct{ first, second, want string }{
@@ -266,7 +258,7 @@ func TestStatusKeepsItsOriginThroughLaterRequests(t *testing.T) {
 }
 
 func TestCheckoutKeyReplacesUnpaidLines(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 
 	s.admin(post, "/v1/orders", `{"source_id":"o","items":[`+mugLine+`]}`)
 	s.call("CHECKOUT", post, "/v1/redemptions", redemptionOf("ONE-OFF", "ann", orderOf("o", "", mugLine, mugLine)))
@@ -283,22 +275,18 @@ func TestPublicKeyJoinsOnlyItsCustomersUnpaidOrder(t *testing.T) {
 		"register":     {"till", "/v1/redemptions", redemptionOf("OTHER", "NUMBER", orderOf("NUMBER", "PAID", mugLine))},
 	}
 
-	for _, defaults := range []string{"scrip", "2027-01"} {
-		t.Run(defaults, func(t *testing.T) {
-			s := startCardShop(t, defaults)
+	s := startCardShop(t)
 
-			for kind, order := range stored {
-				for _, visitor := range []string{"stranger", "named", "token"} {
-					for _, lines := range [][]string{{mugLine}, {mugLine, cardLine}} {
-						number := fmt.Sprint(kind, "-", visitor, "-", len(lines))
-						s.has(s.call(order.who, post, order.path, strings.ReplaceAll(order.body, "NUMBER", number)), jsonFields{"key": ""})
+	for kind, order := range stored {
+		for _, visitor := range []string{"stranger", "named", "token"} {
+			for _, lines := range [][]string{{mugLine}, {mugLine, cardLine}} {
+				number := fmt.Sprint(kind, "-", visitor, "-", len(lines))
+				s.has(s.call(order.who, post, order.path, strings.ReplaceAll(order.body, "NUMBER", number)), jsonFields{"key": ""})
 
-						isOpen := kind == "written" || kind == "redeemed"
-						s.checkVisit(number, visitor, lines, isOpen && (visitor == "token" || visitor == "named" && len(lines) == 1))
-					}
-				}
+				isOpen := kind == "written" || kind == "redeemed"
+				s.checkVisit(number, visitor, lines, isOpen && (visitor == "token" || visitor == "named" && len(lines) == 1))
 			}
-		})
+		}
 	}
 }
 
@@ -336,7 +324,7 @@ func (s *cardShop) checkVisit(number, visitor string, lines []string, joins bool
 }
 
 func TestSeparateOrderIsRedeemedOnceWithoutAKey(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 	s.admin(post, "/v1/orders", `{"source_id":"o","customer":{"source_id":"ann"},"items":[`+mugLine+`]}`)
 
 	request := redemptionOf("RUNS-0001", "visitor", orderOf("o", "", mugLine, mugLine))
@@ -347,7 +335,7 @@ func TestSeparateOrderIsRedeemedOnceWithoutAKey(t *testing.T) {
 
 // A visitor redeems on an order number before the shop does.
 func TestPaidOrderHasTheLinesOfTheShop(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 	television := `{"source_id":"television","price":50000,"quantity":1}`
 
 	s.has(s.page("/client/v1/redemptions", redemptionOf("OTHER", "ann", orderOf("replayed", "", cardLine, mugLine))), jsonFields{"key": ""})
@@ -370,7 +358,7 @@ func TestPaidOrderHasTheLinesOfTheShop(t *testing.T) {
 func TestGiftCardOfAPageNeedsTheItemsOfTheShop(t *testing.T) {
 	const items = `"items":[` + mugLine + `,` + cardLine + `]`
 
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 
 	visit := func(number string) {
 		s.has(s.page("/client/v1/redemptions", redemptionOf("OTHER", "ann", orderOf(number, "", mugLine, cardLine))), jsonFields{"key": ""})

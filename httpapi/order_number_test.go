@@ -8,7 +8,7 @@ import (
 )
 
 func TestOrderNumberIsNeverAnID(t *testing.T) {
-	s := startCardShop(t, "2027-01")
+	s := startCardShop(t)
 
 	for name, write := range map[string]struct{ path, body string }{
 		"paid":       {"/v1/redemptions", redemptionOf("ONE-OFF", "bo", orderOf("NUMBER", "PAID", mugLine))},

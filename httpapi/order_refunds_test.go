@@ -301,15 +301,6 @@ func TestUndoingAnOrderStatesItsRefundOnce(t *testing.T) {
 			s.post("/v1/redemptions/"+s.pay(false, "TEN")["redemptions.0.id"]+"/rollbacks", "", jsonFields{"refund_amount": "9000"})
 			undone(s, 9000)
 		},
-		"rollback after a cancellation that keeps the codes": func(s recommendedShop) {
-			s.admin(put, "/v1/project", `{"cancel_rolls_back":false}`)
-			s.pay(true, "TEN", "CARD")
-			s.cancels(jsonFields{"refund_amount": ""})
-			s.wantSums(6500, 0)
-
-			s.post("/v1/orders/o/rollbacks", "", jsonFields{"refund_amount": "6500"})
-			s.wantSums(6500, 6500)
-		},
 		"rollback of two requests": func(s recommendedShop) {
 			s.pay(false, "TEN")
 			s.pay(false, "CARD")

@@ -207,20 +207,6 @@ func TestCancellationKeepsCodesOnRequest(t *testing.T) {
 	s.wantSums(6500, 6500)
 }
 
-func TestResentCancellationCreditsNothingAgain(t *testing.T) {
-	s := startRecommendedShop(t)
-	s.admin(put, "/v1/project", `{"cancel_rolls_back":false}`)
-	s.pay(true, "TEN", "CARD")
-	s.cancels(jsonFields{"refund_amount": ""})
-	s.admin(post, "/v1/vouchers/CARD/balance", `{"amount":2500}`)
-
-	s.admin(put, "/v1/project", `{"cancel_rolls_back":true}`)
-	s.cancels(jsonFields{"refund_amount": ""})
-
-	s.get("/v1/vouchers/CARD", jsonFields{"gift.balance": "2500"})
-	s.get("/v1/vouchers/TEN", jsonFields{"redemption.redeemed_quantity": "1"})
-}
-
 func TestRollbackAfterACancellationSucceeds(t *testing.T) {
 	want := jsonFields{"key": "", "refund_amount": "0", "cancellation_refund_amount": "6500"}
 

@@ -223,7 +223,7 @@ func TestNewestListMatchesAModel(t *testing.T) {
 	r := suite.Rand(t)
 
 	for range suite.Size(6, 60) {
-		m := &listModel{listShop: startListShop(t, wire.PriceListsNewest)}
+		m := &listModel{listShop: startListShop(t)}
 
 		for range 25 {
 			m.step(r)

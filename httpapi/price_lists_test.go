@@ -12,11 +12,10 @@ import (
 // listShop has products of 10.00, two stores, and a marketer whose price lists need approval.
 type listShop struct{ recommendedShop }
 
-func startListShop(t *testing.T, priceLists string) listShop {
+func startListShop(t *testing.T) listShop {
 	t.Helper()
 
 	s := listShop{recommendedShop{startTeam(t, `{"campaigns":true}`)}}
-	s.admin(put, "/v1/project", `{"defaults":"2027-01","price_lists":"`+priceLists+`"}`)
 
 	for _, product := range listedProducts() {
 		s.admin(post, "/v1/products", `{"source_id":"`+product+`","price":1000}`)
@@ -91,14 +90,6 @@ func (s listShop) wantTea(want int) {
 	}
 }
 
-func eachPriceRule(t *testing.T, test func(t *testing.T, s listShop, isNewest bool)) {
-	t.Helper()
-
-	for _, rule := range []string{wire.PriceListsLowest, wire.PriceListsNewest} {
-		t.Run(rule, func(t *testing.T) { test(t, startListShop(t, rule), rule == wire.PriceListsNewest) })
-	}
-}
-
 const salePrices = "SKU,Sale price,Start date\n"
 
 func TestListsThatWaitTogetherTakeEffectInOrderOfUpload(t *testing.T) {
@@ -117,40 +108,40 @@ func TestListsThatWaitTogetherTakeEffectInOrderOfUpload(t *testing.T) {
 		"correction to the regular price":  {"", "TEA,3.00,", "TEA,,\nMUG,8.00,", false, 1000},
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachPriceRule(t, func(t *testing.T, s listShop, _ bool) {
-				if test.running != "" {
-					s.apply(salePrices + test.running)
-				}
+			s := startListShop(t)
 
-				first, second := s.request(salePrices+test.older), s.request(salePrices+test.newer)
-				if retry := s.request(salePrices + test.newer); retry != second {
-					t.Errorf("a retry created %s, want %s", retry, second)
-				}
+			if test.running != "" {
+				s.apply(salePrices + test.running)
+			}
 
-				if test.newerFirst {
-					first, second = second, first
-				}
+			first, second := s.request(salePrices+test.older), s.request(salePrices+test.newer)
+			if retry := s.request(salePrices + test.newer); retry != second {
+				t.Errorf("a retry created %s, want %s", retry, second)
+			}
 
-				s.approve(first)
-				s.approve(second)
-				s.wantTea(test.want)
-			})
+			if test.newerFirst {
+				first, second = second, first
+			}
+
+			s.approve(first)
+			s.approve(second)
+			s.wantTea(test.want)
 		})
 	}
 }
 
 func TestUndoOfAPriceListNeedsApprovalOnlyIfAPriceFalls(t *testing.T) {
-	eachPriceRule(t, func(_ *testing.T, s listShop, _ bool) {
-		typo := s.apply(salePrices+"TEA,6.00,2020-01-01", salePrices+"TEA,1.00,2020-01-08")
-		undone := s.field(s.want(202, "ivo", post, undoPath(typo), ""), "async_action_id")
-		s.wantTea(600)
+	s := startListShop(t)
 
-		s.team.has(s.want(403, "ivo", post, undoPath(undone), ""), wire.KeyReleaseRequired)
+	typo := s.apply(salePrices+"TEA,6.00,2020-01-01", salePrices+"TEA,1.00,2020-01-08")
+	undone := s.field(s.want(202, "ivo", post, undoPath(typo), ""), "async_action_id")
+	s.wantTea(600)
 
-		raised := s.apply(salePrices + "TEA,8.00,2020-01-15")
-		s.approve(s.asks("ivo", post, undoPath(raised), ""))
-		s.wantTea(600)
-	})
+	s.team.has(s.want(403, "ivo", post, undoPath(undone), ""), wire.KeyReleaseRequired)
+
+	raised := s.apply(salePrices + "TEA,8.00,2020-01-15")
+	s.approve(s.asks("ivo", post, undoPath(raised), ""))
+	s.wantTea(600)
 }
 
 func TestRestoringAStorewideRowNeedsApprovalWithoutACatalog(t *testing.T) {
@@ -162,31 +153,20 @@ func TestRestoringAStorewideRowNeedsApprovalWithoutACatalog(t *testing.T) {
 }
 
 func TestRowsOfTwoListsNeverStack(t *testing.T) {
-	eachPriceRule(t, func(t *testing.T, s listShop, isNewest bool) {
-		// Each list names other products than its predecessor, which therefore keeps running.
-		s.apply("SKU,Discount %\nTEA,30\n", "SKU,Sale price\nTEA|MUG,8.00\n", "SKU,Discount %\nMUG,10\n")
+	s := startListShop(t)
 
-		cart, page, other, switched := "700 800 1000", jsonFields{"data.0.sale_price": "800", "data.1.sale_price": "800"}, "newest", "800"
-		if isNewest {
-			cart, page["data.1.sale_price"], other, switched = "800 900 1000", "1000", "lowest", "700"
-		}
+	// Each list names other products than its predecessor, which therefore keeps running.
+	s.apply("SKU,Discount %\nTEA,30\n", "SKU,Sale price\nTEA|MUG,8.00\n", "SKU,Discount %\nMUG,10\n")
 
-		if got := strings.Join(s.prices("", ""), " "); got != cart {
-			t.Errorf("cart = %s, want %s", got, cart)
-		}
+	if got := strings.Join(s.prices("", ""), " "); got != "800 900 1000" {
+		t.Errorf("cart = %s, want 800 900 1000", got)
+	}
 
-		s.post("/v1/prices", `{"order":{"items":[{"source_id":"TEA"},{"source_id":"MUG"}]}}`, page)
-		s.has(s.call("olga", get, "/v1/promotion-plans/price-lists/preview", ""), jsonFields{
-			"price_lists": other, "products_count": "2", "prices.0.id": "TEA", "prices.0.amount_before": cart[:3], "prices.0.amount_after": switched,
-		})
-
-		s.admin(put, "/v1/project", `{"price_lists":"`+other+`"}`)
-		s.has(jsonFields{"tea": s.prices("", "")[0]}, jsonFields{"tea": switched})
-	})
+	s.post("/v1/prices", `{"order":{"items":[{"source_id":"TEA"},{"source_id":"MUG"}]}}`, jsonFields{"data.0.sale_price": "800", "data.1.sale_price": "1000"})
 }
 
 func TestCorrectionSurvivesTheUndoOfItsMistake(t *testing.T) {
-	s := startListShop(t, wire.PriceListsNewest)
+	s := startListShop(t)
 
 	mistake := s.apply(salePrices + "TEA,1.00,\nMUG,8.00,")
 	correction := s.request(salePrices + "TEA,7.00,\nMUG,8.00,")
@@ -205,7 +185,7 @@ func TestUndoNeedsApprovalIfAPriceMayFall(t *testing.T) {
 		"unit beyond multibuy": {"SKU,Sale price\nTEA,6.00\n", "SKU,type,value,quantity\nTEA,bundle_price,15.00,3\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := startListShop(t, wire.PriceListsNewest)
+			s := startListShop(t)
 			s.admin(post, "/v1/products", `{"source_id":"RUG"}`)
 
 			s.team.has(s.want(403, "ivo", post, undoPath(s.apply(files...)), ""), wire.KeyReleaseRequired)
@@ -216,23 +196,20 @@ func TestUndoNeedsApprovalIfAPriceMayFall(t *testing.T) {
 func TestRepeatedChangeKeepsThePricesOfTwoLists(t *testing.T) {
 	const change = `{"options":{"automatic_promotions":true},"order":{"items":[{"source_id":"TEA","quantity":%d}]}}`
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		for name, newer := range map[string]string{"overruled": "SKU,Sale price\nTEA|MUG,8.00\n", "postponed": "SKU,Sale price,To\nTEA,8.00,2090-01-01\n"} {
-			t.Run(repricing+"/"+name, func(t *testing.T) {
-				s := startListShop(t, wire.PriceListsNewest)
-				s.admin(put, "/v1/project", `{"repricing":"`+repricing+`"}`)
+	for name, newer := range map[string]string{"overruled": "SKU,Sale price\nTEA|MUG,8.00\n", "postponed": "SKU,Sale price,To\nTEA,8.00,2090-01-01\n"} {
+		t.Run(name, func(t *testing.T) {
+			s := startListShop(t)
 
-				s.apply("SKU,Sale price\nTEA,6.00\n")
-				s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
-					"order":{"source_id":"o","status":"PAID","items":[{"source_id":"TEA","quantity":3}]}}`, jsonFields{"order.total_amount": "1800"})
-				s.apply(newer)
+			s.apply("SKU,Sale price\nTEA,6.00\n")
+			s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
+				"order":{"source_id":"o","status":"PAID","items":[{"source_id":"TEA","quantity":3}]}}`, jsonFields{"order.total_amount": "1800"})
+			s.apply(newer)
 
-				for i, step := range []struct{ quantity, due int }{{4, 800}, {4, 0}, {5, 800}, {3, -1600}} {
-					want := jsonFields{"difference_due": strconv.Itoa(step.due)}
-					s.post("/v1/orders/o/changes", fmt.Sprintf(change, step.quantity), want, "Idempotency-Key", fmt.Sprint("change-", i))
-				}
-			})
-		}
+			for i, step := range []struct{ quantity, due int }{{4, 800}, {4, 0}, {5, 800}, {3, -1600}} {
+				want := jsonFields{"difference_due": strconv.Itoa(step.due)}
+				s.post("/v1/orders/o/changes", fmt.Sprintf(change, step.quantity), want, "Idempotency-Key", fmt.Sprint("change-", i))
+			}
+		})
 	}
 }
 
@@ -242,24 +219,21 @@ func TestOverruledRowStaysOffItsUnitsAfterTheSale(t *testing.T) {
 		code          = `{"discount":{"type":"AMOUNT","amount_off":100,"effect":"APPLY_TO_ITEMS_BY_QUANTITY","applicable_to":[{"source_id":"TEA"}]}}`
 	)
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		for name, after := range map[string]func(s listShop){
-			"return":   func(s listShop) { s.refunds(`{"policy":"RECOMPUTE","items":[{"source_id":"CAP"}]}`, 500) },
-			"removal":  func(s listShop) { s.changes(tea+","+mug, -500) },
-			"addition": func(s listShop) { s.changes(`{"source_id":"TEA","quantity":2},`+mug+","+hat, 700) },
-			"blank":    func(s listShop) { s.changes(tea+`,{"source_id":"MUG","quantity":2},`+hat, 1000) },
-		} {
-			t.Run(repricing+"/"+name, func(t *testing.T) {
-				s := startListShop(t, wire.PriceListsNewest)
-				s.admin(put, "/v1/project", `{"repricing":"`+repricing+`"}`)
-				s.admin(post, "/v1/vouchers/ONE", code)
+	for name, after := range map[string]func(s listShop){
+		"return":   func(s listShop) { s.refunds(`{"policy":"RECOMPUTE","items":[{"source_id":"CAP"}]}`, 500) },
+		"removal":  func(s listShop) { s.changes(tea+","+mug, -500) },
+		"addition": func(s listShop) { s.changes(`{"source_id":"TEA","quantity":2},`+mug+","+hat, 700) },
+		"blank":    func(s listShop) { s.changes(tea+`,{"source_id":"MUG","quantity":2},`+hat, 1000) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startListShop(t)
+			s.admin(post, "/v1/vouchers/ONE", code)
 
-				s.apply("Products,Discount %\n*,50\n", "SKU,Sale price\nTEA,4.00\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01\nMUG,,")
+			s.apply("Products,Discount %\n*,50\n", "SKU,Sale price\nTEA,4.00\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01\nMUG,,")
 
-				s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},"redeemables":[{"object":"voucher","id":"ONE"}],
-					"order":{"source_id":"o","status":"PAID","items":[`+tea+","+mug+","+hat+`]}}`, jsonFields{"order.total_amount": "2200"})
-				after(s)
-			})
-		}
+			s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},"redeemables":[{"object":"voucher","id":"ONE"}],
+				"order":{"source_id":"o","status":"PAID","items":[`+tea+","+mug+","+hat+`]}}`, jsonFields{"order.total_amount": "2200"})
+			after(s)
+		})
 	}
 }

@@ -20,6 +20,10 @@ func TestRemovedSettingsAreReadOnly(t *testing.T) {
 		{"sessions_take_over", `{"sessions_take_over":%s}`, "true", "false"},
 		{"questions_stop_imports", `{"questions_stop_imports":%s}`, "true", "false"},
 		{"stacking_rules.gift_cards", `{"stacking_rules":{"gift_cards":%s}}`, `"LAST"`, `"REQUESTED_ORDER"`},
+		{"cancel_rolls_back", `{"cancel_rolls_back":%s}`, "true", "false"},
+		{"repricing", `{"repricing":%s}`, `"as_sold"`, `"fresh"`},
+		{"price_lists", `{"price_lists":%s}`, `"newest"`, `"lowest"`},
+		{"defaults", `{"defaults":%s}`, `"2027-01"`, `"scrip"`},
 	} {
 		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
 

@@ -33,16 +33,10 @@ type planReporter interface {
 	PromotionPlanResults(ctx context.Context, c engine.Call, id string) (*wire.List[wire.PromotionResults], error)
 }
 
-// priceListsPreviewer is separate from planService for the same reason.
-type priceListsPreviewer interface {
-	PreviewPriceLists(ctx context.Context, c engine.Call) (*wire.PriceListsPreview, error)
-}
-
 var (
-	_ priceListsPreviewer = (*engine.Engine)(nil)
-	_ planReporter        = (*engine.Engine)(nil)
-	_ planService         = (*engine.Engine)(nil)
-	_ undoPreviewer       = (*engine.Engine)(nil)
+	_ planReporter  = (*engine.Engine)(nil)
+	_ planService   = (*engine.Engine)(nil)
+	_ undoPreviewer = (*engine.Engine)(nil)
 )
 
 // planRoutes avoids /v1/promotions, where the next segment can be a campaign's name.
@@ -52,7 +46,6 @@ func planRoutes() []route {
 		{method: get, path: "/v1/promotion-plans/export.csv", name: "promotion_plans.export", access: accessRead, area: staff.Offers, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportPlan},
 		{method: post, path: "/v1/promotion-plans/bulk/preview", name: "promotion_plans.preview", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, dry: dryHarmless, priority: priorityNormal, body: bodyJSON, handle: withPlans(previewPromotionsChange)},
 		{method: post, path: "/v1/promotion-plans/bulk/matching", name: "promotion_plans.matching", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, dry: dryHandled, priority: priorityNormal, body: bodyJSON, handle: withPlans(changePromotions)},
-		{method: get, path: "/v1/promotion-plans/price-lists/preview", name: "promotion_plans.preview_price_lists", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: withPlans(previewPriceLists)},
 		{method: get, path: "/v1/promotion-plans/{planId}", name: "promotion_plans.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: withPlans(getPlan)},
 		{method: get, path: "/v1/promotion-plans/{planId}/results", name: "promotion_plans.results", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: withPlans(getPlanResults)},
 		{method: post, path: "/v1/promotion-plans/{planId}/apply", name: "promotion_plans.apply", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalQueued, priority: priorityNormal, body: bodyNone, handle: withPlans(applyPlan)},
@@ -161,15 +154,6 @@ func getPlanResults(x *exchange, plans planService) error {
 	}
 
 	return readOne(x, reporter.PromotionPlanResults)
-}
-
-func previewPriceLists(x *exchange, plans planService) error {
-	previewer, ok := plans.(priceListsPreviewer)
-	if !ok {
-		return reject(wire.KeyNotSupported, "This engine does not support promotion plans")
-	}
-
-	return x.respond(previewer.PreviewPriceLists(x.ctx, x.call))
 }
 
 func applyPlan(x *exchange, plans planService) error { return readOne(x, plans.ApplyPromotionPlan) }

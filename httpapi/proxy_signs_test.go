@@ -51,7 +51,7 @@ func TestGuessingIsLimitedWithoutASetting(t *testing.T) {
 		"shared proxy":   {header: []string{"X-Forwarded-For", "192.0.2.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := startCardShop(t, "2027-01")
+			s := startCardShop(t)
 			validate := func(code string) jsonFields {
 				return s.page("/client/v1/validations", `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":1000}}`, c.header...)
 			}

@@ -21,7 +21,6 @@ func startRecommendedShop(t *testing.T) recommendedShop {
 	t.Helper()
 
 	s := recommendedShop{startTeam(t, "null")}
-	s.admin(put, "/v1/project", `{"defaults":"2027-01"}`)
 	s.admin(post, "/v1/vouchers/TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	s.admin(post, "/v1/vouchers/CARD", `{"gift":{"amount":2500}}`)
 	s.admin(post, "/v1/campaigns", `{"name":"Sneakers","campaign_type":"PROMOTION","automatic":true,"sale":true,"promotion":{"tiers":[{"name":"Sneaker sale",

@@ -384,7 +384,7 @@ var calls = map[string]struct {
 
 // elsewhereTested are lines whose request is no plain JSON; each names its test.
 var elsewhereTested = map[string]string{
-	"promotion_plans.import_csv": "TestGoClient", "promotion_plans.export": "TestGoClient", "promotion_plans.preview": "TestGoClient", "promotion_plans.matching": "TestGoClient", "promotion_plans.get": "TestGoClient", "promotion_plans.preview_price_lists": "TestGoClient", "promotion_plans.results": "TestGoClient", "promotion_plans.apply": "TestGoClient", "promotion_plans.undo": "TestGoClient",
+	"promotion_plans.import_csv": "TestGoClient", "promotion_plans.export": "TestGoClient", "promotion_plans.preview": "TestGoClient", "promotion_plans.matching": "TestGoClient", "promotion_plans.get": "TestGoClient", "promotion_plans.results": "TestGoClient", "promotion_plans.apply": "TestGoClient", "promotion_plans.undo": "TestGoClient",
 	"backtests.create": "TestGoClient", "backtests.upload": "TestGoClient", "backtests.preview": "TestGoClient", "backtests.list": "TestGoClient", "backtests.get": "TestGoClient", "backtests.cancel": "TestGoClient", "backtests.export": "TestGoClient",
 
 	"oauth.token":            "TestOAuthToken",

@@ -73,9 +73,8 @@ func TestPaidStatusOnARedeemedOrder(t *testing.T) {
 	s.post("/v1/redemptions", paid, jsonFields{"paid": "true", "order.status": "PAID", "parent_redemption.id": first["parent_redemption.id"]})
 
 	// A late retry keeps what the shop has set since.
-	s.admin(put, "/v1/project", `{"cancel_rolls_back":false}`)
 
-	for _, status := range []string{"FULFILLED", "CREATED", "CANCELED"} {
+	for _, status := range []string{"FULFILLED", "CREATED"} {
 		s.admin(put, "/v1/orders/o", `{"status":"`+status+`"}`)
 		s.call("SHOP", post, "/v1/redemptions", paid)
 		s.get("/v1/orders/o", jsonFields{"status": status})
@@ -84,7 +83,7 @@ func TestPaidStatusOnARedeemedOrder(t *testing.T) {
 	s.wantEvents("o", "order.paid", 1)
 }
 
-func TestPaidStatusNeedsPermissionAndDefaults(t *testing.T) {
+func TestPaidStatusNeedsPermission(t *testing.T) {
 	s := startRecommendedShop(t)
 	unpaid := jsonFields{"paid": "", "order.total_amount": "8100"}
 
@@ -94,10 +93,6 @@ func TestPaidStatusNeedsPermissionAndDefaults(t *testing.T) {
 
 	s.has(s.call("olga", post, "/v1/redemptions", sneakerCart("register", "PAID", "TEN")), unpaid)
 	s.wantEvents("register", "order.paid", 0)
-
-	s.admin(put, "/v1/project", `{"defaults":"scrip"}`)
-	s.post("/v1/redemptions", sneakerCart("released", "PAID", "TEN"), unpaid)
-	s.wantEvents("released", "order.paid", 0)
 }
 
 func TestPaidRedemptionSellsCardsOrRedeemsNothing(t *testing.T) {
@@ -157,9 +152,6 @@ func TestDeclinedValidationHasATotal(t *testing.T) {
 	}
 
 	s.post("/v1/validations", sneakerCart("other", "CREATED", "CARD"), jsonFields{"order.total_amount": "6500"})
-
-	s.admin(put, "/v1/project", `{"defaults":"scrip"}`)
-	s.post("/v1/validations", sneakerCart("o", "CREATED", "TYPO"), jsonFields{"valid": "false", "order.total_amount": ""})
 }
 
 func TestMinimalResponseCanExpandItsOrder(t *testing.T) {

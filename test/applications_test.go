@@ -186,7 +186,7 @@ func (a *application) sendsOwnFields() (restore func()) {
 	a.Helper()
 	a.call(http.MethodPut, "/v1/project", `{"defaults":"voucherify"}`)
 
-	return func() { a.call(http.MethodPut, "/v1/project", `{"defaults":"scrip"}`) }
+	return func() { a.call(http.MethodPut, "/v1/project", `{"defaults":"2027-01"}`) }
 }
 
 // playStackOnPromotion: the shop adds up what each redeemable takes off, and leaves out what

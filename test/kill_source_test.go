@@ -101,7 +101,6 @@ func testCommands(t *testing.T, address string, orders, cards int, publish func(
 		}
 		return source
 	}
-	ask("PUT", "/v1/project", `{"cancel_rolls_back": true}`)
 	first := ask("POST", all, `{"address": "`+address+`"}`)
 	redeem := func(i int) string {
 		return fmt.Sprintf(`{"id": "redeem-%d", "type": "redemption.create", "body": {"redeemables": [{"object": "voucher", "id": "CARD-%d", "gift": {"credits": 10}}], "order": {"source_id": "o-%d", "amount": 100}}}`, i, i%cards, i)

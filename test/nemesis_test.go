@@ -202,9 +202,6 @@ func (c *cluster) begin(seed uint64) *load {
 		l.over.Go(func() { l.orders.shop(t, i, l.stop) })
 	}
 	l.witnesses = witness(ctx, once, l.c, seed)
-	if err := orderrace.Setup(ctx, l.c); err != nil {
-		t.Fatal(err)
-	}
 	for range nemesisRaces {
 		l.over.Go(func() { l.orderRaces(ctx, seed) })
 	}

@@ -30,9 +30,6 @@ func tellPlans(s *surface) {
 	_, err = s.c.PromotionPlanResults(s.ctx, stored.ID)
 	s.ok(err)
 
-	_, err = s.c.PreviewPriceLists(s.ctx)
-	s.ok(err)
-
 	again, err := s.c.ApplyPromotionPlan(s.ctx, stored.ID)
 	s.ok(err)
 

@@ -2,12 +2,12 @@ package wire
 
 // Values of Project.Defaults.
 const (
-	DefaultsScrip      = "scrip"
+	Defaults202701     = "2027-01"
 	DefaultsVoucherify = "voucherify"
-	// Defaults202701 is recommended for new shops. It adds to DefaultsScrip: RepricingAsSold,
-	// CancelRollsBack, a total in declined validations, and redemptions that mark their order as paid.
-	Defaults202701 = "2027-01"
 )
+
+// DefaultsScrip selects Scrip's own response format in a request. No project has it.
+const DefaultsScrip = "scrip"
 
 // Project is the tenant that a key belongs to. Scrip extension.
 type Project struct {
@@ -15,7 +15,7 @@ type Project struct {
 	Name          string `json:"name"`
 	Currency      string `json:"currency"`
 	CaseSensitive bool   `json:"case_sensitive"`
-	// Defaults selects the request defaults: DefaultsScrip, DefaultsVoucherify or Defaults202701.
+	// Defaults selects the request defaults: Defaults202701 or DefaultsVoucherify.
 	Defaults string `json:"defaults,omitempty"`
 	// EmailIdentity defines when email addresses identify the same customer: address (equal
 	// ignoring case) or mailbox (delivered to the same inbox).
@@ -29,7 +29,7 @@ type Project struct {
 	TimeZone string `json:"time_zone"`
 	// SessionsPerCustomer is how many sessions one customer may have open.
 	SessionsPerCustomer int64 `json:"sessions_per_customer"`
-	// CancelRollsBack rolls back an order's redemptions when it becomes CANCELED.
+	// CancelRollsBack is always true.
 	CancelRollsBack bool `json:"cancel_rolls_back"`
 	// QuestionsStopImports is always true.
 	QuestionsStopImports bool `json:"questions_stop_imports"`
@@ -57,10 +57,9 @@ type Project struct {
 	Releases Releases `json:"releases"`
 	// DisplayName is the shop name shown to customers and the team.
 	DisplayName string `json:"display_name,omitempty"`
-	// Repricing selects how changes and returns price the goods of new sales: RepricingFresh or
-	// RepricingAsSold.
+	// Repricing is always RepricingAsSold.
 	Repricing string `json:"repricing,omitempty"`
-	// PriceLists selects which of several price lists sets a price: PriceListsLowest or PriceListsNewest.
+	// PriceLists is always PriceListsNewest.
 	PriceLists string `json:"price_lists,omitempty"`
 	// SessionTTLMax is the longest reservation in seconds, unless a campaign has its own maximum.
 	SessionTTLMax int64 `json:"session_ttl_max,omitempty"`
@@ -68,20 +67,10 @@ type Project struct {
 	Empty bool `json:"empty,omitempty"`
 }
 
-// Values of Project.Repricing.
 const (
-	// RepricingFresh recalculates an order's discounts in every change. It is the default.
-	RepricingFresh = "fresh"
-	// RepricingAsSold preserves what was settled, and selects among the offers of the sale.
+	// RepricingAsSold means that changes and returns preserve what was settled, and select among the offers of the sale.
 	RepricingAsSold = "as_sold"
-)
-
-// Values of Project.PriceLists.
-const (
-	// PriceListsLowest replaces an earlier price only by one with the same conditions. Otherwise the lower one
-	// applies. It is the default.
-	PriceListsLowest = "lowest"
-	// PriceListsNewest applies the newest approved list that covers a product, store and time.
+	// PriceListsNewest means that the newest approved list that covers a product, store and time sets its price.
 	PriceListsNewest = "newest"
 )
 

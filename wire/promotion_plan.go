@@ -205,37 +205,3 @@ type PromotionsChange struct {
 	// Selection is the token from a preview. The request is rejected if its effect has changed.
 	Selection string `json:"selection,omitempty" max:"255"`
 }
-
-// ObjectPriceListsPreview is the object of a PriceListsPreview.
-const ObjectPriceListsPreview = "price_lists_preview"
-
-// PriceListsPreview is the effect of switching Project.PriceLists to its other value.
-type PriceListsPreview struct {
-	Object     string `json:"object"`
-	PriceLists string `json:"price_lists" enum:"lowest,newest"` // after the switch
-	Currency   string `json:"currency"`
-
-	// Prices holds the first changes of ProductsCount products and SKUs.
-	Prices        []SwitchedPrice `json:"prices"`
-	ProductsCount int64           `json:"products_count"`
-	// Partial reports that the catalog is too large to check in full.
-	Partial bool `json:"partial"`
-}
-
-// SwitchedPrice is the price that lists set for a product or SKU in one period and place.
-type SwitchedPrice struct {
-	// ID is the source ID, or else the ID.
-	ID             string `json:"id"`
-	Name           string `json:"name"`
-	StartDate      Time   `json:"start_date,omitzero"`
-	ExpirationDate Time   `json:"expiration_date,omitzero"`
-
-	// InStore is false for the online price. Store is empty for the stores that no row names.
-	InStore bool   `json:"in_store"`
-	Store   string `json:"store,omitempty"`
-
-	// The amounts are for Quantity units.
-	Quantity     int64 `json:"quantity"`
-	AmountBefore int64 `json:"amount_before"`
-	AmountAfter  int64 `json:"amount_after"`
-}

@@ -115,7 +115,7 @@ type RedeemResponse struct {
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 	// BeyondLimit lists the parts of an offline sale that could not be redeemed. Scrip extension.
 	BeyondLimit []BeyondLimit `json:"beyond_limit,omitempty"`
-	// Paid confirms that the order is marked as paid, as the request's status asked; see Defaults202701.
+	// Paid confirms that the order is marked as paid, as the request's status asked.
 	// Scrip extension.
 	Paid bool `json:"paid,omitempty"`
 }

@@ -11,8 +11,7 @@ type ValidationResponse struct {
 	// evaluated without these. With DefaultsVoucherify it is set in both modes.
 	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitempty"`
 	Skipped      []RedeemableResult `json:"skipped_redeemables,omitempty"`
-	// Order is the order after all applicable redeemables. If Valid is false, it is set only with
-	// Defaults202701.
+	// Order is the order after all applicable redeemables. If Valid is false, it omits the declined ones.
 	Order      *OrderCalculated `json:"order,omitempty"`
 	TrackingID string           `json:"tracking_id,omitempty"`
 	// Session is set if a reservation was made.

@@ -29,7 +29,7 @@ func headlineWorkloads(shop *shopload.Shop, r *retailer.Retailer) []workload {
 	redemption := sustainedRedemption()
 	redemption.alsoPlainIO = true
 
-	// Only the recommended defaults let a redemption record the payment.
+	// A baseline of v1.7.0 needs these defaults to record the payment.
 	paying := []string{"--defaults", wire.Defaults202701}
 
 	return []workload{

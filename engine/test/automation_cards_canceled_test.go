@@ -22,8 +22,6 @@ func TestRefundOntoACanceledSoldCardIsReported(t *testing.T) {
 	same(t, "notice of a rollback", rollBack() != "", true)
 	same(t, "notice of a change", w.changesTo(w.c, "18", "", `{"source_id":"tea","quantity":3,"price":1000}`).Order.Notice != "", true)
 	same(t, "notice of a return", w.comesBack(w.c, red.ID, `{"items":[{"source_id":"tea"}]}`).Redemptions[0].Notice != "", true)
-	_, err := w.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
-	w.ok(err)
 	same(t, "notice of a cancellation", w.shop().PutOrder(`{"source_id":"18","status":"CANCELED"}`).Notice != "", true)
 	w.cardsAre("17", "ENDED 4100")
 

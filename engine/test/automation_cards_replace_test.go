@@ -157,7 +157,6 @@ func (w *world) givesBack(redemption string) {
 // Without it a customer's refund lies on the card that she has lost, where she cannot spend it.
 func TestRefundReachesReplacementCard(t *testing.T) {
 	w := newWorld(t, 1)
-	w.setProject(`{"cancel_rolls_back":true}`)
 	w.shop().Create("LOST", `{"gift":{"amount":6000},"redemption":{"quantity":null}}`)
 	paid := map[string]string{}
 	for _, order := range []string{"rolled back", "returned", "changed", "cancelled", "late"} {

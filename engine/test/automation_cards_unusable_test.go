@@ -46,7 +46,6 @@ func (w *world) spendableByAnn() int64 {
 func (w *world) annPaysByCard(origin string) (redemption string) {
 	w.t.Helper()
 
-	w.setProject(`{"cancel_rolls_back":true}`)
 	w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1000}}}`)
 	w.shop().Add("Cards", "CARD", `{"gift":{"origin":"`+origin+`"}}`)
 

@@ -264,8 +264,6 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	_, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)
 	w.ok(err)
 	uses(3) // the project has not asked for it
-	_, err = w.access.UpdateProject(ctx, w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
-	w.ok(err)
 	_, err = w.changeOrder("o-1", `{"status":"CREATED"}`)
 	w.ok(err)
 	got, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)

@@ -54,7 +54,6 @@ func TestHistoricalOrderKeepsItsDate(t *testing.T) {
 // Without it a card gets its money once more for an order that was cancelled, and paid back, before the shop moved.
 func TestOrderCancelledBeforeMigrationRefundsNothing(t *testing.T) {
 	w := newWorld(t, 1)
-	w.set(`{"cancel_rolls_back":true}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000},"redemption":{"quantity":null}}`)
 	const past = `,"past":true,"created_at":"2020-01-05T10:00:00Z"`
 	for _, order := range []struct{ number, credits, cancelled string }{{"then", "2000", past}, {"now", "100", ""}} {

@@ -212,7 +212,6 @@ func TestChangesDuringAnOutageDoNotStallTheViews(t *testing.T) {
 
 func TestNewOrdersSellAfterAStartThatStallsTheViews(t *testing.T) {
 	w, o := newShopWithLocation(t)
-	w.setProject(`{"defaults":"2027-01"}`)
 
 	// The views lose a return, as in a crash before their flush.
 	w.ok(w.Close())

@@ -26,7 +26,7 @@ const (
 
 // newShopBeforeLoss has a limited sale, a code that is valid once, and a card.
 func newShopBeforeLoss(t *testing.T) *world {
-	w := newWorld(t, 1, func(c *Config) { c.Defaults = wire.Defaults202701 })
+	w := newWorld(t, 1)
 
 	w.promotion("sale", `,"automatic":true,"sale":true,"limits":[{"scope":"per_campaign","units":20}]`,
 		`{"name":"49","action":{"discount":{"type":"FIXED","fixed_amount":4900,"effect":"APPLY_TO_ITEMS","applicable_to":[{"id":"headphones"}]}}}`)

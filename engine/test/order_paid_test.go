@@ -230,24 +230,21 @@ func TestPaidAmountAfterReturnAndCancellation(t *testing.T) {
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null}}`)
 	const gone = wire.KeyAlreadyRolledBack
 	for i, c := range []struct {
-		rollsBack      bool
 		events, then   string // B: a shirt comes back in between
 		due, back, all string // what a change asks for, and what of that was rolled back; each shirt behind it
 	}{
-		{false, "P", "-CARD", "", "2500", ""},
-		{false, "P", "-CARD", "1500 1500", "4000", ""},
-		{false, "P -CARD", "", "", "2500", ""},
-		{false, "P -CARD", "", "1500 1500", "4000", ""},
-		{false, "", "-CARD", "", "2500", ""}, // a return says that she has paid
-		{false, "P C", "", "", "2500", ""},   // the codes stay used
+		{"P", "-CARD", "", "2500", ""},
+		{"P", "-CARD", "1500 1500", "4000", ""},
+		{"P -CARD", "", "", "2500", ""},
+		{"P -CARD", "", "1500 1500", "4000", ""},
+		{"", "-CARD", "", "2500", ""}, // a return implies payment
 
-		{true, "P C", "", "", "", gone},
-		{true, "P C", "", wire.KeyOrderRulesViolated, "", gone},
-		{true, "P C P +FIFTH", "", "0 0", "", "4000"},
-		{true, "P -CARD C P +FIFTH +CARD", "", "0 0", "", "2500"},
-		{true, "P C F +FIFTH +CARD -CARD", "", "3000 3000", "", "4000"},
+		{"P C", "", "", "", gone},
+		{"P C", "", wire.KeyOrderRulesViolated, "", gone},
+		{"P C P +FIFTH", "", "0 0", "", "4000"},
+		{"P -CARD C P +FIFTH +CARD", "", "0 0", "", "2500"},
+		{"P C F +FIFTH +CARD -CARD", "", "3000 3000", "", "4000"},
 	} {
-		w.set(fmt.Sprintf(`{"cancel_rolls_back":%v}`, c.rollsBack))
 		for k, hints := range []string{"FIFTH CARD", "FIFTH|CARD", "CARD|FIFTH"} {
 			o := w.orderPaid(fmt.Sprintf("%d-%d", i, k), hints, c.events)
 			o.ids["NAMED"] = o.ids["FIFTH"]

@@ -1,7 +1,6 @@
 package test
 
 import (
-	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -29,7 +28,6 @@ const (
 
 var (
 	simLifecycles = flag.Int("sim.lifecycles", 2*ordersPerShop, "orders that TestAccountant checks")
-	simRepricing  = flag.String("sim.repricing", "", "fresh or as_sold; by default, TestAccountant's shops alternate")
 )
 
 // TestAccountant runs the simulation's shops without faults. See `make accountant`.
@@ -75,8 +73,7 @@ func TestAccountantWithEveryOffer(t *testing.T) {
 // auditShop runs one shop on a new server. It skips the barriers, since no invariant depends on
 // when points are earned. Later orders spend those points, so a failure may take several runs to repeat.
 func auditShop(t *testing.T, seed uint64) *shopsim.Findings {
-	repricing := cmp.Or(shopsim.Repricing(*simRepricing), shopsim.RepricingOf(seed))
-	workload := shopsim.GenerateOrders(seed, ordersPerShop, repricing)
+	workload := shopsim.GenerateOrders(seed, ordersPerShop)
 	s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}
 	defer s.stopMachines()
 
@@ -95,7 +92,7 @@ func auditShop(t *testing.T, seed uint64) *shopsim.Findings {
 
 	findings := s.accountant.Findings()
 	for _, violation := range findings.Violations[:min(len(findings.Violations), violationsShown)] {
-		t.Errorf("%s\nrepeat it with: make accountant SEED=%d LIFECYCLES=%d REPRICING=%s", violation, seed, ordersPerShop, repricing)
+		t.Errorf("%s\nrepeat it with: make accountant SEED=%d LIFECYCLES=%d", violation, seed, ordersPerShop)
 	}
 
 	return findings

@@ -9,7 +9,7 @@ import (
 )
 
 // TestLatePaymentsAreQuoted checks late payments on -sim.shops shops without earlier orders. Half of them
-// have the recommended defaults.
+// name the order in returns and rollbacks.
 //
 //test:norace
 func TestLatePaymentsAreQuoted(t *testing.T) {
@@ -21,9 +21,9 @@ func TestLatePaymentsAreQuoted(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 
-			workload := shopsim.GenerateOrders(seed, 0, shopsim.RepricingOf(seed))
+			workload := shopsim.GenerateOrders(seed, 0)
 			if seed/2%2 == 0 {
-				workload = workload.WithRecommendedDefaults()
+				workload = workload.WithReversalsByOrder()
 			}
 
 			s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}

@@ -9,7 +9,7 @@ import (
 )
 
 // TestPaidOrdersAreRefunded checks the accountant's paid orders on shops without earlier orders, which
-// is fast enough for many shops. Half of them have the recommended defaults.
+// is fast enough for many shops. Half of them name the order in returns and rollbacks.
 //
 //test:norace
 func TestPaidOrdersAreRefunded(t *testing.T) {
@@ -21,9 +21,9 @@ func TestPaidOrdersAreRefunded(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 
-			workload := shopsim.GenerateOrders(seed, 0, shopsim.RepricingOf(seed))
+			workload := shopsim.GenerateOrders(seed, 0)
 			if seed%4 >= 2 {
-				workload = workload.WithRecommendedDefaults()
+				workload = workload.WithReversalsByOrder()
 			}
 
 			s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}

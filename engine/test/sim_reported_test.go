@@ -24,7 +24,7 @@ func TestReportsEqualRedemptions(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 
-			workload := shopsim.GenerateOrders(seed, 0, shopsim.RepricingOf(seed))
+			workload := shopsim.GenerateOrders(seed, 0)
 			s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}
 			defer s.stopMachines()
 

@@ -35,7 +35,7 @@ func TestAccountantWithRetiredCodes(t *testing.T) {
 
 	const seed, retireEvery = shopsim.FirstGrocerSeed + 2, 5
 
-	workload := shopsim.GenerateOrders(seed, ordersPerShop/2, shopsim.RepricingOf(seed))
+	workload := shopsim.GenerateOrders(seed, ordersPerShop/2)
 	s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}
 	defer s.stopMachines()
 

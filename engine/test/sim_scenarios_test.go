@@ -20,7 +20,7 @@ func TestScenariosWithoutFaults(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 
-			plan := simPlan{seed: seed, workload: shopsim.GenerateOrders(seed, 1, shopsim.RepricingOf(seed))}
+			plan := simPlan{seed: seed, workload: shopsim.GenerateOrders(seed, 1)}
 			if hasTwoCalls(seed) {
 				plan.useTwoCalls()
 			}

@@ -40,7 +40,7 @@ func TestTranscripts(t *testing.T) {
 }
 
 func transcribeShop(t *testing.T, seed uint64) {
-	workload := shopsim.GenerateOrders(seed, ordersPerShop, shopsim.RepricingOf(seed))
+	workload := shopsim.GenerateOrders(seed, ordersPerShop)
 	s := &simulation{t: t, plan: simPlan{seed: seed, workload: workload}, clock: clock.NewFakeMilli(shopsim.Epoch)}
 	defer s.stopMachines()
 

@@ -20,12 +20,12 @@ import (
 // paid in a third call.
 const simTwoCalls = "two calls"
 
-// hasTwoCalls selects half of the seeds of each repricing, and spares those on which mutants rely.
+// hasTwoCalls selects half of the seeds, and spares those on which mutants rely.
 func hasTwoCalls(seed uint64) bool { return seed >= shopsim.FirstGrocerSeed && seed%4 >= 2 }
 
 func (p *simPlan) useTwoCalls() {
 	p.conditions = append(p.conditions, simTwoCalls)
-	p.workload = p.workload.WithRecommendedDefaults()
+	p.workload = p.workload.WithReversalsByOrder()
 }
 
 // TestTwoCallsEqualThree compares two healthy servers, which is fast enough for many shops.
@@ -40,7 +40,7 @@ func TestTwoCallsEqualThree(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 
-			plan := simPlan{seed: seed, workload: shopsim.GenerateOrders(seed, 20, shopsim.RepricingOf(seed))}
+			plan := simPlan{seed: seed, workload: shopsim.GenerateOrders(seed, 20)}
 			plan.useTwoCalls()
 
 			compareHealthyServers(t, plan)

@@ -62,7 +62,7 @@ type benchCmd struct {
 	Share      map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
 	Full       bool               `help:"Request full responses instead of minimal ones. Always on for orders and shop."`
 
-	Production  bool     `help:"Run shop on the retailer with the recommended defaults, the two-call checkout, line metadata, loyalty points and a webhook. Fails if points or events fall behind."`
+	Production  bool     `help:"Run shop on the retailer with the two-call checkout, line metadata, loyalty points and a webhook. Fails if points or events fall behind."`
 	Sink        []string `help:"URL of a queue or PostgreSQL database that --production sends its events or tables to. Repeatable." placeholder:"URL" sep:"none"`
 	WebhookAddr string   `help:"Address on which --production receives webhooks. Defaults to any loopback port." placeholder:"HOST:PORT"`
 

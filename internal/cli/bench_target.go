@@ -18,7 +18,6 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // syncedLog describes Scrip's durability in reports.
@@ -162,9 +161,6 @@ func (c *benchCmd) serveArgs(data, backup string) []string {
 	args := []string{"serve", "-o", "json", "--data", data, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0",
 		"--log-level", "warn"}
 
-	if c.Reserve > 0 {
-		args = append(args, "--defaults", wire.Defaults202701)
-	}
 	if c.Production {
 		args = append(args, "--backup-to", backup, "--webhook-networks", "127.0.0.0/8")
 	}

@@ -48,9 +48,6 @@ func (c *keysShopCmd) Run(a *app) error {
 		return fmt.Errorf("the key %s was created, but its token was lost in transit: revoke it and rerun this command", key.ID)
 	}
 	a.notef("scrip: the key %s is for the project %s, whose currency is %s. Its token will not be shown again", key.ID, project.Name, project.Currency)
-	if !project.CancelRollsBack {
-		a.notef("scrip: connectors roll back the redemptions of cancelled orders. In a custom checkout, roll them back yourself or enable cancel_rolls_back in the project settings")
-	}
 	first, _, _ := strings.Cut(credentials.URL, ",")
 	env := shopEnvironment{strings.TrimSuffix(cmp.Or(c.URL, first), "/"), key.AppID, key.Secret}
 	return a.show(env, func(t *table) {

@@ -15,7 +15,7 @@ type projectsCreateCmd struct {
 	Currency      string `help:"Currency. Defaults to that of the first project. Cannot be changed later." placeholder:"CODE"`
 	TimeZone      string `help:"Time zone, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE"`
 	CaseSensitive bool   `help:"Make codes case-sensitive. Cannot be changed later."`
-	Defaults      string `help:"Default behaviour: 2027-01 (recommended), scrip or voucherify. If omitted, same as the first project." placeholder:"2027-01|scrip|voucherify"`
+	Defaults      string `help:"Defaults for values that a request omits. If omitted, same as the first project." placeholder:"2027-01|voucherify"`
 	Key           string `help:"Idempotency key." placeholder:"KEY"`
 }
 

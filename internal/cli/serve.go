@@ -53,7 +53,6 @@ func (a *app) printBanner(banner server.Announcement) error {
 		t.field("Credentials", banner.Credentials)
 		t.field("App id", banner.AppID)
 		t.field("App token", banner.AppToken)
-		t.field("Hint", banner.Hint)
 		if banner.Try != "" {
 			t.blank()
 			t.row("Redeem a code from the demo campaign. A second attempt is declined:")

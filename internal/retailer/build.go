@@ -49,7 +49,7 @@ func (r *Retailer) Build(ctx context.Context, api *client.Client, progress func(
 	}
 
 	if r.config.Production {
-		steps = slices.Insert(steps, 0, step{"setting the recommended defaults", b.claimProject})
+		steps = slices.Insert(steps, 0, step{"checking that the project is unused", b.claimProject})
 		steps = append(steps, step{"creating the offer on past spend", b.createSpendOffer}, step{"creating the loyalty program", b.createLoyaltyProgram})
 	}
 

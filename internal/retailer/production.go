@@ -18,7 +18,7 @@ const (
 )
 
 // ErrProjectInUse protects a real shop from the settings of the production shop.
-var ErrProjectInUse = errors.New("the production shop changes its project's defaults and enrolls every buyer in a loyalty program; " +
+var ErrProjectInUse = errors.New("the production shop enrolls every buyer in a loyalty program; " +
 	"use a project without campaigns and orders")
 
 // LoyaltyProgram returns the name of the production shop's program.
@@ -27,7 +27,7 @@ func (r *Retailer) LoyaltyProgram() string { return r.config.Prefix + "club" }
 // Points returns what a paid total earns in the production shop.
 func Points(total int64) int64 { return total / amountPerPoint }
 
-// claimProject gives an unused project the recommended defaults.
+// claimProject checks that the project is unused.
 func (b *builder) claimProject(ctx context.Context) error {
 	campaigns, err := b.api.Campaigns(ctx, client.CampaignQuery{})
 	if err != nil {
@@ -43,9 +43,7 @@ func (b *builder) claimProject(ctx context.Context) error {
 		return ErrProjectInUse
 	}
 
-	_, err = send(ctx, b.api.UpdateProject, `{"defaults":%q}`, wire.Defaults202701)
-
-	return err
+	return nil
 }
 
 func (b *builder) createSpendOffer(ctx context.Context) error {

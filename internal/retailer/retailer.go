@@ -23,7 +23,7 @@ type Config struct {
 	Weeks int
 	// SalePrices makes sales of the member prices and of the weekly promotions that are no multibuys.
 	SalePrices bool
-	// Production adds the recommended defaults, sale prices, described lines, a loyalty program and an offer
+	// Production adds sale prices, described lines, a loyalty program and an offer
 	// on past spend. It needs an unused project, so its build cannot be resumed.
 	Production bool
 	// OwnsProject is set if the project has no other promotions, so that sales need not check for them.

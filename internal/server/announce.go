@@ -30,8 +30,6 @@ type Announcement struct {
 	Welcome string `json:"welcome,omitempty"`
 	// Customer is the demo's customer portal link.
 	Customer string `json:"customer,omitempty"`
-	// Hint is advice for the first start.
-	Hint string `json:"hint,omitempty"`
 }
 
 // announce prints the server's addresses, and the API token only in demo mode.
@@ -47,9 +45,6 @@ func (s *server) announce(ctx context.Context, p Process, sample *demo.Code) err
 		s.log.Warn("cannot create the first sign-in link; the next start will retry", "error", err)
 	} else if banner.Welcome, err = s.welcome(p.PrintLink, banner.URL, token); err != nil {
 		return err
-	}
-	if _, isNew := s.engine.FirstKey(); isNew && s.settings.Defaults == "" {
-		banner.Hint = "For a new shop, select the recommended defaults under Settings, or start an empty directory with --defaults " + wire.Defaults202701
 	}
 	if s.tls != nil {
 		banner.TLSURL = "https://" + s.tls.ln.Addr().String()

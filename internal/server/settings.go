@@ -25,7 +25,7 @@ type Settings struct {
 	OpsToken        Secret        `name:"ops-token" help:"Token for --ops-addr, as @FILE; /livez, /readyz and /metrics are exempt. With auto, the token is generated and kept in DATA/credentials.json, where commands find it." default:"auto" placeholder:"auto|@FILE" env:"SCRIP_OPS_TOKEN"`
 	Currency        string        `help:"Currency of a new data directory, ISO 4217." default:"USD" env:"SCRIP_CURRENCY"`
 	TimeZone        string        `help:"Time zone of a new data directory, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
-	Defaults        string        `help:"Default behaviour of a new data directory: 2027-01 (recommended), scrip (if omitted), or voucherify for clients written for Voucherify." placeholder:"2027-01|scrip|voucherify" env:"SCRIP_DEFAULTS"`
+	Defaults        string        `help:"Defaults of a new data directory: 2027-01 (if omitted), or voucherify for clients written for Voucherify." placeholder:"2027-01|voucherify" env:"SCRIP_DEFAULTS"`
 	CaseSensitive   bool          `help:"Make codes case-sensitive in a new data directory." env:"SCRIP_CASE_SENSITIVE"`
 	AppID           string        `name:"app-id" help:"ID of the first API key in a new data directory. Generated if omitted." env:"SCRIP_APP_ID"`
 	AppToken        Secret        `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`

@@ -90,7 +90,7 @@ func (w *world) quoteCard(shop core.Call, number string) error {
 }
 
 func TestCardHoldSpansNodesAndExpires(t *testing.T) {
-	c := newCluster(t, 3, recommended)
+	c := newCluster(t, 3)
 	shop := c.lead(0).sellCards()
 	first, second, third := c.nodes[0], c.nodes[1], c.nodes[2]
 
@@ -105,7 +105,7 @@ func TestCardHoldSpansNodesAndExpires(t *testing.T) {
 }
 
 func TestCardHoldSurvivesARestart(t *testing.T) {
-	w := newWorld(t, 1, recommended)
+	w := newWorld(t, 1)
 	shop := w.sellCards()
 
 	w.OK(w.quoteCard(shop, "first"))

@@ -54,7 +54,7 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	case window.Set:
 		body.RollbackWindow = catalog.Set(window.Value * 1000)
 	}
-	if err := p.patchSettings(&c, req, body); err != nil {
+	if err := p.patchSettings(ctx, &c, req, body); err != nil {
 		return nil, err
 	}
 	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
@@ -83,7 +83,7 @@ func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error
 }
 
 // patchSettings adds the requested limit, reservation and stacking settings to body.
-func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
+func (e *Service) patchSettings(ctx context.Context, c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
 	if err := e.domain.CheckZone(c, wire.KeyInvalidPayload, "time_zone", req.TimeZone.Value); err != nil {
 		return err
 	}
@@ -111,8 +111,10 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 	if req.Defaults == wire.DefaultsVoucherify && req.Defaults != p.Defaults && p.Stacking.Conflict != "" {
 		body.Stacking.Conflict = catalog.Clear[string]() // Voucherify has no such rule
 	}
-	patchDefaults(&p, req.Defaults, body)
-	if err := patchCheckout(c, &p, req, body); err != nil {
+	if err := e.patchDefaults(ctx, c, &p, req.Defaults, body); err != nil {
+		return err
+	}
+	if body.SessionSeconds, err = patchSessionSeconds(c, &p, req.SessionTTLMax); err != nil {
 		return err
 	}
 	rules, err := campaigns.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
@@ -138,13 +140,12 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 		EmailIdentity:     cmp.Or(p.EmailIdentity, domain.EmailAddress),
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
 		TimeZone: domain.ZoneName(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: domain.StackingRules(p),
-		CancelRollsBack: p.CancelRollsBack, GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
+		GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: domain.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
-	out.Repricing, out.SessionTTLMax = repricingOf(p), domain.SessionSecondsOf(p)
-	out.PriceLists = domain.PriceListsOf(p)
+	out.SessionTTLMax = domain.SessionSecondsOf(p)
 	out.Empty = e.isKnownEmpty(p)
 	setConstants(out)
 	if p.GoodwillADay != 0 {

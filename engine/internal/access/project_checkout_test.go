@@ -1,36 +1,12 @@
 package access
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-func recommended(c *config) { c.Defaults = wire.Defaults202701 }
-
-func TestRecommendedDefaultsYieldToSettings(t *testing.T) {
-	w := newWorld(t, 1, recommended)
-
-	for _, step := range []struct{ body, want string }{
-		{`{}`, "as_sold true"},
-		{`{"repricing":"fresh","cancel_rolls_back":false}`, "fresh false"},
-		{`{"defaults":"2027-01"}`, "fresh false"},
-		{`{"repricing":null,"cancel_rolls_back":null}`, "as_sold true"},
-		{`{"defaults":"scrip"}`, "as_sold true"},
-		{`{"repricing":null,"cancel_rolls_back":null}`, "fresh false"},
-		{`{"defaults":"2027-01","repricing":"fresh"}`, "fresh true"},
-		{`{"defaults":"scrip"}`, "fresh true"},
-		{`{"defaults":"2027-01","cancel_rolls_back":false}`, "as_sold false"},
-	} {
-		p := w.setProject(step.body)
-		if got := fmt.Sprint(p.Repricing, " ", p.CancelRollsBack); got != step.want {
-			t.Errorf("settings after %s = %s, want %s", step.body, got, step.want)
-		}
-	}
-}
 
 func TestSessionTTLMaxIsBounded(t *testing.T) {
 	w := newWorld(t, 1)
@@ -52,7 +28,7 @@ func (w *world) isPaid(sourceID string) bool {
 }
 
 func TestPublicKeyNeverMarksAnOrderAsPaid(t *testing.T) {
-	w := newWorld(t, 1, recommended)
+	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	w.Customer(`{"source_id":"ann"}`)
 
@@ -67,7 +43,7 @@ func TestPublicKeyNeverMarksAnOrderAsPaid(t *testing.T) {
 }
 
 func TestPaymentSharesTheCommitOfItsRedemption(t *testing.T) {
-	w := newWorld(t, 1, recommended)
+	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 
 	log := w.Core.Shards[0].Log
@@ -80,7 +56,7 @@ func TestPaymentSharesTheCommitOfItsRedemption(t *testing.T) {
 }
 
 func TestDeclinedPublicValidationHasATotal(t *testing.T) {
-	w := newWorld(t, 1, recommended)
+	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 
 	p := w.page(`"reserve"`)

@@ -17,7 +17,8 @@ const (
 func setConstants(out *wire.Project) {
 	out.Compatibility = compatibility
 	out.PricingCompatibility, out.ImportCompatibility = productCompatibility, productCompatibility
-	out.SessionsTakeOver, out.QuestionsStopImports = true, true
+	out.SessionsTakeOver, out.QuestionsStopImports, out.CancelRollsBack = true, true, true
+	out.Repricing, out.PriceLists = wire.RepricingAsSold, wire.PriceListsNewest
 }
 
 // checkConstants lets a request omit or repeat each of them.
@@ -32,12 +33,19 @@ func checkConstants(c *core.Call, req *wire.ProjectUpdate) error {
 		{"sessions_take_over", true, req.SessionsTakeOver.Or(true)},
 		{"questions_stop_imports", true, req.QuestionsStopImports.Or(true)},
 		{"stacking_rules.gift_cards", wire.CardsLast, req.StackingRules.Value.GiftCards.Or(wire.CardsLast)},
+		{"cancel_rolls_back", true, req.CancelRollsBack.Or(true)},
+		{"repricing", wire.RepricingAsSold, req.Repricing.Or(wire.RepricingAsSold)},
+		{"price_lists", wire.PriceListsNewest, req.PriceLists.Or(wire.PriceListsNewest)},
 	} {
 		if property.requested != property.value {
-			return core.Field(c, wire.KeyNotSupported, property.field,
-				fmt.Sprintf("is always %v. Remove it, and follow its step under Upgrading from v1.7.0 in the changelog", property.value))
+			return removedValue(c, property.field, property.value)
 		}
 	}
 
 	return nil
+}
+
+func removedValue(c *core.Call, field string, remaining any) error {
+	return core.Field(c, wire.KeyNotSupported, field,
+		fmt.Sprintf("is always %v. Remove it, and follow its step under Upgrading from v1.7.0 in the changelog", remaining))
 }

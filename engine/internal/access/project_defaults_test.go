@@ -64,7 +64,7 @@ func TestCodeCountFollowsDefaults(t *testing.T) {
 	w.together(order, spring, 1, 19000)
 	w.setProject(`{"stacking_rules":{"applicable_redeemables_limit":7}}`)
 	w.together(order, codes, 7, 13000)
-	w.setProject(`{"defaults":"scrip"}`)
+	w.setProject(`{"defaults":"2027-01"}`)
 	w.together(order, codes, 7, 13000)
 	w.together(order, spring, 2, 18000)
 }
@@ -127,7 +127,7 @@ func TestAssignedCodeEligibility(t *testing.T) {
 	w.begin()
 	w.Ledger("FREE", 840000) // the log is decided in the same way once more
 
-	w.setProject(`{"defaults":"scrip"}`)
+	w.setProject(`{"defaults":"2027-01"}`)
 	w.Declined("FREE", byFriend, wire.KeyCustomerRulesViolated)
 	w.Declined("FREE", anOrder, wire.KeyMissingCustomer)
 }
@@ -158,7 +158,7 @@ func TestNoEffectCodesAndCardsFollowDefaults(t *testing.T) {
 	rule(`{"stacking_rules":{"redeemables_no_effect_rule":"SKIP"}}`, wire.NoEffectSkip)
 	rule(theirDefaults, wire.NoEffectSkip) // no change
 	rule(`{"stacking_rules":null}`, wire.NoEffectRedeem)
-	rule(`{"defaults":"scrip"}`, wire.NoEffectSkip)
+	rule(`{"defaults":"2027-01"}`, wire.NoEffectSkip)
 	rule(`{"defaults":"voucherify","stacking_rules":{"redeemables_no_effect_rule":"SKIP"}}`, wire.NoEffectSkip)
 }
 
@@ -174,11 +174,11 @@ func TestNewProjectsHaveTheDefaultsOfTheFirst(t *testing.T) {
 			t.Errorf("%s: %s with %s, want %s with %s", body, made.Defaults, p.Stacking.NoEffect, want, noEffect)
 		}
 	}
-	f(`{"name":"a"}`, wire.DefaultsScrip, wire.NoEffectSkip)
+	f(`{"name":"a"}`, wire.Defaults202701, wire.NoEffectSkip)
 	f(`{"name":"b","defaults":"voucherify"}`, wire.DefaultsVoucherify, wire.NoEffectRedeem)
 	w.setProject(theirDefaults)
 	f(`{"name":"c"}`, wire.DefaultsVoucherify, wire.NoEffectRedeem)
-	f(`{"name":"d","defaults":"scrip"}`, wire.DefaultsScrip, wire.NoEffectSkip)
+	f(`{"name":"d","defaults":"2027-01"}`, wire.Defaults202701, wire.NoEffectSkip)
 }
 
 // Without it a client of Voucherify never offers a code for everybody, or a till learns codes that it may not list.

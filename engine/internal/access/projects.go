@@ -108,7 +108,10 @@ func (p *Service) CreateProject(ctx context.Context, c core.Call, req *wire.Mana
 		return nil, err
 	}
 	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value,
-		Defaults: cmp.Or(req.Defaults, domain.ProjectOf(&c, v).Defaults)}
+		Defaults: cmp.Or(req.Defaults, domain.DefaultsName(domain.ProjectOf(&c, v)))}
+	if err := p.admitDefaults(ctx, &c, project.Defaults); err != nil {
+		return nil, err
+	}
 	campaigns.ApplyProjectDefaults(project)
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
@@ -167,7 +170,9 @@ func (e *Service) UpdateManagedProject(ctx context.Context, c core.Call, req *wi
 		body.Name = catalog.Set(name)
 	}
 	then := *p
-	patchDefaults(&then, req.Defaults, body)
+	if err := e.patchDefaults(ctx, &c, &then, req.Defaults, body); err != nil {
+		return nil, err
+	}
 	return e.putSettings(ctx, &c, body)
 }
 

@@ -27,21 +27,15 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 	partial := domain.IsPartial(req, &results[0].Rules)
 	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: results[0].Rules}
 	project := domain.ProjectOf(call, p.core.Catalog.View())
-	pricesRest := partial || domain.DefaultsOf(project).PricesDeclined
 	if len(rest) == 0 && !req.Options.AutomaticPromotions {
 		out.Order = results[0].Order // without any code
-	} else if pricesRest {
-		if err := p.validateRest(ctx, call, *req, rest, partial, out); err != nil {
-			return err
-		}
+	} else if err := p.validateRest(ctx, call, *req, rest, partial, out); err != nil {
+		return err
 	}
 	for i := range results {
 		object := cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)
-		switch item := &results[i]; {
-		case item.Declined != nil:
+		if item := &results[i]; item.Declined != nil {
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
-		case !pricesRest:
-			out.Redeemables = append(out.Redeemables, p.redemption.Declines.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
 		}
 	}
 	redemption.ListOmitted(out, project, partial)

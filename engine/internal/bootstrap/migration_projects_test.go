@@ -16,6 +16,10 @@ import (
 // oldSettings are commands that v1.7.0 accepted, by the setting that their audit record names.
 var oldSettings = map[string]catalog.UpdateProject{
 	"compatibility: v1.1.0":                      {Compatibility: catalog.Set("v1.1.0")},
+	"cancel_rolls_back: false":                   {CancelRollsBack: catalog.Set(false)},
+	"defaults: scrip":                            {Defaults: catalog.Clear[string]()},
+	"defaults: voucherify":                       {Defaults: catalog.Set("voucherify")},
+	"repricing: fresh":                           {Repricing: catalog.Clear[string]()},
 	oldPricing:                                   {PricingCompatibility: catalog.Set("v1.5.0")},
 	oldImports:                                   {ImportCompatibility: catalog.Set("v1.5.0")},
 	"sessions_take_over: false":                  {SessionsTakeOver: catalog.Set(false)},

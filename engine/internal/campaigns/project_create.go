@@ -1,6 +1,7 @@
 package campaigns
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -25,12 +26,13 @@ func (svc *Service) RequireAdmin(ctx context.Context, c *core.Call) error {
 
 // ApplyProjectDefaults sets a new project's redemption settings.
 func ApplyProjectDefaults(p *catalog.CreateProject) {
-	p.Defaults = domain.StoredDefaults(p.Defaults)
-	defaults := domain.DefaultsOf(&catalog.Project{Defaults: p.Defaults})
+	p.Defaults = cmp.Or(p.Defaults, wire.Defaults202701)
+	project := &catalog.Project{Defaults: p.Defaults, Evaluation: wire.Evaluation3}
 
 	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrder
-	p.NoEffect, p.Repricing, p.CancelRollsBack = defaults.NoEffect, defaults.Repricing, defaults.CancelRollsBack
-	p.Evaluation, p.GiftCards = wire.Evaluation3, wire.CardsLast
-	p.SessionsTakeOver, p.QuestionsStop = true, true
-	p.Conflict = defaultConflictRule(&catalog.Project{Defaults: p.Defaults, Evaluation: p.Evaluation})
+	p.NoEffect, p.Conflict = domain.DefaultsOf(project).NoEffect, defaultConflictRule(project)
+
+	// During a rolling upgrade, nodes of v1.7.0 still read these.
+	p.Evaluation, p.GiftCards, p.Repricing = wire.Evaluation3, wire.CardsLast, wire.RepricingAsSold
+	p.SessionsTakeOver, p.QuestionsStop, p.CancelRollsBack = true, true, true
 }

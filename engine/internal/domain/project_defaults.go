@@ -31,14 +31,6 @@ type Defaults struct {
 	// VoucherifyFormat makes responses follow Voucherify's OpenAPI spec where Scrip's released format
 	// differs.
 	VoucherifyFormat bool
-
-	// PricesDeclined makes a declined validation price the rest of its cart.
-	PricesDeclined bool
-	// RedemptionPays makes a redemption with a paid status mark its order as paid.
-	RedemptionPays bool
-	// CancelRollsBack and Repricing are copied to the project when it adopts the defaults.
-	CancelRollsBack bool
-	Repricing       string
 }
 
 // DefaultsOf returns a project's defaults.
@@ -48,13 +40,7 @@ func DefaultsOf(p *catalog.Project) Defaults {
 			CombinesCodes: true, shortCodes: true, sharesSchema: true, VoucherifyFormat: true}
 	}
 
-	d := Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
-	if p.Defaults == wire.Defaults202701 {
-		d.PricesDeclined, d.RedemptionPays = true, true
-		d.CancelRollsBack, d.Repricing = true, wire.RepricingAsSold
-	}
-
-	return d
+	return Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
 }
 
 // SessionSecondsOf returns a project's session_ttl_max.
@@ -63,23 +49,20 @@ func SessionSecondsOf(p *catalog.Project) int64 {
 }
 
 // DefaultsName returns the API name of a project's defaults.
-func DefaultsName(p *catalog.Project) string { return cmp.Or(p.Defaults, wire.DefaultsScrip) }
+func DefaultsName(p *catalog.Project) string {
+	if p.Defaults == wire.DefaultsVoucherify {
+		return p.Defaults
+	}
+
+	return wire.Defaults202701
+}
 
 // WhoseDefaults is DefaultsName for the caller's project.
 func (svc *Service) WhoseDefaults(c core.Call) string {
 	if p := ProjectOf(&c, svc.core.Catalog.View()); p != nil {
 		return DefaultsName(p)
 	}
-	return wire.DefaultsScrip
-}
-
-// StoredDefaults returns the stored name. Scrip's is empty, so that older nodes can decode the
-// project.
-func StoredDefaults(requested string) string {
-	if requested == wire.DefaultsScrip {
-		return ""
-	}
-	return requested
+	return wire.Defaults202701
 }
 
 // LiftsLimit reports whether an omitted limit means unlimited. Imports do not use it, because their
@@ -105,8 +88,8 @@ func (d Defaults) WithCodes(req *wire.CampaignCreate) *wire.CampaignCreate {
 	return &own
 }
 
-// UsesVoucherSchema reports whether a new campaign's metadata uses the voucher schema. With Scrip's
-// defaults the field is ignored, as in earlier releases.
+// UsesVoucherSchema reports whether a new campaign's metadata uses the voucher schema. Only
+// Voucherify's defaults read the field.
 func (d Defaults) UsesVoucherSchema(req *wire.CampaignCreate) bool {
 	return d.sharesSchema && req.CampaignType != wire.CampaignPromotion && req.UseVoucherMetadataSchema.Or(true)
 }

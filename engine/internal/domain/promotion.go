@@ -111,12 +111,3 @@ type StackBody struct {
 func (svc *Service) StacksOf(v catalog.View, campaign uint32) []*catalog.Document {
 	return slices.DeleteFunc(v.DocumentsOfCampaign(campaign), func(d *catalog.Document) bool { return d.Kind != catalog.DocumentStack })
 }
-
-// PriceListsOf returns the API name of the project's rule for overlapping price lists.
-func PriceListsOf(p *catalog.Project) string {
-	if p.NewestPriceList {
-		return wire.PriceListsNewest
-	}
-
-	return wire.PriceListsLowest
-}

@@ -7,6 +7,8 @@ const (
 	ProjectMembers
 	UndoneSales
 	OneCodePerOrder
+	VoucherifyDefaults
+	NewestPriceList
 
 	count
 )

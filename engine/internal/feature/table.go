@@ -27,4 +27,14 @@ var table = [count]Row{
 		Title:  "`one_code_per_order` of a campaign",
 		Before: "A new campaign combines its codes, and setting the field returns 503 `unavailable`",
 	},
+	VoucherifyDefaults: {
+		Format: 9,
+		Title:  "Giving a project the defaults `voucherify`",
+		Before: "The request returns 503 `unavailable`",
+	},
+	NewestPriceList: {
+		Format: 9,
+		Title:  "The first price list of a project that did not have `price_lists: newest`",
+		Before: "The upload returns 503 `unavailable`",
+	},
 }

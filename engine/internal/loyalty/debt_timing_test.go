@@ -75,7 +75,7 @@ func (w *world) cancelWithoutRollbacks(order string) {
 	w.OK(err)
 	sale, err := w.OrderState.ComposeSale(&w.Call, project, write, stored)
 	w.OK(err)
-	sale.GivesBack = true // as with cancel_rolls_back
+	sale.GivesBack = true
 
 	header := w.Core.Header(&w.Call, shard.KindSale, w.OrderState.SlotOfOrder(project, write, stored), write.ID, view.Index())
 	header.Seen = seen

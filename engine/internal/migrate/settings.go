@@ -12,6 +12,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+const (
+	paymentEffect = "A redemption with the status PAID marks its order as paid, which issues its gift cards and earns its points. " +
+		"A declined validation has the total without the declined codes."
+	paymentAction = "Send PAID only after the payment, and roll the order back if its capture fails. A later PUT of that status is harmless."
+)
+
 // removedSettings are the project settings that this release ignores, with their former values. A text
 // must fit an audit record, which holds 500 bytes per value.
 var removedSettings = []struct {
@@ -19,6 +25,31 @@ var removedSettings = []struct {
 	applies        func(*oldProject) bool
 	effect, action string
 }{
+	{
+		name: "cancel_rolls_back", was: "false", applies: func(p *oldProject) bool { return !p.CancelRollsBack },
+		effect: "Canceling an order refunds its gift cards, frees its codes and states the cash to refund. Earlier cancellations stay as they are.",
+		action: "Stop topping up cards by hand after a cancellation, or customers are credited twice. Send keep_codes to leave codes used.",
+	},
+	{
+		name: "defaults", was: "scrip", applies: func(p *oldProject) bool { return p.Defaults == "" },
+		effect: paymentEffect, action: paymentAction,
+	},
+	{
+		name: "defaults", was: "voucherify", applies: func(p *oldProject) bool { return p.Defaults == wire.DefaultsVoucherify },
+		effect: paymentEffect + " Voucherify's limits and response shapes remain.", action: paymentAction,
+	},
+	{
+		name: "repricing", was: "fresh", applies: func(p *oldProject) bool { return p.Repricing != wire.RepricingAsSold },
+		effect: "Order changes and RECOMPUTE returns keep what was settled, and select among the offers of the sale. " +
+			"That includes earlier orders, which keep to the offers that they got.",
+		action: "Pay out the refund_amount of each response, instead of calculating it.",
+	},
+	{
+		name: "price_lists", was: "lowest", applies: (*oldProject).prefersLowestPrice,
+		effect: "The newest approved list that covers a product sets its price, even if an earlier one is lower. " +
+			"An upload no longer edits the promotions of earlier lists.",
+		action: "Review the rows that are listed with this setting. To keep a lower price, upload it again.",
+	},
 	{
 		name: "compatibility", was: "v1.1.0", applies: (*oldProject).followsV110,
 		effect: "A gift card cannot pay twice for the same part of an order. Dates without a time in queries and rules use the " +

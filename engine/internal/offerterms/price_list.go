@@ -37,9 +37,6 @@ func RankOf(m *catalog.Campaign, tier *catalog.Document) ListRank {
 	return NumberedRank(m.Listing.List) | ListRank(m.Listing.Place)
 }
 
-// IsNumbered reports whether the list was uploaded in format 8 or later.
-func (r ListRank) IsNumbered() bool { return r >= firstNumbered }
-
 // IsRegularPrice reports whether a tier is a blank row, which only keeps earlier lists from applying.
 func IsRegularPrice(m *catalog.Campaign, d *promo.Discount) bool {
 	return m.Listing != nil && d != nil && d.IsZeroPercent()

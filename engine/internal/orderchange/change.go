@@ -10,7 +10,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -99,12 +98,6 @@ func (svc *Service) Begin(ctx context.Context, c *core.Call, ref string, req *wi
 		return nil, err
 	}
 
-	// As sold, promotions only give added goods today's price. Otherwise they can also refund kept ones.
-	mayRedeem := c.Caller.Staff == 0 || c.Caller.May(staff.Redeem, staff.Change)
-	if req.Options.AutomaticPromotions && !replaced.AsSold && !mayRedeem {
-		return nil, core.Fail(c, wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
-	}
-
 	ch := &change{Service: svc, replaced: replaced, journalPos: seen[replaced.Group.Index], lacksSale: pending != nil}
 
 	return ch, ch.identify()
@@ -183,7 +176,7 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 
 	due.Fill(out)
 
-	if ch.AsSold {
+	if !ch.IsReport {
 		out.Repricing = wire.RepricingAsSold
 	}
 

@@ -75,7 +75,7 @@ func (ch *change) decideStatus() (err error) {
 		requested = ch.Request.Order.Status
 	}
 
-	ch.status, ch.writtenStatus, err = ch.orderState.StatusOfChange(ch.call, ch.Project, requested, ch.target.Status, ch.Order)
+	ch.status, ch.writtenStatus, err = ch.orderState.StatusOfChange(ch.call, requested, ch.target.Status, ch.Order)
 	ch.target.Status = ch.status.Shown
 
 	return err
@@ -137,9 +137,7 @@ func (ch *change) settleGifts() {
 // newHeld returns what the customer holds of an order.
 func (ch *change) newHeld(head wire.Order, order *ledger.Ledger) *pricing.HeldOrder {
 	held := pricing.NewHeldOrder(head, order)
-	if ch.Terms.AsSold {
-		held.Amount = order.SettledAmount(held.Kept)
-	}
+	held.Amount = order.SettledAmount(held.Kept)
 
 	return held
 }

@@ -122,7 +122,7 @@ func (rep *replaced) customer(e *Service) (who coupon.ID) {
 	return e.orderState.ExistingCustomer(who)
 }
 
-// settle gives an order that is repriced as sold what its customer is owed.
+// settle gives a changed order what its customer is owed.
 func (rep *replaced) settle(ctx context.Context, result *pricing.Result) error {
 	var before *redemption.Repricing
 

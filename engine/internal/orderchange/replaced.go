@@ -47,7 +47,7 @@ func (svc *Service) loadReplaced(c *core.Call, p *catalog.Project, order *orders
 		return rep, domain.HistoryError(c, err)
 	}
 
-	rep.Terms, rep.AsSold, rep.ListsCodes = terms, terms.AsSold && !req.Sold, req.Redeemables.Set
+	rep.Terms, rep.IsReport, rep.ListsCodes = terms, req.Sold, req.Redeemables.Set
 	for i := range rep.Offers {
 		rep.Offers[i].Terms = terms.Of(&rep.Offers[i].Record)
 	}

@@ -13,18 +13,17 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// adoptPromotions decides which redemptions are the order's automatic promotions. In a change with the
-// option, so is every tier of an automatic campaign, however it got onto the order. An order that is
-// repriced as sold needs no option for that, unless the request lists its codes.
+// adoptPromotions decides which redemptions are the order's automatic promotions. So is every tier of an
+// automatic campaign, however it got onto the order, unless the request lists its codes without the option.
 func (rep *replaced) adoptPromotions(v catalog.View) {
 	hasOlderArithmetic := slices.ContainsFunc(rep.Offers, func(w pricing.HeldOffer) bool {
 		return w.Record.IsDiscount() && !shard.HasField(w.Record.Details, shard.TagAllocation)
 	})
-	adopts := rep.Request.Options.AutomaticPromotions || rep.AsSold && !hasOlderArithmetic && !rep.Request.Redeemables.Set
+	adopts := rep.Request.Options.AutomaticPromotions || !rep.IsReport && !hasOlderArithmetic && !rep.Request.Redeemables.Set
 
 	for i := range rep.Offers {
 		w := &rep.Offers[i]
-		use, isAdopted := w.Discount.Use(), adopts && isOfAutomaticCampaign(w, v, rep.AsSold)
+		use, isAdopted := w.Discount.Use(), adopts && isOfAutomaticCampaign(w, v)
 		w.Automatic = use.Automatic || isAdopted
 
 		if isAdopted && w.Discount != nil {
@@ -34,8 +33,8 @@ func (rep *replaced) adoptPromotions(v catalog.View) {
 	}
 }
 
-func isOfAutomaticCampaign(w *pricing.HeldOffer, v catalog.View, asSold bool) bool {
-	if asSold && w.Terms != nil {
+func isOfAutomaticCampaign(w *pricing.HeldOffer, v catalog.View) bool {
+	if w.Terms != nil {
 		return w.Terms.Automatic
 	}
 
@@ -88,7 +87,7 @@ func (rep *replaced) loadAlternatives() {
 		rep.Alternatives = append(rep.Alternatives, one)
 	}
 
-	if !rep.AsSold {
+	if rep.IsReport {
 		return
 	}
 
@@ -106,12 +105,12 @@ func (rep *replaced) loadAlternatives() {
 
 func (rep *replaced) admitsAlternative(offer *saleterms.Offer, sibling *pricing.HeldOffer) bool {
 	switch {
-	case offer.Discount == nil || !offer.Automatic || rep.Request.Sold:
+	case offer.Discount == nil || !offer.Automatic || rep.IsReport:
 		return false
 	case sibling != nil:
-		return sibling.Automatic && (rep.AsSold || rep.Request.Options.AutomaticPromotions)
+		return sibling.Automatic
 	case offer.Class.Sale && slices.ContainsFunc(rep.Offers, func(w pricing.HeldOffer) bool { return w.Record.Campaign == offer.Campaign }):
-		return rep.AsSold
+		return true
 	}
 
 	// A campaign that was rolled back or removed does not return with another tier.
@@ -121,7 +120,7 @@ func (rep *replaced) admitsAlternative(offer *saleterms.Offer, sibling *pricing.
 		return slices.ContainsFunc(request.Children, isOfCampaign) && request.Continues(rep.Requests)
 	})
 
-	return rep.AsSold && !wasRemoved
+	return !wasRemoved
 }
 
 // peakOf returns the peak of the redemptions that covers accepts.

@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Return is a RECOMPUTE return from an order that is repriced as sold.
+// Return is a RECOMPUTE return.
 type Return struct {
 	Order *orderstate.ShopOrder
 	Sale  *render.StoredOrder // to which the positions refer

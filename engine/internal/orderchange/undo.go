@@ -17,9 +17,6 @@ const undoneChangesMax = 8
 // loadEarlier reads the order as it was before its latest changes. A return, a rollback or a further
 // redemption settles the order anew, so the states before it no longer count.
 func (ch *change) loadEarlier(current *ledger.Ledger) error {
-	if !ch.Terms.AsSold {
-		return nil
-	}
 
 	for i, request := range slices.Backward(current.Requests) {
 		isRolledBack := func(r ledger.Redemption) bool { return !r.IsActive() && r.ReplacedBy == coupon.ID{} }

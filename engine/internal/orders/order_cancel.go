@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// With cancel_rolls_back, cancelling an order rolls back its redemptions, or with keep_codes only
+// Cancelling an order rolls back its redemptions, or with keep_codes only
 // its cards. The cancellation record is durable before the first rollback, so a restarted node or the
 // leader can resume. A redemption is rolled back at most once, so repeating is safe.
 

@@ -78,7 +78,7 @@ func TestLinesAreStoredOnce(t *testing.T) {
 		"no redemption":    func(w *world) { w.create("o") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := withCheckoutCodes(bootstraptest.New(t, 1, bootstraptest.RecommendedDefaults))
+			w := withCheckoutCodes(bootstraptest.New(t, 1))
 
 			place(w)
 			w.write("o", `{"status":"PAID"}`)

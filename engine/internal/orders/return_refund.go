@@ -61,7 +61,7 @@ func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64
 	return refund, nil
 }
 
-// refundByPolicy applies the request's policy and the sale's repricing.
+// refundByPolicy applies the request's policy.
 func (r *ItemReturn) refundByPolicy(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
 	policy := policyOf(r.Req)
 	if policy == promo.Keep || !r.Sold.HasOrder {
@@ -75,15 +75,13 @@ func (r *ItemReturn) refundByPolicy(ctx context.Context, sale *promo.Sale, units
 
 	sale.Meets, sale.Applies = terms.meets, terms.markApplied
 
-	if terms.AsSold {
-		kept, err := r.priceAsSold(ctx, sale, units)
-		if err != nil {
-			return promo.Refund{}, err
-		}
+	kept, err := r.priceAsSold(ctx, sale, units)
+	if err != nil {
+		return promo.Refund{}, err
+	}
 
-		if kept != nil {
-			return r.checkRefund(sale.RefundAt(units, r.Req.Rest, kept))
-		}
+	if kept != nil {
+		return r.checkRefund(sale.RefundAt(units, r.Req.Rest, kept))
 	}
 
 	return r.checkRefund(sale.Refund(units, r.Req.Rest, policy))

@@ -152,7 +152,7 @@ func TestReturnFailsBetweenACancellationAndItsRollbacks(t *testing.T) {
 
 			setWindow := func(window time.Duration) {
 				update := &catalog.UpdateProject{
-					Project: w.Call.Caller.Project, CancelRollsBack: catalog.Set(true), RollbackWindow: catalog.Set(window.Milliseconds()),
+					Project: w.Call.Caller.Project, RollbackWindow: catalog.Set(window.Milliseconds()),
 				}
 				_, err := w.Core.ChangeCatalog(t.Context(), &w.Call, core.OpUpdate, nil, update)
 				w.OK(err)

@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,9 +34,9 @@ func (e StatusEffect) decides() bool { return e == statusIsStored || e == Status
 
 // EffectOfStatus returns the effect of a caller's status. Team members never pay with a redemption: the
 // point of sale undoes a sale with a rollback, which would leave its order paid.
-func (svc *Service) EffectOfStatus(c *core.Call, p *catalog.Project) StatusEffect {
+func EffectOfStatus(c *core.Call) StatusEffect {
 	isHistory := IsJobCall(c) || core.CallerState(&c.Caller).Reconciled != nil
-	pays := domain.DefaultsOf(p).RedemptionPays && !isHistory && c.Caller.Staff == 0
+	pays := !isHistory && c.Caller.Staff == 0
 
 	switch mayWrite := c.Caller.MayWriteOrders(); {
 	case mayWrite && pays:
@@ -54,7 +53,7 @@ func (svc *Service) EffectOfStatus(c *core.Call, p *catalog.Project) StatusEffec
 // RequestStatus is the order status that a redemption or change records.
 type RequestStatus struct {
 	Shown string
-	// IsProvisional prevents writes from inheriting Shown. It needs format 8.
+	// IsProvisional prevents writes from inheriting Shown.
 	IsProvisional bool
 }
 
@@ -69,7 +68,7 @@ func (s RequestStatus) Append(details []byte) []byte {
 }
 
 // StatusOfRedemption returns what a redemption records for the requested status. stored may be nil.
-func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, requested string, stored *ShopOrder) RequestStatus {
+func StatusOfRedemption(c *core.Call, requested string, stored *ShopOrder) RequestStatus {
 	status := RequestStatus{Shown: OrderCreated}
 
 	// Even the default status would replace that of an earlier request.
@@ -78,7 +77,7 @@ func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, request
 		return status
 	}
 
-	effect := svc.EffectOfStatus(c, p)
+	effect := EffectOfStatus(c)
 	if requested != "" && effect != statusIsIgnored {
 		status.Shown = requested
 	}
@@ -91,8 +90,8 @@ func (svc *Service) StatusOfRedemption(c *core.Call, p *catalog.Project, request
 
 // StatusOfChange returns what a change records for the requested status, and the status for its order
 // write. shown is the status that the order shows.
-func (svc *Service) StatusOfChange(c *core.Call, p *catalog.Project, requested, shown string, o *ShopOrder) (recorded RequestStatus, written string, err error) {
-	effect := svc.EffectOfStatus(c, p)
+func (svc *Service) StatusOfChange(c *core.Call, requested, shown string, o *ShopOrder) (recorded RequestStatus, written string, err error) {
+	effect := EffectOfStatus(c)
 	if requested != "" && effect.decides() {
 		return RequestStatus{Shown: requested}, requested, nil
 	}

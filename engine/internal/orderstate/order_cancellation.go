@@ -1,7 +1,6 @@
 package orderstate
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/shard"
@@ -11,7 +10,7 @@ import (
 // markCancellation sets what a write rolls back. Only the transition to the cancelled status decides that.
 // Later writes repeat the decision, so they complete an interrupted cancellation, and leave alone one that
 // the shop has refunded by other means.
-func markCancellation(c *core.Call, p *catalog.Project, req *wire.OrderPut, was *ShopOrder, sale *shard.Sale) error {
+func markCancellation(c *core.Call, req *wire.OrderPut, was *ShopOrder, sale *shard.Sale) error {
 	keepsCodes := req.KeepCodes.Value
 
 	switch {
@@ -21,7 +20,7 @@ func markCancellation(c *core.Call, p *catalog.Project, req *wire.OrderPut, was 
 	case was.Sale != nil && was.Sale.IsCancelled():
 		sale.GivesBack, keepsCodes = was.Sale.GivesBack(), was.Sale.KeepsCodes()
 	default:
-		sale.GivesBack = p.CancelRollsBack && !req.Past.Value // the previous system has refunded a past order
+		sale.GivesBack = !req.Past.Value // the previous system has refunded a past order
 	}
 
 	if sale.GivesBack && keepsCodes {

@@ -87,7 +87,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
-	if err := markCancellation(c, p, ch.Req, was, sale); err != nil {
+	if err := markCancellation(c, ch.Req, was, sale); err != nil {
 		return nil, err
 	}
 	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, sale, now.Items)

@@ -274,10 +274,8 @@ func (svc *Service) detailsOfPendingSale(c *core.Call, p *catalog.Project, o *Sh
 		details = AppendOverLimit(details, ledger.OverLimits{{Shares: shares}})
 	}
 
-	if p.Repricing == wire.RepricingAsSold {
-		terms := saleterms.Record{AsSold: true, At: sold.origin.SoldAt, Settings: svc.core.Catalog.View().Index()}
-		details = shard.AppendLong(details, shard.TagTerms, terms.Append(nil, sold.Items))
-	}
+	terms := saleterms.Record{At: sold.origin.SoldAt, Settings: svc.core.Catalog.View().Index()}
+	details = shard.AppendLong(details, shard.TagTerms, terms.Append(nil, sold.Items))
 
 	return shard.AppendOpened(details, sold.origin), nil
 }

@@ -154,8 +154,10 @@ func (d *draft) addRows(ctx context.Context, plan *mapping.Plan) error {
 		lines: map[string]int64{}, subjects: map[string]string{},
 	}
 
-	if err := reader.preparePriceList(); err != nil {
-		return core.AsWire(d.call, err)
+	if plan.IsPriceList {
+		if err := reader.preparePriceList(ctx); err != nil {
+			return err
+		}
 	}
 
 	rows, invalid := reader.promotionRows(plan.Rows)
@@ -171,12 +173,9 @@ func (d *draft) addRows(ctx context.Context, plan *mapping.Plan) error {
 		}
 	}
 
-	switch {
-	case reader.prefersNewest:
-		problems = append(problems, reader.addNewestList(edits, plan.Blank)...)
-	case plan.IsPriceList:
-		problems = append(problems, reader.addLowestList(edits, plan.Blank)...)
-	default:
+	if plan.IsPriceList {
+		problems = append(problems, reader.addPriceList(edits, plan.Blank)...)
+	} else {
 		problems = append(problems, reader.addEdits(edits)...)
 	}
 

@@ -2,9 +2,11 @@ package plans
 
 import (
 	"cmp"
-	"slices"
+	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/timespan"
@@ -12,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// From format 8, each row of a price list gets a catalog.Listing (docs/adr/0083).
+// Each row of a price list gets a catalog.Listing (docs/adr/0083).
 
 // The lengths of a listing's digests. Every row stores them.
 const subjectKeyBytes, termsKeyBytes = 20, 12
@@ -26,73 +28,26 @@ func (r *rowReader) listingOf(p *promotion, t *terms) *catalog.Listing {
 	cells := r.cellsOf(p, t)
 
 	return &catalog.Listing{
-		Newest:  r.prefersNewest,
+		Newest:  true,
 		Subject: cmp.Or(r.subjects[p.campaign.SourceID], subjectOf(cells).key(cells[planfile.Stores])),
 		Terms:   digestOf(conditionsOf(cells))[:termsKeyBytes],
 	}
 }
 
-// preparePriceList reads what the rows of a price list depend on. It does nothing for another plan.
-func (r *rowReader) preparePriceList() (err error) {
-	if r.priceList == "" {
-		return nil
-	}
-
-	if r.prefersNewest = r.project.NewestPriceList; r.prefersNewest {
-		r.variants = r.variantsByParent()
-	}
-
-	r.waiting, err = r.readWaitingLists()
-
-	return err
-}
-
-// addLowestList adds a list that edits the rows of earlier ones. A row cannot edit those that a waiting list creates or
-// changes, since either may be approved first. It is added beside them instead, and the catalog derives their dates.
-func (r *rowReader) addLowestList(edits []*edit, blank []planfile.Row) (problems []wire.PlanProblem) {
-	if r.priceList == "" {
-		return append(r.addEdits(edits), r.replaceEarlierPrices(edits, blank)...)
-	}
-
-	var beside []*edit
-
-	for _, e := range edits {
-		if r.waiting.subjects[r.subjects[e.campaign.SourceID]] {
-			e.promotion = newPromotion(e.campaign.SourceID)
-			beside = append(beside, e)
-		} else {
-			e.after.Listing = r.relisted(e)
+// preparePriceList reads what the rows of a price list depend on.
+func (r *rowReader) preparePriceList(ctx context.Context) (err error) {
+	if !r.project.NewestPriceList {
+		if err := r.core.Require(ctx, feature.NewestPriceList); err != nil {
+			return core.Replication(r.call, err)
 		}
 	}
 
-	if len(r.waiting.subjects) > 0 {
-		regular, invalid := r.regularPrices(edits, blank)
-		if len(invalid) > 0 {
-			return invalid
-		}
-
-		regular = slices.DeleteFunc(regular, func(e *edit) bool { return !r.waiting.subjects[r.subjects[e.campaign.SourceID]] })
-
-		for _, e := range regular {
-			r.lines[e.campaign.SourceID] = e.line
-		}
-
-		r.addCovers(slices.Concat(beside, regular))
-		problems = r.addEdits(regular)
+	r.variants = r.variantsByParent()
+	if r.waiting, err = r.readWaitingRows(); err != nil {
+		return core.AsWire(r.call, err)
 	}
 
-	return slices.Concat(problems, r.addEdits(edits), r.replaceEarlierPrices(edits, blank))
-}
-
-// relisted returns the listing of a row that is created or updated in place.
-func (r *rowReader) relisted(e *edit) *catalog.Listing {
-	listing := r.listingOf(e.promotion, &e.after)
-
-	if earlier := e.terms.Listing; earlier.SharesIDs() {
-		listing.Cover, listing.Newest = earlier.Cover, earlier.Newest
-	}
-
-	return listing
+	return nil
 }
 
 // addCovers lists new rows beside those of earlier lists.
@@ -111,12 +66,8 @@ func (r *rowReader) addCovers(edits []*edit) {
 func (r *rowReader) coverOf(t *terms) *catalog.Cover {
 	cover := &catalog.Cover{Dates: catalog.Dates{Start: t.Start, End: t.End}, InStore: t.InStore}
 
-	switch {
-	case !t.Active:
-	case isRegularPrice(t), r.prefersNewest && isUnconditional(t):
+	if t.Active && (isRegularPrice(t) || isUnconditional(t)) {
 		cover.Replaces = catalog.ReplacesAll
-	case !r.prefersNewest:
-		cover.Replaces = catalog.ReplacesAlike
 	}
 
 	return cover

@@ -10,14 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// If the newest list sets the price, a list only creates promotions. It keeps an earlier row instead if a copy would
+// A price list only creates promotions. It keeps an earlier row instead if a copy would
 // change nothing, so that a daily feed stores only its changes.
 
 // uploadedRank is above that of every stored list.
 const uploadedRank = ^offerterms.ListRank(0)
 
-// addNewestList adds the rows of a list that takes precedence over earlier ones.
-func (r *rowReader) addNewestList(edits []*edit, blank []planfile.Row) []wire.PlanProblem {
+// addPriceList adds the rows of a list that takes precedence over earlier ones.
+func (r *rowReader) addPriceList(edits []*edit, blank []planfile.Row) []wire.PlanProblem {
 	regular, problems := r.regularPrices(edits, blank)
 
 	edits = slices.Concat(edits, regular)
@@ -71,7 +71,7 @@ func (r *rowReader) indexEarlierRows() *extentIndex {
 		}
 	}
 
-	for _, row := range r.waiting.rows {
+	for _, row := range r.waiting {
 		index.add(row)
 	}
 

@@ -16,17 +16,6 @@ import (
 
 const oneWeek = 7 * 24 * time.Hour
 
-func (s *teaShop) preferNewest() *teaShop {
-	s.Helper()
-
-	update := &catalog.UpdateProject{Project: s.Call.Caller.Project, NewestPriceList: catalog.Set(true)}
-
-	_, err := s.Core.ChangeCatalog(s.Context(), &s.Call, core.OpUpdate, nil, update)
-	s.OK(err)
-
-	return s
-}
-
 func (s *teaShop) wantLiveRows(want int) {
 	s.Helper()
 
@@ -45,7 +34,7 @@ func (s *teaShop) wantNote(file, prefix string) {
 }
 
 func TestWeeklyListRetiresItsPredecessor(t *testing.T) {
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 
 	var job string
 
@@ -103,7 +92,7 @@ func (s *teaShop) addProducts(count int) string {
 //
 //test:norace
 func TestLargestListLoadsAndIsUndoneAtOnce(t *testing.T) {
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	size := suite.Size(catalog.PlanChangesMax+500, catalog.PlanPricesMax)
 
 	job := s.apply(s.addProducts(size))
@@ -125,7 +114,7 @@ func TestLargestListLoadsAndIsUndoneAtOnce(t *testing.T) {
 func TestRepeatedRowBelongsToBothLists(t *testing.T) {
 	const second = "SKU,Sale price\nMUG,6.00\nTEA,4.00\n"
 
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	first := s.apply("SKU,Sale price\nMUG,6.00\nTEA,1.00\n")
 
 	s.wantCounts(s.preview(second), wire.PlanCounts{New: 1, Unchanged: 1})
@@ -145,7 +134,7 @@ func TestRepeatedRowBelongsToBothLists(t *testing.T) {
 func TestPriceIDNamesTheNewestRow(t *testing.T) {
 	const inside = "SKU,Sale price,To\nMUG,8.00,2027-01-21\nTEA,,\n"
 
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	s.apply("SKU,Sale price\nMUG,6.00\nTEA,4.00\n")
 	s.wantNote(inside, "Earlier prices that apply again when rows of this list have ended: 2")
 
@@ -172,7 +161,7 @@ func TestPriceIDNamesTheNewestRow(t *testing.T) {
 }
 
 func TestStoppingARowBringsBackNoReplacedPrice(t *testing.T) {
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	s.apply("SKU,Sale price\nMUG,1.00\nTEA,1.00\n")
 	s.apply("SKU,Sale price,To\nMUG,8.00,\nTEA,4.00,2027-01-31\n")
 
@@ -195,7 +184,7 @@ func TestSpecificRowIsAnExceptionWithinItsList(t *testing.T) {
 		"equally specific":        {"TEA|MUG,,,10,,\nTEA|MINT,,,20,,", [2]int64{400, 400}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTeaShop(t).preferNewest()
+			s := newTeaShop(t)
 			s.apply(header + test.rows)
 			s.wantCounts(s.preview(header+test.rows), wire.PlanCounts{Unchanged: 2})
 
@@ -208,7 +197,7 @@ func TestSpecificRowIsAnExceptionWithinItsList(t *testing.T) {
 }
 
 func TestRowCoversOnlyWhileItsConditionsHold(t *testing.T) {
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	s.apply("SKU,Sale price\nMUG,6.00\nTEA,3.00\nMINT,3.00\n")
 
 	const conditional = "SKU,type,value,quantity,budget,exclude_sale_items\nMUG,percent_off,20,,3.00,\nTEA,free_units,1,3,,\nMINT,percent_off,10,,,yes\n"
@@ -231,7 +220,6 @@ func BenchmarkListedCart(b *testing.B) {
 		b.Run(variant, func(b *testing.B) {
 			w := bootstraptest.New(b, 1)
 			s := &teaShop{w, New(w.Base)}
-			s.preferNewest()
 
 			if variant == "overruled" {
 				s.apply("SKU,Discount %\n*,5\n")
@@ -254,15 +242,12 @@ func BenchmarkListedCart(b *testing.B) {
 }
 
 // One list takes 50% off MUG. A later one has MUG at 8.00 and TEA at 1.00.
-func TestUpgradeChangesNoListedPrice(t *testing.T) {
+func TestListsOfAnOlderFormatRankByUpload(t *testing.T) {
 	w, _ := bootstraptest.Recorded(t, "format7-price-lists")
 	s := &teaShop{w, New(w.Base)}
 
 	s.apply("SKU,Sale price\nMINT,3.00\n")
-	s.wantTotal("MUG MINT", 400+300)
-
-	s.preferNewest()
-	s.wantTotal("MUG", 800)
+	s.wantTotal("MUG MINT", 800+300)
 
 	job := s.apply("SKU,Sale price\nTEA,4.00\n")
 	s.Advance(time.Minute)
@@ -290,8 +275,6 @@ func TestParentStandsForItsSizes(t *testing.T) {
 	if problems := s.preview(file).Errors; len(problems) != 1 || problems[0].Line != 3 {
 		t.Errorf("errors without the setting = %v, want the handle in line 3", problems)
 	}
-
-	s.preferNewest()
 
 	if row := s.preview(file).Changes[0]; row.ID != "price:40" || row.Name != "Cap" {
 		t.Errorf("first row = %s, %s; want price:40, Cap", row.ID, row.Name)

@@ -20,7 +20,7 @@ const priceIDBytesMax = 100
 const priceNameBytesMax = 100
 
 // identifyPrice gives a row without an ID one such as price:TEA:2027-01-04:berlin. It depends on the
-// products, start and stores, but not on their spelling, so a corrected list updates its promotions.
+// products, start and stores, but not on their spelling, so a repeated row finds its promotion.
 func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 	zone := r.domain.ZoneOf(r.project, new(catalog.Campaign))
 	parent := r.expandParents(cells)
@@ -46,15 +46,7 @@ func (r *rowReader) identifyPrice(cells planfile.Cells) error {
 
 	cells[planfile.ID], r.subjects[id] = id, subject.key(r.formatStores(stores))
 
-	earlier, exists := r.findCampaign(id)
-	updatesEarlier := exists && !r.prefersNewest
-
-	// The ID cannot be changed, so an ended promotion would block the product's price for good.
-	if _, hasEnd := cells[planfile.End]; !hasEnd && updatesEarlier && r.promotionOf(earlier).terms.hasEndedBy(r.view.Time()) {
-		cells[planfile.Start], cells[planfile.End] = planfile.FormatTime(planfile.Start, start, zone), ""
-	}
-
-	if !updatesEarlier && cells[planfile.Name] == "" {
+	if cells[planfile.Name] == "" {
 		if name := r.defaultName(parent, targets); name != "" {
 			cells[planfile.Name] = name
 		}

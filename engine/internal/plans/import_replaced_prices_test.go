@@ -36,7 +36,7 @@ func TestNewerPriceListReplacesEarlierPrices(t *testing.T) {
 		"blank next week":   {open, "TEA,4.00,2027-01-22,,\nMUG,,,,", [3]int64{100, 900, 900}, false},
 		"blank with a date": {open, "TEA,4.00,,,\nMUG,,29.01.2027,,", [3]int64{100, 100, 900}, false},
 		"in the middle":     {open, "MUG,0.50," + second, [3]int64{100, 50, 100}, true},
-		"other conditions":  {open, "MUG,7.00,,,50.00", [3]int64{100, 100, 100}, true},
+		"other conditions":  {open, "MUG,7.00,,,50.00", [3]int64{700, 700, 700}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTeaShop(t)
@@ -121,7 +121,7 @@ func TestPriceListReplacesOnlyInAllPlacesOfAPrice(t *testing.T) {
 }
 
 func warnsOfEarlierPrice(notes []string) bool {
-	return slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "still apply") })
+	return slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, "Earlier prices that apply") })
 }
 
 func TestResultsOfAPriceListOmitReplacedPrices(t *testing.T) {

@@ -20,10 +20,9 @@ type rowReader struct {
 	lines    map[string]int64  // of each promotion so far
 	subjects map[string]string // the catalog.Listing.Subject of each row without an ID
 
-	// These apply to a price list, from format 8.
-	prefersNewest bool
-	waiting       waitingLists
-	variants      map[string][]*catalog.Document // see variantsByParent
+	// These apply to a price list.
+	waiting  []*extent                      // see readWaitingRows
+	variants map[string][]*catalog.Document // see variantsByParent
 }
 
 // promotionRows returns one row in Scrip's own columns for each promotion.
@@ -77,7 +76,7 @@ func (r *rowReader) editOf(row planfile.Row) (*edit, error) {
 }
 
 func (r *rowReader) promotionOfRow(id string) (*promotion, error) {
-	if r.prefersNewest {
+	if r.priceList != "" {
 		return newPromotion(id), nil
 	}
 

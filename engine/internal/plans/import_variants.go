@@ -9,8 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 )
 
-// An import makes each size a product of its own. If the newest list sets the price, a row for their parent names them
-// all.
+// An import makes each size a product of its own. A row for their parent names them all.
 
 // variantsByParent returns the variants in the catalog, by lower-case productkeys.Keys.VariantOf.
 func (s *shop) variantsByParent() map[string][]*catalog.Document {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
@@ -20,17 +21,20 @@ type listComparison struct {
 	work        int             // as in overlapSearch
 }
 
+// compareLists compares the shop's view with planned. Both derive from the replicated view applied.
+func (s *shop) compareLists(c *core.Call, applied, planned catalog.View) *listComparison {
+	return &listComparison{
+		shop:   s,
+		before: s.qualification.NewContest(c, applied, s.view, s.currency),
+		after:  s.qualification.NewContest(c, applied, planned, s.currency),
+
+		compared: map[uint32]bool{},
+	}
+}
+
 // listedChange is a different price for some units of an item.
 type listedChange struct {
-	item     *catalog.Document
-	period   period
-	channel  channel
-	quantity int64
-
 	savingBefore, savingAfter int64
-
-	// isAfterLimits is set if the change appears once the budgets are spent, or if the rules are not met.
-	isAfterLimits bool
 }
 
 func (c *listComparison) isSpent() bool { return c.work > overlapWorkMax }
@@ -107,7 +111,7 @@ func (c *listComparison) changesOf(item *catalog.Document) (changes []listedChan
 
 	isAfter := func(row *qualification.Contender) bool { return slices.Contains(after, row) }
 
-	for p, running := range periodsOf(slices.Concat(before, after), c.view.Time()) {
+	for _, running := range periodsOf(slices.Concat(before, after), c.view.Time()) {
 		for _, sale := range salesOf(running) {
 			if c.work += len(running); c.isSpent() {
 				return changes
@@ -115,7 +119,7 @@ func (c *listComparison) changesOf(item *catalog.Document) (changes []listedChan
 
 			offered := without(running, func(row *qualification.Contender) bool { return !sale.offers(row) })
 
-			change := listedChange{item: item, period: p, channel: sale.channel, quantity: sale.quantity, isAfterLimits: sale.isAfterLimits}
+			var change listedChange
 			change.savingBefore = c.before.Select(item, sale.quantity, without(offered, isAfter)).Saving
 			change.savingAfter = c.after.Select(item, sale.quantity, without(offered, func(row *qualification.Contender) bool { return !isAfter(row) })).Saving
 

@@ -47,7 +47,7 @@ func (s *teaShop) largePlanCalls() map[string]func() error {
 }
 
 func TestPlanThatDoesNotFitIsRejected(t *testing.T) {
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	calls := s.largePlanCalls()
 
 	s.plans.heap.reserved = 0 // storeWaiting keeps its lease
@@ -72,7 +72,7 @@ func TestPlanThatDoesNotFitIsRejected(t *testing.T) {
 }
 
 func TestConcurrentPlansShareTheRoom(t *testing.T) {
-	s := newTeaShop(t).preferNewest()
+	s := newTeaShop(t)
 	file := s.addProducts(listRows)
 
 	needed := PriceListBytes(listRows, 0)
@@ -143,7 +143,7 @@ func TestEstimateCoversThePeak(t *testing.T) {
 
 	for _, name := range []string{"upload", "approval", "undo"} {
 		t.Run(name, func(t *testing.T) {
-			s := newTeaShop(t).preferNewest()
+			s := newTeaShop(t)
 			wantCovered(s, s.largePlanCalls()[name])
 		})
 	}

@@ -23,8 +23,8 @@ type rowNotes struct {
 	parents, mispriced []string // products, not rows
 
 	// Promotions of earlier price lists.
-	unreplaced, outlasting, fallbacks []string
-	replaced, restored                []string
+	outlasting, fallbacks []string
+	replaced, restored    []string
 }
 
 func (n *rowNotes) add(e *edit, now int64) {
@@ -79,7 +79,6 @@ func (n *rowNotes) list() (notes noteList) {
 	notes.add(n.mispriced, "Products whose regular price in the file differs from that in the catalog: %s")
 	notes.add(n.unchecked, "Rows whose regular price could not be compared with the catalog: %s")
 	notes.add(n.otherTerms, "Rows whose other terms differ from the promotion: %s. A file cannot change those")
-	notes.add(n.unreplaced, "Earlier prices that still apply on the dates of this list: %s. They have other stores or conditions, or run both before and after it. End them if they are wrong")
 	notes.add(n.outlasting, "Earlier prices that apply again when rows of this list have ended: %s. End them if they are wrong")
 	notes.add(n.fallbacks, "Earlier prices that apply once a budget of this list is spent, or if its conditions are not met: %s. End them if they are wrong")
 	notes.add(n.replaced, "Earlier prices that this list ends or shortens: %s")

@@ -9,17 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// waitingLists describes the price lists that may yet be approved. The zero value has none.
-type waitingLists struct {
-	subjects  map[string]bool // of the rows that they create or change
-	campaigns map[uint32]bool // that they change
-	rows      []*extent       // that they create
-}
-
-// readWaitingLists omits an earlier upload of the draft's own file, so that a retry finds its plan.
-func (r *rowReader) readWaitingLists() (waitingLists, error) {
-	lists := waitingLists{subjects: map[string]bool{}, campaigns: map[uint32]bool{}}
-
+// readWaitingRows returns the rows that the price lists which may yet be approved would create. It omits an earlier
+// upload of the draft's own file, so that a retry finds its plan.
+func (r *rowReader) readWaitingRows() (rows []*extent, err error) {
 	for _, id := range r.requestedPlans() {
 		plan, found := findPlan(r.view, r.project.Ordinal, id)
 		if !found || r.IsStale(r.core.Catalog.View(), plan.Project, id) {
@@ -28,46 +20,29 @@ func (r *rowReader) readWaitingLists() (waitingLists, error) {
 
 		h, changes, err := readChanges(r.view, plan)
 		if err != nil {
-			return lists, err
+			return nil, err
 		}
 
 		if h.PriceList == "" || h.PriceList == r.priceList {
 			continue
 		}
 
-		for i := range changes {
-			if err := r.addWaitingChange(&lists, &changes[i], offerterms.NumberedRank(plan.Ordinal)); err != nil {
-				return lists, err
+		for _, change := range changes {
+			create := change.Create
+			if create == nil {
+				continue
 			}
+
+			t := terms{Start: create.Start, End: create.End, InStore: create.InStore, Stores: create.Branches}
+			if err := json.Unmarshal(change.Tier.Body, &t.Tier); err != nil {
+				return nil, err
+			}
+
+			rows = append(rows, r.extentOf(&t, offerterms.NumberedRank(plan.Ordinal)))
 		}
 	}
 
-	return lists, nil
-}
-
-func (r *rowReader) addWaitingChange(lists *waitingLists, change *catalog.PromotionChange, rank offerterms.ListRank) error {
-	if listing, isRow := change.Listing.Get(); isRow {
-		lists.subjects[listing.Subject] = true
-	}
-
-	if change.Update != nil {
-		p := r.promotionOf(r.view.Campaign(change.Update.Campaign))
-		lists.campaigns[p.campaign.Ordinal] = true
-		lists.subjects[r.listingOf(p, &p.terms).Subject] = true
-
-		return nil
-	}
-
-	create := change.Create
-	t := terms{Start: create.Start, End: create.End, InStore: create.InStore, Stores: create.Branches}
-
-	if err := json.Unmarshal(change.Tier.Body, &t.Tier); err != nil {
-		return err
-	}
-
-	lists.rows = append(lists.rows, r.extentOf(&t, rank))
-
-	return nil
+	return rows, nil
 }
 
 // requestedPlans returns the IDs of the plans whose approval is requested or granted.

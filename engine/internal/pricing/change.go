@@ -19,12 +19,12 @@ type Change struct {
 	Offers       []HeldOffer
 	Alternatives []HeldOffer
 
-	// Held is the order before the change. If it is repriced as sold, Earlier has it before each of its
-	// latest changes, newest first.
+	// Held is the order before the change. Earlier has it before each of its latest changes, newest
+	// first.
 	Held    *HeldOrder
 	Earlier []*HeldOrder
 
-	AsSold        bool // the change selects among the terms of the sale
+	IsReport      bool // the shop has made the change, and names its offers
 	ListsCodes    bool // the request names the order's codes anew
 	IgnoresLimits bool // only the terms count, whatever the state of the offers is now
 
@@ -45,8 +45,9 @@ func (s *OrderRequest) IndexOf(redemption coupon.ID) int {
 	return slices.IndexFunc(s.Children, func(rec shard.Record) bool { return rec.ID == redemption })
 }
 
-// isAsSold returns c.AsSold. c may be nil.
-func (c *Change) isAsSold() bool { return c != nil && c.AsSold }
+// isAsSold reports whether c, which may be nil, is priced on the terms of its sale. Only such a change selects
+// promotions.
+func (c *Change) isAsSold() bool { return c != nil && !c.IsReport }
 
 // TierOf returns the order's redemption of a tier, or of one that it would replace, or nil.
 func (c *Change) TierOf(campaign uint32, tier saleterms.Code) *HeldOffer {
@@ -67,7 +68,7 @@ type cartChange struct {
 	items []promo.Item
 	added []int64 // units per line; they are the last of their line
 
-	addsAmount bool // an order without priced lines grows; set only if it is repriced as sold
+	addsAmount bool // an order without priced lines grows; never set for a report
 
 	promoted map[bool][]int64 // caches promotedUnits
 }

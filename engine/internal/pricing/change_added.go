@@ -108,7 +108,7 @@ func withinCeiling(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Ve
 	use.Excluded = units.Union(use.Excluded, p.Selection.unheld)
 
 	switch {
-	case change.AsSold && !change.addsUnits(): // settlement funds the rest
+	case !change.addsUnits(): // settlement funds the rest
 	case !change.hasFreed(p):
 		use.Excluded = units.Union(use.Excluded, change.lastUnits(change.added))
 
@@ -116,9 +116,7 @@ func withinCeiling(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Ve
 			use.Excluded = units.Union(use.Excluded, change.lastUnits(change.laterUnits(p)))
 		}
 	case offered.IsPerUnit():
-		if change.AsSold {
-			use.Excluded = units.Union(use.Excluded, change.atFullPrice(p))
-		}
+		use.Excluded = units.Union(use.Excluded, change.atFullPrice(p))
 
 		if cart.in.selectsPromotions() {
 			use = spendFreed(cart, p, offered.WithUse(use), rivals)
@@ -132,7 +130,7 @@ func withinCeiling(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Ve
 func (c *cartChange) hasFreed(p *Verdict) bool {
 	losesUnits := slices.ContainsFunc(c.removedUnits(p.Held.Lines, c.items), func(r removedUnits) bool { return r.units > 0 })
 
-	return losesUnits || c.AsSold && p.Held.Peak.Total > p.Held.Remaining
+	return losesUnits || p.Held.Peak.Total > p.Held.Remaining
 }
 
 // atFullPrice returns the old units of the lines that neither a promotion nor any of its rivals had.

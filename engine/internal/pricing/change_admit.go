@@ -3,7 +3,6 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/selection"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -13,39 +12,13 @@ import (
 // New ones apply only to the added units, and only item promotions join an order that is paid. The
 // other tiers of a campaign on the order are not new: one of them may replace its tier.
 
-// admitNew limits the eligible tiers that are not on the order yet. All tiers must be screened.
+// admitNew admits today's promotions only for added goods, and not from the campaigns of the sale. All tiers
+// must be screened.
 func admitNew(cart *Cart, tiers []*Verdict, change *cartChange) {
 	if change == nil {
 		return
 	}
 
-	if change.isAsSold() {
-		admitNewAsSold(cart, tiers, change)
-
-		return
-	}
-
-	retained := map[uint32]*Verdict{} // by campaign
-
-	for _, p := range tiers {
-		if p.isRetained() && !p.isSale() {
-			retained[p.Look.View.Campaign] = p
-		}
-	}
-
-	for _, p := range tiers {
-		if !p.isRetained() && p.Selection.offer.Discount != nil {
-			p.Selection.screened = p.Selection.offer.Discount
-
-			if sibling := retained[p.Look.View.Campaign]; sibling != nil || !followsAddedCode(cart.in, p) {
-				change.admit(p, sibling)
-			}
-		}
-	}
-}
-
-// admitNewAsSold admits today's promotions only for added goods, and not from the campaigns of the sale.
-func admitNewAsSold(cart *Cart, tiers []*Verdict, change *cartChange) {
 	addsGoods := change.addsUnits()
 	if addsGoods {
 		_, compared := compareWithBooks(cart)
@@ -60,7 +33,7 @@ func admitNewAsSold(cart *Cart, tiers []*Verdict, change *cartChange) {
 		switch isNewCampaign := change.TierOf(p.Look.View.Campaign, p.soldCode()) == nil; {
 		case isNewCampaign && followsAddedCode(cart.in, p):
 		case isNewCampaign && addsGoods:
-			change.admit(p, nil)
+			change.admit(p)
 		default:
 			p.Selection.offer.Discount = nil
 		}
@@ -69,54 +42,20 @@ func admitNewAsSold(cart *Cart, tiers []*Verdict, change *cartChange) {
 
 // lapse withdraws a picked tier whose conditions fail only once the earlier offers are applied, for
 // example because free units do not count toward its minimum. Selection then tries the others.
-func (c *cartChange) lapse(p *Verdict, all []Verdict) {
-	if p.Selection == nil {
-		return
-	}
-
-	var siblings []*Verdict
-
-	for i := range all {
-		other := &all[i]
-
-		isEligible := other.Selection != nil && other.Selection.screened != nil && !other.displaced
-		if isEligible && other.Look.View.Campaign == p.Look.View.Campaign {
-			siblings = append(siblings, other)
-		}
-	}
-
-	if len(siblings) == 0 && !c.AsSold {
-		return
-	}
-
-	p.Selection.offer.Discount, p.Selection.Lost = nil, wire.LostIneligible
-	if p.isAlternative() {
-		return
-	}
-
-	for _, sibling := range siblings {
-		sibling.Selection.offer.Discount = sibling.Selection.screened
-		c.admit(sibling, p)
+func lapse(p *Verdict) {
+	if p.Selection != nil {
+		p.Selection.offer.Discount, p.Selection.Lost = nil, wire.LostIneligible
 	}
 }
 
-// admit limits one tier. sibling is its campaign's tier on the order, or nil.
-func (c *cartChange) admit(p, sibling *Verdict) {
+// admit limits one new tier.
+func (c *cartChange) admit(p *Verdict) {
 	offer := &p.Selection.offer
 
-	switch isItemOffer := p.stage() == promo.StageItems; {
+	switch {
 	case c.hasInOtherStage(p):
 		offer.Discount = nil
-	case sibling != nil && c.mayReplace(p, sibling):
-		offer.Role = selection.Retained // so that the larger saving decides
-
-		if (c.Held.IsPaid() || p.isAlternative()) && !isItemOffer {
-			offer.Budget = min(offer.Budget, sibling.Held.Remaining)
-		}
-	case p.isAlternative() && !p.IsRunning():
-		offer.Discount = nil
-
-	case isItemOffer:
+	case p.stage() == promo.StageItems:
 		use := offer.Discount.Use()
 		use.Late, use.Excluded = true, c.allButLast(c.added)
 		offer.Discount = offer.Discount.WithUse(use)
@@ -131,28 +70,6 @@ func (c *cartChange) hasInOtherStage(p *Verdict) bool {
 	return slices.ContainsFunc(c.Offers, func(w HeldOffer) bool {
 		return w.Record.Campaign == p.Look.View.Campaign && w.Discount.IsSale() != p.isSale()
 	})
-}
-
-// mayReplace reports whether p may take the place of its campaign's tier on the order. With 5.00 off
-// from 50.00 and 15.00 off from 100.00, an unpaid order moves both ways. A paid one only moves down, to
-// a tier that it could have had at the sale.
-func (c *cartChange) mayReplace(p, sibling *Verdict) bool {
-	if p.class() != sibling.class() || sibling.Held.Discount.Use().Late {
-		return false
-	}
-
-	hasLapsed := sibling.Selection.offer.Discount == nil
-	if p.isAlternative() {
-		return hasLapsed
-	}
-
-	predatesSale := max(p.TierDocument.Created, p.TierDocument.Updated) <= sibling.Held.Since
-
-	if c.Held.IsPaid() {
-		return predatesSale && hasLapsed
-	}
-
-	return predatesSale || p.stage() != promo.StageItems
 }
 
 // staysIdle reports whether a retained tier that was not picked stays on the order. One that another

@@ -12,7 +12,6 @@ import (
 // screenRetained offers a promotion of the changed order on its original terms.
 func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	s.cart.CaptureOrder(p)
-	followExchanges(s.cart, p)
 	excludeAddedLines(s.cart, p)
 
 	if p.Discount == nil || !s.checks.meetsOriginalRules(p) {
@@ -28,30 +27,17 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 
 	p.Selection.offer = selection.Offer{
 		Discount: s.limiter.limitUnits(p, p.Discount.WithUse(use)),
-		Class:    change.classOfHeld(p),
-		Role:     selection.Retained,
+		Class:    p.class(),
 		Campaign: p.Look.View.Campaign,
 		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
 	}
 
-	if change.isAsSold() || p.isAlternative() {
-		change.competeAgain(p)
-	}
-
+	change.competeAgain(p)
 	withholdGifts(s.cart, p)
 }
 
 // keepsItsUnits reports whether a promotion must not move to other old units of a changed order.
 func keepsItsUnits(use promo.Use) bool { return use.Late || use.Confined }
-
-// classOfHeld returns the class of a held promotion. As sold, it does not depend on whether the promotion
-// has ended since.
-func (c *Change) classOfHeld(p *Verdict) selection.Class {
-	class := p.class()
-	class.HasEnded = class.Sale && p.isRetained() && !c.isAsSold() && !p.IsRunning()
-
-	return class
-}
 
 // heldOrAdded returns, per line, the added units and those that took part in a redemption before.
 func (c *cartChange) heldOrAdded(redemption coupon.ID) []int64 {
@@ -82,7 +68,7 @@ func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 
 // continues reports whether a line of the changed order has the goods of a sold one.
 func (c *cartChange) continues(line, sold *promo.Item) bool {
-	isOtherSize := c.isAsSold() && isVariantOf(line, sold) && line.IsAtPriceOf(sold)
+	isOtherSize := isVariantOf(line, sold) && line.IsAtPriceOf(sold)
 
 	return isOtherSize || line.IsSame(sold)
 }
@@ -131,8 +117,6 @@ func (c *cartChange) budgetOfAlternative(p *Verdict) int64 {
 	extendsOrder := c.addsUnits() && p.stage() != promo.StageItems
 
 	switch {
-	case !c.isAsSold():
-		return p.budgetLeft()
 	case extendsOrder && p.IsRunning():
 		return max(p.budgetLeft(), p.Held.Peak.Total)
 	case extendsOrder:

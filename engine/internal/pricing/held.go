@@ -107,7 +107,7 @@ func (h heldPricer) discountByTerms(p *Verdict) {
 	}
 	if ok && !h.rules.meetsOriginalRules(p) {
 		ok = false
-		h.cart.cartChange().lapse(p, h.all)
+		lapse(p)
 	}
 	if !ok || h.cart.Stack.DiscountAtMost(h.limiter.limitUnits(p, d), maximum, had) != coupon.OK {
 		h.cart.Stack.Nothing(p.Discount)

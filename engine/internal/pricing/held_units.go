@@ -21,8 +21,8 @@ type holding struct {
 	isLate bool    // it joined the order in a change
 }
 
-// confineToHoldings keeps retained promotions off the order's other old units, if they joined late or
-// cannot grow. All tiers must be screened.
+// confineToHoldings keeps retained promotions off the order's other old units, if any has
+// joined late. All tiers must be screened.
 func confineToHoldings(cart *Cart, tiers []*Verdict, change *cartChange) {
 	if change == nil {
 		return
@@ -30,9 +30,8 @@ func confineToHoldings(cart *Cart, tiers []*Verdict, change *cartChange) {
 
 	holdings, old := holdingsOf(cart, tiers, change)
 
-	// As sold, the result must not depend on whether a promotion has ended since.
-	hasLate := slices.ContainsFunc(holdings, func(h holding) bool { return h.isLate })
-	if change.isAsSold() && !hasLate {
+	// The result must not depend on whether a promotion has ended since.
+	if !slices.ContainsFunc(holdings, func(h holding) bool { return h.isLate }) {
 		return
 	}
 
@@ -45,10 +44,9 @@ func confineToHoldings(cart *Cart, tiers []*Verdict, change *cartChange) {
 		state := h.part.Selection
 		state.unheld = h.place(old, front, back)
 
-		if use := state.offer.Discount.Use(); h.isLate || use.Confined || change.isAsSold() || !h.part.mayGrow() {
-			use.Excluded = units.Union(state.unheld, withoutFirst(use.Excluded, old))
-			state.offer.Discount, state.isConfined = state.offer.Discount.WithUse(use), true
-		}
+		use := state.offer.Discount.Use()
+		use.Excluded = units.Union(state.unheld, withoutFirst(use.Excluded, old))
+		state.offer.Discount, state.isConfined = state.offer.Discount.WithUse(use), true
 	}
 }
 
@@ -198,7 +196,7 @@ func (h holding) place(old, front, back []int64) units.Set {
 
 // joinedLate reports whether only changes have put the promotion's campaign on the order.
 func (c *cartChange) joinedLate(p *Verdict) bool {
-	if terms := p.Held.Terms; c.isAsSold() && terms != nil && terms.At == c.Terms.At {
+	if terms := p.Held.Terms; terms != nil && terms.At == c.Terms.At {
 		return false // it was an alternative of the sale
 	}
 

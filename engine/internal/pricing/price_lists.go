@@ -10,11 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// Before selection, one price list keeps the others off the lines that they share (docs/adr/0083). For a product of
-// 10.00 with an older row of 30% off, and a newer sale price of 8.00:
-//
-//	the newest list sets the price   8.00
-//	otherwise                        7.00, the lower of the two
+// Before selection, one price list keeps the others off the lines that they share (docs/adr/0083). A product of
+// 10.00 with an older row of 30% off, and a newer sale price of 8.00, costs 8.00.
 
 // listedRow is a row of a price list that shares a line with a row of another list.
 type listedRow struct {
@@ -35,7 +32,7 @@ func isListed(p *Offer) bool {
 }
 
 // haveSeveralLists reports whether precedence can matter. It spares most carts any further work.
-func haveSeveralLists(in *Input, count int, tier func(int) *Offer) bool {
+func haveSeveralLists(count int, tier func(int) *Offer) bool {
 	var oldest, newest offerterms.ListRank
 
 	for i := range count {
@@ -45,15 +42,12 @@ func haveSeveralLists(in *Input, count int, tier func(int) *Offer) bool {
 		}
 	}
 
-	// An upgrade changes no price, and a product page shows a sale even if the cart finds a lower price.
-	prefersLowest := newest.IsNumbered() && in.Purpose != ForProductPage
-
-	return oldest != newest && (in.Project.NewestPriceList || prefersLowest)
+	return oldest != newest
 }
 
 // contestedRows returns the rows among some tiers that share a line with another list, newest first.
 func contestedRows(cart *Cart, bids *promo.Bids, count int, tier func(int) *Offer) (rows []listedRow) {
-	if !haveSeveralLists(cart.in, count, tier) {
+	if !haveSeveralLists(count, tier) {
 		return nil
 	}
 
@@ -88,17 +82,8 @@ func contestedRows(cart *Cart, bids *promo.Bids, count int, tier func(int) *Offe
 	return rows
 }
 
-// overrule sets the overruled lines of contested rows.
+// overrule gives each line of the contested rows to the newest list that covers it.
 func overrule(cart *Cart, rows []listedRow) {
-	if cart.in.Project.NewestPriceList {
-		preferNewest(cart, rows)
-	} else {
-		preferLowest(cart, rows)
-	}
-}
-
-// preferNewest gives each line to the newest list that covers it.
-func preferNewest(cart *Cart, rows []listedRow) {
 	// The list that covers each line, for sales and for other rows. A row that excludes sale items yields to a sale.
 	lines := len(cart.Stack.Result().Lines)
 	ofSales, ofOthers := make([]offerterms.ListRank, lines), make([]offerterms.ListRank, lines)
@@ -167,44 +152,6 @@ func unitsOn(cart *Cart, lines []int) (set units.Set) {
 	}
 
 	return set
-}
-
-// preferLowest keeps a sale and another row from applying on top of each other. Selection compares all other pairs.
-func preferLowest(cart *Cart, rows []listedRow) {
-	competes := func(row *listedRow) bool {
-		return row.discount != nil && row.discount.IsPerUnit() && !row.discount.ExcludeSaleItems
-	}
-
-	lines := len(cart.Stack.Result().Lines)
-	winners, savings := make([]*listedRow, lines), make([]int64, lines)
-
-	for i := range rows {
-		row := &rows[i]
-		if !competes(row) || row.claim(cart, row.lines...).Saving > row.budget {
-			continue
-		}
-
-		for _, line := range row.lines {
-			if saving := row.claim(cart, line).Saving; saving > savings[line] {
-				winners[line], savings[line] = row, saving
-			}
-		}
-	}
-
-	for i := range rows {
-		row := &rows[i]
-
-		for _, line := range row.lines {
-			if winner := winners[line]; winner != nil && competes(row) && winner.wouldStackWith(row) {
-				row.overruled = append(row.overruled, line)
-			}
-		}
-	}
-}
-
-// wouldStackWith ignores two rows from before format 8, whose prices an upgrade must not change.
-func (row *listedRow) wouldStackWith(other *listedRow) bool {
-	return row.isSale != other.isSale && row.rank != other.rank && max(row.rank, other.rank).IsNumbered()
 }
 
 // confine keeps a discount off some units.

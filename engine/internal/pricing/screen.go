@@ -24,7 +24,6 @@ type TierSelection struct {
 	overruled   units.Set // the units that another price list has
 	isOverruled bool      // those are all that it matches
 
-	screened   *promo.Discount   // before an order change restricted the offer; see admit
 	fallbacks  []*promo.Discount // of a held promotion, for when its limits do not fund the offer; best first
 	unheld     units.Set         // the old units of a changed order that it did not discount; see holding
 	isConfined bool              // the offer excludes those, and no other old units

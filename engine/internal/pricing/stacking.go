@@ -122,10 +122,6 @@ func selectionRules(in *Input, named, tiers []*Verdict) *selection.Rules {
 		if !p.yieldsPlace() {
 			rules.Lapsed = rules.Lapsed.With(p.class())
 		}
-
-		if !in.Change.isAsSold() { // otherwise the offers that it excluded may take its place
-			rules.OnOrder = append(rules.OnOrder, in.Change.classOfHeld(p))
-		}
 	}
 
 	return rules
@@ -233,8 +229,8 @@ func codeSetOf(codes *Result) codeSet {
 	}
 
 	for i, p := range codes.Applied {
-		// As sold, the promotions that a lapsed code excluded may take its place.
-		if p.hasLapsed && codes.Input.Change.isAsSold() {
+		// The promotions that a lapsed code excluded may take its place.
+		if p.hasLapsed {
 			continue
 		}
 

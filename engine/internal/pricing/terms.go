@@ -17,33 +17,6 @@ type termsBuffers struct {
 	encoded  []byte
 }
 
-// HasTerms reports whether a refund could depend on more than the discounts that the redemptions store.
-func (r *Result) HasTerms() bool {
-	continuesTerms := r.hasQuotedTerms() || r.Input.Change != nil && r.Input.Change.Terms.IsRecorded()
-	if r.Input.Project.Repricing != "" || continuesTerms {
-		return true
-	}
-
-	readsCatalog := len(r.Cart.lines) > 0 || len(r.Input.Project.Shipping)+len(r.Input.Project.Fees) > 0
-
-	discounts := 0
-
-	for _, p := range r.Applied {
-		if p.Discount == nil {
-			continue
-		}
-
-		isAutomatic := p.TierDocument != nil && p.Campaign.Automatic
-		if readsCatalog || isAutomatic || len(p.Rules) > 0 {
-			return true
-		}
-
-		discounts++
-	}
-
-	return discounts > 1 // their categories decide whether they combine, and in what order
-}
-
 func (r *Result) hasQuotedTerms() bool { return r.report != nil && r.report.terms != nil }
 
 // RecordTerms sets r.SaleTerms. siblings returns the other tiers of the automatic campaigns whose tier the
@@ -77,7 +50,7 @@ type termsRecorder struct {
 func (t termsRecorder) record(r *saleterms.Record, siblings []*Offer) {
 	project := t.in.Project
 
-	r.AsSold, r.At, r.Settings = project.Repricing == wire.RepricingAsSold, t.in.Now, project.Version
+	r.At, r.Settings = t.in.Now, project.Version
 	if t.in.Change != nil {
 		t.in.Change.Terms.Continue(r)
 	}
@@ -104,7 +77,7 @@ func (t termsRecorder) recordRedeemed(r *saleterms.Record, p *Verdict) {
 		ref := t.offerRef(p)
 
 		// A renewal has waived conditions, and an offline sale need not have met any.
-		if r.AsSold && !p.IsReported() && !p.IsRenewal() {
+		if !p.IsReported() && !p.IsRenewal() {
 			t.addCircumstances(&ref, p)
 		}
 

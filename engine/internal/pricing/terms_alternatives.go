@@ -11,7 +11,7 @@ import (
 )
 
 // The alternatives of a sale are the automatic tiers that the customer could have had with other goods:
-// those of the campaigns that apply and, with as_sold, all that match the cart.
+// those of the campaigns that apply and then all others that match the cart.
 
 // AlternativeTiersMax bounds the alternatives that one request adds. The tiers of applied campaigns come
 // first.
@@ -26,7 +26,7 @@ func (t termsRecorder) recordAlternatives(r *saleterms.Record, siblings []*Offer
 	others := t.result.memory.verdicts.Empty(len(t.result.Verdicts))
 
 	// The promotions that lose in a change are today's, and no terms of the goods that were sold.
-	recordsLosers := r.AsSold && t.in.Change == nil
+	recordsLosers := t.in.Change == nil
 
 	for i := range t.result.Verdicts {
 		switch p := &t.result.Verdicts[i]; {

@@ -138,13 +138,6 @@ func (t *Contest) offerOf(c *Contender) *pricing.Offer {
 	return offer
 }
 
-// PreferNewestList sets the project's rule for price lists in this contest. Call it before Select.
-func (t *Contest) PreferNewestList(prefer bool) {
-	project := *t.input.Project
-	project.NewestPriceList = prefer
-	t.input.Project = &project
-}
-
 func contestKinds() []offerindex.Kind {
 	return []offerindex.Kind{offerindex.AutomaticTier, offerindex.RegularPrice}
 }

@@ -45,94 +45,79 @@ func (s storefront) wantRefunds(sale *wire.RedeemResponse, product string, keep,
 	}
 }
 
-func underEachRepricing(t *testing.T, test func(s termsShop)) {
-	t.Parallel()
+func TestCodeWithFreeShipping(t *testing.T) {
+	s, _ := newShoeShop(t)
+	welcome, other := s.offer(percentOffOrder(10)), s.offer(percentOffOrder(10))
+	large, coats := s.offer(percentOffOrder(10), s.minimum(7000)), s.offer(percentOffItems(10, "cap"))
+	s.shipsFreeWith(5000, welcome, large, coats)
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		t.Run(repricing, func(t *testing.T) {
-			s, _ := newShoeShop(t, repricing)
-			test(s)
-		})
+	for _, test := range []struct {
+		code, cart, returned   string
+		total, keep, recompute int64
+	}{
+		{welcome, coatAndCap, "coat", 7200, 5400, 4900},
+		{welcome, "1*cap@2000" + withParcel, "cap", 2300, 1800, 1800},
+		{"", coatAndCap, "coat", 8500, 6000, 6000},
+		{other, coatAndCap, "coat", 7700, 5400, 5400},
+		{welcome, coatAndCap, "cap", 7200, 1800, 1800},
+		{welcome, "1*shoe@10000 1*cap@2000" + withParcel, "cap", 8100, 1800, 1800},
+		{large, coatAndCap, "cap", 7200, 1800, 700},  // the code misses its minimum
+		{coats, coatAndCap, "cap", 7800, 1800, 1300}, // the code loses its item
+	} {
+		request := []string{automatically, orderOf(s.newName(), test.cart)}
+		if test.code != "" {
+			request = append(request, withCodes(test.code))
+		}
+
+		s.price(test.total, request...)
+		s.wantRefunds(s.sell(test.total, request...), test.returned, test.keep, test.recompute)
 	}
 }
 
-func TestCodeWithFreeShipping(t *testing.T) {
-	underEachRepricing(t, func(s termsShop) {
-		welcome, other := s.offer(percentOffOrder(10)), s.offer(percentOffOrder(10))
-		large, coats := s.offer(percentOffOrder(10), s.minimum(7000)), s.offer(percentOffItems(10, "cap"))
-		s.shipsFreeWith(5000, welcome, large, coats)
-
-		for _, test := range []struct {
-			code, cart, returned   string
-			total, keep, recompute int64
-		}{
-			{welcome, coatAndCap, "coat", 7200, 5400, 4900},
-			{welcome, "1*cap@2000" + withParcel, "cap", 2300, 1800, 1800},
-			{"", coatAndCap, "coat", 8500, 6000, 6000},
-			{other, coatAndCap, "coat", 7700, 5400, 5400},
-			{welcome, coatAndCap, "cap", 7200, 1800, 1800},
-			{welcome, "1*shoe@10000 1*cap@2000" + withParcel, "cap", 8100, 1800, 1800},
-			{large, coatAndCap, "cap", 7200, 1800, 700},  // the code misses its minimum
-			{coats, coatAndCap, "cap", 7800, 1800, 1300}, // the code loses its item
-		} {
-			request := []string{automatically, orderOf(s.newName(), test.cart)}
-			if test.code != "" {
-				request = append(request, withCodes(test.code))
-			}
-
-			s.price(test.total, request...)
-			s.wantRefunds(s.sell(test.total, request...), test.returned, test.keep, test.recompute)
-		}
-	})
-}
-
 func TestFreeShippingFollowsOrderChanges(t *testing.T) {
-	underEachRepricing(t, func(s termsShop) {
-		first, second := s.offer(percentOffOrder(10), `"exclusive":true`, s.minimum(7000)), s.offer(percentOffOrder(20), `"exclusive":true`)
-		s.shipsFreeWith(0, first, second)
-		s.sell(7200, automatically, withCodes(first), orderOf("o", coatAndCap))
+	s, _ := newShoeShop(t)
+	first, second := s.offer(percentOffOrder(10), `"exclusive":true`, s.minimum(7000)), s.offer(percentOffOrder(20), `"exclusive":true`)
+	s.shipsFreeWith(0, first, second)
+	s.sell(7200, automatically, withCodes(first), orderOf("o", coatAndCap))
 
-		for i, step := range []struct {
-			change string
-			total  int64
-		}{
-			{orderOf("o", "1*coat@6000 2*cap@2000"+withParcel), 9000},
-			{orderOf("o", "1*coat@6000"+withParcel), 6500},
-			{orderOf("o", coatAndCap), 7200},
-			{`"redeemables":[]`, 8500},
-			{withCodes(second), 6400},
-			{withCodes(first), 7200},
-		} {
-			out, err := s.changeOrder("o", step.change, `"reason":"`+s.newName()+`"`)
-			s.OK(err)
+	for i, step := range []struct {
+		change string
+		total  int64
+	}{
+		{orderOf("o", "1*coat@6000 2*cap@2000"+withParcel), 9000},
+		{orderOf("o", "1*coat@6000"+withParcel), 6500},
+		{orderOf("o", coatAndCap), 7200},
+		{`"redeemables":[]`, 8500},
+		{withCodes(second), 6400},
+		{withCodes(first), 7200},
+	} {
+		out, err := s.changeOrder("o", step.change, `"reason":"`+s.newName()+`"`)
+		s.OK(err)
 
-			if out.Order.TotalAmount != step.total {
-				s.Errorf("total after change %d = %d, want %d", i+1, out.Order.TotalAmount, step.total)
-			}
+		if out.Order.TotalAmount != step.total {
+			s.Errorf("total after change %d = %d, want %d", i+1, out.Order.TotalAmount, step.total)
 		}
-	})
+	}
 }
 
 func TestNewerCodeBringsFreeShippingToPaidOrder(t *testing.T) {
-	underEachRepricing(t, func(s termsShop) {
-		s.sell(8500, automatically, orderOf("o", coatAndCap))
-		s.writeLines(wire.OrderPaid, coatAndCap)
+	s, _ := newShoeShop(t)
+	s.sell(8500, automatically, orderOf("o", coatAndCap))
+	s.writeLines(wire.OrderPaid, coatAndCap)
 
-		code := s.offer(percentOffOrder(10))
-		s.shipsFreeWith(0, code)
-		s.change("code:800 shipping:500", automatically, withCodes(code))
-	})
+	code := s.offer(percentOffOrder(10))
+	s.shipsFreeWith(0, code)
+	s.change("code:800 shipping:500", automatically, withCodes(code))
 }
 
 func TestAddedCodeBringsFreeShipping(t *testing.T) {
-	underEachRepricing(t, func(s termsShop) {
-		code := s.offer(percentOffOrder(10))
-		s.shipsFreeWith(0, code)
+	s, _ := newShoeShop(t)
+	code := s.offer(percentOffOrder(10))
+	s.shipsFreeWith(0, code)
 
-		s.sell(8500, automatically, orderOf("o", coatAndCap))
-		s.rollBack(s.change("code:800 shipping:500", automatically, withCodes(code)))
-		s.wantResults("shipping", "0 0 0 0")
-	})
+	s.sell(8500, automatically, orderOf("o", coatAndCap))
+	s.rollBack(s.change("code:800 shipping:500", automatically, withCodes(code)))
+	s.wantResults("shipping", "0 0 0 0")
 }
 
 func TestExclusiveCodeKeepsItsFreeShipping(t *testing.T) {

@@ -88,7 +88,7 @@ func (ld *loader) isOfferedHere(campaign *catalog.Campaign) bool {
 // checksPrecedence reports whether a change that selects no promotions still loads the rows of price lists. They keep
 // the order's own rows off added goods that a newer list covers.
 func (ld *loader) checksPrecedence() bool {
-	return !ld.automatic.selects && ld.replaces != nil && !ld.replaces.IgnoresLimits && ld.Project.NewestPriceList
+	return !ld.automatic.selects && ld.replaces != nil && !ld.replaces.IgnoresLimits
 }
 
 // loadCandidates appends the tiers that selection considers: those that match the cart, and those of

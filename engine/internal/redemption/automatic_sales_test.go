@@ -20,8 +20,8 @@ func bagWith(product string) string {
 }
 
 // newShoeShop sells shoes and laces at 30% off.
-func newShoeShop(t *testing.T, repricing string) (termsShop, *wire.PromotionTier) {
-	s := newTermsShop(t, repricing)
+func newShoeShop(t *testing.T) (termsShop, *wire.PromotionTier) {
+	s := newTermsShop(t)
 	s.Product(`{"source_id":"bag","name":"Bag","price":4000}`)
 
 	return s, s.promotion("shoes", percentOffItems(30, "shoe lace"), onSale)
@@ -32,47 +32,45 @@ func TestSalesPrecedeOtherOffers(t *testing.T) {
 
 	const threeForTwo = `{"type":"PERCENT","percent_off":100,"bundle":[{"quantity":2,"full_price":true},{"quantity":1}]}`
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		s, _ := newShoeShop(t, repricing)
+	s, _ := newShoeShop(t)
 
-		for _, tc := range []struct {
-			name, promotion, code  string
-			minimum                int
-			cart, returned         string
-			total, keep, recompute int64
-		}{
-			{"multibuy", threeForTwo, "", 0, "3*shoe@10000", "shoe", 14000, 4667, 0},
-			{"gift", bagWith("shoe"), "", 0, "1*shoe@10000", "shoe", 7000, 7000, 3000},
-			{"excluding code", "", exceptSaleItems(percentOffOrder(10)), 0, "1*shoe@10000 1*cap@2000", "cap", 8800, 1800, 1800},
-			{"minimum", amountOffOrder(1000), "", 10000, "1*shoe@10000", "shoe", 7000, 7000, 7000},
-			{"rounding", "", "", 0, "10*lace@95", "lace", 660, 66, 66},
+	for _, tc := range []struct {
+		name, promotion, code  string
+		minimum                int
+		cart, returned         string
+		total, keep, recompute int64
+	}{
+		{"multibuy", threeForTwo, "", 0, "3*shoe@10000", "shoe", 14000, 4667, 0},
+		{"gift", bagWith("shoe"), "", 0, "1*shoe@10000", "shoe", 7000, 7000, 3000},
+		{"excluding code", "", exceptSaleItems(percentOffOrder(10)), 0, "1*shoe@10000 1*cap@2000", "cap", 8800, 1800, 1800},
+		{"minimum", amountOffOrder(1000), "", 10000, "1*shoe@10000", "shoe", 7000, 7000, 7000},
+		{"rounding", "", "", 0, "10*lace@95", "lace", 660, 66, 66},
 
-			{"never free", "", "", 0, "10*lace@1", "lace", 10, 1, 1},
-			{"minimum after a return", amountOffOrder(1000), "", 10000, "2*shoe@10000", "shoe", 13000, 6500, 6000},
-			{"item promotion", percentOffItems(10, "shoe"), "", 0, "2*shoe@10000", "shoe", 12600, 6300, 6300},
-			{"cheapest at sale prices", cheapestFreeOf(2), "", 0, "1*shoe@10000 1*coat@8000", "coat", 8000, 8000, 1000},
-			{"excluding bundle", exceptSaleItems(threeForTwo), "", 0, "1*shoe@10000 2*cap@2000", "cap", 11000, 2000, 2000},
-			{"excluding buy", exceptSaleItems(cheapestFreeOf(2)), "", 0, "1*shoe@10000 2*cap@2000", "cap", 9000, 1000, 0},
-			{"excluding gift", exceptSaleItems(bagWith("shoe")), "", 0, "1*shoe@10000", "shoe", 7000, 7000, 7000},
-		} {
-			t.Logf("%s, %s", tc.name, repricing)
+		{"never free", "", "", 0, "10*lace@1", "lace", 10, 1, 1},
+		{"minimum after a return", amountOffOrder(1000), "", 10000, "2*shoe@10000", "shoe", 13000, 6500, 6000},
+		{"item promotion", percentOffItems(10, "shoe"), "", 0, "2*shoe@10000", "shoe", 12600, 6300, 6300},
+		{"cheapest at sale prices", cheapestFreeOf(2), "", 0, "1*shoe@10000 1*coat@8000", "coat", 8000, 8000, 1000},
+		{"excluding bundle", exceptSaleItems(threeForTwo), "", 0, "1*shoe@10000 2*cap@2000", "cap", 11000, 2000, 2000},
+		{"excluding buy", exceptSaleItems(cheapestFreeOf(2)), "", 0, "1*shoe@10000 2*cap@2000", "cap", 9000, 1000, 0},
+		{"excluding gift", exceptSaleItems(bagWith("shoe")), "", 0, "1*shoe@10000", "shoe", 7000, 7000, 7000},
+	} {
+		t.Log(tc.name)
 
-			request := []string{automatically}
-			if tc.code != "" {
-				request = append(request, withCodes(s.offer(tc.code)))
-			}
+		request := []string{automatically}
+		if tc.code != "" {
+			request = append(request, withCodes(s.offer(tc.code)))
+		}
 
-			if tc.promotion != "" {
-				s.promotion(tc.name, tc.promotion, s.minimum(tc.minimum))
-			}
+		if tc.promotion != "" {
+			s.promotion(tc.name, tc.promotion, s.minimum(tc.minimum))
+		}
 
-			s.price(tc.total, append(request, orderOf("cart", tc.cart))...)
-			s.takeBack(tc.keep, s.sell(tc.total, append(request, orderOf(s.newName(), tc.cart))...), tc.returned, wire.PolicyKeep)
-			s.takeBack(tc.recompute, s.sell(tc.total, append(request, orderOf(s.newName(), tc.cart))...), tc.returned, wire.PolicyRecompute)
+		s.price(tc.total, append(request, orderOf("cart", tc.cart))...)
+		s.takeBack(tc.keep, s.sell(tc.total, append(request, orderOf(s.newName(), tc.cart))...), tc.returned, wire.PolicyKeep)
+		s.takeBack(tc.recompute, s.sell(tc.total, append(request, orderOf(s.newName(), tc.cart))...), tc.returned, wire.PolicyRecompute)
 
-			if tc.promotion != "" {
-				s.disable(tc.name)
-			}
+		if tc.promotion != "" {
+			s.disable(tc.name)
 		}
 	}
 }
@@ -80,7 +78,7 @@ func TestSalesPrecedeOtherOffers(t *testing.T) {
 func TestGiftThatASaleItemDoesNotEarnIsAPurchase(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingFresh)
+	s, _ := newShoeShop(t)
 	bagPerItem := strings.Replace(bagWith("shoe boot"), `"quantity":1`, `"quantity":1,"repeat":5`, 1)
 	codes := withCodes(s.offer(exceptSaleItems(bagPerItem)), s.offer(amountOffOrder(1000), s.minimum(21000)))
 
@@ -91,34 +89,33 @@ func TestGiftThatASaleItemDoesNotEarnIsAPurchase(t *testing.T) {
 func TestExclusiveOfferSparesSaleItems(t *testing.T) {
 	const lines = "1*shoe@10000 2*coat@6000"
 
-	underEachRepricing(t, func(s termsShop) {
-		s.setStacking(catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"vip"})})
-		s.promotion("coats", percentOffItems(10, "coat"))
+	s, _ := newShoeShop(t)
+	s.setStacking(catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"vip"})})
+	s.promotion("coats", percentOffItems(10, "coat"))
 
-		for _, exclusive := range []string{`"exclusive":true`, `"category":"vip"`} {
-			discount, name := exceptSaleItems(percentOffOrder(40)), s.newName()
+	for _, exclusive := range []string{`"exclusive":true`, `"category":"vip"`} {
+		discount, name := exceptSaleItems(percentOffOrder(40)), s.newName()
 
-			sold := s.sell(14200, automatically, withCodes(s.offer(discount, exclusive)), orderOf(s.newName(), lines))
-			s.wantRefunds(sold, "shoe", 7000, 7000)
+		sold := s.sell(14200, automatically, withCodes(s.offer(discount, exclusive)), orderOf(s.newName(), lines))
+		s.wantRefunds(sold, "shoe", 7000, 7000)
 
-			s.promotion(name, discount, exclusive)
-			s.price(7000, automatically, orderOf(name, "1*shoe@10000"))
+		s.promotion(name, discount, exclusive)
+		s.price(7000, automatically, orderOf(name, "1*shoe@10000"))
 
-			quote := s.price(14200, automatically, orderOf(name, lines))
-			s.wantRefunds(s.sell(14200, reportOf(quote.Order), orderOf(name, lines)), "coat", 3600, 3600)
+		quote := s.price(14200, automatically, orderOf(name, lines))
+		s.wantRefunds(s.sell(14200, reportOf(quote.Order), orderOf(name, lines)), "coat", 3600, 3600)
 
-			changed, err := s.changeOrder(name, automatically, orderOf(name, "2*shoe@10000 2*coat@6000"))
-			s.OK(err)
-			s.wantOffers(changed.Order, "shoes:6000 "+name+":4800")
-			s.disable(name)
-		}
-	})
+		changed, err := s.changeOrder(name, automatically, orderOf(name, "2*shoe@10000 2*coat@6000"))
+		s.OK(err)
+		s.wantOffers(changed.Order, "shoes:6000 "+name+":4800")
+		s.disable(name)
+	}
 }
 
 func TestRulesSeeSalePrices(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingFresh)
+	s, _ := newShoeShop(t)
 	cart := orderOf("o", "2*shoe@10000")
 
 	for _, condition := range []string{
@@ -149,7 +146,7 @@ func TestRulesSeeSalePrices(t *testing.T) {
 func TestSalesAndStackingRules(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingFresh)
+	s, _ := newShoeShop(t)
 	s.setStacking(catalog.StackingPatch{Applicable: catalog.Set[int64](1)})
 
 	cart := orderOf("o", "1*shoe@10000 1*cap@2000")
@@ -172,7 +169,7 @@ func TestSalesAndStackingRules(t *testing.T) {
 func TestNamedSalesApplyFirstAndOnce(t *testing.T) {
 	t.Parallel()
 
-	s, shoes := newShoeShop(t, wire.RepricingFresh)
+	s, shoes := newShoeShop(t)
 	other := s.promotion("other", percentOffItems(10, "lace"), onSale)
 	code := s.offer(exceptSaleItems(percentOffOrder(10)))
 	tier := func(id string) string { return `{"object":"promotion_tier","id":"` + id + `"}` }
@@ -186,7 +183,7 @@ func TestNamedSalesApplyFirstAndOnce(t *testing.T) {
 func TestSaleLimits(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingFresh)
+	s, _ := newShoeShop(t)
 	s.promotion("few", percentOffItems(20, "shoe cap"), onSale, campaignLimit("units", 2))
 	code := withCodes(s.offer(exceptSaleItems(percentOffOrder(10))))
 
@@ -205,23 +202,21 @@ func TestSaleLimits(t *testing.T) {
 func TestReportedSalesMatchTheirQuote(t *testing.T) {
 	t.Parallel()
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		s := newTermsShop(t, repricing)
-		s.promotion("first shoe", percentOffItems(50, "shoe"), onSale, campaignLimit("units", 1))
-		s.promotion("second shoe", percentOffItems(30, "shoe"), onSale, campaignLimit("units", 1))
-		s.promotion("other shoes", exceptSaleItems(percentOffItems(10, "shoe")))
+	s := newTermsShop(t)
+	s.promotion("first shoe", percentOffItems(50, "shoe"), onSale, campaignLimit("units", 1))
+	s.promotion("second shoe", percentOffItems(30, "shoe"), onSale, campaignLimit("units", 1))
+	s.promotion("other shoes", exceptSaleItems(percentOffItems(10, "shoe")))
 
-		cart := orderOf("o", "4*shoe@10000")
-		sold := s.sell(30000, reportOf(s.price(30000, automatically, cart).Order), cart)
+	cart := orderOf("o", "4*shoe@10000")
+	sold := s.sell(30000, reportOf(s.price(30000, automatically, cart).Order), cart)
 
-		s.takeBack(9000, sold, "shoe", wire.PolicyRecompute)
-	}
+	s.takeBack(9000, sold, "shoe", wire.PolicyRecompute)
 }
 
 func TestQuoteFixesSalePrices(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingAsSold)
+	s, _ := newShoeShop(t)
 	s.promotion("spend", amountOffOrder(1000), s.minimum(10000))
 	request := []string{automatically, orderOf("o", "2*shoe@10000"), payingSession}
 
@@ -250,34 +245,32 @@ func TestRepricingWithSales(t *testing.T) {
 	}
 
 	for _, tc := range []struct {
-		name          string
-		offers        func(termsShop)
-		cart, steps   string
-		fresh, asSold string
+		name        string
+		offers      func(termsShop)
+		cart, steps string
+		want        string
 	}{
-		{"multibuy", multibuy, "3*shoe@10000", "unmark shoes; change 4*shoe@10000; RECOMPUTE shoe", "7000 -7000", "7000 -7000"},
-		{"ended", tenth, "1*shoe@10000 1*cap@2000", "end shoes; change 2*shoe@10000 1*cap@2000; RECOMPUTE cap", "9000 -1800", "9000 -1800"},
-		{"stacked and ended", stacked, "2*shoe@10000", "end shoes; end stacked; change; change 1*shoe@10000", "0 -6300", "0 -6300"},
-		{"marked later", stacked, "2*shoe@10000", "mark stacked; select 3*shoe@10000", "6300", "6300"},
-		{"started later", tenth, "1*cap@2000 1*hat@1000", "halve cap; mark half; select 2*cap@2000 1*hat@1000; RECOMPUTE hat", "1000 -900", "1000 -900"},
-		{"two tiers", caps, "1*shoe@10000 2*cap@2000", "change 2*cap@2000; change 1*shoe@10000 2*cap@2000; RECOMPUTE cap", "-7000 7000 -1000", "-7000 7000 -1000"},
-		{"second tier joins", caps, "1*shoe@10000", "select 1*shoe@10000 1*cap@2000; change", "1000 0", "1000 0"},
-		{"exclusive offer lapses", exclusive, "2*shoe@10000", "unmark shoes; change 1*shoe@10000", "-2000", "-5000"},
+		{"multibuy", multibuy, "3*shoe@10000", "unmark shoes; change 4*shoe@10000; RECOMPUTE shoe", "7000 -7000"},
+		{"ended", tenth, "1*shoe@10000 1*cap@2000", "end shoes; change 2*shoe@10000 1*cap@2000; RECOMPUTE cap", "9000 -1800"},
+		{"stacked and ended", stacked, "2*shoe@10000", "end shoes; end stacked; change; change 1*shoe@10000", "0 -6300"},
+		{"marked later", stacked, "2*shoe@10000", "mark stacked; select 3*shoe@10000", "6300"},
+		{"started later", tenth, "1*cap@2000 1*hat@1000", "halve cap; mark half; select 2*cap@2000 1*hat@1000; RECOMPUTE hat", "1000 -900"},
+		{"two tiers", caps, "1*shoe@10000 2*cap@2000", "change 2*cap@2000; change 1*shoe@10000 2*cap@2000; RECOMPUTE cap", "-7000 7000 -1000"},
+		{"second tier joins", caps, "1*shoe@10000", "select 1*shoe@10000 1*cap@2000; change", "1000 0"},
+		{"exclusive offer lapses", exclusive, "2*shoe@10000", "unmark shoes; change 1*shoe@10000", "-5000"},
 	} {
-		for repricing, want := range map[string]string{wire.RepricingFresh: tc.fresh, wire.RepricingAsSold: tc.asSold} {
-			t.Run(tc.name+"/"+repricing, func(t *testing.T) {
-				s, _ := newShoeShop(t, repricing)
-				tc.offers(s)
-				s.wantDueAfter(tc.cart, tc.steps, want)
-			})
-		}
+		t.Run(tc.name, func(t *testing.T) {
+			s, _ := newShoeShop(t)
+			tc.offers(s)
+			s.wantDueAfter(tc.cart, tc.steps, tc.want)
+		})
 	}
 }
 
 func TestExplainSales(t *testing.T) {
 	t.Parallel()
 
-	s, shoes := newShoeShop(t, wire.RepricingFresh)
+	s, shoes := newShoeShop(t)
 	s.promotion("smaller", percentOffItems(20, "shoe"), onSale)
 	s.promotion("stacked", percentOffItems(10, "shoe"))
 	s.promotion("excluding", exceptSaleItems(percentOffItems(50, "shoe")))
@@ -299,7 +292,7 @@ func TestExplainSales(t *testing.T) {
 func TestQualificationsStartFromSalePrices(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingFresh)
+	s, _ := newShoeShop(t)
 	s.promotion("spend", amountOffOrder(1000), s.minimum(10000))
 	s.promotion("tenth", exceptSaleItems(percentOffOrder(10)))
 	s.promotion("alone", percentOffOrder(50), `"exclusive":true`)

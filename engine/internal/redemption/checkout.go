@@ -165,7 +165,7 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 			return err
 		}
 	}
-	if co.replaces != nil && co.replaces.AsSold && co.result.Cart.Outcome == coupon.OK && co.result.Applies() {
+	if co.replaces != nil && !co.replaces.IsReport && co.result.Cart.Outcome == coupon.OK && co.result.Applies() {
 		co.endSpeculation()
 
 		if err := co.replaces.Settle(ctx, co.result); err != nil {

@@ -16,7 +16,7 @@ func TestLongLinesAreStoredCompressed(t *testing.T) {
 		"nothing to encrypt": {`{"source_id":"ann"}`, `{"sizes":[1,2]}`},
 		"no strings":         {`{"source_id":"ann"}`, `{"size":1}`},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.promotion("offer", percentOffOrder(10))
 
 			line := `{"source_id":"mug","quantity":1,"price":100,"metadata":` + tc.metadata + `}`

@@ -184,7 +184,6 @@ func TestEmptySelectionRollsBackOnce(t *testing.T) {
 
 func TestEmptySelectionEndsWithCancellation(t *testing.T) {
 	eachStorage(t, func(o fullPriceOrder) {
-		o.patchPricing(&catalog.UpdateProject{CancelRollsBack: catalog.Set(true)})
 		o.PutOrder(`{"source_id":"o","status":"CANCELED"}`)
 
 		o.wantStatus(wire.StatusRolledBack, "")

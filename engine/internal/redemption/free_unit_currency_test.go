@@ -17,7 +17,7 @@ func orderInCurrency(currency, lines string) string {
 func TestFreeItemInASecondCurrency(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "bag", func(s termsShop) {
+	inTermsShop(t, "bag", func(s termsShop) {
 		s.Product(`{"source_id":"bag","price":4000}`)
 		s.promotion("gift", bagInTwoCurrencies)
 

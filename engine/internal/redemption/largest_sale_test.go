@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/ordersize"
 	"github.com/scrip-engine/scrip/wire"
@@ -61,7 +60,6 @@ func TestLargestSale(t *testing.T) {
 	o := largestSale{largestOrder: newLargestOrder(t)}
 	o.request = []string{selectingForAnn, o.cart(500), withCodes(append(o.codes, "CARD")...), payingSession}
 
-	termsShop{o.storefront}.patchPricing(&catalog.UpdateProject{Repricing: catalog.Set(wire.RepricingAsSold)})
 	o.priceList(coupon.OrderItemsMax, campaignLimit("redemptions", 1))
 
 	o.redeemAndUndo()
@@ -159,13 +157,10 @@ func TestExchangeOfEveryLineGetsSalePrices(t *testing.T) {
 		return `"order":{"source_id":"o","items":[` + strings.Join(items, ",") + `]}`
 	}
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		s := newStorefront(t)
-		termsShop{s}.patchPricing(&catalog.UpdateProject{Repricing: catalog.Set(repricing)})
-		s.priceList(2 * lines)
+	s := newStorefront(t)
+	s.priceList(2 * lines)
 
-		s.sell(atSalePrices, automatically, cart(0))
-		s.due(fmt.Sprint(-lines*lines, " 0"), "o", automatically, cart(lines))
-		s.due(fmt.Sprint(lines*lines, " 0"), "o", automatically, cart(0))
-	}
+	s.sell(atSalePrices, automatically, cart(0))
+	s.due(fmt.Sprint(-lines*lines, " 0"), "o", automatically, cart(lines))
+	s.due(fmt.Sprint(lines*lines, " 0"), "o", automatically, cart(0))
 }

@@ -52,17 +52,17 @@ func (s termsShop) rollBackChild(sale *wire.RedeemResponse, child int) {
 }
 
 // eachSingleUse runs a test with each way to allow one redemption of a sale.
-func eachSingleUse(t *testing.T, repricing string, test func(s twoTierSale)) {
+func eachSingleUse(t *testing.T, test func(s twoTierSale)) {
 	for name, limit := range map[string]string{
 		"campaign": campaignLimit("redemptions", 1),
 		"day":      oncePerDay,
 		"customer": `"limits":[{"scope":"per_customer_per_campaign","redemptions":1}]`,
 		"rule":     "",
 	} {
-		t.Run(repricing+"/"+name, func(t *testing.T) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 
-			s := newTermsShop(t, repricing)
+			s := newTermsShop(t)
 			if limit == "" {
 				limit = s.rule(`{"name":"campaign.redemptions.customers_count","conditions":{"$less_than_or_equal":[1]}}`)
 			}
@@ -75,7 +75,7 @@ func eachSingleUse(t *testing.T, repricing string, test func(s twoTierSale)) {
 func TestSaleIsOneUseUntilItsLastRollback(t *testing.T) {
 	t.Parallel()
 
-	eachSingleUse(t, wire.RepricingAsSold, func(s twoTierSale) {
+	eachSingleUse(t, func(s twoTierSale) {
 		request := []string{selectingForAnn, orderOf("o", shoeAndCap), payingSession}
 
 		s.price(8000, request...)
@@ -107,25 +107,23 @@ func TestSaleIsOneUseUntilItsLastRollback(t *testing.T) {
 func TestChangedOrderKeepsOneUseOfSale(t *testing.T) {
 	t.Parallel()
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		eachSingleUse(t, repricing, func(s twoTierSale) {
-			s.sell(7000, selectingForAnn, orderOf("o", "1*shoe@10000"))
-			s.wantDue(1000, automatically, orderOf("o", shoeAndCap))
+	eachSingleUse(t, func(s twoTierSale) {
+		s.sell(7000, selectingForAnn, orderOf("o", "1*shoe@10000"))
+		s.wantDue(1000, automatically, orderOf("o", shoeAndCap))
 
-			changed := s.wantDue(1000, orderOf("o", "1*shoe@10000 2*cap@2000"))
-			s.rollBackChild(changed, 0)
-			s.wantNext(12000)
-			s.rollBackChild(changed, 1)
-			s.wantNext(8000)
-		})
-	}
+		changed := s.wantDue(1000, orderOf("o", "1*shoe@10000 2*cap@2000"))
+		s.rollBackChild(changed, 0)
+		s.wantNext(12000)
+		s.rollBackChild(changed, 1)
+		s.wantNext(8000)
+	})
 }
 
 func TestSaleCountsOrders(t *testing.T) {
 	t.Parallel()
 
 	for _, limit := range []string{campaignLimit("redemptions", 3), `"limits":[{"scope":"per_campaign","period":"day","redemptions":3}]`} {
-		s := newTwoTierSale(newTermsShop(t, wire.RepricingFresh), limit)
+		s := newTwoTierSale(newTermsShop(t), limit)
 
 		s.price(8000, automatically, orderOf("reserved", shoeAndCap), payingSession)
 		other := s.sell(8000, automatically, orderOf("other", shoeAndCap))
@@ -144,7 +142,7 @@ func TestSaleCountsOrders(t *testing.T) {
 func TestAddedTierJoinsUseOfEarlierPeriod(t *testing.T) {
 	t.Parallel()
 
-	s := newTwoTierSale(newTermsShop(t, wire.RepricingAsSold), oncePerDay)
+	s := newTwoTierSale(newTermsShop(t), oncePerDay)
 	s.sell(7000, automatically, orderOf("o", "1*shoe@10000"))
 
 	s.Advance(24 * time.Hour)
@@ -159,7 +157,7 @@ func TestAddedTierJoinsUseOfEarlierPeriod(t *testing.T) {
 func TestSaleCountsInItsReservedPeriod(t *testing.T) {
 	t.Parallel()
 
-	s := newTwoTierSale(newTermsShop(t, wire.RepricingFresh), oncePerDay)
+	s := newTwoTierSale(newTermsShop(t), oncePerDay)
 	request := []string{automatically, orderOf("o", shoeAndCap), payingSession}
 
 	s.Advance(16*time.Hour - time.Minute) // to 23:59
@@ -174,21 +172,19 @@ func TestSaleCountsInItsReservedPeriod(t *testing.T) {
 func TestExclusiveSaleKeepsItsTiers(t *testing.T) {
 	t.Parallel()
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		for _, field := range []string{`"exclusive":true`, `"category":"solo"`} {
-			s := newTwoTierSale(newTermsShop(t, repricing), field)
-			s.setStacking(catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"solo"})})
+	for _, field := range []string{`"exclusive":true`, `"category":"solo"`} {
+		s := newTwoTierSale(newTermsShop(t), field)
+		s.setStacking(catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"solo"})})
 
-			s.sell(7000, automatically, orderOf("o", "1*shoe@10000"))
-			s.wantDue(1000, automatically, orderOf("o", shoeAndCap))
+		s.sell(7000, automatically, orderOf("o", "1*shoe@10000"))
+		s.wantDue(1000, automatically, orderOf("o", shoeAndCap))
 
-			// Each rival beats either tier, but not both.
-			s.promotion("rival", percentOffItems(35, "shoe"), onSale, field)
-			s.promotion("ordinary", percentOffItems(35, "shoe"))
+		// Each rival beats either tier, but not both.
+		s.promotion("rival", percentOffItems(35, "shoe"), onSale, field)
+		s.promotion("ordinary", percentOffItems(35, "shoe"))
 
-			s.takeBack(7000, s.sell(8000, automatically, orderOf("selected", shoeAndCap)), "shoe", wire.PolicyRecompute)
-			s.sell(8000, orderOf("named", shoeAndCap), s.bothTiers())
-			s.reportBoth("reported")
-		}
+		s.takeBack(7000, s.sell(8000, automatically, orderOf("selected", shoeAndCap)), "shoe", wire.PolicyRecompute)
+		s.sell(8000, orderOf("named", shoeAndCap), s.bothTiers())
+		s.reportBoth("reported")
 	}
 }

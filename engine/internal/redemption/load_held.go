@@ -50,9 +50,7 @@ func followsSibling(offers []pricing.HeldOffer) []bool {
 func (ld *loader) attachAlternative(p *loadedCode) {
 	rep, code := ld.replaces, &p.Look.View
 
-	// Until payment, a fresh price follows the campaign as it is now.
-	followsCatalog := !rep.AsSold && !rep.Held.IsPaid() && p.IsRunning()
-	if p.Held != nil || !p.IsAutomatic() || !code.Found || followsCatalog {
+	if p.Held != nil || !p.IsAutomatic() || !code.Found {
 		return
 	}
 

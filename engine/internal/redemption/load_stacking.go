@@ -27,9 +27,9 @@ func (ld *loader) loadStackingRules() {
 }
 
 // stackingProject returns the project with the stacking rules of the request. Those of the sale apply to
-// a change as sold, unless it lists its codes anew.
+// a change, unless it is a report or lists its codes anew.
 func (in *requestState) stackingProject() *catalog.Project {
-	if in.replaces != nil && in.replaces.AsSold && !in.replaces.ListsCodes {
+	if in.replaces != nil && !in.replaces.IsReport && !in.replaces.ListsCodes {
 		return in.replaces.Terms.Project
 	}
 

@@ -57,7 +57,7 @@ func TestOfflineSaleSizeLimits(t *testing.T) {
 func TestOfflineSaleReportsADiscountAfterItsCard(t *testing.T) {
 	t.Parallel()
 
-	s := newOverLimitShop(newTermsShop(t, wire.RepricingFresh))
+	s := newOverLimitShop(newTermsShop(t))
 
 	sale := s.report("CARD" + paidBy(3000))
 

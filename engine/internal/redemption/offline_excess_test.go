@@ -90,7 +90,7 @@ func TestOverLimitReportUsesWhatEachLimitHasLeft(t *testing.T) {
 		"all used":        {`{"scope":"per_campaign","redemptions":1},` + largeBudget, 4000, []int64{1, 6000}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newFlashShop(newTermsShop(t, wire.RepricingAsSold), tc.limits)
+			s := newFlashShop(newTermsShop(t), tc.limits)
 			first := s.sell(2000, automatically, shirts("first", 2), byAnn)
 
 			s.reportShirts("o", 4, tc.beyond, byAnn)
@@ -199,21 +199,19 @@ func TestExcessFollowsItsGoods(t *testing.T) {
 			s.wantBooks(5000, 5, 5000)
 		},
 	} {
-		for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-			t.Run(name+"/"+repricing, func(t *testing.T) {
-				s := newFlashShop(newTermsShop(t, repricing), fiveUnits+","+largeBudget)
-				s.sell(2000, automatically, shirts("first", 2))
+		t.Run(name, func(t *testing.T) {
+			s := newFlashShop(newTermsShop(t), fiveUnits+","+largeBudget)
+			s.sell(2000, automatically, shirts("first", 2))
 
-				run(s, s.reportShirts("o", 4, 1000))
-			})
-		}
+			run(s, s.reportShirts("o", 4, 1000))
+		})
 	}
 }
 
 func TestExcessLeavesReservedUnits(t *testing.T) {
 	t.Parallel()
 
-	s := newFlashShop(newTermsShop(t, wire.RepricingAsSold), fiveUnits)
+	s := newFlashShop(newTermsShop(t), fiveUnits)
 	s.price(2000, automatically, shirts("reserved", 2), payingSession)
 
 	s.reportShirts("o", 6, 3000)
@@ -226,7 +224,7 @@ func TestExcessLeavesReservedUnits(t *testing.T) {
 func TestConcurrentReportsExceedNoLimit(t *testing.T) {
 	t.Parallel()
 
-	s := newFlashShop(newTermsShop(t, wire.RepricingAsSold), fiveUnits)
+	s := newFlashShop(newTermsShop(t), fiveUnits)
 
 	var reports sync.WaitGroup
 
@@ -254,7 +252,7 @@ func TestConcurrentReportsExceedNoLimit(t *testing.T) {
 func TestReportOfAnEndedPromotionIsASale(t *testing.T) {
 	t.Parallel()
 
-	s := newFlashShop(newTermsShop(t, wire.RepricingAsSold), fiveUnits)
+	s := newFlashShop(newTermsShop(t), fiveUnits)
 	s.disable("flash")
 
 	sale := s.reportShirts("o", 2, 2000, automatically)
@@ -268,7 +266,7 @@ func TestReportOfAnEndedPromotionIsASale(t *testing.T) {
 func TestReportWithoutRedeemablesIsASale(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	report := []string{isSold, orderOf("o", "1*jacket@6000 2*shirt@2000"), byAnn}
 
 	sale, err := s.redeemAll(report...)
@@ -298,7 +296,7 @@ func TestReportWithoutRedeemablesIsASale(t *testing.T) {
 func TestCardIsReportedOnAnOrderThatHasShrunk(t *testing.T) {
 	t.Parallel()
 
-	s := newOverLimitShop(newTermsShop(t, wire.RepricingAsSold))
+	s := newOverLimitShop(newTermsShop(t))
 	s.report(gave("ITEM", 1000, 0))
 	s.PutOrder(`{"source_id":"o","status":"PAID","items":[{"source_id":"a","price":6000}]}`)
 
@@ -311,18 +309,17 @@ func TestCardIsReportedOnAnOrderThatHasShrunk(t *testing.T) {
 }
 
 func TestOrderAmountLimitCountsTheQuoteOfAReport(t *testing.T) {
-	underEachRepricing(t, func(shop termsShop) {
-		s := newFlashShop(shop, `{"scope":"per_campaign","order_amount":4000},{"scope":"per_campaign","units":2}`)
-		s.price(2000, automatically, shirts("o", 2), payingSession)
+	shop, _ := newShoeShop(t)
+	s := newFlashShop(shop, `{"scope":"per_campaign","order_amount":4000},{"scope":"per_campaign","units":2}`)
+	s.price(2000, automatically, shirts("o", 2), payingSession)
 
-		sale := s.report("2*shirt@2200", tierGiving(s.tier, 2000))
-		s.wantBooks(2000, 4000, 2)
+	sale := s.report("2*shirt@2200", tierGiving(s.tier, 2000))
+	s.wantBooks(2000, 4000, 2)
 
-		s.wantDue(-1200, soldWith(tierGiving(s.tier, 1000)), orderOf("o", "1*shirt@2200"))
-		s.wantBooks(1000, 2000, 1)
+	s.wantDue(-1200, soldWith(tierGiving(s.tier, 1000)), orderOf("o", "1*shirt@2200"))
+	s.wantBooks(1000, 2000, 1)
 
-		s.ArchiveEarly()
-		s.rollBack(sale)
-		s.wantBooks(0, 0, 0)
-	})
+	s.ArchiveEarly()
+	s.rollBack(sale)
+	s.wantBooks(0, 0, 0)
 }

@@ -59,15 +59,14 @@ func TestReturnsWithholdOverLimitAmounts(t *testing.T) {
 		"above the total":   {[][]string{{five, gave("USED", 9000, 9000)}}, [3]int64{}, [3]int64{}},
 	} {
 		for _, mode := range []struct {
-			policy, repricing string
-			refunds           [3]int64
+			policy  string
+			refunds [3]int64
 		}{
-			{wire.PolicyKeep, wire.RepricingFresh, tc.keep},
-			{wire.PolicyRecompute, wire.RepricingFresh, tc.recompute},
-			{wire.PolicyRecompute, wire.RepricingAsSold, tc.recompute},
+			{wire.PolicyKeep, tc.keep},
+			{wire.PolicyRecompute, tc.recompute},
 		} {
-			t.Run(name+"/"+mode.policy+"/"+mode.repricing, func(t *testing.T) {
-				s := newOverLimitShop(newTermsShop(t, mode.repricing))
+			t.Run(name+"/"+mode.policy, func(t *testing.T) {
+				s := newOverLimitShop(newTermsShop(t))
 
 				sale := s.report(tc.reports[0]...)
 				for _, codes := range tc.reports[1:] {
@@ -186,16 +185,14 @@ func TestOrderKeepsOverLimitAmounts(t *testing.T) {
 			s.takeBack(5700, s.sell(9500, withCodes("FIVE"), orderOf("o", "1*a@6000 2*b@2000")), "a", wire.PolicyKeep)
 		},
 	} {
-		for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-			t.Run(name+"/"+repricing, func(t *testing.T) { run(newOverLimitShop(newTermsShop(t, repricing))) })
-		}
+		t.Run(name, func(t *testing.T) { run(newOverLimitShop(newTermsShop(t))) })
 	}
 }
 
 func TestReportThatRedeemsNothingCreatesItsOrder(t *testing.T) {
 	t.Parallel()
 
-	s := newOverLimitShop(newTermsShop(t, wire.RepricingAsSold))
+	s := newOverLimitShop(newTermsShop(t))
 
 	_, err := s.redeemAll(isSold, naming(gave("USED", 5000)), orderOf("o", "1*a@6000"), `"customer":{"source_id":"ann"}`)
 	s.OK(err)

@@ -45,10 +45,8 @@ func (s termsShop) wantSteps(sale *wire.RedeemResponse, steps ...string) {
 	}
 }
 
-func eachRepricing(t *testing.T, name string, test func(termsShop)) {
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		t.Run(name+", "+repricing, func(t *testing.T) { test(newTermsShop(t, repricing)) })
-	}
+func inTermsShop(t *testing.T, name string, test func(termsShop)) {
+	t.Run(name, func(t *testing.T) { test(newTermsShop(t)) })
 }
 
 func TestExchangeAfterTheSaleHasEnded(t *testing.T) {
@@ -65,7 +63,7 @@ func TestExchangeAfterTheSaleHasEnded(t *testing.T) {
 		"its rest beats the new sale":   {10, "2*boot@6000", "2000"},
 		"it funds the unit without one": {20, "1*boot@10000 1*clog@10000", "8000"},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.promotion("old", percentOffItems(30, "shoe boot clog"), onSale)
 			sale := s.sellPaid("1*shoe-40@10000")
 
@@ -88,7 +86,7 @@ func TestAddedUnitsGetAnEditedSale(t *testing.T) {
 		"without option": {"change 2*shoe@10000 1*boot@10000 = 17000"},
 		"beyond budget":  {"select 5*shoe@10000 = 28000"},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			tier := s.promotion("shoes", percentOffItems(30, "shoe"), onSale, campaignLimit("discount_amount", 20000))
 			sale := s.sellPaid("1*shoe@10000")
 
@@ -102,7 +100,7 @@ func TestEditedSaleWinsOnlyTheAddedUnitsOfALine(t *testing.T) {
 	t.Parallel()
 
 	for name, before := range map[string]string{"product joins": percentOffItems(50, "boot"), "rate rises": percentOffItems(10, "shoe boot")} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			tier := s.promotion("edited", before, onSale)
 			s.promotion("shoes", percentOffItems(20, "shoe"), onSale)
 			sale := s.sellPaid("2*shoe@10000 1*boot@10000")
@@ -116,7 +114,7 @@ func TestEditedSaleWinsOnlyTheAddedUnitsOfALine(t *testing.T) {
 func TestRemovedLineRefundsItsSalePrice(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "beside a later sale", func(s termsShop) {
+	inTermsShop(t, "beside a later sale", func(s termsShop) {
 		s.promotion("old", percentOffItems(60, "shoe boot"), onSale)
 		sale := s.sellPaid("2*shoe@10000 1*boot@15000")
 
@@ -128,7 +126,7 @@ func TestRemovedLineRefundsItsSalePrice(t *testing.T) {
 func TestEndedSaleFundsNoMoreUnitsThanItHad(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	s.promotion("old", percentOffItems(40, "shoe boot"), onSale, campaignLimit("units", 500))
 	sale := s.sellPaid("1*boot@20000")
 
@@ -139,7 +137,7 @@ func TestEndedSaleFundsNoMoreUnitsThanItHad(t *testing.T) {
 func TestEndedPromotionKeepsItsUnitsBesideAGift(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "gift code", func(s termsShop) {
+	inTermsShop(t, "gift code", func(s termsShop) {
 		s.promotion("old", percentOffItems(30, "shoe cap"))
 		code := s.offer(`{"type":"UNIT","effect":"ADD_MISSING_ITEMS","unit_off":1,"unit_type":"cap"}`)
 
@@ -150,7 +148,7 @@ func TestEndedPromotionKeepsItsUnitsBesideAGift(t *testing.T) {
 func TestUnitLimitKeepsARevision(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "ended", func(s termsShop) {
+	inTermsShop(t, "ended", func(s termsShop) {
 		tier := s.promotion("shoes", percentOffItems(10, "shoe boot"), onSale, campaignLimit("units", 500))
 		sale := s.sellPaid("1*shoe@10000")
 
@@ -164,7 +162,7 @@ func TestLatePromotionStaysOffEarlierGoods(t *testing.T) {
 	t.Parallel()
 
 	for name, fields := range map[string][]string{"limited sale": {onSale, campaignLimit("units", 500)}, "promotion": nil} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			sale := s.sellPaid("1*shoe@10000")
 
 			s.promotion("late", percentOffItems(50, "shoe boot"), fields...)
@@ -177,7 +175,7 @@ func TestEndedExclusiveSaleAdmitsItsSuccessor(t *testing.T) {
 	t.Parallel()
 
 	for _, successor := range []string{`"exclusive":false`, `"exclusive":true`} {
-		s := newTermsShop(t, wire.RepricingFresh)
+		s := newTermsShop(t)
 		s.promotion("old", percentOffItems(30, "shoe"), onSale, `"exclusive":true`)
 		sale := s.sellPaid("1*shoe@10000")
 
@@ -190,7 +188,7 @@ func TestEndedExclusiveSaleAdmitsItsSuccessor(t *testing.T) {
 func TestEndedSaleClaimsNoShareOfAddedUnits(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingAsSold)
+	s, _ := newShoeShop(t)
 	s.promotion("caps", percentOffItems(50, "cap"), onSale)
 
 	sale := s.sellPaid("1*shoe@10000 1*cap@8000")
@@ -201,7 +199,7 @@ func TestLapsedExclusiveCodeYieldsToTheSale(t *testing.T) {
 	t.Parallel()
 
 	for _, step := range []string{"RECOMPUTE shoe = -5000", "change 1*shoe@10000 = -5000"} {
-		s, _ := newShoeShop(t, wire.RepricingAsSold)
+		s, _ := newShoeShop(t)
 		code := s.offer(amountOffOrder(8000), s.minimum(20000), `"exclusive":true`)
 
 		s.wantSteps(s.sellPaid("2*shoe@10000", withCodes(code)), step)
@@ -302,7 +300,7 @@ func TestAddedUnitCostsAtMostItsPagePrice(t *testing.T) {
 	t.Parallel()
 
 	for seed := range suite.Size[uint64](10, 300) {
-		eachRepricing(t, fmt.Sprint("seed ", seed), func(shop termsShop) {
+		inTermsShop(t, fmt.Sprint("seed ", seed), func(shop termsShop) {
 			s := &exchangeShop{termsShop: shop, Rand: rand.New(rand.NewPCG(seed, 0)), units: [4]int64{1, 2, 1, 0}}
 
 			s.fields = []string{onSale}
@@ -323,20 +321,16 @@ func TestAddedUnitCostsAtMostItsPagePrice(t *testing.T) {
 	}
 }
 
-func TestSupportSelectsPromotionsOnlyAsSold(t *testing.T) {
+func TestSupportSelectsPromotionsForAddedGoods(t *testing.T) {
 	t.Parallel()
 
-	for repricing, want := range map[string]string{wire.RepricingAsSold: "", wire.RepricingFresh: wire.KeyForbidden} {
-		s, _ := newShoeShop(t, repricing)
-		s.sellPaid("1*cap@2000")
+	s, _ := newShoeShop(t)
+	s.sellPaid("1*cap@2000")
 
-		s.Call.Caller.Staff = staff.Support
+	s.Call.Caller.Staff = staff.Support
 
-		_, err := s.changeOrder("o", automatically, orderOf("o", "1*shoe@10000"))
-		if got := bootstraptest.KeyOf(err); got != want {
-			t.Errorf("%s: error = %v, want %q", repricing, err, want)
-		}
-	}
+	_, err := s.changeOrder("o", automatically, orderOf("o", "1*shoe@10000"))
+	s.OK(err)
 }
 
 func TestEndedOfferStaysOffUnitsAddedAtFullPrice(t *testing.T) {
@@ -352,7 +346,7 @@ func TestEndedOfferStaysOffUnitsAddedAtFullPrice(t *testing.T) {
 			"return":   {"RECOMPUTE shoe = -5000", "RECOMPUTE boot = -10000"},
 			"exchange": {"select 1*boot@10000 1*clog@10000 = 0", "KEEP boot = -10000"},
 		} {
-			eachRepricing(t, kind+", "+name, func(s termsShop) {
+			inTermsShop(t, kind+", "+name, func(s termsShop) {
 				s.promotion("old", percentOffItems(50, "shoe boot clog"), fields...)
 				sale := s.sellPaid("1*shoe@10000")
 
@@ -366,7 +360,7 @@ func TestEndedOfferStaysOffUnitsAddedAtFullPrice(t *testing.T) {
 func TestEndedOfferMayCoverMoreOfTheOldUnits(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "unit limit", func(s termsShop) {
+	inTermsShop(t, "unit limit", func(s termsShop) {
 		s.Product(`{"source_id":"coat"}`)
 		code := s.offer(`{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_MOST_EXPENSIVE","aggregated_quantity_limit":null}`, campaignLimit("units", 5))
 		sale := s.sellPaid("1*coat@10000 2*cap@1000", withCodes(code))
@@ -387,7 +381,7 @@ func TestAddedUnitGetsAnAlternativeThatHasBecomeASale(t *testing.T) {
 		"undone":      {"select 1*shoe@10000 1*boot@1000 = 700", "select 1*shoe@10000 = -700"},
 		"other goods": {"select 1*shoe@10000 1*cap@1000 = 1000"},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.setStacking(catalog.StackingPatch{Applicable: catalog.Set[int64](1)})
 			s.promotion("shoes", percentOffItems(50, "shoe"))
 			s.promotion("footwear", percentOffItems(30, "shoe boot"))

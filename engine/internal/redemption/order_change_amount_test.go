@@ -2,14 +2,12 @@ package redemption_test
 
 import (
 	"testing"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestOrderWithoutTermsKeepsItsDiscount(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	code := s.offer(percentOffOrder(20))
 
 	s.sell(8000, withCodes(code), `"order":{"source_id":"o","amount":10000}`)

@@ -45,12 +45,10 @@ func TestChargedGiftOutlastsChanges(t *testing.T) {
 			s.wantDue(-4000, `"order":{"items":[{"source_id":"large","price":2000},{"source_id":"mug","price":4000,"returned_quantity":1}]}`)
 		},
 	} {
-		for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-			t.Run(name+"/"+repricing, func(t *testing.T) {
-				s := newTermsShop(t, repricing)
-				run(s, s.chargeGift())
-			})
-		}
+		t.Run(name, func(t *testing.T) {
+			s := newTermsShop(t)
+			run(s, s.chargeGift())
+		})
 	}
 }
 
@@ -68,7 +66,7 @@ func TestCappedOfferKeepsItsGiftFree(t *testing.T) {
 		"ended":           {"end gift", "change 1*coat@20000 1*mug@4500 = 3500"},
 		"then a return":   {dearer, "RECOMPUTE cap = -1000", "RECOMPUTE coat = -20000"},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.Product(`{"source_id":"mug","price":4000}`)
 			s.promotion("gift", giftOf("mug"), campaignLimit("discount_amount", 5000))
 
@@ -87,7 +85,7 @@ func TestEndedOfferChargesForNoFurtherGift(t *testing.T) {
 		"earned again": {"change 2*shoe@9000 = 9000"},
 		"returned":     {"KEEP bag = 0", "change 1*shoe@9000 = 0"},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.Product(`{"source_id":"bag","price":4000}`)
 			code := s.offer(bagPerShoe)
 			sale := s.sellPaid("1*shoe@9000", withCodes(code))
@@ -104,7 +102,7 @@ func TestReturnToAnEarlierStateKeepsItsGift(t *testing.T) {
 
 	const coat = `{"source_id":"coat","quantity":1,"price":6000}`
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	s.Product(`{"source_id":"mug","price":2000}`)
 
 	sale := s.sell(8000, withCodes(s.offer(giftOf("mug"))),

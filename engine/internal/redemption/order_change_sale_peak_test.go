@@ -2,8 +2,6 @@ package redemption_test
 
 import (
 	"testing"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestTiersOfAnEndedSaleShareItsPeak(t *testing.T) {
@@ -15,7 +13,7 @@ func TestTiersOfAnEndedSaleShareItsPeak(t *testing.T) {
 		"undone":        "select 4*cap@1000 = -4000",
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingAsSold)
+			s := newTermsShop(t)
 			s.promotion("sale", percentOffItems(50, "cap"), onSale)
 			s.addTier("sale", "coats", percentOffItems(50, "coat"))
 

@@ -9,7 +9,7 @@ import (
 func TestDisabledCodeKeepsItsMinimum(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	code := s.offer(percentOffOrder(50), s.minimum(5000), campaignLimit("order_amount", 100000))
 	s.sell(3000, withCodes(code), orderOf("o", "3*a@2000"))
 
@@ -32,7 +32,7 @@ func TestGiftAfterAReturnIsNotTakenForTheReturnedUnit(t *testing.T) {
 func TestReturnAfterADiscountWasReplaced(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	sale := s.sell(14900, withCodes(s.offer(percentOffItems(50, "a")), s.offer(percentOffItems(10, "c"))), orderOf("o", "2*a@6000 2*b@4000 1*c@1000"))
 	s.PutOrder(`{"source_id":"o","status":"PAID"}`)
 	s.takeBack(3000, sale, "a", wire.PolicyRecompute)

@@ -42,7 +42,7 @@ func TestCardsTogetherPayAtMostTheOrder(t *testing.T) {
 func TestChangeKeepsALaterInstallmentAfterTheDiscount(t *testing.T) {
 	t.Parallel()
 
-	eachRepricing(t, "card listed first", func(s termsShop) {
+	inTermsShop(t, "card listed first", func(s termsShop) {
 		s.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":50000}}`)
 
 		order := `"order":{"source_id":"o","amount":6000,"items":[` + taxedLine("lamp", 1, 1000) + `]}`

@@ -9,7 +9,7 @@ func TestPaidOrderWithAnAddedGiftKeepsItsLineDiscounts(t *testing.T) {
 	t.Parallel()
 
 	for name, other := range map[string]string{"on a new line": "1*cap@1000", "on an ordered line": "1*mug@1000"} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.Product(`{"source_id":"mug","price":1000}`)
 			s.promotion("shirts", percentOffItems(50, "shirt"), onSale)
 			s.promotion("gift", `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`)

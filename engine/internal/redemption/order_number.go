@@ -13,19 +13,16 @@ import (
 // for automatic promotions. The customer may have paid already, so a missing one is generated. It derives
 // from the idempotency key, so that a retry gets the same. Call it before anything reads the number.
 func (svc *Service) withOrderNumber(c *core.Call, req *wire.RedeemRequest) *wire.RedeemRequest {
-	reportsPayment := orderstate.ReportsPayment(req)
-	selects := req.Options.AutomaticPromotions && req.Order != nil && !req.Past
-
-	if !reportsPayment && !selects || !wire.Unnamed(req.Order.SourceID) {
+	if req.Order == nil || !wire.Unnamed(req.Order.SourceID) {
 		return req
 	}
 
-	project := domain.ProjectOf(c, svc.core.Catalog.View())
-	if !selects && svc.orderState.EffectOfStatus(c, project) != orderstate.StatusPays {
+	pays := orderstate.ReportsPayment(req) && orderstate.EffectOfStatus(c) == orderstate.StatusPays
+	if selects := req.Options.AutomaticPromotions && !req.Past; !pays && !selects {
 		return req
 	}
 
-	key := svc.identifyRedemption(c, project, req).Key
+	key := svc.identifyRedemption(c, domain.ProjectOf(c, svc.core.Catalog.View()), req).Key
 
 	numbered, order := *req, *req.Order
 	numbered.Order, order.SourceID = &order, fmt.Sprintf("auto_%016x%016x", key.Hi, key.Lo)

@@ -24,7 +24,7 @@ func TestOutlineHasTheTotalsOfTheLedger(t *testing.T) {
 		"change":                  {percentOffItems(30, "shoe"), "select 2*shoe@10000", true},
 		"rewritten":               {percentOffItems(30, "shoe"), `{"source_id":"o","amount":2000,"items":[]}`, false},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.Product(`{"source_id":"mug","price":4000}`)
 			s.promotion("offer", tc.discount)
 			sale := s.sellPaid("1*shoe@10000 1*cap@2000")
@@ -53,7 +53,7 @@ func TestOutlineOfReportedSale(t *testing.T) {
 		"overdrawn card":  {[]string{five, "CARD" + paidBy(5000)}, true},
 		"over-limit code": {[]string{five, gave("USED", 3000, 2000)}, true},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			newOverLimitShop(s).report(tc.codes...)
 			s.wantOutline(tc.hasLines)
 		})

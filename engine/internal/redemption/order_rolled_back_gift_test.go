@@ -17,7 +17,7 @@ func TestCodeAfterTheReturnOfARolledBackGift(t *testing.T) {
 		"charged":  {"RECOMPUTE coat = -16000", 13900},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingFresh)
+			s := newTermsShop(t)
 			s.Product(`{"source_id":"mug","price":4000}`)
 			s.Product(`{"source_id":"bag","price":5000}`)
 
@@ -37,7 +37,7 @@ func TestCodeAfterTheChargeForAGiftOfARolledBackRequest(t *testing.T) {
 
 	const sameOrder = `"order":{"source_id":"o"}`
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	s.Product(`{"source_id":"mug","price":4000}`)
 
 	sale := s.sellPaid("1*coat@20000 1*shoe@10000", withCodes(s.offer(giftOf("mug"), s.minimum(20000))))

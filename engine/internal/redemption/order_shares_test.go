@@ -137,7 +137,7 @@ func TestDiscountOfAnOverwrittenLineStaysOffTheTax(t *testing.T) {
 		return `{"source_id":"o","amount":6000,"items":[` + taxedLine(product, 1, 1000) + `]}`
 	}
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	s.promotion("lamps", percentOffItems(12, "lamp"))
 
 	s.sell(5400, automatically, `"order":`+order("lamp"))

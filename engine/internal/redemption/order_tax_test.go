@@ -89,7 +89,7 @@ func taxedLine(product string, quantity, tax int) string {
 func TestSplitLinesKeepTheTaxThatWasNotRefunded(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	pair, less, more := taxedLine("lamp", 2, 1899), taxedLine("lamp", 1, 949), taxedLine("lamp", 1, 950)
 
 	sale := s.sell(23798, automatically, `"order":{"source_id":"o","amount":23798,"items":[`+pair+`,`+pair+`]}`)
@@ -104,7 +104,7 @@ func TestSplitLinesKeepTheTaxThatWasNotRefunded(t *testing.T) {
 func TestRoundedTaxStaysOnTheSplitLine(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	vases, less, more := taxedLine("vase", 2, 1000), taxedLine("lamp", 1, 949), taxedLine("lamp", 1, 950)
 
 	sale := s.sell(22899, automatically, `"order":{"source_id":"o","amount":22899,"items":[`+vases+`,`+taxedLine("lamp", 2, 1899)+`]}`)

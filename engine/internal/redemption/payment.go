@@ -25,7 +25,7 @@ type payment struct {
 }
 
 func (in *requestState) mayPay() bool {
-	return in.Service.orderState.EffectOfStatus(in.Call, in.Project) == orderstate.StatusPays
+	return orderstate.EffectOfStatus(in.Call) == orderstate.StatusPays
 }
 
 // orderStatus returns what the record of a request with an order stores as its status.
@@ -37,7 +37,7 @@ func (in *requestState) orderStatus() orderstate.RequestStatus {
 		return orderstate.RequestStatus{Shown: orderstate.OrderCreated}
 	}
 
-	return in.Service.orderState.StatusOfRedemption(in.Call, in.Project, in.req.Order.Status, in.priorOrder.stored)
+	return orderstate.StatusOfRedemption(in.Call, in.req.Order.Status, in.priorOrder.stored)
 }
 
 func (r *Redemption) checkPayment() error {

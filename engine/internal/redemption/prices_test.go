@@ -39,7 +39,7 @@ func (s storefront) wantPage(want string, fields ...string) {
 func TestPrices(t *testing.T) {
 	t.Parallel()
 
-	s, _ := newShoeShop(t, wire.RepricingFresh)
+	s, _ := newShoeShop(t)
 	s.promotion("multibuy", cheapestFreeOf(3))
 	s.promotion("members", percentOffItems(50, "bag"), onSale, s.rule(`{"name":"customer.metadata","property":"member","conditions":{"$is":[true]}}`))
 

@@ -194,7 +194,7 @@ func TestPromotionResultsCoverAnUncollectedDiscount(t *testing.T) {
 	t.Parallel()
 
 	t.Run("on another offer's gift", func(t *testing.T) {
-		s := newTermsShop(t, wire.RepricingFresh)
+		s := newTermsShop(t)
 		s.Product(`{"source_id":"bag","price":4000}`)
 		s.promotion("offer", percentOffOrder(90))
 
@@ -204,7 +204,7 @@ func TestPromotionResultsCoverAnUncollectedDiscount(t *testing.T) {
 	})
 
 	t.Run("on a unit outside the bundle", func(t *testing.T) {
-		s := newTermsShop(t, wire.RepricingAsSold)
+		s := newTermsShop(t)
 		s.promotion("offer", bundlePrice(2, 1800, "coat cap parka"), campaignLimit("units", 50))
 
 		sale := s.sellPaid("3*coat@6000 1*cap@900 2*parka@6000")
@@ -216,7 +216,7 @@ func TestPromotionResultsCoverAnUncollectedDiscount(t *testing.T) {
 func TestPromotionResultsKeepAGiftAddedAfterAReturn(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	s.Product(`{"source_id":"bag","price":4000}`)
 
 	sale := s.sellPaid("1*coat@6000 1*cap@1000 1*shoe@9000", withCodes(s.offer(percentOffItems(10, "shoe"))))

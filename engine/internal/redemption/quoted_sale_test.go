@@ -26,7 +26,7 @@ type paidCart struct {
 func newPayingShop(t *testing.T) storefront {
 	t.Helper()
 
-	return storefront{&world{bootstraptest.New(t, 1, bootstraptest.RecommendedDefaults)}}
+	return storefront{&world{bootstraptest.New(t, 1)}}
 }
 
 func (s storefront) quoteCart(total int64, number, lines string, fields ...string) *paidCart {

@@ -122,8 +122,8 @@ func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
 		if outcome := ch.result.Cart.Start(); outcome != coupon.OK {
 			return core.Declined(ch.Call, outcome, "")
 		}
-		if terms := ch.replaces.Terms; terms.AsSold && ch.replaces.KeepsSale {
-			ch.result.SaleTerms = terms.WithoutOffers().Append(nil, ch.result.Cart.Completed.Items)
+		if ch.replaces.KeepsSale {
+			ch.result.SaleTerms = ch.replaces.Terms.WithoutOffers().Append(nil, ch.result.Cart.Completed.Items)
 		}
 		return nil
 	}

@@ -2,8 +2,6 @@ package redemption_test
 
 import (
 	"testing"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Connectors report a gift as a line, and omit it when they preview an edit.
@@ -18,7 +16,7 @@ func TestChangeKeepsAReportedGift(t *testing.T) {
 			"1*pot@1000": {-2000, 0},
 		} {
 			t.Run(effect+"/"+lines, func(t *testing.T) {
-				s := newTermsShop(t, wire.RepricingAsSold)
+				s := newTermsShop(t)
 				s.Product(`{"source_id":"mug","price":700}`)
 
 				code := s.offer(`{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"`+effect+`"}`, s.minimum(2000))
@@ -45,7 +43,7 @@ func TestOmittedGiftAltersNoOtherDiscount(t *testing.T) {
 		"beside a paid unit": {"2*pot@2000 1*mug@700", "3*pot@2000 1*mug@700", 1800},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingAsSold)
+			s := newTermsShop(t)
 			s.Product(`{"source_id":"mug","price":700}`)
 
 			s.report(tc.bought+" 1*mug@700",

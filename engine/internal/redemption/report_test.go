@@ -45,7 +45,7 @@ func (s storefront) report(lines string, redeemables ...string) *wire.RedeemResp
 func withAndWithoutQuote(t *testing.T, test func(s termsShop, quote func(total int64, lines string))) {
 	for name, session := range map[string][]string{"quoted": {payingSession}, "unquoted": nil} {
 		t.Run(name, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingAsSold)
+			s := newTermsShop(t)
 
 			test(s, func(total int64, lines string) {
 				s.price(total, append(session, automatically, orderOf("o", lines))...)
@@ -145,7 +145,7 @@ func TestReportKeepsTheSecondBestOffer(t *testing.T) {
 func TestReportedShippingLineOfACodeKeepsTheSecondBestOffer(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	multibuy := s.promotion("multibuy", oneFreeOfThree)
 	s.promotion("markdown", percentOffItems(30, "shoe"))
 	s.promotion("shipping", waiveShipping)
@@ -175,7 +175,7 @@ func TestReportedPromotionsShareALine(t *testing.T) {
 func TestReportKeepsTheTermsOfItsQuote(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	s.stockWinter()
 
 	rule := s.minimum(10000)
@@ -244,7 +244,7 @@ func TestReportOfAnotherCustomerMustMeetTheRules(t *testing.T) {
 func TestReportedChangeKeepsItsUnits(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	tier := s.promotion("flash", percentOffItems(50, "shoe"), campaignLimit("units", 2))
 	s.report("5*shoe@10000", tierGiving(tier, 10000))
 
@@ -262,7 +262,7 @@ func TestReportedChangeKeepsItsUnits(t *testing.T) {
 func TestReportedCodeYieldsToThePromotionsOfItsQuote(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	s.promotion("shoes", percentOffItems(30, "shoe"))
 	code := s.offer(amountOffOrder(8000), s.minimum(20000), `"exclusive":true`)
 

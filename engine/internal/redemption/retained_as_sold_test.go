@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -108,52 +107,50 @@ func TestRepricing(t *testing.T) {
 
 	// "select" is a change with automatic_promotions. The results are the amounts due.
 	for _, tc := range []struct {
-		name          string
-		offers        func(termsShop)
-		cart, steps   string
-		fresh, asSold string
+		name        string
+		offers      func(termsShop)
+		cart, steps string
+		want        string
 	}{
-		{"size after a return", fifth, "1*a-m@6000 1*b@6000", "KEEP b; select 1*a-l@6000", "-4800 1200", "-4800 0"},
-		{"other item after a return", fifth, "1*a@6000 1*b@6000", "KEEP b; change 1*c@6000", "-4800 1200", "-4800 0"},
-		{"bought again and undone", fifth, "2*a@6000", "KEEP a; change 2*a@6000; change 1*a@6000", "-4800 4800 -3600", "-4800 4800 -4800"},
-		{"RECOMPUTE after KEEP", fifth, "4*a@3000", "KEEP a; RECOMPUTE a", "-2400 -1200", "-2400 -2400"},
-		{"uncollected discount", fifth, "1*a@9500 1*b@500", "RECOMPUTE b; change; KEEP a", "0 1500 -9500", "0 0 -8000"},
-		{"ended offer", fifth, "3*a@6000", "end ladder; change 2*a@6000; change 4*a@6000", "-4800 12000", "-4800 10800"},
-		{"empty change after a return", twenty, "1*a@5000 1*b@5000", "KEEP a; change", "-4000 -1000", "-4000 0"},
-		{"size after a sale starts", twenty, "1*a-m@10000", "halve a; select 1*a-l@10000", "-5000", "0"},
-		{"unit added after a sale starts", twenty, "1*a@10000", "halve a; select 2*a@10000; select 1*a@10000", "5000 -10000", "5000 -5000"},
-		{"ended ladder", amounts, "2*a@6000", "end ladder; select 1*a@6000; change; select 2*a@6000", "-5000 0 6000", "-5000 0 5000"},
-		{"deleted ladder", amounts, "2*a@6000", "delete ladder; select 1*a@6000; change; KEEP a", "-5000 0 -5500", "-5000 0 -5500"},
-		{"down two tiers", amounts, "3*a@4000", "RECOMPUTE a; change; RECOMPUTE a", "-2500 0 -4000", "-3000 0 -3500"},
-		{"free item voids a minimum", freeSocks, "1*a@9500 1*socks@1000 1*b@2000", "select 1*a@9500 1*socks@1000", "-1000", "-1000"},
-		{"ladder by change", percents, "1*a@18000 1*b@3000", "change 1*a@18000", "1200", "-1500"},
-		{"ladder by return", percents, "1*a@18000 1*b@3000", "RECOMPUTE b", "0", "-1500"},
-		{"second best by change", competing, "3*a@3000", "select 2*a@3000; change 3*a@3000", "0 0", "-1800 1800"},
-		{"second best by return", competing, "3*a@3000", "delete thirty; RECOMPUTE a; change; RECOMPUTE a", "0 0 -3000", "-1800 0 -2100"},
-		{"free item removed", competing, "1*b@1000 3*c@5000", "change 3*c@5000", "-5000", "-1000"},
-		{"cheaper item added", competing, "3*c@5000", "change 3*c@5000 1*b@1000; RECOMPUTE b", "5000 -1000", "1000 -1000"},
-		{"excluded offer", exclusive, "2*a@6000", "RECOMPUTE a", "-3000", "-3600"},
-		{"lapsed gift", gift, "2*a@3000", "RECOMPUTE a; change; KEEP mug", "-2200 0 -800", "-2200 0 -800"},
-		{"returned gift", gift, "2*a@3000", "KEEP mug; change 3*a@3000; RECOMPUTE a; RECOMPUTE a", "0 3000 -3000 -2200", "0 3000 -3000 -3000"},
-		{"more of another size", oneSize, "1*a-m@6000", "change 5*a-l@6000", "27000", "24000"},
-		{"another size, then more", oneSize, "2*a-m@6000", "change 1*a-l@6000; change 2*a-l@6000; change 3*a-l@6000", "0 6000 6000", "-3000 3000 6000"},
-		{"free unit earns no other", secondFree, "1*a@6000 1*b@5900", "KEEP a; change 1*b@5900 1*c@5800", "-6000 5900", "-6000 5800"},
-		{"unit limit", flash, "4*a@1000", "RECOMPUTE a; KEEP a; RECOMPUTE a", "-1000 -1000 -500", "-1000 -1000 -500"},
+		{"size after a return", fifth, "1*a-m@6000 1*b@6000", "KEEP b; select 1*a-l@6000", "-4800 0"},
+		{"other item after a return", fifth, "1*a@6000 1*b@6000", "KEEP b; change 1*c@6000", "-4800 0"},
+		{"bought again and undone", fifth, "2*a@6000", "KEEP a; change 2*a@6000; change 1*a@6000", "-4800 4800 -4800"},
+		{"RECOMPUTE after KEEP", fifth, "4*a@3000", "KEEP a; RECOMPUTE a", "-2400 -2400"},
+		{"uncollected discount", fifth, "1*a@9500 1*b@500", "RECOMPUTE b; change; KEEP a", "0 0 -8000"},
+		{"ended offer", fifth, "3*a@6000", "end ladder; change 2*a@6000; change 4*a@6000", "-4800 10800"},
+		{"empty change after a return", twenty, "1*a@5000 1*b@5000", "KEEP a; change", "-4000 0"},
+		{"size after a sale starts", twenty, "1*a-m@10000", "halve a; select 1*a-l@10000", "0"},
+		{"unit added after a sale starts", twenty, "1*a@10000", "halve a; select 2*a@10000; select 1*a@10000", "5000 -5000"},
+		{"ended ladder", amounts, "2*a@6000", "end ladder; select 1*a@6000; change; select 2*a@6000", "-5000 0 5000"},
+		{"deleted ladder", amounts, "2*a@6000", "delete ladder; select 1*a@6000; change; KEEP a", "-5000 0 -5500"},
+		{"down two tiers", amounts, "3*a@4000", "RECOMPUTE a; change; RECOMPUTE a", "-3000 0 -3500"},
+		{"free item voids a minimum", freeSocks, "1*a@9500 1*socks@1000 1*b@2000", "select 1*a@9500 1*socks@1000", "-1000"},
+		{"ladder by change", percents, "1*a@18000 1*b@3000", "change 1*a@18000", "-1500"},
+		{"ladder by return", percents, "1*a@18000 1*b@3000", "RECOMPUTE b", "-1500"},
+		{"second best by change", competing, "3*a@3000", "select 2*a@3000; change 3*a@3000", "-1800 1800"},
+		{"second best by return", competing, "3*a@3000", "delete thirty; RECOMPUTE a; change; RECOMPUTE a", "-1800 0 -2100"},
+		{"free item removed", competing, "1*b@1000 3*c@5000", "change 3*c@5000", "-1000"},
+		{"cheaper item added", competing, "3*c@5000", "change 3*c@5000 1*b@1000; RECOMPUTE b", "1000 -1000"},
+		{"excluded offer", exclusive, "2*a@6000", "RECOMPUTE a", "-3600"},
+		{"lapsed gift", gift, "2*a@3000", "RECOMPUTE a; change; KEEP mug", "-2200 0 -800"},
+		{"returned gift", gift, "2*a@3000", "KEEP mug; change 3*a@3000; RECOMPUTE a; RECOMPUTE a", "0 3000 -3000 -3000"},
+		{"more of another size", oneSize, "1*a-m@6000", "change 5*a-l@6000", "24000"},
+		{"another size, then more", oneSize, "2*a-m@6000", "change 1*a-l@6000; change 2*a-l@6000; change 3*a-l@6000", "-3000 3000 6000"},
+		{"free unit earns no other", secondFree, "1*a@6000 1*b@5900", "KEEP a; change 1*b@5900 1*c@5800", "-6000 5800"},
+		{"unit limit", flash, "4*a@1000", "RECOMPUTE a; KEEP a; RECOMPUTE a", "-1000 -1000 -500"},
 	} {
-		for repricing, want := range map[string]string{wire.RepricingFresh: tc.fresh, wire.RepricingAsSold: tc.asSold} {
-			t.Run(tc.name+"/"+repricing, func(t *testing.T) {
-				s := newTermsShop(t, repricing)
-				tc.offers(s)
-				s.wantDueAfter(tc.cart, tc.steps, want)
-			})
-		}
+		t.Run(tc.name, func(t *testing.T) {
+			s := newTermsShop(t)
+			tc.offers(s)
+			s.wantDueAfter(tc.cart, tc.steps, tc.want)
+		})
 	}
 }
 
 func TestUndoObservesTheBudget(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	s.promotion("fifth", percentOffOrder(20), campaignLimit("discount_amount", 2000))
 	s.sell(8000, automatically, orderOf("o", "2*a@5000"))
 
@@ -166,7 +163,7 @@ func TestUndoObservesTheBudget(t *testing.T) {
 func TestSecondBestOfferIsChargedOnlyByAChange(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	s.promotion("thirty", percentOffItems(30, "a"), campaignLimit("discount_amount", 10000))
 	s.promotion("multibuy", cheapestFreeOf(3), campaignLimit("discount_amount", 10000))
 
@@ -180,21 +177,10 @@ func TestSecondBestOfferIsChargedOnlyByAChange(t *testing.T) {
 	s.wantUsed("multibuy", 1800)
 }
 
-func TestSaleKeepsItsRepricing(t *testing.T) {
-	t.Parallel()
-
-	s := newTermsShop(t, wire.RepricingFresh)
-	sale := s.sell(8000, withCodes(s.offer(amountOffOrder(2000))), orderOf("o", "2*a@5000"))
-	s.patchPricing(&catalog.UpdateProject{Repricing: catalog.Set(wire.RepricingAsSold)})
-
-	s.takeBack(4000, sale, "a", wire.PolicyKeep)
-	s.wantDue(-1000)
-}
-
 func TestUndoRestoresTheShopsOwnDiscount(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	both := orderOf("o", "1*a@6000 1*b@4000")
 	s.sell(8900, withCodes(s.offer(amountOffOrder(100))), strings.Replace(both, `"items"`, `"amount":9000,"items"`, 1))
 

@@ -2,14 +2,12 @@ package redemption_test
 
 import (
 	"testing"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestLateCodeTakesTheLinesOfARolledBackOne(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	sale := s.sellPaid("1*shirt@4000 1*coat@6000 1*cap@1000",
 		withCodes(s.offer(percentOffItems(50, "shirt")), s.offer(percentOffItems(10, "cap"))))
 

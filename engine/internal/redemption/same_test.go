@@ -11,28 +11,27 @@ func everyFourthFree(same string) string {
 }
 
 func TestEveryFourthOfTheSameSKU(t *testing.T) {
-	underEachRepricing(t, func(s termsShop) {
-		s.promotion("fourth", everyFourthFree(wire.SameSKU), campaignLimit("units", 100))
+	s, _ := newShoeShop(t)
+	s.promotion("fourth", everyFourthFree(wire.SameSKU), campaignLimit("units", 100))
 
-		s.wantRefunds(s.sell(2800, automatically, orderOf("mixed", "2*green@1000 2*mint@400")), "green", 1000, 1000)
+	s.wantRefunds(s.sell(2800, automatically, orderOf("mixed", "2*green@1000 2*mint@400")), "green", 1000, 1000)
 
-		quoted := []string{automatically, orderOf("o", "4*green@1000 2*mint@400"), payingSession}
-		s.price(3800, quoted...)
-		s.wantRefunds(s.sell(3800, quoted...), "green", 750, 0)
+	quoted := []string{automatically, orderOf("o", "4*green@1000 2*mint@400"), payingSession}
+	s.price(3800, quoted...)
+	s.wantRefunds(s.sell(3800, quoted...), "green", 750, 0)
 
-		s.change("fourth:1400", orderOf("o", "4*green@1000 4*mint@400"))
-		s.wantUsed("fourth", 2)
+	s.change("fourth:1400", orderOf("o", "4*green@1000 4*mint@400"))
+	s.wantUsed("fourth", 2)
 
-		sale := s.change("fourth:800", orderOf("o", "3*green@1000 9*mint@400"))
-		s.wantResults("fourth", "1 8 3200 800")
+	sale := s.change("fourth:800", orderOf("o", "3*green@1000 9*mint@400"))
+	s.wantResults("fourth", "1 8 3200 800")
 
-		s.takeBack(400, sale, "mint", wire.PolicyRecompute)
-		s.takeBack(0, sale, "mint", wire.PolicyRecompute)
-		s.wantResults("fourth", "1 4 1600 400")
+	s.takeBack(400, sale, "mint", wire.PolicyRecompute)
+	s.takeBack(0, sale, "mint", wire.PolicyRecompute)
+	s.wantResults("fourth", "1 4 1600 400")
 
-		s.rollBack(sale)
-		s.wantUsed("fourth", 0)
-	})
+	s.rollBack(sale)
+	s.wantUsed("fourth", 0)
 }
 
 func TestSameProductFollowsTheCatalog(t *testing.T) {

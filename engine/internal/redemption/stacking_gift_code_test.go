@@ -21,7 +21,7 @@ func TestCodeForAGiftLiftsNoStackingRule(t *testing.T) {
 
 	for _, rule := range []string{wire.NoEffectRedeem, wire.NoEffectSkip} {
 		t.Run(rule, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingAsSold)
+			s := newTermsShop(t)
 			codes := s.codesForAGift(rule)
 			s.promotion("larger", amountOffOrder(2000))
 			s.promotion("smaller", amountOffOrder(500))
@@ -34,7 +34,7 @@ func TestCodeForAGiftLiftsNoStackingRule(t *testing.T) {
 func TestEchoedGiftDisplacesNoPromotion(t *testing.T) {
 	t.Parallel()
 
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	codes := s.codesForAGift(wire.NoEffectRedeem)
 	s.promotion("coats", percentOffItems(20, "coat"))
 	s.sellPaid("1*coat@10000 1*sock@500", codes)
@@ -51,20 +51,16 @@ func TestChangeKeepsTheSequenceOfReportedCodes(t *testing.T) {
 		halfOfCheapest = `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1}`
 	)
 
-	for _, repricing := range []string{wire.RepricingFresh, wire.RepricingAsSold} {
-		t.Run(repricing, func(t *testing.T) {
-			s := newTermsShop(t, repricing)
-			s.patchPricing(&catalog.UpdateProject{Stacking: catalog.StackingPatch{Sorting: catalog.Set(wire.SortItemsFirst)}})
-			s.Product(`{"source_id":"cap","price":1000}`)
+	s := newTermsShop(t)
+	s.patchPricing(&catalog.UpdateProject{Stacking: catalog.StackingPatch{Sorting: catalog.Set(wire.SortItemsFirst)}})
+	s.Product(`{"source_id":"cap","price":1000}`)
 
-			// With promotions, the gift comes first, and the other cap costs half.
-			cart := orderOf("o", "2*coat@6000 2*cap@1000")
-			quote := s.price(12500, automatically, withCodes(s.offer(halfOfCheapest), s.offer(freeCap)), cart, payingSession)
+	// With promotions, the gift comes first, and the other cap costs half.
+	cart := orderOf("o", "2*coat@6000 2*cap@1000")
+	quote := s.price(12500, automatically, withCodes(s.offer(halfOfCheapest), s.offer(freeCap)), cart, payingSession)
 
-			s.sell(12500, reportOf(quote.Order), cart, payingSession)
-			s.PutOrder(`{"source_id":"o","status":"PAID"}`)
+	s.sell(12500, reportOf(quote.Order), cart, payingSession)
+	s.PutOrder(`{"source_id":"o","status":"PAID"}`)
 
-			s.wantDue(-6000, orderOf("o", "1*coat@6000 2*cap@1000"))
-		})
-	}
+	s.wantDue(-6000, orderOf("o", "1*coat@6000 2*cap@1000"))
 }

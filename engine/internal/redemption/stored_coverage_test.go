@@ -20,7 +20,7 @@ func TestStoredCoverageEqualsTheDerivedOne(t *testing.T) {
 		"added gift":       {`{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`, promo.Volume{Units: 1, Amount: 4000}},
 		"gift in the cart": {`{"type":"UNIT","unit_off":1,"unit_type":"cap","effect":"ADD_MISSING_ITEMS"}`, promo.Volume{Units: 1, Amount: 2000}},
 	} {
-		eachRepricing(t, name, func(s termsShop) {
+		inTermsShop(t, name, func(s termsShop) {
 			s.Product(`{"source_id":"mug","price":4000}`)
 			s.promotion("offer", tc.discount)
 			s.sellPaid("2*shoe@10000 1*cap@2000")

@@ -16,7 +16,7 @@ func (co *checkout) recordTerms() {
 	storesPrice := !co.readOnly && (!co.quote || co.storesQuote())
 	storesNewOrderPrice := storesPrice && ev.Cart.HasOrder && !ev.FollowsQuote
 
-	if storesNewOrderPrice && ev.HasTerms() && ev.Applies() {
+	if storesNewOrderPrice && ev.Applies() {
 		ev.RecordTerms(co.loadSiblings)
 	}
 }

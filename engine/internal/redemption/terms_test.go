@@ -19,11 +19,8 @@ import (
 // tell versions apart.
 type termsShop struct{ storefront }
 
-func newTermsShop(t *testing.T, repricing string) termsShop {
+func newTermsShop(t *testing.T) termsShop {
 	s := termsShop{newStorefront(t)}
-	if repricing == wire.RepricingAsSold {
-		s.patchPricing(&catalog.UpdateProject{Repricing: catalog.Set(repricing)})
-	}
 
 	return s
 }
@@ -111,7 +108,7 @@ func TestSaleKeepsItsRules(t *testing.T) {
 		"code deleted":      {true, func(s termsShop, code, _ string) { s.OK(s.Vouchers.DeleteVoucher(s.Context(), s.Call, code)) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingFresh)
+			s := newTermsShop(t)
 			code, rule := s.offer(amountOffOrder(3000)), s.minimum(10000)
 
 			if tc.ownRule {
@@ -173,7 +170,7 @@ func TestSaleKeepsItsCatalog(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTermsShop(t, wire.RepricingFresh)
+			s := newTermsShop(t)
 			code, order := withCodes(offer(s, s.stockWinter())), orderOf("o", "1*boots@5000 1*hat@3000")
 
 			sale := s.sell(7000, code, order)
@@ -205,7 +202,7 @@ func TestSaleKeepsItsCatalog(t *testing.T) {
 }
 
 func TestNewAndEditedLinesUseTodaysCatalog(t *testing.T) {
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	s.stockWinter()
 
 	withHat := func(note string) string {
@@ -229,27 +226,23 @@ func TestAnotherSizeInheritsItsLine(t *testing.T) {
 		return `"order":{"source_id":"o","items":[{"product_id":"boots","sku_id":"` + size + `","price":5000}]}`
 	}
 
-	for repricing, due := range map[string]int64{wire.RepricingFresh: 2000, wire.RepricingAsSold: 0} {
-		t.Run(repricing, func(t *testing.T) {
-			s := newTermsShop(t, repricing)
-			s.stockWinter()
+	s := newTermsShop(t)
+	s.stockWinter()
 
-			var codes []string
-			for _, target := range []string{winterTarget, `{"object":"sku","id":"m"}`} {
-				codes = append(codes, s.offer(amountOffOrder(1000), s.rule(`{"name":"order.items.any","conditions":{"$is":[`+target+`]}}`)))
-			}
-
-			s.sell(3000, withCodes(codes...), sized("m"))
-			s.setSeason("boots", "summer")
-
-			s.wantDue(due, sized("l"))
-			s.wantDue(0, sized("xl"))
-		})
+	var codes []string
+	for _, target := range []string{winterTarget, `{"object":"sku","id":"m"}`} {
+		codes = append(codes, s.offer(amountOffOrder(1000), s.rule(`{"name":"order.items.any","conditions":{"$is":[`+target+`]}}`)))
 	}
+
+	s.sell(3000, withCodes(codes...), sized("m"))
+	s.setSeason("boots", "summer")
+
+	s.wantDue(0, sized("l"))
+	s.wantDue(0, sized("xl"))
 }
 
 func TestQuoteCarriesItsTerms(t *testing.T) {
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	s.stockWinter()
 
 	rule := s.minimum(8000)
@@ -269,55 +262,47 @@ func TestSaleRecordsItsAlternatives(t *testing.T) {
 
 	const member = `{"name":"customer.metadata","property":"member","conditions":{"$is":["yes"]}}`
 
-	for repricing, losers := range map[string]string{wire.RepricingFresh: "", wire.RepricingAsSold: " outbid"} {
-		t.Run(repricing, func(t *testing.T) {
-			s := newTermsShop(t, repricing)
+	s := newTermsShop(t)
 
-			s.promotion("exhausted", percentOffItems(5, "a"), campaignLimit("redemptions", 1))
-			s.sell(95, automatically, orderOf("first", "1*a@100"))
+	s.promotion("exhausted", percentOffItems(5, "a"), campaignLimit("redemptions", 1))
+	s.sell(95, automatically, orderOf("first", "1*a@100"))
 
-			s.promotion("low", amountOffOrder(500))
-			applied := s.addTier("low", "applied", amountOffOrder(1500), s.minimum(10000))
-			s.addTier("low", "either", amountOffOrder(4000), s.rule(member+`,"2":{"name":"order.amount","conditions":{"$more_than":[19999]}},"logic":"1 or 2"`))
-			s.addTier("low", "members", amountOffOrder(5000), s.rule(member))
-			s.addTier("low", "disabled", amountOffOrder(5000), `"active":false`)
-			s.addTier("low", "later", amountOffOrder(5000), `"start_date":"2099-01-01T00:00:00Z"`)
-			s.promotion("winner", percentOffItems(20, "a"))
-			s.promotion("outbid", percentOffItems(10, "a"))
-			s.promotion("unrelated", percentOffItems(10, "z"))
+	s.promotion("low", amountOffOrder(500))
+	applied := s.addTier("low", "applied", amountOffOrder(1500), s.minimum(10000))
+	s.addTier("low", "either", amountOffOrder(4000), s.rule(member+`,"2":{"name":"order.amount","conditions":{"$more_than":[19999]}},"logic":"1 or 2"`))
+	s.addTier("low", "members", amountOffOrder(5000), s.rule(member))
+	s.addTier("low", "disabled", amountOffOrder(5000), `"active":false`)
+	s.addTier("low", "later", amountOffOrder(5000), `"start_date":"2099-01-01T00:00:00Z"`)
+	s.promotion("winner", percentOffItems(20, "a"))
+	s.promotion("outbid", percentOffItems(10, "a"))
+	s.promotion("unrelated", percentOffItems(10, "z"))
 
-			request := []string{automatically, orderOf("o", "1*a@15000"), payingSession}
-			s.price(10500, request...)
+	request := []string{automatically, orderOf("o", "1*a@15000"), payingSession}
+	s.price(10500, request...)
 
-			sale := s.sell(10500, request...)
-			named := s.sell(13500, orderOf("named", "1*a@15000"), `"redeemables":[{"object":"promotion_tier","id":"`+applied.ID+`"}]`)
+	sale := s.sell(10500, request...)
+	named := s.sell(13500, orderOf("named", "1*a@15000"), `"redeemables":[{"object":"promotion_tier","id":"`+applied.ID+`"}]`)
 
-			s.must(s.Campaigns.DeleteCampaign(s.Context(), s.Call, "low"))
-			s.promotion("newer", percentOffItems(15, "a"))
-			s.patchPricing(&catalog.UpdateProject{Repricing: catalog.Clear[string]()})
+	s.must(s.Campaigns.DeleteCampaign(s.Context(), s.Call, "low"))
+	s.promotion("newer", percentOffItems(15, "a"))
 
-			changed := s.wantDue(0, automatically)
+	changed := s.wantDue(0, automatically)
 
-			s.wantAlternatives(named, "low either")
-			s.wantAlternatives(sale, "low either"+losers)
-			s.wantAlternatives(changed, "low either"+losers)
+	s.wantAlternatives(named, "low either")
+	s.wantAlternatives(sale, "low either outbid")
+	s.wantAlternatives(changed, "low either outbid")
 
-			terms := s.termsOf(changed)
-			if want := repricing == wire.RepricingAsSold; terms.AsSold != want {
-				t.Errorf("as sold after a change = %v, want %v", terms.AsSold, want)
-			}
+	terms := s.termsOf(changed)
 
-			for amount, want := range map[int64]bool{19999: false, 20000: true} {
-				if got := terms.Cart(new(wire.Order), 0).Meets(terms.Alternatives[1], &promo.Goods{Amount: amount}, nil); got != want {
-					t.Errorf("a guest qualifies with %d = %v, want %v", amount, got, want)
-				}
-			}
-		})
+	for amount, want := range map[int64]bool{19999: false, 20000: true} {
+		if got := terms.Cart(new(wire.Order), 0).Meets(terms.Alternatives[1], &promo.Goods{Amount: amount}, nil); got != want {
+			t.Errorf("a guest qualifies with %d = %v, want %v", amount, got, want)
+		}
 	}
 }
 
 func TestSaleKeepsItsStackingClasses(t *testing.T) {
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	first, second := s.offer(amountOffOrder(1000)), s.offer(percentOffOrder(10))
 
 	s.sell(8100, withCodes(first, second), orderOf("o", "1*a@10000"))
@@ -327,7 +312,7 @@ func TestSaleKeepsItsStackingClasses(t *testing.T) {
 }
 
 func TestOrderWithoutLinesKeepsItsDiscount(t *testing.T) {
-	s := newTermsShop(t, wire.RepricingAsSold)
+	s := newTermsShop(t)
 	code := s.offer(percentOffOrder(20))
 
 	s.sell(8000, withCodes(code), `"order":{"source_id":"o","amount":10000}`)
@@ -337,7 +322,7 @@ func TestOrderWithoutLinesKeepsItsDiscount(t *testing.T) {
 }
 
 func TestOfflineSaleRecordsItsAlternatives(t *testing.T) {
-	s := newTermsShop(t, wire.RepricingFresh)
+	s := newTermsShop(t)
 	s.Product(`{"source_id":"mug","name":"Mug","price":700}`)
 	s.promotion("gift", `{"type":"UNIT","unit_off":1,"unit_type":"mug"}`)
 	high := s.addTier("gift", "high", amountOffOrder(1500), s.minimum(10000))

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/shard"
@@ -223,5 +222,5 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 
 // pricesRemainder reports whether the request gets a total even if it is declined.
 func (in *requestState) pricesRemainder() bool {
-	return in.quote && !in.explains && in.req.Order != nil && domain.DefaultsOf(in.Project).PricesDeclined
+	return in.quote && !in.explains && in.req.Order != nil
 }

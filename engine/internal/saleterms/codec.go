@@ -27,9 +27,9 @@ import (
 const recordVersion = 1
 
 const (
-	recordAsSold   = 1 << iota
-	recordReported // since format 7; older nodes ignore it
-	recordFamilies // since format 7
+	recordAsSold = 1 << iota // always set, and read only by v1.7.0
+	recordReported
+	recordFamilies
 )
 
 const (
@@ -85,7 +85,7 @@ func (r *Record) Append(dst []byte, items []wire.OrderItem) []byte {
 }
 
 func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
-	dst = append(dst, recordVersion, flag(r.AsSold, recordAsSold)|flag(r.IsReported, recordReported)|flag(r.HasFamilies, recordFamilies))
+	dst = append(dst, recordVersion, recordAsSold|flag(r.IsReported, recordReported)|flag(r.HasFamilies, recordFamilies))
 	dst = appendNumbers(dst, uint64(r.At), r.Settings, uint64(len(r.Offers)))
 
 	for i := range r.Offers {
@@ -119,7 +119,7 @@ func decodeRecord(src []byte, items []wire.OrderItem) (*Record, error) {
 	}
 
 	flags := in.U8()
-	r := &Record{AsSold: flags&recordAsSold != 0, IsReported: flags&recordReported != 0, At: int64(in.Uvarint()), Settings: in.Uvarint()}
+	r := &Record{IsReported: flags&recordReported != 0, At: int64(in.Uvarint()), Settings: in.Uvarint()}
 	r.HasFamilies = flags&recordFamilies != 0
 
 	for range in.Count(in.Len()) {

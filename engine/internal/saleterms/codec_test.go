@@ -33,7 +33,7 @@ func drawRecord(t *rapid.T) (r *Record, items []wire.OrderItem) {
 	text := func() string { return oneOf(t, "", "a", "größe") }
 	identity := func() Identity { return oneOf(t, Identity{}, Identity{"id", ""}, Identity{"id", "source"}) }
 
-	r = &Record{AsSold: flag(), At: number(), Settings: uint64(number()), Fields: oneOf(t, nil, []string{"a", "b"})}
+	r = &Record{At: number(), Settings: uint64(number()), Fields: oneOf(t, nil, []string{"a", "b"})}
 
 	for range oneOf(t, 0, 1, 3) {
 		o := OfferRef{Code: Code{uint16(number()), uint32(number())}, Campaign: uint32(number()), Tier: uint32(number())}

@@ -15,7 +15,6 @@ import (
 // Record is the stored form of the terms of one request. That of an order change is complete: it
 // repeats what it keeps of the requests that it replaces.
 type Record struct {
-	AsSold   bool   // the order is repriced as sold
 	At       int64  // time of the sale in Unix milliseconds
 	Settings uint64 // a catalog index at which the project had the settings of the sale
 

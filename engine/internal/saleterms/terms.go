@@ -38,10 +38,8 @@ type Sale struct {
 
 // Terms are the terms on which an order was sold. They are immutable.
 type Terms struct {
-	// AsSold and At are those of the order's first request with a record; see Record. Without one,
-	// they are zero.
-	AsSold bool
-	At     int64
+	// At is that of the order's first request with a record, or 0; see Record.
+	At int64
 
 	// IsReported is set if any active request is; see Record.
 	IsReported bool
@@ -113,8 +111,6 @@ func (t *Terms) IsRecorded() bool { return t.At != 0 }
 
 // Continue starts the record of an order change with the settings and mentions of the sale.
 func (t *Terms) Continue(r *Record) {
-	r.AsSold = t.AsSold
-
 	if t.IsRecorded() {
 		r.At, r.Settings = t.At, t.settings
 	}
@@ -124,7 +120,7 @@ func (t *Terms) Continue(r *Record) {
 
 // WithoutOffers returns the record of an order change that has no offer, and so keeps only the settings.
 func (t *Terms) WithoutOffers() *Record {
-	return &Record{AsSold: t.AsSold, At: t.At, Settings: t.settings}
+	return &Record{At: t.At, Settings: t.settings}
 }
 
 func (r *Record) mentionAll(other *Record) {
@@ -153,7 +149,7 @@ func (t *Terms) add(sale Sale, isActive bool) error {
 	t.IsReported = t.IsReported || record.IsReported
 
 	if !t.IsRecorded() {
-		t.AsSold, t.At, t.settings = record.AsSold, record.At, record.Settings
+		t.At, t.settings = record.At, record.Settings
 
 		if t.Project, err = t.catalog.projectAt(record.Settings); err != nil {
 			return err

@@ -36,24 +36,12 @@ func (t *occupancy) hasRoomFor(offer *Offer) bool {
 	return t.size.With(offer.Class).Fits() && t.giftProducts+giftProducts(offer.Discount) <= giftProductsMax
 }
 
-// tallyFixed counts what the order has without any candidate. A retained sale needs a place only if it is picked.
-func (s *selector) tallyFixed(picks []Pick) *occupancy {
+// tallyFixed counts what the order has without any candidate.
+func (s *selector) tallyFixed() *occupancy {
 	t := &occupancy{tally: tally{policy: &s.rules.Policy, total: int64(s.rules.Payments)}, size: s.rules.Lapsed}
 
 	for _, class := range s.appendFixed(make([]Class, 0, typicalFixedMax)) {
 		t.add(&Member{Class: class, IsPromotion: true})
-	}
-
-	for i := range s.offers {
-		offer := &s.offers[i]
-		if offer.Role != Retained {
-			continue
-		}
-
-		keepsPlace := !offer.Sale
-		if keepsPlace || slices.ContainsFunc(picks, func(pick Pick) bool { return pick.Offer == i }) {
-			t.addPromotion(offer)
-		}
 	}
 
 	return t
@@ -70,7 +58,7 @@ func (s *selector) enforceLimits(result *Result, removed []string) (exceeded boo
 
 	slices.SortStableFunc(picks, s.keptFirst)
 
-	counted, kept := s.tallyFixed(result.Picks), make([]bool, len(s.offers))
+	counted, kept := s.tallyFixed(), make([]bool, len(s.offers))
 
 	for _, pick := range picks {
 		switch offer := &s.offers[pick.Offer]; {

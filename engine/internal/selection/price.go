@@ -108,9 +108,6 @@ func (s *selector) largest(campaigns [][]int, result *Result) [][]int {
 	ranked := slices.SortedFunc(slices.Values(campaigns), func(a, b []int) int { return s.bestFirst(a[0], b[0]) })
 
 	for _, tiers := range ranked[coupon.PromotionsMax:] {
-		if s.offers[tiers[0]].Role == Retained {
-			continue
-		}
 
 		result.Omitted++
 		for _, i := range tiers {

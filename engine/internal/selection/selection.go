@@ -29,7 +29,6 @@ type Role uint8
 
 const (
 	Candidate Role = iota // a promotion that may be selected
-	Retained              // a promotion of a changed order: it competes, but no rule removes it
 	Code                  // always applied
 )
 

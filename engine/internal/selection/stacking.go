@@ -18,9 +18,6 @@ type Class struct {
 	// sale it would apply to those very items.
 	SparesSales bool
 
-	// HasEnded marks a sale that only a changed order still has. It combines with the sales of added units.
-	HasEnded bool
-
 	SaleCampaign uint32 // the ordinal of a sale's campaign
 	CodeCampaign string // the ID of a code's campaign; see Offer.Follows
 
@@ -47,9 +44,7 @@ func (p *Policy) tolerates(m, other *Member) bool {
 
 // spares reports whether other is a sale that an exclusive discount leaves in place.
 func (p *Policy) spares(exclusive, other Class) bool {
-	areSuccessive := exclusive.HasEnded && other.Sale || exclusive.Sale && other.HasEnded
-
-	return exclusive.SparesSales && other.Sale || areSuccessive || areOneSale(exclusive, other)
+	return exclusive.SparesSales && other.Sale || areOneSale(exclusive, other)
 }
 
 // areOneSale reports whether two discounts are tiers of the same sale.

@@ -4,4 +4,4 @@
 // It only parses the source, so it works while the tests do not compile.
 package main
 
-//go:generate go run . -dir ../../../httpapi Engine planService planReporter priceListsPreviewer backtestService backtestPreviewer promotionReporter priceService orderReversalService storePromotionService
+//go:generate go run . -dir ../../../httpapi Engine planService planReporter backtestService backtestPreviewer promotionReporter priceService orderReversalService storePromotionService

@@ -24,12 +24,6 @@ const (
 	unitPrice    = 1000 // less 10%, this is linear.UnitCharge
 )
 
-// Setup makes cancellations roll back redemptions. Call it once before Run.
-func Setup(ctx context.Context, c *client.Client) error {
-	_, err := c.UpdateProject(ctx, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
-	return err
-}
-
 // Run creates an order and its codes, races operations on it, and checks the history. Each call
 // needs a different seed. The client must retry until it has a definite response.
 func Run(ctx context.Context, c *client.Client, seed uint64) error {

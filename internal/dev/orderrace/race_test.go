@@ -17,9 +17,6 @@ import (
 
 func TestConcurrentOrderOperationsAreLinearizable(t *testing.T) {
 	c := serve(t)
-	if err := Setup(t.Context(), c); err != nil {
-		t.Fatal(err)
-	}
 	for seed := range uint64(150) {
 		if err := Run(t.Context(), c, seed); err != nil {
 			t.Fatal(err)

@@ -32,7 +32,6 @@ type Accountant struct {
 	opened   time.Time
 	findings *Findings
 
-	repricing Repricing
 	catalog   *catalogBook
 	exchanges int // so far
 
@@ -50,21 +49,19 @@ func NewAccountant(w Workload, server Server) *Accountant {
 	s.dice = newDice(w.seed, accountantStream)
 
 	findings := NewFindings()
-	findings.hasAsSold = w.repricing == AsSold
 
 	return &Accountant{
-		server:    server,
-		shop:      s,
-		ids:       IDs{},
-		opened:    server.Now(),
-		findings:  findings,
-		repricing: w.repricing,
-		catalog:   newCatalogBook(),
-		orders:    map[string]*orderBook{},
-		terms:     map[string]*exchange{},
-		funds:     map[string]int{},
-		sessions:  map[string]bool{},
-		booked:    map[string]string{},
+		server:   server,
+		shop:     s,
+		ids:      IDs{},
+		opened:   server.Now(),
+		findings: findings,
+		catalog:  newCatalogBook(),
+		orders:   map[string]*orderBook{},
+		terms:    map[string]*exchange{},
+		funds:    map[string]int{},
+		sessions: map[string]bool{},
+		booked:   map[string]string{},
 	}
 }
 
@@ -231,12 +228,11 @@ func (a *Accountant) bookOf(order string) *orderBook {
 	}
 
 	book := &orderBook{
-		id:              order,
-		till:            newTill(),
-		cancelRollsBack: a.shop.has(featureAutoCancel),
-		lostPoints:      a.lostPoints,
-		probed:          map[invariant]*trail{},
-		given:           map[string]int{},
+		id:         order,
+		till:       newTill(),
+		lostPoints: a.lostPoints,
+		probed:     map[invariant]*trail{},
+		given:      map[string]int{},
 	}
 	book.trail = a.newTrail(history{a.catalog, book})
 

@@ -134,39 +134,6 @@ func (a *Accountant) ordersAffectedBy(edit Operation) []*orderBook {
 
 func (p *probe) checkSameRefund(edit Operation, before, after *exchange) {
 	evidence := p.evidence(editsAlterNothing, before, edit.Request, after)
-	if before.refund() != after.refund() && p.isCappedByEnd(edit, before, after) {
-		return
-	}
 
 	evidence.require(editsAlterNothing, before.refund() == after.refund(), "%s, was %s", after.refund(), before.refund())
-}
-
-// isCappedByEnd reports the exception of fresh repricing: a change raises an offer's discount while
-// the offer runs, and does not once it has ended.
-func (p *probe) isCappedByEnd(edit Operation, before, after *exchange) bool {
-	offer := cmp.Or(edit.ends, edit.resumes)
-	if p.repricing != Fresh || before.Kind != kindChange || offer == "" || !before.succeeded() || !after.succeeded() {
-		return false
-	}
-
-	campaign := campaignOf(offer)
-
-	running, ended := before.discounts()[campaign], after.discounts()[campaign]
-	if edit.resumes != "" {
-		running, ended = ended, running
-	}
-
-	held := 0
-	for _, u := range p.book.activeUses() {
-		if u.code == campaign {
-			held += u.value
-		}
-	}
-
-	// Units that have become available spread the same amount further, which alters the later discounts.
-	if ended == held && running == held && held > 0 {
-		return p.catalog.editedLimits[campaign] || p.wasShortOfUnits(campaign)
-	}
-
-	return running > held && ended < running && ended <= p.book.given[campaign]
 }

@@ -28,9 +28,8 @@ type use struct {
 // orderBook is the account of one order.
 type orderBook struct {
 	*trail
-	id              string
-	cancelRollsBack bool
-	lostPoints      func(*quote) bool
+	id         string
+	lostPoints func(*quote) bool
 
 	amount    int // before discounts and returns; zero if a change left only gifts
 	hasAmount bool
@@ -405,9 +404,6 @@ func (b *orderBook) refund(m movement) *use {
 
 func (b *orderBook) recordCancellation() {
 	b.till.cancel()
-	if !b.cancelRollsBack {
-		return
-	}
 
 	b.wasCancelled = true
 

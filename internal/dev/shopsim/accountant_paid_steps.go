@@ -199,7 +199,7 @@ func (o *paidOrder) refundInFull() {
 		if hasUses := len(o.uses) > 0; hasUses || o.chance(50) {
 			o.rollBack()
 		}
-	case o.shop.has(featureAutoCancel) && o.chance(50):
+	case o.chance(50):
 		o.cancel()
 	default:
 		o.rollBack()

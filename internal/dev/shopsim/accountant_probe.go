@@ -19,9 +19,7 @@ type probe struct {
 }
 
 func (a *Accountant) newProbe(book *orderBook) *probe {
-	// With fresh repricing, today's promotions join an unpaid order.
-	keepsItsOffers := book.till.paid || a.repricing == AsSold
-	p := &probe{Accountant: a, book: book, isAutomatic: book.isAutomatic() && keepsItsOffers && a.shop.layout.chance(60)}
+	p := &probe{Accountant: a, book: book, isAutomatic: book.isAutomatic() && a.shop.layout.chance(60)}
 
 	var order struct{ Items json.RawMessage }
 	a.fetch(get("/v1/orders/"+book.id), &order)

@@ -27,7 +27,7 @@ func (a *Accountant) maybeProbe(book *orderBook, x *exchange) {
 	p.checkResend(unchanged)
 	p.checkExchange()
 
-	if a.repricing == AsSold && book.till.isCollected() && book.keptUnits() > 0 {
+	if book.till.isCollected() && book.keptUnits() > 0 {
 		p.checkMovesNothing(unchangedIsFree, unchanged)
 		p.checkOtherSize()
 		p.checkRecompute()
@@ -189,7 +189,7 @@ func (a *Accountant) endedAmong(discounts map[string]int) []string {
 
 // recordDiscounts notes the most that each offer has given an order.
 func (a *Accountant) recordDiscounts(book *orderBook, x *exchange) {
-	if x.Kind == kindChange && a.repricing == AsSold {
+	if x.Kind == kindChange {
 		(&probe{Accountant: a, book: book}).checkEndedOffers(x)
 	}
 
@@ -262,7 +262,7 @@ func (p *probe) gainedOrderBudget(before, change *exchange) bool {
 // canUndoChange reports whether the next change of an order, which may be nil, must be reversible. An
 // edited limit can be below what is used, so that the order cannot take back what it releases.
 func (a *Accountant) canUndoChange(book *orderBook) bool {
-	if a.repricing != AsSold || book == nil || !book.isOpen() {
+	if book == nil || !book.isOpen() {
 		return false
 	}
 

@@ -45,9 +45,7 @@ func (o *paidOrder) takeBackCard() {
 		{Kind: kindReturn, Request: o.returnOf(object{"items": []object{{"line": 0}}})},
 		{Kind: kindChange, Request: post(path+"/changes", object{"order": object{"items": []object{{"source_id": "sample", "price": 0}}}})},
 		{Kind: kindRollBack, Request: post(path+"/rollbacks", object{})},
-	}
-	if o.shop.has(featureAutoCancel) {
-		ways = append(ways, Operation{Kind: kindCancel, Request: put(path, object{"status": "CANCELED"})})
+		{Kind: kindCancel, Request: put(path, object{"status": "CANCELED"})},
 	}
 
 	undo := pick(o.dice, ways...)

@@ -66,9 +66,7 @@ func (o *order) rollBackCode() {
 
 func (o *order) cancel() {
 	op := Operation{Kind: kindCancel, Request: put(o.path(), object{"status": "CANCELED"})}
-	if o.uses(featureAutoCancel) {
-		op.Completion = new(get(o.path()))
-	}
+	op.Completion = new(get(o.path()))
 
 	o.addWrite(op)
 }

@@ -19,7 +19,6 @@ const (
 	featureCurrencies Feature = "second currency"
 	featureShipping   Feature = "shipping"
 	featureTax        Feature = "tax"
-	featureAutoCancel Feature = "cancel rolls back"
 
 	featureSubscription Feature = "subscription"
 	featureAutomatic    Feature = "automatic promotion"
@@ -28,7 +27,7 @@ const (
 // optionalFeatures are enabled per shop. Leaving some out lets the others meet more often.
 var optionalFeatures = []Feature{
 	featureCards, featurePoints, featureReferrals, featurePromotions, featureExclusive,
-	featureStacking, featureCurrencies, featureShipping, featureTax, featureAutoCancel,
+	featureStacking, featureCurrencies, featureShipping, featureTax,
 }
 
 // variant generates one type of discount, limit or rule.

@@ -2,7 +2,6 @@ package shopsim
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 )
 
@@ -45,37 +44,31 @@ const (
 	advanceCountsOnce     invariant = "a card's rollback by amount is an advance on its returns"
 	soldCardsAddUp        invariant = "a sold card is either refunded or spent"
 
-	unchangedIsFree   invariant = "as sold, an unchanged order moves nothing"
-	sizeIsFree        invariant = "as sold, another size moves nothing"
-	undoRestores      invariant = "as sold, undoing a change restores the total"
-	recomputeIsChange invariant = "as sold, RECOMPUTE equals the change"
-	recomputeIsRefund invariant = "as sold, RECOMPUTE never charges"
-	endedIsCapped     invariant = "as sold, an ended offer gives no more than before"
+	unchangedIsFree   invariant = "an unchanged order moves nothing"
+	sizeIsFree        invariant = "another size moves nothing"
+	undoRestores      invariant = "undoing a change restores the total"
+	recomputeIsChange invariant = "RECOMPUTE equals the change"
+	recomputeIsRefund invariant = "RECOMPUTE never charges"
+	endedIsCapped     invariant = "an ended offer gives no more than before"
 )
 
-var asSoldInvariants = []invariant{
-	unchangedIsFree, sizeIsFree, undoRestores, recomputeIsChange, recomputeIsRefund, endedIsCapped,
-}
-
-var commonInvariants = []invariant{
+var invariants = []invariant{
 	cashRefunds, cardRefunds, changesSettle, fullReturn, fullReversal, retriesReplay, quotesHold,
 	layoutIsFree, giftsInStock, pagesMatch, previewsMatch, backtestsMatch, reportsAddUp, validResponses,
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
 	addedAtPagePrice, saleCountsOnce, lateIsQuoted, lateIsRecordedOnce,
 	paidIsRefundable, refundsWithinPayments, refundsAgree, resentOrderIsInert, advanceCountsOnce, soldCardsAddUp,
+	unchangedIsFree, sizeIsFree, undoRestores, recomputeIsChange, recomputeIsRefund, endedIsCapped,
 }
-
-func invariants() []invariant { return slices.Concat(commonInvariants, asSoldInvariants) }
 
 // Findings holds the results of one or more accountants.
 type Findings struct {
 	// Violations describes each broken invariant, with the requests that led to it.
 	Violations []string
 
-	checked   map[invariant]int
-	broken    map[invariant]int
-	hasSales  bool // a shop has had sale prices
-	hasAsSold bool // a shop had that setting
+	checked  map[invariant]int
+	broken   map[invariant]int
+	hasSales bool // a shop has had sale prices
 
 	hasCountedSales bool // an order got a sale with a limit on redemptions
 }
@@ -88,11 +81,10 @@ func NewFindings() *Findings {
 // Add adds the findings of another shop.
 func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
-	f.hasAsSold = f.hasAsSold || other.hasAsSold
 	f.hasSales = f.hasSales || other.hasSales
 	f.hasCountedSales = f.hasCountedSales || other.hasCountedSales
 
-	for _, rule := range invariants() {
+	for _, rule := range invariants {
 		f.checked[rule] += other.checked[rule]
 		f.broken[rule] += other.broken[rule]
 	}
@@ -101,8 +93,8 @@ func (f *Findings) Add(other *Findings) {
 // Unchecked returns the invariants that never applied.
 func (f *Findings) Unchecked() []string {
 	var unchecked []string
-	for _, rule := range invariants() {
-		applies := f.hasAsSold || !slices.Contains(asSoldInvariants, rule)
+	for _, rule := range invariants {
+		applies := true
 
 		switch rule {
 		case addedAtPagePrice:
@@ -122,7 +114,7 @@ func (f *Findings) Unchecked() []string {
 // String reports how often each invariant was checked and broken.
 func (f *Findings) String() string {
 	lines := []string{"  checked  broken"}
-	for _, rule := range invariants() {
+	for _, rule := range invariants {
 		lines = append(lines, fmt.Sprintf("%9d %7d  %s", f.checked[rule], f.broken[rule], rule))
 	}
 

@@ -14,7 +14,7 @@ func (g *generator) addInterludes(w *Workload) {
 	w.Setup = append(w.Setup, g.scheduleAll(o.setup())...)
 
 	// One is enough, because it waits for the referral worker three times.
-	needsReferral := g.shop.has(featureReferrals) && !g.shop.has(featureAutoCancel)
+	needsReferral := g.shop.has(featureReferrals)
 
 	for i := range w.Traffic {
 		step := &w.Traffic[i]

@@ -79,7 +79,6 @@ func (m *merchandiser) maybeSwitchPrecedence() []Operation {
 	file := fmt.Sprintf("Products,Offer name,Discount %%\n%s,Planned,%d\n", strings.Join(plannedProducts(), "|"), pick(m.rules, 10, 45))
 
 	return []Operation{
-		{Kind: kindSetUp, Request: put("/v1/project", object{"price_lists": pick(m.rules, "newest", "newest", "lowest")})},
 		{Kind: kindPlan, Request: Request{Method: http.MethodPost, Path: plansPath + "importCSV", Body: file}},
 	}
 }

@@ -25,7 +25,6 @@ func newOrder(s *shop, id string) *order {
 	o.maybeUse(featureShipping, 70)
 	o.maybeUse(featureTax, 50)
 	o.maybeUse(featureStacking, 100)
-	o.maybeUse(featureAutoCancel, 100)
 
 	for range s.between(1, 4) {
 		o.addLine()

@@ -47,13 +47,10 @@ func issuedCard(order string) Operation {
 
 // provisionalStatus has a key that may not write orders send a paid status. The order's next write must
 // not inherit it, so its card is issued only once the shop has marked it as paid.
-func provisionalStatus(d dice, order string, ignoresStatus bool) scenario {
+func provisionalStatus(d dice, order string) scenario {
 	path := "/v1/orders/" + order
 
-	shown := fields{"order.status": wire.OrderPaid}
-	if ignoresStatus {
-		shown["order.status"] = wire.OrderCreated
-	}
+	shown := fields{"order.status": wire.OrderCreated}
 
 	redeem := func(status string) Request {
 		body := scenarioCheckout(object{"source_id": order, "status": status, "items": cardLines(cardValue, 1)})

@@ -28,8 +28,7 @@ type scenario struct {
 	expires bool
 }
 
-// WithScenarios returns the workload with scenarios (G4). The last of each kind ends in Closing. It must
-// follow WithRecommendedDefaults, if that applies.
+// WithScenarios returns the workload with scenarios (G4). The last of each kind ends in Closing.
 func (w Workload) WithScenarios() Workload {
 	d := newDice(w.seed, scenarioStream)
 
@@ -38,17 +37,15 @@ func (w Workload) WithScenarios() Workload {
 	w.Traffic = slices.Clone(w.Traffic)
 
 	for _, start := range scenarioStarts(d, len(w.Traffic)) {
-		w.addScenario(d, start, provisionalStatus(d, fmt.Sprint("provisional-", start), w.hasRecommendedDefaults))
+		w.addScenario(d, start, provisionalStatus(d, fmt.Sprint("provisional-", start)))
 	}
 
 	for _, start := range scenarioStarts(d, len(w.Traffic)) {
 		w.addScenario(d, start, copiedLines(d, fmt.Sprint("copied-", start)))
 	}
 
-	if w.hasRecommendedDefaults { // other quotes hold no cards
-		for _, start := range scenarioStarts(d, len(w.Traffic)) {
-			w.addScenario(d, start, cardHold(d, fmt.Sprint("hold-", start)))
-		}
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, cardHold(d, fmt.Sprint("hold-", start)))
 	}
 
 	for _, start := range scenarioStarts(d, len(w.Traffic)) {

@@ -9,7 +9,7 @@ import (
 func TestScenariosKeepTheSteps(t *testing.T) {
 	t.Parallel()
 
-	original := Generate(FirstGrocerSeed, 160).WithRecommendedDefaults()
+	original := Generate(FirstGrocerSeed, 160).WithReversalsByOrder()
 
 	for i, step := range original.WithScenarios().Traffic {
 		extras := slices.DeleteFunc(slices.Clone(step.Extras), Operation.IsScripted)

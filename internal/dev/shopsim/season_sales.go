@@ -6,7 +6,7 @@ import "github.com/scrip-engine/scrip/wire"
 // seeds keep their workloads, on which mutation tests depend (G4).
 const FirstSaleSeed = 1000
 
-// hasSales selects shops with both kinds of Repricing.
+// hasSales selects half of the shops.
 func hasSales(seed uint64) bool { return seed >= FirstSaleSeed && seed%4 < 2 }
 
 // buildSale adds a sale with tiers that overlap.

@@ -136,7 +136,7 @@ func report(path string) Operation {
 }
 
 func (s *shop) configureProject() {
-	settings := object{"cancel_rolls_back": s.has(featureAutoCancel)}
+	settings := object{}
 	if s.has(featureStacking) {
 		settings["stacking_rules"] = object{
 			"applicable_redeemables_limit": s.between(2, 5),

@@ -19,7 +19,7 @@ func TestStockFeedIsOnlyInNewSimulations(t *testing.T) {
 	}{
 		{"simulation", Generate(FirstGrocerSeed, 160), true},
 		{"earlier seed", Generate(FirstGrocerSeed-1, 160), false},
-		{"accountant", GenerateOrders(FirstGrocerSeed, 100, Fresh), false},
+		{"accountant", GenerateOrders(FirstGrocerSeed, 100), false},
 	} {
 		if got := slices.ContainsFunc(test.workload.Traffic, hasFeed); got != test.want {
 			t.Errorf("%s: has a feed = %t, want %t", test.name, got, test.want)

@@ -12,14 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// WithRecommendedDefaults returns the workload for a project in which a redemption can mark its order as
-// paid. Its refund settings stay the same, and some returns and rollbacks name the order.
-func (w Workload) WithRecommendedDefaults() Workload {
-	settings := put("/v1/project", object{"defaults": wire.Defaults202701, "repricing": w.repricing})
-
-	w.Setup = append([]Operation{{Kind: kindSetUp, Request: settings, Delay: stepDelay}}, w.Setup...)
+// WithReversalsByOrder returns the workload in which some returns and rollbacks name the order, as those of
+// a checkout in two calls do.
+func (w Workload) WithReversalsByOrder() Workload {
 	w.Traffic, w.Closing = reverseByOrder(w.Traffic), reverseByOrder(w.Closing)
-	w.hasRecommendedDefaults = true
 
 	return w
 }

@@ -29,24 +29,6 @@ const (
 // Epoch is the time at which a workload starts, in Unix milliseconds.
 const Epoch = 1_800_000_000_000
 
-// Repricing is a value of the project setting "repricing".
-type Repricing string
-
-// The values of Repricing.
-const (
-	Fresh  Repricing = "fresh"
-	AsSold Repricing = "as_sold"
-)
-
-// RepricingOf alternates between the settings.
-func RepricingOf(seed uint64) Repricing {
-	if seed%2 == 0 {
-		return Fresh
-	}
-
-	return AsSold
-}
-
 // Workload is the life of one shop. Its parts run in the order of the fields.
 type Workload struct {
 	// Setup creates the shop. Each operation must succeed.
@@ -61,14 +43,12 @@ type Workload struct {
 	// Barriers await all background workers that the shop uses.
 	Barriers []Barrier
 
-	seed                   uint64
-	repricing              Repricing
-	hasRecommendedDefaults bool
+	seed uint64
 }
 
 // Generate returns the workload of a seed, with the given number of operations in its traffic.
 func Generate(seed uint64, operations int) Workload {
-	g := generator{shop: newShop(seed), repricing: RepricingOf(seed)}
+	g := generator{shop: newShop(seed)}
 	w := g.generate(seed, func(steps, _ int) bool { return steps < operations })
 	g.addInterludes(&w)
 	g.addPlans(&w)
@@ -84,19 +64,14 @@ func Generate(seed uint64, operations int) Workload {
 
 // GenerateOrders is Generate for a traffic that starts the given number of orders. It has no
 // interludes, which need a cluster to be of use.
-func GenerateOrders(seed uint64, orders int, repricing Repricing) Workload {
-	g := generator{shop: newShop(seed), repricing: repricing}
+func GenerateOrders(seed uint64, orders int) Workload {
+	g := generator{shop: newShop(seed)}
 
 	return g.generate(seed, func(_, started int) bool { return started < orders })
 }
 
 func (g *generator) generate(seed uint64, continues func(steps, orders int) bool) Workload {
 	w := Workload{Audit: slices.Concat(g.shop.audit, g.shop.automaticAudit), Barriers: g.shop.barriers(), seed: seed}
-
-	w.repricing = g.repricing
-	if g.repricing != Fresh { // the default
-		g.shop.setUp(put("/v1/project", object{"repricing": g.repricing}))
-	}
 
 	w.Setup = g.scheduleAll(g.shop.setup)
 
@@ -114,7 +89,6 @@ func (g *generator) generate(seed uint64, continues func(steps, orders int) bool
 // generator interleaves a shop's activities into one sequence.
 type generator struct {
 	shop       *shop
-	repricing  Repricing
 	activities [concurrentActivities][]Operation // the remaining operations of each
 
 	erased []string // source IDs of customers

@@ -18,7 +18,7 @@ import (
 func generatedRequests() string {
 	var lines []string
 	for seed := range uint64(60) {
-		w := Generate(seed, 40).WithRecommendedDefaults()
+		w := Generate(seed, 40).WithReversalsByOrder()
 		for _, op := range slices.Concat(w.Setup, w.Traffic) {
 			lines = append(lines, op.String())
 		}

@@ -277,9 +277,6 @@ func InZone(name string) func(*bootstrap.Config) {
 // CaseSensitive makes the first project's codes case-sensitive.
 func CaseSensitive(c *bootstrap.Config) { c.CaseSensitive = true }
 
-// RecommendedDefaults gives the default project the defaults of the guides.
-func RecommendedDefaults(c *bootstrap.Config) { c.Defaults = wire.Defaults202701 }
-
 // Forced returns a call whose deletions may destroy gift card balances.
 func (w *World) Forced() core.Call {
 	c := w.Call
