@@ -81,7 +81,7 @@ type Project struct {
 	// SessionsTakeOver is a removed setting, which new projects store as true for older nodes.
 	SessionsTakeOver bool     `json:"sessions_take_over,omitempty"`
 	Releases         Releases `json:"releases,omitzero"`
-	// Evaluation is the default evaluation version of new discounts; 0 means 1.
+	// Evaluation is a removed setting, which new projects store as 3 for older nodes; 0 means 1.
 	Evaluation uint8 `json:"evaluation,omitempty"`
 	// Defaults is the API name of the defaults for omitted request fields. Earlier releases left it empty.
 	Defaults string `json:"defaults,omitempty"`

@@ -45,11 +45,7 @@ func CheckUpgrade(ctx context.Context, check UpgradeCheck) (changes []UpgradeCha
 	defer context.AfterFunc(ctx, e.core.Stop)()
 	defer func() { err = errors.Join(err, e.Close()) }()
 
-	if err := e.base.OpenCatalog(); err != nil {
-		return nil, err
-	}
-
-	return e.base.UpgradeChanges(), nil
+	return e.base.Upgrade()
 }
 
 func (check UpgradeCheck) copyTo(ctx context.Context, dir string) error {

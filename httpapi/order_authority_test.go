@@ -343,16 +343,6 @@ func TestPaidOrderHasTheLinesOfTheShop(t *testing.T) {
 
 	s.get("/v1/orders/replayed", jsonFields{"items.0.source_id": "television", "total_amount": "50900"})
 	s.wantCards("replayed", 0)
-
-	// Discounts of the first evaluation accept a smaller cart.
-	s.admin(put, "/v1/project", `{"evaluation":1}`)
-	s.admin(post, "/v1/vouchers/OLD", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
-
-	s.has(s.page("/client/v1/redemptions", redemptionOf("OTHER", "visitor", orderOf("smaller", "", mugLine, cardLine))), jsonFields{"key": ""})
-	s.post("/v1/redemptions", redemptionOf("OLD", "ann", orderOf("smaller", "PAID", mugLine)), jsonFields{"paid": "true"})
-
-	s.get("/v1/orders/smaller", jsonFields{"amount": "1000", "customer_id": s.get("/v1/customers/ann", nil)["id"]})
-	s.wantCards("smaller", 0)
 }
 
 func TestGiftCardOfAPageNeedsTheItemsOfTheShop(t *testing.T) {

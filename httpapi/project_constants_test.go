@@ -24,6 +24,7 @@ func TestRemovedSettingsAreReadOnly(t *testing.T) {
 		{"repricing", `{"repricing":%s}`, `"as_sold"`, `"fresh"`},
 		{"price_lists", `{"price_lists":%s}`, `"newest"`, `"lowest"`},
 		{"defaults", `{"defaults":%s}`, `"2027-01"`, `"scrip"`},
+		{"evaluation", `{"evaluation":%s}`, "3", "2"},
 	} {
 		s.admin(put, "/v1/project", fmt.Sprintf(tc.body, tc.only))
 

@@ -6,11 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// The promise of Evaluate, EvaluateGift and AppendDiscount on the hot path:
-// with a used Result and a long enough buffer nothing is allocated.
-func TestEvaluateAllocatesNothing(t *testing.T) {
+// The promise of EvaluateGift and AppendDiscount on the hot path: with a used
+// Result and a long enough buffer nothing is allocated.
+func TestCardAndEncodingAllocateNothing(t *testing.T) {
 	var r Result
-	half, missing, added := percent(5000, 700), unitOff(9, AddMissingItems), unitOff(1, AddNewItems)
+	missing := unitOff(9, AddMissingItems)
 	o, gift, buffer := bigCart(50), card(12_345), make([]byte, 0, DiscountBytesMax)
 	f := func(name string, run func()) {
 		t.Helper()
@@ -19,9 +19,6 @@ func TestEvaluateAllocatesNothing(t *testing.T) {
 			t.Errorf("%s allocates %.1f times", name, n)
 		}
 	}
-	f("percent", func() { half.Evaluate(o, &r) })
-	f("missing units", func() { missing.Evaluate(o, &r) })
-	f("new units", func() { added.Evaluate(o, &r) })
 	f("gift", func() { EvaluateGift(gift, o, &r) })
 	f("encode", func() { buffer = AppendDiscount(buffer[:0], &missing) })
 }
@@ -35,22 +32,22 @@ func bigCart(n int) *Order {
 }
 
 func benchmarkEvaluate(b *testing.B, d Discount, items int) {
-	var r Result
+	var s Stack
 	o := bigCart(items)
 	b.ReportAllocs()
 	for b.Loop() {
-		if d.Evaluate(o, &r) != coupon.OK {
+		if s.Start(o) != coupon.OK || s.Discount(&d) != coupon.OK {
 			b.Fatal("refused")
 		}
 	}
 }
 
 func BenchmarkPercentNoItems(b *testing.B) {
-	var r Result
+	var s Stack
 	d, o := percent(1250, 0), total(12_345)
 	b.ReportAllocs()
 	for b.Loop() {
-		if d.Evaluate(o, &r) != coupon.OK {
+		if s.Start(o) != coupon.OK || s.Discount(&d) != coupon.OK {
 			b.Fatal("refused")
 		}
 	}

@@ -28,8 +28,6 @@ func (d *Discount) validateBundle() error {
 		return nil
 	case d.Kind == Unit:
 		return foreignField("bundle", d.Kind)
-	case !d.mergesLines: // evaluation 3 implies format 4, so every node can read the bundle
-		return invalid("discount.bundle", "needs evaluation 3: set it in the project, then in the discount")
 	case len(d.bundle) > bundleItemsMax:
 		return invalid("discount.bundle", "has more than "+strconv.Itoa(bundleItemsMax)+" items")
 	case d.Effect != ApplyToItems:
@@ -112,7 +110,7 @@ func (d *Discount) bundleNeeds(items []Item, all bool) (needs []wire.Need) {
 		if slices.ContainsFunc(d.bundle[:i], same) {
 			continue
 		}
-		purchase := Discount{OfGoods: true, Buy: Buy{Of: item.targets}}
+		purchase := Discount{Buy: Buy{Of: item.targets}}
 		for _, other := range d.bundle[i:] {
 			if same(other) {
 				purchase.Buy.Quantity = sumUnits(purchase.Buy.Quantity, other.quantity)

@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
-	"pgregory.net/rapid"
 )
 
 const (
@@ -23,7 +24,6 @@ func parseBundle(fields string) (Discount, error) {
 	if err := wire.Decode([]byte("{"+fields+"}"), &w); err != nil {
 		return Discount{}, err
 	}
-	w.Evaluation = wire.Some(w.Evaluation.Or(wire.Evaluation3))
 	return FromRequest(&w)
 }
 
@@ -70,7 +70,6 @@ func TestInvalidBundles(t *testing.T) {
 	t.Parallel()
 	const start = `"type":"AMOUNT","amount_off":1,"bundle":`
 	for _, tc := range [][2]string{
-		{threeForTen + `,"evaluation":2`, "bundle"},
 		{threeForTen + `,"effect":"APPLY_TO_ORDER"`, "effect"},
 		{threeForTen + `,"applicable_to":[{"id":"a"}]`, "applicable_to"},
 		{threeForTen + `,"buy":{"quantity":1}`, "buy"},
@@ -101,7 +100,7 @@ func TestBundleEncodingIsFrozen(t *testing.T) {
 
 // withAnyBundle turns d into a bundle whose items may overlap.
 func withAnyBundle(t *rapid.T, d Discount) Discount {
-	d.Effect, d.OfGoods, d.mergesLines, d.ApplicableTo, d.Buy = ApplyToItems, true, true, nil, Buy{}
+	d.Effect, d.ApplicableTo, d.Buy = ApplyToItems, nil, Buy{}
 	for i := range rapid.IntRange(1, 3).Draw(t, "bundle items") {
 		d.bundle = append(d.bundle, bundleItem{anyTargets(t), rapid.Int64Range(1, 3).Draw(t, "per bundle"), i > 0 && rapid.Bool().Draw(t, "full price")})
 	}

@@ -29,18 +29,16 @@ func (d *Discount) validateBuy() error {
 		return invalid("discount.buy.repeat", amountRange)
 	case b.Repeat != 1 && d.Kind != Unit && d.AggregatedQuantityLimit == 0:
 		return invalid("discount.buy.repeat", "requires free units or aggregated_quantity_limit: otherwise type "+d.Kind.String()+" applies once")
-	case b.Repeat != 1 && d.Kind != Unit && !d.OfGoods:
-		return invalid("discount.buy.repeat", "needs evaluation 2 with type "+d.Kind.String()+": set it in the project first")
 	}
 	return validateTargets("discount.buy.of", b.Of)
 }
 
 // countsTowardBuy reports whether a line counts toward the purchase requirement.
 func (d *Discount) countsTowardBuy(it *Item) bool {
-	return d.Buy.Quantity > 0 && anyMatches(d.Buy.Of, it) && !(d.OfGoods && len(d.Buy.Of) == 0 && it.role() != RoleGoods)
+	return d.Buy.Quantity > 0 && anyMatches(d.Buy.Of, it) && !(len(d.Buy.Of) == 0 && it.role() != RoleGoods)
 }
 
-// earnedRounds returns how many rounds of free units the order earns, and how many qualifying units can be
+// rounds returns how many rounds of free units the order earns, and how many qualifying units can be
 // made free. A unit is purchased or free, never both. For "buy two, get one" with
 // ADD_MISSING_ITEMS:
 //
@@ -56,34 +54,6 @@ func (d *Discount) countsTowardBuy(it *Item) bool {
 //
 //	t×Quantity ≤ only, or
 //	t×Quantity ≤ only+both and t×Quantity + (t−1)×free − other ≤ only+both
-func (d *Discount) earnedRounds(o *Order, r *Result, units []FreeUnits) (times, spare int64) {
-	b := &d.Buy
-	if b.Quantity == 0 {
-		return 1, coupon.AmountMax
-	}
-	var only, both, other, free int64
-	for i := range units {
-		if units[i].Effect == AddMissingItems {
-			free = sumUnits(free, units[i].UnitOff)
-		}
-	}
-	for i := range r.Lines {
-		line, it := &r.Lines[i], r.item(o, i)
-		paid := d.paidUnits(o, r, i)
-		counts, given := paid > 0 && d.countsTowardBuy(it), mayFree(units, it)
-		switch {
-		case counts && given:
-			both = sumUnits(both, paid)
-		case counts:
-			only = sumUnits(only, paid)
-		case given:
-			other = sumUnits(other, d.payable(it, line))
-		}
-	}
-	return b.rounds(only, both, other, free)
-}
-
-// rounds solves the inequalities of earnedRounds.
 func (b *Buy) rounds(only, both, other, free int64) (times, spare int64) {
 	bought := sumUnits(only, both)
 	times = max(only/b.Quantity, min(bought/b.Quantity, (bought+free+other)/(b.Quantity+free)))

@@ -3,9 +3,10 @@ package promo
 import (
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
 
 func buy(quantity, repeat int64, ids ...string) Buy {
@@ -103,8 +104,6 @@ func TestPropertyRoundsOfAnOffer(t *testing.T) {
 		count := func(name string) int64 { return rapid.Int64Range(0, 30).Draw(t, name) }
 		only, both, other := count("only bought"), count("bought or free"), count("only free")
 		free, quantity := rapid.Int64Range(1, 5).Draw(t, "free"), rapid.Int64Range(1, 5).Draw(t, "quantity")
-		o := cart(priced("only", only, 1), priced("shirt", both, 1), priced("S-1", other, 1))
-		o.Items[1].SourceID, o.Items[2].SourceID = "counts", "S-1"
 		b := Buy{Of: []Target{{ID: "only"}, {ID: "counts"}}, Quantity: quantity, Repeat: coupon.AmountMax}
 
 		rounds, left, spare := int64(0), both, other
@@ -114,13 +113,7 @@ func TestPropertyRoundsOfAnOffer(t *testing.T) {
 			left -= min(free-taken, left)
 			rounds++
 		}
-		var r Result
-		if o.price(&r) != coupon.OK {
-			t.Fatal("the order is refused")
-		}
-		d := unitOff(free, AddMissingItems)
-		d.Buy = b
-		if got, _ := d.earnedRounds(o, &r, []FreeUnits{d.unit()}); got != rounds {
+		if got, _ := b.rounds(only, both, other, free); got != rounds {
 			t.Fatalf("%d rounds, counted %d", got, rounds)
 		}
 	})

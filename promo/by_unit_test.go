@@ -8,7 +8,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
@@ -56,7 +55,6 @@ func (s unitShop) discount() *Discount {
 	}
 
 	d := &all[s.IntN(len(all))]
-	d.OfGoods, d.mergesLines = true, true
 	d = d.WithUse(Use{Benefit: d.BenefitIn(s.Uint32N(3)), Once: s.IntN(6) == 0})
 
 	if s.IntN(4) == 0 {
@@ -103,13 +101,17 @@ func (s unitShop) rearranged(items []Item) (lines []Item) {
 
 func priceByUnit(items []Item, offers []*Discount) *Stack {
 	stack := new(Stack)
-	stack.Start(&Order{Items: items, ByUnit: true})
+	stack.Start(&Order{Items: items})
 
 	for _, d := range offers {
+		if d != nil {
+			stack.Discount(d)
+		}
+	}
+
+	for _, d := range offers { // cards pay last
 		if d == nil {
 			stack.Gift(Gift{Balance: 777})
-		} else {
-			stack.Discount(d)
 		}
 	}
 
@@ -153,23 +155,6 @@ func TestByUnitIgnoresTheLayoutOfLines(t *testing.T) {
 	})
 }
 
-func TestByUnitKeepsTheAmountOfOneDiscount(t *testing.T) {
-	eachUnitShop(t, func(t *testing.T, shop unitShop) {
-		cart, d := shop.cart(), shop.discount()
-
-		// Rounding among equal lines can move a minor unit across a cap per product.
-		tolerance := min(d.AmountLimit, 1) * int64(len(cart)-1)
-
-		var byLine Result
-		d.Evaluate(&Order{Items: cart}, &byLine)
-
-		got, want := owed.Sum(stepAmounts(priceByUnit(cart, []*Discount{d}))), byLine.TotalAppliedDiscountAmount
-		if max(got-want, want-got) > tolerance {
-			t.Errorf("discount = %d, want %d", got, want)
-		}
-	})
-}
-
 func TestAllocationRestoresTheRuns(t *testing.T) {
 	eachUnitShop(t, func(t *testing.T, shop unitShop) {
 		cart := shop.rearranged(shop.cart())
@@ -201,7 +186,7 @@ func TestRefundsByUnitAddUpToThePayment(t *testing.T) {
 			returned, line := make([]int64, len(result.Lines)), shop.IntN(len(result.Lines))
 			returned[line] = min(1+shop.Int64N(3), sale.Refunded.Left(result, line))
 
-			refund, outcome := sale.Refund(returned, false, Policy(1+shop.IntN(2)))
+			refund, outcome := sale.refundUnder(returned, false, Policy(1+shop.IntN(2)))
 			sale.Refunded.Add(&refund)
 
 			var err error

@@ -36,14 +36,11 @@ type Known interface {
 // recorded step is then self-contained, even if a collection changes before a return.
 func (d *Discount) forOrder(o *Order, names *lineNames) *Discount {
 	d = d.withFamilies(o)
-	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods && len(d.Scopes) == 0 {
+	if o == nil {
 		return d
 	}
 	to, of := d.resolveTargets(d.ApplicableTo, o.Items, names), d.resolveTargets(d.Buy.Of, o.Items, names)
-	var roles []LineRole
-	if d.OfGoods {
-		roles = rolesOf(o)
-	}
+	roles := rolesOf(o)
 	if sameTargets(to, d.ApplicableTo) && sameTargets(of, d.Buy.Of) && slices.Equal(roles, d.Roles) && len(d.Scopes)+len(d.bundle) == 0 {
 		return d
 	}
@@ -60,7 +57,7 @@ func sameTargets(a, b []Target) bool {
 
 // resolveTargets adds a target for each line that matches only through the catalog.
 func (d *Discount) resolveTargets(targets []Target, items []Item, names *lineNames) []Target {
-	input := withoutPositional(targets, items)
+	input := withoutPositional(targets)
 	if len(input) == 0 {
 		return input
 	}
@@ -86,12 +83,9 @@ func (d *Discount) resolveTargets(targets []Target, items []Item, names *lineNam
 }
 
 // targetAmong returns a target for a matching line. If its ID would also cover a non-matching line,
-// such as a sale item, it targets the line's position. v1.1.0 discounts cover both.
+// such as a sale item, it targets the line's position.
 func (d *Discount) targetAmong(items []Item, names *lineNames, line int, matches func(*Item) bool) Target {
 	t := targetOf(&items[line])
-	if !d.OfGoods {
-		return t
-	}
 	if !t.SKU && t.ID != "" {
 		t.SourceID = withoutSKU
 	}
@@ -104,9 +98,9 @@ func (d *Discount) targetAmong(items []Item, names *lineNames, line int, matches
 }
 
 // withoutPositional drops positional targets that refer to the order before a change.
-func withoutPositional(targets []Target, items []Item) []Target {
+func withoutPositional(targets []Target) []Target {
 	isPlace := func(t Target) bool { return t.isPositional() }
-	if len(items) > 0 && items[0].position != 0 || !slices.ContainsFunc(targets, isPlace) {
+	if !slices.ContainsFunc(targets, isPlace) {
 		return targets
 	}
 	return slices.DeleteFunc(slices.Clone(targets), isPlace)
@@ -141,9 +135,6 @@ func (d *Discount) AlsoFor(it *Item) *Discount {
 // both inside and outside the collection, leaving the lines to decide. Targets of today, the
 // current discount or nil, are always kept.
 func (d *Discount) ByLine(items []Item, today *Discount) *Discount {
-	if !d.OfGoods {
-		return d
-	}
 	clone := *d
 	clone.ApplicableTo, clone.Buy.Of, clone.Scopes = byLine(d.ApplicableTo, items, today), byLine(d.Buy.Of, items, today), slices.Clone(d.Scopes)
 	clone.bundle = d.mapBundle(func(of []Target) []Target { return byLine(of, items, today) })

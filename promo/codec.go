@@ -53,15 +53,23 @@ func appendText(dst []byte, text string) []byte {
 
 // DecodeDiscount decodes the discount at the start of src and returns the remaining bytes. It
 // accepts only the output of AppendDiscount; errors wrap ErrCorrupt or ErrVersion. The discount
-// does not alias src.
+// does not alias src, and has the current evaluation.
 func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
+	d, rest, err = DecodeRecordedDiscount(src)
+	d.olderEvaluation = 0
+
+	return d, rest, err
+}
+
+// DecodeRecordedDiscount is DecodeDiscount for that of a sale, which keeps its evaluation.
+func DecodeRecordedDiscount(src []byte) (d Discount, rest []byte, err error) {
 	r := newReader(src)
 	version := r.U8()
 	if r.Ok() && (version < codecVersion || version > wire.Evaluation3*codecLayouts) {
 		return Discount{}, nil, fmt.Errorf("%w: %d", ErrVersion, version)
 	}
-	evaluation := (version-1)/codecLayouts + 1
-	d.OfGoods, d.mergesLines = evaluation >= wire.EvaluationOfGoods, evaluation >= wire.Evaluation3
+	evaluation := evaluationOfFormat(version)
+	d.olderEvaluation = evaluation % wire.Evaluation3
 	version -= (evaluation - 1) * codecLayouts
 	d.Kind, d.Effect = Kind(r.U8()), Effect(r.U8())
 	if d.Effect == AddManyItems {

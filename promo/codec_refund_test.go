@@ -31,16 +31,17 @@ func TestRefundSince(t *testing.T) {
 	s := sell(t, cart(priced("jacket", 1, 6000), priced("shirt", 2, 2000)), amountOff(1000), card(300))
 	for _, units := range [][]int64{{1}, {0, 2}} {
 		earlier := s.Refunded
-		f, outcome := s.Refund(units, earlier.Units != nil, Keep)
+		f, outcome := s.Refund(units, earlier.Units != nil)
 		if outcome != coupon.OK {
 			t.Fatal(outcome)
 		}
+		f.retainedUnits = nil // not stored
 		s.Refunded.Add(&f)
 		if got := s.Refunded.Since(&earlier); !reflect.DeepEqual(got, f) {
 			t.Errorf("since %+v there are %+v, want %+v", earlier, got, f)
 		}
 	}
-	if _, outcome := s.Refund(nil, true, Keep); outcome != coupon.InvalidRollback {
+	if _, outcome := s.Refund(nil, true); outcome != coupon.InvalidRollback {
 		t.Errorf("what no line names came back twice: %v", outcome)
 	}
 }

@@ -67,7 +67,7 @@ func decodeStep(src []byte, d *Discount) (s Step, rest []byte, err error) {
 		return Step{}, nil, fmt.Errorf("%w: step %d", ErrVersion, version)
 	}
 	if r.flag() {
-		*d, rest, err = DecodeDiscount(r.Rest())
+		*d, rest, err = DecodeRecordedDiscount(r.Rest())
 		if err != nil {
 			return Step{}, nil, err
 		}

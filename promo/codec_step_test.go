@@ -22,6 +22,9 @@ func TestStepGolden(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if step.Discount != nil {
+			step.Discount.olderEvaluation = evaluationOfAll
+		}
 		if got := AppendStep([]byte{0xaa}, &step); !bytes.Equal(got[1:], want) {
 			t.Errorf("%+v\nis written %x\nwant       %x", step, got[1:], want)
 		}

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // golden pairs a discount with its bytes. They are in catalogs and logs: a line may
@@ -24,9 +25,9 @@ var golden = []struct {
 	{"010201904edc0b", percent(10000, 1500)},
 	{"01030100", fixed(0)},
 	{"010301bc05", fixed(700)},
-	{"070201904edc0b", with(percent(10000, 1500), func(d *Discount) { d.OfGoods, d.mergesLines = true, true })},
-	{"040201904edc0b", with(percent(10000, 1500), func(d *Discount) { d.OfGoods = true })},
-	{"0502019003" + "00" + "10" + "01" + "02" + "01", with(percent(400, 0), func(d *Discount) { d.OfGoods, d.Roles = true, []LineRole{{2, RoleShipping}} })},
+	{"070201904edc0b", percent(10000, 1500)},
+	{"040201904edc0b", percent(10000, 1500)},
+	{"0502019003" + "00" + "10" + "01" + "02" + "01", with(percent(400, 0), func(d *Discount) { d.Roles = []LineRole{{2, RoleShipping}} })},
 	{"010403010d70726f645f3568317070316e6700", Discount{Kind: Unit, Effect: AddMissingItems, UnitOff: 1, UnitType: ShippingUnit}},
 	{"0104020205736869727403057368697274" + "03532d3107542d7368697274c413", unitOff(2, AddNewItems)},
 	{"01040301" + "0161" + "0c" + "0161" + "00" + "00" + "00",
@@ -63,10 +64,14 @@ func TestCodecGolden(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if offer, _, err := DecodeDiscount(want); err != nil || !same(offer, g.discount) || offer.evaluation() != wire.Evaluation3 {
+			t.Errorf("the offer %s reads %+v, %v", g.hex, offer, err)
+		}
+		g.discount.olderEvaluation = StoredEvaluation(want) % wire.Evaluation3
 		if got := AppendDiscount([]byte{0xaa}, &g.discount); !bytes.Equal(got[1:], want) || got[0] != 0xaa {
 			t.Errorf("%+v\nis written %x\nwant       %x", g.discount, got[1:], want)
 		}
-		got, rest, err := DecodeDiscount(append(want, 1, 2, 3))
+		got, rest, err := DecodeRecordedDiscount(append(want, 1, 2, 3))
 		if err != nil || !same(got, g.discount) || !bytes.Equal(rest, []byte{1, 2, 3}) {
 			t.Errorf("%s reads %+v, rest %x, %v", g.hex, got, rest, err)
 		}
@@ -183,7 +188,7 @@ func FuzzDecodeDiscount(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, src []byte) {
-		d, rest, err := DecodeDiscount(src)
+		d, rest, err := DecodeRecordedDiscount(src)
 		if err != nil {
 			if !errors.Is(err, ErrCorrupt) && !errors.Is(err, ErrVersion) {
 				t.Fatalf("an error of another family: %v", err)
@@ -194,7 +199,7 @@ func FuzzDecodeDiscount(f *testing.F) {
 		if again := AppendDiscount(nil, &d); !bytes.Equal(again, used) {
 			t.Fatalf("%x is written %x", used, again)
 		}
-		if d.Roles = nil; d.Validate() != nil { // only a record has roles, and may be so long
+		if d.Roles, d.olderEvaluation = nil, 0; d.Validate() != nil { // only a record has roles, and may be so long
 			return
 		}
 		text := string(d.Wire().AppendJSON(nil))

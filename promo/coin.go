@@ -3,18 +3,11 @@ package promo
 import "github.com/scrip-engine/scrip/coupon"
 
 // Cash rounding. Some currencies, such as the forint, have a minor unit that cannot be paid. If an
-// order is in whole coins, OfGoods discounts and refunds are too:
+// order is in whole coins, discounts and refunds are too:
 //
 //	20 % off 7999 Ft is 1600 Ft, not 1599.80
 //
 // Other orders are computed to the minor unit.
-
-// enableCashRounding enables cash rounding for a discount if the total is in whole coins.
-func (r *Result) enableCashRounding(d *Discount, o *Order) {
-	if d.OfGoods && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
-		r.coin = o.Coin
-	}
-}
 
 // percent returns a percentage of base, rounded half up.
 func (r *Result) percent(part coupon.Percent, base int64) int64 {
@@ -24,10 +17,9 @@ func (r *Result) percent(part coupon.Percent, base int64) int64 {
 	return part.Of(base)
 }
 
-// enableCardRounding enables cash rounding for the line shares of a card payment. Stacks of older projects
-// do not round them.
+// enableCardRounding enables cash rounding for the line shares of a card payment.
 func (r *Result) enableCardRounding(o *Order) {
-	if o != nil && o.CardsInCoins && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
+	if o != nil && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
 		r.coin = o.Coin
 	}
 }
@@ -51,7 +43,7 @@ func (s *Sale) coin() int64 {
 		return 1
 	}
 	for i := range s.Steps {
-		if d := s.Steps[i].Discount; d != nil && !d.OfGoods {
+		if d := s.Steps[i].Discount; d != nil && !d.WasOfGoods() {
 			return 1
 		}
 	}

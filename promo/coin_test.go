@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
 
 // Without it a customer owes 6399.20 Ft, and gets 598.50 Ft back.
 func TestWholeCoins(t *testing.T) {
-	ofGoods := func(d Discount) Discount { d.OfGoods = true; return d }
 	fifth := percent(2000, 0)
 	f := func(coin int64, want string, codes []any, lines ...Item) {
 		t.Helper()
@@ -24,7 +24,7 @@ func TestWholeCoins(t *testing.T) {
 		for i := range lines {
 			units := make([]int64, i+1)
 			units[i] = lines[i].Quantity
-			back, outcome := s.Refund(units, false, Keep)
+			back, outcome := s.Refund(units, false)
 			if outcome != coupon.OK {
 				t.Fatal(outcome)
 			}
@@ -36,24 +36,23 @@ func TestWholeCoins(t *testing.T) {
 		}
 	}
 	shirt, socks := priced("shirt", 1, 799900), priced("socks", 3, 99900)
-	f(100, "639900 [160000] 639900 [160000]", []any{ofGoods(fifth)}, shirt)
-	f(1, "639920 [159980] 639920 [159980]", []any{ofGoods(fifth)}, shirt)
-	f(100, "639920 [159980] 639920 [159980]", []any{fifth}, shirt)                              // of an older project
-	f(100, "799960 [199990] 799960 [199990]", []any{ofGoods(fifth)}, priced("fuel", 1, 999950)) // which costs half a forint
-	f(100, "879700 [160000 59900] 639900 [160000] 239800 [59900]", []any{ofGoods(fifth)}, shirt, socks)
-	f(100, "599600 [363723 136277] 436200 [363700] 163400 [136300]", []any{card(500000)}, shirt, socks)
+	f(100, "639900 [160000] 639900 [160000]", []any{fifth}, shirt)
+	f(1, "639920 [159980] 639920 [159980]", []any{fifth}, shirt)
+	f(100, "799960 [199990] 799960 [199990]", []any{fifth}, priced("fuel", 1, 999950)) // which costs half a forint
+	f(100, "879700 [160000 59900] 639900 [160000] 239800 [59900]", []any{fifth}, shirt, socks)
+	f(100, "599600 [363700 136300] 436200 [363700] 163400 [136300]", []any{card(500000)}, shirt, socks)
 }
 
 // Without it the first of two equal shirts would be worth a forint less than the second one.
 func TestCashRoundingRefundsEqualItemsEqually(t *testing.T) {
 	o := cart(priced("shirt", 2, 99900), priced("shirt", 2, 99900))
-	o.Coin, o.CardsInCoins = 100, true
+	o.Coin = 100
 	s := sell(t, o, card(99900))
 	if got := fmt.Sprint(s.Steps[0].Lines); got != "[50000 49900]" {
 		t.Errorf("the card pays %s", got)
 	}
 	for _, units := range [][]int64{{1}, {0, 1}, {1}, {0, 1}} {
-		back, outcome := s.Refund(units, false, Keep)
+		back, outcome := s.Refund(units, false)
 		if outcome != coupon.OK || back.Total()+back.Steps[0] != 99900 {
 			t.Errorf("%v: %d and %v go back for a shirt", outcome, back.Total(), back.Steps)
 		}
@@ -70,11 +69,10 @@ func TestPropertyRefundsAreWholeCoins(t *testing.T) {
 			items = append(items, priced(fmt.Sprint("p", i), rapid.Int64Range(1, 4).Draw(t, "quantity"), 100*rapid.Int64Range(0, 2000).Draw(t, "price")))
 		}
 		o := cart(items...)
-		o.Coin, o.CardsInCoins = 100, rapid.Bool().Draw(t, "cards")
+		o.Coin = 100
 		stack.Start(o)
 		for range rapid.IntRange(0, 3).Draw(t, "codes") {
 			d := percent(coupon.Percent(rapid.IntRange(1, 9999).Draw(t, "percent")), 0)
-			d.OfGoods = true
 			stack.Discount(&d)
 		}
 		stack.Gift(card(100 * rapid.Int64Range(1, 4000).Draw(t, "balance")))
@@ -89,7 +87,7 @@ func TestPropertyRefundsAreWholeCoins(t *testing.T) {
 					units[i] = rapid.Int64Range(0, left).Draw(t, "back")
 				}
 			}
-			f, outcome := s.Refund(units, done, rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy"))
+			f, outcome := s.refundUnder(units, done, rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy"))
 			if outcome != coupon.OK || f.Total() < 0 || f.Total()%100 != 0 {
 				t.Fatalf("%v: %d goes back", outcome, f.Total())
 			}

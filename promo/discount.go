@@ -41,9 +41,9 @@ type Discount struct {
 	Kind   Kind
 	Effect Effect
 
-	// mergesLines is set from evaluation 3 on, and implies OfGoods. The discount then treats all
-	// lines of one product as one line, and all shipping lines as one shipment.
-	mergesLines bool
+	// olderEvaluation is 1 or 2 for the discount of a sale that an earlier release recorded with that
+	// evaluation, and otherwise 0. It never affects a price.
+	olderEvaluation uint8
 
 	// Same counts Buy or the bundle separately for each SKU or product. Scrip extension.
 	Same Same
@@ -74,8 +74,7 @@ type Discount struct {
 	AmountLimit int64
 
 	// AggregatedAmountLimit caps an Amount or Percent discount across all lines; 0 means no cap.
-	// With OfGoods it is shared proportionally; otherwise the first lines consume it, as in
-	// Voucherify. It applies only to per-line effects, since the others have a single amount.
+	// It is shared proportionally, and applies only to per-line effects, since the others have a single amount.
 	AggregatedAmountLimit int64
 
 	// AggregatedQuantityLimit caps the units that an item effect discounts, counted from the first
@@ -99,10 +98,8 @@ type Discount struct {
 	// bundle lists the components of a bundle, if any; see bundle.go.
 	bundle []bundleItem
 
-	// OfGoods restricts the discount to purchased merchandise; see goods.go. Roles lists the
-	// non-merchandise lines and is set only in a redemption's discount.
-	OfGoods bool
-	Roles   []LineRole
+	// Roles lists the non-merchandise lines. It is set only in a redemption's discount.
+	Roles []LineRole
 
 	// families maps products to their family; see family.go. It is set only in a redemption's discount.
 	families map[string]string

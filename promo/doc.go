@@ -2,16 +2,15 @@
 // with no state, goroutines, clock or randomness, so results can be computed outside the log and
 // carried into it (P9).
 //
-// Discount.Evaluate applies one code and Stack several. Sale computes refunds for returns, Period
+// A Stack applies codes to an order. Sale computes refunds for returns, Period
 // finds the day, week or month in which a use counts, and Rules decides eligibility.
 //
 // # Pricing by unit
 //
-// With Order.ByUnit, a Stack holds the order as runs of identical units (internal/units). A Bid
+// A Stack holds the order as runs of identical units (internal/units). A Bid
 // chooses and prices the units of one discount, the Stack books them (stack_allocate.go), and the
 // Step records which units they were (allocation.go). Returns read that allocation through a ledger
-// (ledger.go). Other orders keep the arithmetic in the legacy_ files, which averages each discount
-// over its line. Stack.allocates and Sale.Refund choose between the two.
+// (ledger.go). A sale that was recorded without allocations is refunded from the amounts of its lines.
 //
 // Amounts are integers in minor units: 500 is five hundred yen or five dollars. The package uses no
 // floats and assumes no currency exponent.
@@ -33,9 +32,9 @@
 //   - M7 Each code in a stack applies to what the earlier ones left. The order and recorded steps
 //     fully determine the result.
 //   - M8 Refunds are never negative and, once everything is returned, add up to the amount paid.
-//   - M9 By unit, the total does not depend on how units are split into lines or on the order of
+//   - M9 The total does not depend on how units are split into lines or on the order of
 //     lines, except through Selection.LineUnits and per-product amounts on lines without an ID.
-//   - M10 By unit, a paid unit meets the purchase condition of each Benefit once.
+//   - M10 A paid unit meets the purchase condition of each Benefit once.
 //
 // # Validation
 //

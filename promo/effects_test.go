@@ -53,7 +53,7 @@ func TestEffectsOnItems(t *testing.T) {
 
 	each := only(effect(amountOff(2000), ApplyToItems), "mug", "poster", "t-shirt")
 	f(each, published, "2000 2000 2000 0")
-	f(with(each, func(d *Discount) { d.AggregatedAmountLimit = 5000 }), published, "2000 2000 1000 0")
+	f(with(each, func(d *Discount) { d.AggregatedAmountLimit = 5000 }), published, "1667 1667 1666 0")
 	f(effect(amountOff(1500), ApplyToItems), shop, "1500 1500 1000") // a line costs no less than nothing
 	f(effect(amountOff(1500), ApplyToEvery), shop, "1500 1500 1000")
 
@@ -71,7 +71,7 @@ func TestEffectsOnItems(t *testing.T) {
 
 	f(only(effect(percent(1000, 0), ApplyToItems), "pen", "mug"), shop, "0 200 100")
 	f(effect(percent(1000, 250), ApplyToItems), shop, "250 200 100") // the cap of a line
-	f(with(effect(percent(1000, 250), ApplyToItems), func(d *Discount) { d.AggregatedAmountLimit = 400 }), shop, "250 150 0")
+	f(with(effect(percent(1000, 250), ApplyToItems), func(d *Discount) { d.AggregatedAmountLimit = 400 }), shop, "182 145 73")
 	f(effect(percent(1500, 0), ApplyToItems), lines(10, 10, 10), "2 2 1") // 4.5 rounds to 5 once, not to 2 three times
 
 	f(effect(fixed(1200), ApplyToItems), published, "0 900 2400 2600") // the mug is cheaper already
@@ -83,11 +83,11 @@ func TestEffectsOnItems(t *testing.T) {
 	f(only(effect(fixed(0), ApplyToCheapest), "t-shirt", "pen"), shop, "0 2000 0")
 	tie := cart(priced("a", 2, 500), priced("b", 1, 900), Item{SourceID: "c", Quantity: 3, Amount: 1500, HasAmount: true}, priced("sample", 1, 0))
 	f(effect(percent(10000, 0), ApplyToCheapest), tie, "1000 0 1500 0") // all at that price, not what is free anyway
-	f(with(effect(percent(10000, 0), ApplyToCheapest), func(d *Discount) { d.AggregatedQuantityLimit = 1 }), tie, "500 0 0 0")
+	f(with(effect(percent(10000, 0), ApplyToCheapest), func(d *Discount) { d.AggregatedQuantityLimit = 1 }), tie, "0 0 500 0")
 
 	low := cart(priced("a", 1, 600), priced("b", 1, 600))
 	low.Amount, low.HasAmount = 1000, true // less than its lines: no more comes off than the order costs
-	f(effect(percent(10000, 0), ApplyToItems), low, "600 400")
+	f(effect(percent(10000, 0), ApplyToItems), low, "500 500")
 }
 
 // A discount on items that finds none is refused: used up, it would have changed

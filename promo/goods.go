@@ -1,16 +1,15 @@
 package promo
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// An OfGoods discount and its conditions cover only purchased merchandise, not shipping, fees or
-// free units. Other discounts cover the whole order, as in v1.0.0 and v1.1.0. Existing offers keep
-// their mode, so both are permanent.
+// A discount and its conditions cover only purchased merchandise, not shipping, fees or free units:
 //
-//	10 % off 60.00 plus 4.90 shipping leaves 58.90; without OfGoods, 58.41
+//	10 % off 60.00 plus 4.90 shipping leaves 58.90
 
 // Role classifies an order line as merchandise, shipping or a fee.
 type Role uint8
@@ -178,21 +177,17 @@ func (d *Discount) targets(it *Item) bool {
 	if len(d.bundle) > 0 {
 		return d.bundleFits(it) != 0
 	}
-	if d.OfGoods && len(d.ApplicableTo) == 0 {
+	if len(d.ApplicableTo) == 0 {
 		return it.role() == RoleGoods
 	}
-	return anyMatches(d.ApplicableTo, it) || d.OfGoods && it.Role == RoleShipping && slices.ContainsFunc(d.ApplicableTo, func(t Target) bool {
+	return anyMatches(d.ApplicableTo, it) || it.Role == RoleShipping && slices.ContainsFunc(d.ApplicableTo, func(t Target) bool {
 		return !t.SKU && !t.Collection && (isShipping(t.ID) || isShipping(t.SourceID))
 	})
 }
 
 // payable returns the units of a line that count as purchased.
 func (d *Discount) payable(it *Item, line *Line) int64 {
-	units := line.Quantity - line.DiscountQuantity
-	if d.OfGoods {
-		units = min(units, max(0, line.InitialQuantity-it.Given))
-	}
-	return units
+	return min(line.Quantity-line.DiscountQuantity, max(0, line.InitialQuantity-it.Given))
 }
 
 // Frees adds to units the number per line that d alone makes free in the original order.
@@ -225,10 +220,21 @@ func (d *Discount) FreesAfterSales(steps []Step, o *Order, s *Stack, free []int6
 func (d *Discount) validateRoles() error {
 	last := -1
 	for _, l := range d.Roles {
-		if !d.OfGoods || l.Line <= last || l.Line >= coupon.OrderItemsMax || l.Role != RoleShipping && l.Role != RoleFee {
+		if l.Line <= last || l.Line >= coupon.OrderItemsMax || l.Role != RoleShipping && l.Role != RoleFee {
 			return invalid("discount", "has invalid non-merchandise lines")
 		}
 		last = l.Line
 	}
 	return nil
+}
+
+// sortParts sorts the parts canonically, so that rounding does not depend on line order.
+func (r *Result) sortParts(o *Order) {
+	if len(r.parts) < 2 {
+		return
+	}
+	slices.SortStableFunc(r.parts, func(a, b part) int {
+		return cmp.Or(compareNames(r.item(o, a.line), r.item(o, b.line)),
+			cmp.Compare(r.Lines[a.line].TotalAmount(), r.Lines[b.line].TotalAmount()), cmp.Compare(a.units, b.units))
+	})
 }

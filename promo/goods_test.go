@@ -5,12 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
-
-func ofGoods(d Discount) Discount { d.OfGoods = true; return d }
 
 func shipping(price int64) Item { return priced(ShippingUnit, 1, price) }
 
@@ -49,11 +48,11 @@ func TestDiscountsCoverMerchandiseOnly(t *testing.T) {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}
-	ten, seven, fifteen := ofGoods(percent(1000, 0)), ofGoods(amountOff(700)), ofGoods(percent(1500, 0))
+	ten, seven, fifteen := percent(1000, 0), amountOff(700), percent(1500, 0)
 	withAmount := func(o *Order, amount int64) *Order { o.Amount, o.HasAmount = amount, true; return o }
 	called := func(role Role, it Item) Item { it.Role = role; return it }
 
-	free := ofGoods(Discount{Kind: Unit, Effect: AddMissingItems, UnitOff: 1, UnitType: ShippingUnit})
+	free := Discount{Kind: Unit, Effect: AddMissingItems, UnitOff: 1, UnitType: ShippingUnit}
 	f(cart(priced("g", 1, 6000), shipping(490)), "600: 5890", ten)
 	f(withAmount(cart(priced("g", 1, 5000)), 5590), "500: 5090", ten)
 	f(withAmount(cart(priced("g", 1, 5000), shipping(590)), 5000), "441: 4559", ten) // the shop took 5.90 off the goods
@@ -62,8 +61,8 @@ func TestDiscountsCoverMerchandiseOnly(t *testing.T) {
 	f(withAmount(cart(unpriced...), 5000), "500: 4500", ten) // only the shop knows what a line costs
 	f(withAmount(cart(append(unpriced, shipping(590))...), 5590), "500 590: 4500", ten, free)
 	f(withAmount(cart(unpriced...), 5000), "0 500: 4500", free, ten)
-	f(cart(priced("g", 1, 500), shipping(590)), "500: 590", ofGoods(amountOff(1000)))
-	f(cart(priced("g", 1, 500), shipping(590)), "500: 590", ofGoods(fixed(0)))
+	f(cart(priced("g", 1, 500), shipping(590)), "500: 590", amountOff(1000))
+	f(cart(priced("g", 1, 500), shipping(590)), "500: 590", fixed(0))
 	clothes := cart(priced("g", 3, 1999), shipping(490))
 	f(clothes, "900 700 2000: 2887", fifteen, seven, card(2000))
 	f(clothes, "700 795 2000: 2992", seven, fifteen, card(2000))
@@ -78,19 +77,19 @@ func TestDiscountsCoverMerchandiseOnly(t *testing.T) {
 	f(cart(priced("g", 1, 5000)), "0: 5000", free)
 
 	// Who names shipping takes something off it.
-	named := ofGoods(effect(percent(5000, 0), ApplyToItems))
+	named := effect(percent(5000, 0), ApplyToItems)
 	named.ApplicableTo = []Target{{ID: ShippingUnit}}
 	f(dhl, "295: 5295", named)
 	f(cart(priced("g", 1, 5000), shipping(590)), "295: 5295", named)
 
 	// The cheapest is the one for which the least is left to pay.
-	half := ofGoods(effect(percent(5000, 0), ApplyToItems))
+	half := effect(percent(5000, 0), ApplyToItems)
 	half.ApplicableTo = []Target{{ID: "a"}}
-	third := ofGoods(effect(percent(coupon.PercentMax, 0), ApplyToCheapest))
+	third := effect(percent(coupon.PercentMax, 0), ApplyToCheapest)
 	third.AggregatedQuantityLimit, third.Buy = 1, Buy{Quantity: 3, Repeat: 1}
-	six := ofGoods(effect(percent(2000, 0), ApplyToItems))
+	six := effect(percent(2000, 0), ApplyToItems)
 	six.AggregatedQuantityLimit = 6
-	descending := ofGoods(effect(percent(5000, 0), ApplyToMostExpensive))
+	descending := effect(percent(5000, 0), ApplyToMostExpensive)
 	for _, o := range []*Order{
 		cart(priced("a", 1, 10000), priced("b", 1, 7000), priced("c", 1, 8000)), cart(priced("c", 1, 8000), priced("b", 1, 7000), priced("a", 1, 10000)),
 	} {
@@ -135,11 +134,11 @@ func TestGoodsOfAnOrder(t *testing.T) {
 	unpriced := cart(Item{ProductID: "g", Quantity: 1}, shipping(490))
 	unpriced.Amount, unpriced.HasAmount = 5490, true
 	f(unpriced, nil, 5000, 5000)
-	f(unpriced, nil, 5000, 4500, ofGoods(percent(1000, 0)))
+	f(unpriced, nil, 5000, 4500, percent(1000, 0))
 	o := cart(priced("g", 4, 3000), priced("bag", 1, 3000), shipping(490))
 	f(o, nil, 15000, 15000)
 	f(o, []int64{0, 1}, 12000, 12000)
-	f(o, []int64{0, 1}, 12000, 10800, ofGoods(percent(1000, 0)))
+	f(o, []int64{0, 1}, 12000, 10800, percent(1000, 0))
 	f(total(5590), nil, 5590, 5590)
 	o.Amount, o.HasAmount = 20000, true // tax, tips
 	f(o, nil, 15000, 15000)
@@ -159,7 +158,6 @@ func TestPropertyLinesMayComeInAnyOrder(t *testing.T) {
 		var codes []Discount
 		for range rapid.IntRange(1, 3).Draw(t, "codes") {
 			d := anyDiscount(t)
-			d.OfGoods = true
 			codes = append(codes, d)
 		}
 		other := *o

@@ -26,7 +26,7 @@ func (s *Sale) heldOf(sold *Result) *owed.Ledger {
 	return s.without(s.currentLedger(sold), sold, s.returnedBefore(sold))
 }
 
-func (s *Sale) byUnit() bool { return s.Order != nil && s.Order.ByUnit }
+func (s *Sale) byUnit() bool { return s.Order != nil && !s.Order.IsByLine }
 
 // currentLedger returns a ledger with all steps. It may still have units that were returned.
 func (s *Sale) currentLedger(sold *Result) *owed.Ledger {
@@ -165,7 +165,7 @@ func (s *Sale) kinds() []owed.Kind {
 		switch d := s.Steps[i].Discount; {
 		case d == nil:
 			kinds[i] = owed.Card
-		case d.OfGoods:
+		case d.WasOfGoods():
 			kinds[i] = owed.Discount
 		default:
 			kinds[i] = owed.LegacyDiscount

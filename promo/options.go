@@ -48,11 +48,3 @@ func (d *Discount) renderOptions(out *wire.Discount) {
 		out.ExcludeSaleItems = wire.Some(true)
 	}
 }
-
-func (d *Discount) validateOptions() error {
-	if d.ExcludeSaleItems && !d.mergesLines {
-		return invalid("discount.exclude_sale_items", "needs evaluation 3: set it in the project, then in the discount")
-	}
-
-	return d.validateSame()
-}

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Order is the input to an evaluation. Evaluate does not modify or retain it.
+// Order is the input to a Stack, which does not modify it.
 type Order struct {
 	// Amount is the total before this discount, in minor units. With HasAmount it overrides the sum
 	// of the items, since it may include unitemized shipping or tax.
@@ -25,19 +25,13 @@ type Order struct {
 	// Currency must equal Expected if both are set, or the outcome is CurrencyMismatch.
 	Currency, Expected coupon.Currency
 
-	// Coin is the cash rounding unit from coupon.Currency.Coin, or 0. CardsInCoins also rounds card
-	// payment shares. Neither is recorded.
-	Coin         int64
-	CardsInCoins bool
+	// Coin is the cash rounding unit from coupon.Currency.Coin, or 0. It is not recorded.
+	Coin int64
 
-	// ByUnit makes a Stack price runs of units, and a Sale refund by their allocation. Otherwise a
-	// discount is averaged over its line, as in sales up to v1.3.0.
-	ByUnit bool
+	// IsByLine marks a recorded sale without allocations, whose discounts are averaged over their lines.
+	IsByLine bool
 
 	tiesBySource bool // see BreakTiesBySource
-
-	// soldGifts are the lines that a step added at the sale, while a return evaluates that step again.
-	soldGifts []Item
 
 	Items []Item
 }
@@ -52,20 +46,12 @@ type Item struct {
 
 	// The fields from here to Role share one word, because orders are copied often.
 
-	// position is the 1-based index in an order recomputed from its record, and 0 otherwise.
-	position int32
-	// hadGift marks a line of such an order to which the sale added free units.
-	hadGift bool
-
 	HasPrice, HasAmount bool
 
-	// Role and Given, the units that the request's other codes make free, apply only to OfGoods
-	// discounts. Neither is recorded here.
+	// Given is the number of units that the request's other codes make free. Neither it nor Role is
+	// recorded here.
 	Role  Role
 	Given int64
-
-	// unpaid is the number of units that earlier discounts made free. Stack.Purchase sets it.
-	unpaid int64
 
 	// These replace generated IDs in ties, unless they are nil; see Order.BreakTiesBySource.
 	productSource, skuSource *string

@@ -2,12 +2,14 @@ package promo
 
 import (
 	"math/big"
+	"slices"
 	"sort"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
 
 // rapid prints the seed of a failure; -rapid.seed repeats it.
@@ -85,11 +87,9 @@ func anyDiscount(t *rapid.T) Discount {
 			})
 		}
 	}
-	d.OfGoods = rapid.Bool().Draw(t, "of goods")
-	d.mergesLines = d.OfGoods && rapid.Bool().Draw(t, "merges lines")
 	if rapid.IntRange(0, 3).Draw(t, "buys") == 0 {
 		d.Buy = Buy{Of: anyTargets(t), Quantity: rapid.Int64Range(1, 5).Draw(t, "buy"), Repeat: 1}
-		if d.Kind == Unit || d.OfGoods && d.AggregatedQuantityLimit > 0 {
+		if d.Kind == Unit || d.AggregatedQuantityLimit > 0 {
 			d.Buy.Repeat = rapid.Int64Range(1, 4).Draw(t, "repeat")
 		}
 	}
@@ -285,6 +285,7 @@ func TestPropertyHundredPercentLeavesNothing(t *testing.T) {
 	var r Result
 	suite.Check(t, func(t *rapid.T) {
 		o, all := anyOrder(t), percent(coupon.PercentMax, 0)
+		onlyGoods(o)
 		if all.Evaluate(o, &r) == coupon.OK && r.TotalAmount != 0 {
 			t.Fatalf("%d is left", r.TotalAmount)
 		}
@@ -340,16 +341,20 @@ func oracleSplit(whole int64, weights []int64) []int64 {
 	return out
 }
 
-// The fast arithmetic against the slow one, to the last unit of every line.
+// The fast arithmetic against the slow one: a discount's amount, and a card's share of every line.
 func TestPropertyAgreesWithTheOracle(t *testing.T) {
 	var r Result
 	suite.Check(t, func(t *rapid.T) {
 		o, d := anyOrder(t), plainDiscount(t)
+		onlyGoods(o)
 		if d.Kind == Unit || d.Evaluate(o, &r) != coupon.OK {
 			return
 		}
 		if want := oracleOff(&d, max(0, r.InitialAmount-o.AlreadyDiscounted)); r.AppliedDiscountAmount != want {
 			t.Fatalf("takes off %d, want %d", r.AppliedDiscountAmount, want)
+		}
+		if ApplyGift(r.AppliedDiscountAmount, o, &r) != coupon.OK {
+			t.Fatal("a card cannot pay as much")
 		}
 		weights, unitemized := []int64{}, r.Amount
 		for _, l := range r.Lines {
@@ -366,4 +371,10 @@ func TestPropertyAgreesWithTheOracle(t *testing.T) {
 			t.Fatalf("%d falls on no line, want %d", r.UnitemisedDiscount, last)
 		}
 	})
+}
+
+// onlyGoods removes an order's shipping, fees and tax.
+func onlyGoods(o *Order) {
+	o.Items = slices.DeleteFunc(o.Items, func(it Item) bool { return !it.IsGoods() })
+	o.HasAmount = o.HasAmount && len(o.Items) == 0
 }

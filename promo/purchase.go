@@ -2,24 +2,12 @@ package promo
 
 import (
 	"math/bits"
-
-	"github.com/scrip-engine/scrip/internal/units"
 )
 
 // Purchase conditions count paid units only. A unit is free if a UNIT discount gave it away
 // (Line.DiscountQuantity), if its price is zero, or if earlier discounts took off its whole price.
 // The last case is derived from the steps, so it also holds for an order that is replayed from its
 // records. A gift card is a payment and makes nothing free.
-
-// paidUnits returns the number of units of a line that count toward the discount's conditions.
-func (d *Discount) paidUnits(o *Order, r *Result, line int) int64 {
-	it := r.item(o, line)
-	if line >= len(o.Items) || it.isFree() {
-		return 0
-	}
-	_, waived := o.freeUnits(r.earlier, line)
-	return max(d.payable(it, &r.Lines[line])-waived, 0)
-}
 
 // isFree reports whether the line is known to cost nothing.
 func (it *Item) isFree() bool {
@@ -32,7 +20,7 @@ func (it *Item) paidUnits() int64 {
 	if it.isFree() {
 		return 0
 	}
-	return it.Quantity - it.unpaid
+	return it.Quantity
 }
 
 // UnitsMadeFree returns how many of the ordered units of a line the steps made free.
@@ -91,49 +79,16 @@ func unitsCovered(off, cost, units, coin int64) int64 {
 	return int64(covered)
 }
 
-// Purchase writes into g the order as the validation rules of d see it after the steps so far.
-// given holds the units of each line that codes give away, as for Goods.
-func (s *Stack) Purchase(g *Goods, given []int64, d *Discount) {
-	var omitted units.Runs // the free units that g leaves out
-
-	if s.byUnit() && d.mergesLines {
-		omitted = s.purchaseByUnit(g, given)
-	} else {
-		s.purchaseByLine(g, given, d)
-
-		if d.OfGoods && s.hasSale() {
-			omitted = s.freeRuns(given, 0)
-		}
-	}
-
-	if s.hasSale() {
-		s.deductSales(g, omitted, d)
-	}
-}
-
-// purchaseByLine is Purchase at list prices for the older arithmetic.
-func (s *Stack) purchaseByLine(g *Goods, given []int64, d *Discount) {
-	o, r := s.order, &s.result
-	if d.OfGoods || o == nil {
+// Purchase writes into g the order as validation rules see it after the steps so far. given holds the
+// units of each line that codes give away, as for Goods.
+func (s *Stack) Purchase(g *Goods, given []int64) {
+	if !s.byUnit() { // the order has no amounts
 		s.Goods(g, given)
-	} else {
-		g.Items, g.Amount, g.Left = append(g.Items[:0], o.Items...), r.Amount, r.TotalAmount
-	}
-	if len(s.steps) == 0 {
 		return
 	}
-	for i := range g.Items {
-		it := &g.Items[i]
-		freed, waived := o.freeUnits(s.steps, i)
-		paid := max(min(it.Quantity, o.Items[i].Quantity-freed)-waived, 0)
-		if !d.mergesLines || paid == it.Quantity || !it.IsGoods() {
-			it.unpaid = it.Quantity - paid
-			continue
-		}
-		// From evaluation 3 on, free units do not count toward a minimum amount either.
-		amount, _, _ := it.amount()
-		it.Amount, it.Quantity = partOf(amount, paid, &Line{Quantity: it.Quantity}), paid
-		g.Amount = max(g.Amount-amount+it.Amount, 0)
+
+	if omitted := s.purchaseByUnit(g, given); s.hasSale() {
+		s.deductSales(g, omitted)
 	}
 }
 

@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
 
 // anyBasket returns a cart of distinct products, some of them free, and its number of paid units.
@@ -30,7 +31,6 @@ func TestPropertyOnlyPaidUnitsCount(t *testing.T) {
 		var s Stack
 		s.Start(o)
 		apply := func(d Discount) coupon.Outcome {
-			d.OfGoods = rapid.Bool().Draw(t, "of goods")
 			return s.Discount(&d)
 		}
 		// Neither a partial discount nor a gift card makes a unit free.
@@ -62,7 +62,7 @@ func TestPropertyRepetitionsShareNoUnit(t *testing.T) {
 		o.Items[0].ProductID = "shirt"
 		condition := buy(rapid.Int64Range(1, 4).Draw(t, "buy"), rapid.Int64Range(1, 9).Draw(t, "repeat"))
 
-		cent := ofGoods(effect(amountOff(1), ApplyToItemsByQuantity)) // one cent per repetition
+		cent := effect(amountOff(1), ApplyToItemsByQuantity) // one cent per repetition
 		cent.AggregatedQuantityLimit, cent.Buy = 1, condition
 		var r Result
 		cent.Evaluate(o, &r)
@@ -70,7 +70,7 @@ func TestPropertyRepetitionsShareNoUnit(t *testing.T) {
 			t.Fatalf("%d repetitions for %d paid units, want %d", r.TotalDiscountAmount, paid, want)
 		}
 
-		gift := ofGoods(unitOff(rapid.Int64Range(1, 3).Draw(t, "units"), AddMissingItems))
+		gift := unitOff(rapid.Int64Range(1, 3).Draw(t, "units"), AddMissingItems)
 		gift.Buy = condition
 		gift.Evaluate(o, &r)
 		var free, stillPaid int64
@@ -106,7 +106,6 @@ func TestPropertySplittingLinesKeepsTheTotal(t *testing.T) {
 			effect(amountOff(amount), ApplyToItems), effect(amountOff(amount), ApplyToCheapest), effect(amountOff(amount), ApplyToItemsByQuantity),
 			effect(percent(5000, amount), ApplyToItems), {Kind: Unit, Effect: AddMissingItems, UnitOff: 1, UnitType: ShippingUnit},
 		}).Draw(t, "discount")
-		d.OfGoods, d.mergesLines = true, true
 		var a, b Result
 		if d.Evaluate(merged, &a) != coupon.OK || d.Evaluate(split, &b) != coupon.OK || a.TotalAmount != b.TotalAmount {
 			t.Fatalf("total %d with merged lines, %d with split lines", a.TotalAmount, b.TotalAmount)

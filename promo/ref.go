@@ -35,7 +35,6 @@ type FreeUnits struct {
 	Product  Ref    // product details
 	SKU      Ref    // SKU details; if set, they select the lines
 
-	ofGoods bool // copied from Discount.OfGoods
 }
 
 // unit returns the discount's inline free units.

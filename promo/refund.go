@@ -36,16 +36,8 @@ type Sale struct {
 	// Tax holds, per line, the part of the unitemized amount that is refunded with that line.
 	Tax []int64
 
-	// CardsLast makes Recompute apply the cards after all discounts, whatever their position.
-	CardsLast bool
 	// ReplacesDiscount is set if a discount's step was reduced, because a later code has taken its place.
 	ReplacesDiscount bool
-
-	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
-	// Recompute uses it; nil skips the check.
-	Meets func(step int, retained *Goods) bool
-	// Applies, if set, is called with each discount that still applies, before Meets for the next.
-	Applies func(step int)
 }
 
 // Refund is the result of one return, or the sum of several.
@@ -118,15 +110,11 @@ func addSlices(a, b []int64) []int64 {
 	return sum
 }
 
-// Refund computes the refund for the given units per line and, if rest is set, the unitemized
+// Refund computes the refund under Keep for the given units per line and, if rest is set, the unitemized
 // amount. It does not modify s. Once everything is returned, refunds add up to the amount paid, in
 // any order and under any policies (M8). It returns InvalidRollback for excess units or a repeated
 // rest, and InvalidAmount if the steps do not match the order.
-func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.Outcome) {
-	if policy == Recompute && s.Order != nil {
-		return s.refund(units, rest, (*saleReturn).priceAgain)
-	}
-
+func (s *Sale) Refund(units []int64, rest bool) (Refund, coupon.Outcome) {
 	return s.refund(units, rest, (*saleReturn).priceAsPaid)
 }
 
@@ -173,4 +161,18 @@ func at(list []int64, i int) int64 {
 		return list[i]
 	}
 	return 0
+}
+
+// amountsDue returns the amount due per line, followed by the unitemized amount. The sum is TotalAmount
+// even if the order amount is below its lines.
+func (r *Result) amountsDue(coin int64) []int64 {
+	weights := make([]int64, 0, len(r.Lines)+1)
+	unitemized := r.Amount - r.UnitemisedDiscount
+
+	for i := range r.Lines {
+		weights = append(weights, r.Lines[i].TotalAmount())
+		unitemized -= r.Lines[i].Amount
+	}
+
+	return owed.Divide(r.TotalAmount, append(weights, max(unitemized, 0)), coin)
 }

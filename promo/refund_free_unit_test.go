@@ -15,24 +15,9 @@ func TestReturnOfThePaidUnitWhenAnotherLineIsFree(t *testing.T) {
 		d.Buy = buy(2, 1)
 	})
 
-	for _, tc := range []struct {
-		name   string
-		policy Policy
-		want   int64
-	}{
-		{"KEEP", Keep, 4000},
-		{"RECOMPUTE", Recompute, 100},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			sale := sell(t, cart(priced("linen shirt", 1, 4000), priced("cotton shirt", 1, 3900)), secondFree)
+	sale := sell(t, cart(priced("linen shirt", 1, 4000), priced("cotton shirt", 1, 3900)), secondFree)
 
-			refund, outcome := sale.Refund([]int64{1}, false, tc.policy)
-			if outcome != coupon.OK {
-				t.Fatalf("outcome = %v, want OK", outcome)
-			}
-			if got := int64(refund.Total()); got != tc.want {
-				t.Errorf("refund = %d, want %d", got, tc.want)
-			}
-		})
+	if refund, outcome := sale.Refund([]int64{1}, false); outcome != coupon.OK || refund.Total() != 4000 {
+		t.Errorf("refund = %d (%v), want 4000", refund.Total(), outcome)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/owed"
 )
 
-// RefundAt is Refund for a caller that has repriced the kept goods. kept has an entry for each step.
-// As with Recompute, the customer is refunded before the cards.
+// RefundAt is Refund under Recompute, for which the caller has repriced the kept goods. kept has an entry
+// for each step. The customer is refunded before the cards.
 func (s *Sale) RefundAt(units []int64, rest bool, kept []owed.Kept) (Refund, coupon.Outcome) {
 	return s.refund(units, rest, func(r *saleReturn) (owed.Amounts, *owed.Ledger) {
 		if r.returned.IsAll(&r.sold) {
@@ -40,3 +40,38 @@ func (r *saleReturn) listPrices() []int64 {
 
 	return prices
 }
+
+// retainedOrder returns the order without the returned items, and whether anything remains. Units added
+// by a code count as returned before ordered ones.
+func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some bool) {
+	retained := *s.Order
+	retained.Items = append([]Item(nil), s.Order.Items...)
+	var named, left int64
+	for i := range sold.Lines {
+		line := &sold.Lines[i]
+		some = some || returned.Units[i] < unitsOf(line)
+		if i >= len(retained.Items) {
+			continue
+		}
+		it, ordered := &retained.Items[i], Line{Quantity: line.InitialQuantity}
+		returnedUnits := max(0, returned.Units[i]-(line.Quantity-line.InitialQuantity))
+		it.Quantity = max(0, it.Quantity-returnedUnits)
+		it.Amount -= partOf(it.Amount, returnedUnits, &ordered)
+		amount, _, _ := it.amount()
+		named += line.InitialAmount
+		left += amount
+	}
+	unitemized, _ := s.retainedUnitemized(sold, returned)
+	retained.HasAmount, retained.Amount = true, left
+	if named > sold.InitialAmount {
+		retained.Amount, _ = coupon.MulDivHalfUp(sold.InitialAmount, left, named)
+	}
+	retained.Amount += unitemized
+	some = some || unitemized > 0
+	if sold.InitialAmount > 0 { // prorate earlier discounts, whose details are unknown
+		retained.AlreadyDiscounted, _ = coupon.MulDivHalfUp(min(retained.AlreadyDiscounted, sold.InitialAmount), retained.Amount, sold.InitialAmount)
+	}
+	return &retained, some
+}
+
+func addedUnits(line *Line) int64 { return line.Quantity - line.InitialQuantity }

@@ -108,19 +108,3 @@ func (r *saleReturn) priceAsPaid() (owed.Amounts, *owed.Ledger) {
 
 	return r.books.Round(price), nil
 }
-
-// priceAgain is the pricing of Recompute.
-func (r *saleReturn) priceAgain() (owed.Amounts, *owed.Ledger) {
-	if !r.byUnit() {
-		return r.books.Round(r.recomputed(&r.sold, &r.returned, nil).Amounts), nil
-	}
-
-	retained := r.recomputed(&r.sold, &r.returned, r.kept)
-	retained.Amounts = r.books.Round(retained.Amounts)
-
-	if retained.stack == nil {
-		return retained.Amounts, nil
-	}
-
-	return retained.Amounts, r.repricedLedger(&r.sold, r.kept, &retained)
-}

@@ -47,14 +47,8 @@ func fromRequest(w *wire.Discount) (d Discount, err error) {
 	if d.Kind, err = ParseKind(w.Type); err != nil {
 		return d, err
 	}
-	switch w.Evaluation.Or(wire.EvaluationOfAll) {
-	case wire.EvaluationOfAll:
-	case wire.EvaluationOfGoods:
-		d.OfGoods = true
-	case wire.Evaluation3:
-		d.OfGoods, d.mergesLines = true, true
-	default:
-		return d, invalid("discount.evaluation", "must be 1, 2 or 3")
+	if w.Evaluation.Or(wire.Evaluation3) != wire.Evaluation3 {
+		return d, invalid("discount.evaluation", "is always 3. Remove it, and follow its step under Upgrading from v1.7.0 in the changelog")
 	}
 	if d.Effect, err = ParseEffect("discount.effect", w.Effect); err != nil {
 		return d, err
@@ -136,7 +130,7 @@ func (d *Discount) renderInto(out *wire.Discount) *wire.Discount {
 	if d.Buy.Quantity > 0 {
 		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
 	}
-	if d.OfGoods {
+	if d.WasOfGoods() {
 		out.Evaluation = wire.Some(int64(d.evaluation()))
 	}
 	d.renderMoney(out)
@@ -153,17 +147,6 @@ func (d *Discount) renderLiftedLimits(out *wire.Discount) {
 	if capsProducts := d.AmountLimit > 0 && d.Effect.onItems(); capsProducts && d.AggregatedAmountLimit == 0 {
 		out.AggregatedAmountLimit = wire.Cleared[int64]()
 	}
-}
-
-// evaluation returns the version of the pricing rules that the discount follows.
-func (d *Discount) evaluation() uint8 {
-	switch {
-	case !d.OfGoods:
-		return wire.EvaluationOfAll
-	case !d.mergesLines:
-		return wire.EvaluationOfGoods
-	}
-	return wire.Evaluation3
 }
 
 func renderLimit(limit int64) wire.Opt[int64] {

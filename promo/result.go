@@ -38,7 +38,6 @@ type Result struct {
 	Holds Interval
 
 	coin       int64  // cash rounding unit (coin.go); 0 or 1 for none
-	earlier    []Step // the steps before the discount that is being applied
 	parts      []part // scratch of split
 	remainders []remainder
 }

@@ -19,7 +19,7 @@ func TestRanksDoNotDependOnTheRoughOrder(t *testing.T) {
 	var s Stack
 
 	for range 2000 {
-		order := Order{ByUnit: true, Items: make([]Item, 1+random.IntN(6))}
+		order := Order{Items: make([]Item, 1+random.IntN(6))}
 		for i := range order.Items {
 			order.Items[i] = Item{SourceID: id(), ProductID: id(), SKUID: id(), Quantity: 1, Price: random.Int64N(2), HasPrice: true}
 		}

@@ -44,9 +44,6 @@ type RuleRequest struct {
 	Codes AppliedCodes
 	// Room has an entry for each of Rules.Limits.
 	Room []RuleRoom
-	// OfGoods restricts conditions to purchased merchandise. The amounts and Items then come from
-	// Goods.
-	OfGoods bool
 	// AnyOrder and AnyCustomer skip order and customer conditions.
 	AnyOrder, AnyCustomer bool
 	// AnySale, with AnyOrder, also skips conditions on the redemption's time, caller and metadata.

@@ -15,9 +15,8 @@ func TestPriceExtremeWithoutPurchasedLineDeclines(t *testing.T) {
 		}
 
 		q := RuleRequest{
-			Order:   &wire.Order{Items: make([]wire.OrderItem, 1)},
-			Items:   []Item{{ProductID: ShippingUnit, Quantity: 1, Price: 500, HasPrice: true}},
-			OfGoods: true,
+			Order: &wire.Order{Items: make([]wire.OrderItem, 1)},
+			Items: []Item{{ProductID: ShippingUnit, Quantity: 1, Price: 500, HasPrice: true}},
 		}
 
 		if got, _ := rules.Check(&q); got != coupon.OrderRules {

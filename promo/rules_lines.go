@@ -112,15 +112,13 @@ func (l *lineQuery) selector(q *RuleRequest) lineSelector {
 	return c
 }
 
-// isCandidate reports whether a line is a candidate. With OfGoods, that means purchased merchandise, or
+// isCandidate reports whether a line is purchased merchandise, or
 // explicitly named shipping and fees.
 func (c *lineSelector) isCandidate(i int) bool {
 	it := &c.q.Items[i]
 	switch {
 	case it.Quantity > 0 && c.units(it) == 0:
 		return false
-	case !c.q.OfGoods:
-		return true
 	case it.Quantity == 0:
 		return false
 	}
@@ -235,7 +233,7 @@ func (c *condition) evalLine(q *RuleRequest, i int) verdict {
 // ones.
 func (q *RuleRequest) productMember(i int, name string) []byte {
 	it := &q.Order.Items[i]
-	if value, ok := it.Metadata.Field(name); ok && q.OfGoods {
+	if value, ok := it.Metadata.Field(name); ok {
 		return value
 	}
 	for _, input := range [...]wire.Raw{it.SKU.Metadata, it.Product.Metadata} {

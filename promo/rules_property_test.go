@@ -9,10 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
-	"pgregory.net/rapid"
 )
 
 // plainRule is a rule as docs/concepts/rules.md speaks of it: a text for the request, and
@@ -57,7 +58,7 @@ func anyPlainRule(t *rapid.T) plainRule {
 		}}
 	}
 	is := func(l plainLine) bool { return l.product == product }
-	isPaid := func(l plainLine) bool { return is(l) && (l.price > 0 || l.quantity == 0) }
+	isPaid := func(l plainLine) bool { return is(l) && l.price > 0 }
 	isNot := func(l plainLine) bool { return l.product != product }
 	return rapid.SampledFrom([]plainRule{
 		compared("order.amount", func(amount *int64, _ []plainLine, _ map[string]any) int {
@@ -124,7 +125,7 @@ func TestRulesMatchDocs(t *testing.T) {
 		}
 		var lines []plainLine
 		for range rapid.IntRange(0, 3).Draw(t, "lines") {
-			l := plainLine{rapid.SampledFrom([]string{"shirt", "cap"}).Draw(t, "of"), rapid.Int64Range(0, 3).Draw(t, "quantity"), rapid.Int64Range(0, 6).Draw(t, "price")}
+			l := plainLine{rapid.SampledFrom([]string{"shirt", "cap"}).Draw(t, "of"), rapid.Int64Range(1, 3).Draw(t, "quantity"), rapid.Int64Range(0, 6).Draw(t, "price")}
 			lines = append(lines, l)
 			q.Items = append(q.Items, Item{ProductID: l.product, Quantity: l.quantity, Price: l.price, HasPrice: true})
 		}

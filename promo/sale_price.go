@@ -10,7 +10,7 @@ import (
 // A sale is an item discount that sets the price of a unit. It is a step like any other, but later
 // discounts and their rules take the reduced price for the unit's own (docs/adr/0073-sale-prices.md).
 
-// AsSale returns a copy of d that sets sale prices. d must satisfy IsPerUnit and PricesByUnit.
+// AsSale returns a copy of d that sets sale prices. d must satisfy IsPerUnit.
 func (d *Discount) AsSale() *Discount {
 	sale := *d
 	sale.isSale = true
@@ -108,9 +108,9 @@ func (s *Stack) linesAtSalePrices() []Line {
 	return lines
 }
 
-// deductSales converts the purchase that the rules of d see from list prices to sale prices. A line
+// deductSales converts the purchase that rules see from list prices to sale prices. A line
 // that is partly on sale gets its average price. omitted has the free units that g leaves out.
-func (s *Stack) deductSales(g *Goods, omitted units.Runs, d *Discount) {
+func (s *Stack) deductSales(g *Goods, omitted units.Runs) {
 	for one := range s.saleShares {
 		item := &g.Items[one.Line]
 		saving := one.off * (one.Count - omitted.CountIn(one.Span))
@@ -123,7 +123,7 @@ func (s *Stack) deductSales(g *Goods, omitted units.Runs, d *Discount) {
 		item.Amount, item.HasAmount = max(listed-saving, 0), true
 		item.Price, item.HasPrice = owed.Prorate(item.Amount, 1, item.Quantity), true
 
-		if item.IsGoods() || !d.OfGoods {
+		if item.IsGoods() {
 			g.Amount = max(g.Amount-saving, 0)
 		}
 	}

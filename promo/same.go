@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,8 +50,6 @@ func (d *Discount) validateSame() error {
 		return invalid("discount.same", "must be SKU or PRODUCT")
 	case d.Kind == Unit:
 		return foreignField("same", d.Kind)
-	case !d.mergesLines:
-		return invalid("discount.same", "needs evaluation 3: set it in the project, then in the discount")
 	case d.Buy.Quantity == 0 && len(d.bundle) == 0:
 		return invalid("discount.same", "requires buy or bundle")
 	}
@@ -159,19 +156,4 @@ func (d *Discount) sameNeeds(items []Item, all bool) []wire.Need {
 	setBounds(&need, []test{{operator: opAtLeast, numbers: []int64{counted.Buy.Quantity}}}, bought[nearest], len(items) > 0)
 
 	return []wire.Need{need}
-}
-
-// evaluateByUnit is Evaluate for a discount that the arithmetic of whole lines cannot express.
-func (d *Discount) evaluateByUnit(o Order, r *Result) coupon.Outcome {
-	o.ByUnit = true
-
-	var stack Stack
-	stack.Start(&o)
-
-	outcome := stack.Discount(d) // repeats a decline of the order
-	if outcome == coupon.OK {
-		*r = *stack.Result()
-	}
-
-	return outcome
 }

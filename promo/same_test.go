@@ -21,7 +21,6 @@ func readSame(t *testing.T, same, fields string) (Discount, error) {
 	if err := wire.Decode([]byte(`{"same":"`+same+`",`+fields+`}`), &w); err != nil {
 		t.Fatal(err)
 	}
-	w.Evaluation = wire.Some(w.Evaluation.Or(wire.Evaluation3))
 
 	return FromRequest(&w)
 }
@@ -47,7 +46,6 @@ func TestSameIsRejected(t *testing.T) {
 	for name, fields := range map[string]string{
 		"gift":         `"type":"UNIT","unit_off":1,"unit_type":"mug","buy":{"quantity":2}`,
 		"no condition": `"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS"`,
-		"evaluation":   secondFreeByBuy + `,"evaluation":2`,
 		"buy lists":    secondFreeByBuy + `,"applicable_to":[{"source_id":"a"}]`,
 		"bundle lists": `"type":"FIXED","fixed_amount":5,"bundle":[{"quantity":1,"of":[{"source_id":"a"}]},{"quantity":1}]`,
 	} {
@@ -118,7 +116,7 @@ func TestSameNeedsAndMaximum(t *testing.T) {
 
 func TestSameEqualsAnOrderPerGroup(t *testing.T) {
 	eachUnitShop(t, func(t *testing.T, s unitShop) {
-		plain := Discount{Kind: Percent, Effect: ApplyToItems, PercentOff: coupon.Percent(1 + s.IntN(10000)), OfGoods: true, mergesLines: true}
+		plain := Discount{Kind: Percent, Effect: ApplyToItems, PercentOff: coupon.Percent(1 + s.IntN(10000))}
 		if s.IntN(2) == 0 {
 			plain.bundle = []bundleItem{{nil, 1 + s.Int64N(3), true}, {nil, 1 + s.Int64N(2), false}}
 		} else {
@@ -140,7 +138,7 @@ func TestSameEqualsAnOrderPerGroup(t *testing.T) {
 
 		saving := func(d *Discount, items []Item) int64 {
 			var r Result
-			d.evaluateByUnit(Order{Items: items}, &r) // a decline saves nothing
+			d.Evaluate(&Order{Items: items}, &r) // a decline saves nothing
 
 			return r.TotalDiscountAmount
 		}

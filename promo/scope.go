@@ -69,7 +69,7 @@ func (d *Discount) inScope(it *Item) bool {
 func (d *Discount) resolveScopes(items []Item, names *lineNames) []Scope {
 	scopes := slices.Clone(d.Scopes)
 	for i := range scopes {
-		scopes[i].Excluded = withoutPositional(scopes[i].Excluded, items)
+		scopes[i].Excluded = withoutPositional(scopes[i].Excluded)
 		s, input := &scopes[i], scopes[i]
 		s.Included = slices.Clone(s.Included)
 		for k := range s.Included {

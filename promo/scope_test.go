@@ -23,7 +23,7 @@ func TestScopeNarrowsDiscount(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		d.OfGoods, d.Scopes = true, []Scope{*rules.Scope()}
+		d.Scopes = []Scope{*rules.Scope()}
 		var s Stack
 		s.Start(order)
 		if outcome := s.Discount(&d); outcome != coupon.OK || want == nil {
@@ -58,12 +58,12 @@ func TestScopeNarrowsDiscount(t *testing.T) {
 	f(Discount{Kind: Amount, Effect: ApplyToItems, AmountOff: 700}, shoes(""), 700, 700, 0, 0)
 	f(Discount{Kind: Fixed, Effect: ApplyToOrder, FixedAmount: 9500}, shoes(""), 5000, 4500, 0, 0)
 	f(free, shoes(`,"quantity_limit":1`), 5000, 3000, 0, 0)
-	f(free, shoes(`,"aggregated_quantity_limit":3`), 10000, 3000, 0, 0)
+	f(free, shoes(`,"aggregated_quantity_limit":3`), 0, 9000, 0, 0)
 	f(free, shoes(`,"effect":"APPLY_TO_CHEAPEST"`), 0, 9000, 0, 0)
 	f(free, shoes(`,"effect":"APPLY_TO_MOST_EXPENSIVE","quantity_limit":1`), 5000, 0, 0, 0)
 	f(free, shoes(`,"effect":"APPLY_FROM_CHEAPEST","aggregated_quantity_limit":4`), 5000, 9000, 0, 0)
 	f(free, shoes(`,"effect":"APPLY_FROM_MOST_EXPENSIVE","aggregated_quantity_limit":1`), 5000, 0, 0, 0)
-	f(free, `{"included_all":true,"included":[{"id":"shoe","aggregated_quantity_limit":1}]}`, 5000, 0, 6000, 0)
+	f(free, `{"included_all":true,"included":[{"id":"shoe","aggregated_quantity_limit":1}]}`, 0, 3000, 6000, 0)
 	f(free, `{"included":[{"id":"`+ShippingUnit+`"}]}`, 0, 0, 0, 500)
 	free.ApplicableTo = []Target{{ID: "wine"}}
 	f(free, shoes(""))

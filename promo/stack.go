@@ -1,6 +1,10 @@
 package promo
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
 
 // Stack applies codes to an order in the caller's sequence, each to the remaining total (M7). On an
 // order of 1000:
@@ -68,39 +72,21 @@ func (s *Stack) priceOrder() coupon.Outcome {
 	return s.outcome
 }
 
-// allocates reports whether the stack evaluates d on runs of units. A discount of an older evaluation
-// works on the lines' totals, except that one on all merchandise has the same amount either way.
-func (s *Stack) allocates(d *Discount) bool {
-	return s.byUnit() && (d.mergesLines || d.OfGoods && !d.NeedsOrder())
-}
-
-// Discount applies a validated discount. It declines like Discount.Evaluate.
+// Discount applies a validated discount. It returns OK or the first of MissingOrder, InvalidAmount,
+// MissingAmount, CurrencyMismatch, OrderRules and NoEffect.
 func (s *Stack) Discount(d *Discount) coupon.Outcome {
 	switch {
 	case s.outcome != coupon.OK:
 		return s.outcome
-	case s.order == nil && d.NeedsOrder():
+	case s.order != nil:
+		return s.discountByUnit(d.forShippingLines(s.order, &s.result))
+	case d.NeedsOrder():
 		return coupon.MissingOrder
 	}
 
-	d = d.forShippingLines(s.order, &s.result)
-	if s.allocates(d) {
-		return s.discountByUnit(d)
-	}
+	s.Nothing(d)
 
-	d = d.forOrder(s.order, &s.names)
-	before, outcome := s.begin(), coupon.OK
-	if s.order != nil {
-		s.result.earlier = s.steps
-		outcome = d.apply(s.order, &s.result)
-		s.result.earlier = nil
-		if outcome == coupon.OK && s.result.TotalAmount < s.order.AlreadyPaid && s.result.Amount == before.Amount {
-			s.restore(&before)
-			before = s.begin()
-			s.result.pay(max(before.TotalAmount-s.order.AlreadyPaid, 0))
-		}
-	}
-	return s.end(d, &before, outcome)
+	return coupon.OK
 }
 
 // Gift pays with a gift card. It declines like EvaluateGift.
@@ -111,9 +97,12 @@ func (s *Stack) Gift(g Gift) coupon.Outcome {
 	if outcome := g.check(s.order); outcome != coupon.OK {
 		return outcome
 	}
-	if s.byUnit() {
+
+	// A card on its own is divided as ApplyGift does for its record, which has no shares.
+	if s.byUnit() && slices.ContainsFunc(s.steps, func(step Step) bool { return step.Discount != nil }) {
 		return s.giftByUnit(g)
 	}
+
 	before := s.begin()
 	s.result.enableCardRounding(s.order)
 	outcome := g.apply(&s.result)
@@ -123,7 +112,7 @@ func (s *Stack) Gift(g Gift) coupon.Outcome {
 
 // Repeat reapplies a step from another stack of the same order, capped at the remaining total. With
 // sameLines it keeps the line allocation if that still fits. Otherwise it reallocates, starting
-// with merchandise for OfGoods discounts.
+// with merchandise.
 func (s *Stack) Repeat(step *Step, sameLines bool) {
 	before := s.begin()
 	if sameLines && step.padded(len(s.result.Lines)).replay(&s.result) {
@@ -140,8 +129,8 @@ func (s *Stack) Repeat(step *Step, sameLines bool) {
 		off -= step.Units[i].Cost
 	}
 	s.result.GiftMaximum = off
-	if d := step.Discount; d != nil && d.OfGoods && d.Kind != Unit && off > 0 && s.order != nil {
-		goods := Discount{Kind: Amount, AmountOff: off, OfGoods: true}
+	if d := step.Discount; d != nil && d.WasOfGoods() && d.Kind != Unit && off > 0 && s.order != nil {
+		goods := Discount{Kind: Amount, AmountOff: off}
 		goods.discountMerchandise(s.order, &s.result)
 		off -= before.TotalAmount - s.result.TotalAmount
 	}
@@ -176,8 +165,7 @@ func (s *Stack) GiftMaximum(g Gift) int64 { return g.maximum(&s.result) }
 // Steps returns the applied steps in order. The stack owns them, and they are valid until Start.
 func (s *Stack) Steps() []Step { return s.steps }
 
-// Result returns the order after all steps. The stack owns it, and the next step modifies it. For
-// one code it equals the result of Evaluate or EvaluateGift.
+// Result returns the order after all steps. The stack owns it, and the next step modifies it.
 func (s *Stack) Result() *Result { return &s.result }
 
 // begin snapshots the result.

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/units"
 )
 
-// discountByUnit is Discount for a stack that prices by unit.
+// discountByUnit is Discount for a valid order.
 func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	var (
 		g     grant
@@ -148,10 +148,7 @@ func (s *Stack) giftByUnit(g Gift) coupon.Outcome {
 		return coupon.GiftAmountExceeded
 	}
 
-	coin := int64(1)
-	if s.order.CardsInCoins {
-		coin = s.coin()
-	}
+	coin := s.coin()
 
 	before := s.begin()
 	s.result.GiftMaximum = maximum

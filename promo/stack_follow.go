@@ -10,7 +10,7 @@ import (
 )
 
 // follow computes the allocation of a step whose line amounts are given instead of evaluated: it was
-// recorded, capped, reported by a shop, or priced by an older evaluation. The amounts go to the units
+// recorded, capped, or reported by a shop. The amounts go to the units
 // that planned names as far as they fit, and otherwise to all units of their line. On a line that
 // isWhole accepts, an amount that is just the planned discount of some units goes to those alone.
 func (s *Stack) follow(step *Step, planned allocation, isWhole func(*Discount, *Item) bool) {

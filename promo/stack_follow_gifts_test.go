@@ -7,7 +7,7 @@ import (
 )
 
 func TestCapBelowTheValueOfAddedUnits(t *testing.T) {
-	threeFree := &Discount{Kind: Unit, Effect: AddMissingItems, UnitOff: 3, UnitType: "tea", OfGoods: true, mergesLines: true}
+	threeFree := &Discount{Kind: Unit, Effect: AddMissingItems, UnitOff: 3, UnitType: "tea"}
 
 	// One tea is ordered and two are added, so they take the first 10.00.
 	for _, limit := range []int64{0, 300, 999, 1000, 1200} {

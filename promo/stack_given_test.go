@@ -13,9 +13,9 @@ import (
 // Without this a sale is written with other cents than the shop gave, or with steps that cannot be read again.
 func TestAsGivenAppliesGrantedAmount(t *testing.T) {
 	discounts := []Discount{
-		{Kind: Percent, Effect: ApplyToOrder, PercentOff: coupon.PercentMax / 10, OfGoods: true},
+		{Kind: Percent, Effect: ApplyToOrder, PercentOff: coupon.PercentMax / 10},
 		{Kind: Amount, Effect: ApplyToOrder, AmountOff: 300},
-		{Kind: Amount, Effect: ApplyToItems, AmountOff: 50, OfGoods: true},
+		{Kind: Amount, Effect: ApplyToItems, AmountOff: 50},
 	}
 	suite.Check(t, func(t *rapid.T) {
 		o := &Order{HasAmount: true, Amount: rapid.Int64Range(0, 50).Draw(t, "unnamed")}

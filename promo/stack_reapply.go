@@ -113,3 +113,11 @@ func (s *Stack) Nothing(d *Discount) {
 	before := s.begin()
 	s.end(d, &before, coupon.OK)
 }
+
+func (r *Result) shares() []int64 {
+	out := make([]int64, len(r.parts))
+	for i := range r.parts {
+		out[i] = r.parts[i].off
+	}
+	return out
+}

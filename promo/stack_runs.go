@@ -36,7 +36,7 @@ type rank struct {
 }
 
 // byUnit reports whether the stack prices by unit.
-func (s *Stack) byUnit() bool { return s.order != nil && s.order.ByUnit && s.outcome == coupon.OK }
+func (s *Stack) byUnit() bool { return s.order != nil && !s.order.IsByLine && s.outcome == coupon.OK }
 
 // Runs returns the units after all steps, in order of position. The stack must price by unit. It
 // owns the result, which is valid until its steps change.
@@ -266,7 +266,7 @@ func (s *Stack) promised(given []int64) (promised units.Runs) {
 	return promised
 }
 
-// purchaseByUnit is Purchase at list prices for a stack that prices by unit. Units that offers have
+// purchaseByUnit is Purchase at list prices. Units that offers have
 // made free, or will, count toward neither a quantity nor an amount. It returns those.
 func (s *Stack) purchaseByUnit(g *Goods, given []int64) (free units.Runs) {
 	s.Goods(g, nil)

@@ -5,9 +5,10 @@ import (
 	"reflect"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"pgregory.net/rapid"
 )
 
 // stackOf applies codes to an order, none of which may be refused.
@@ -83,10 +84,10 @@ func TestDiscountExcludesPaidAmount(t *testing.T) {
 	f(1000, "1000-0-0 ", half)
 }
 
-// Shipping and tax, which no line names, share each discount by what is left of them.
-func TestStackAllocatesUnitemizedAmount(t *testing.T) {
+// Shipping and tax, which no line names, get no discount.
+func TestStackSparesUnitemizedAmount(t *testing.T) {
 	o := &Order{Amount: 400, HasAmount: true, Items: lines(100, 100).Items}
-	if got := shares(stackOf(t, o, amountOff(200), amountOff(100)).Result()); got != "75 75 | 150" {
+	if got := shares(stackOf(t, o, amountOff(200), amountOff(100)).Result()); got != "100 100 | 0" {
 		t.Errorf("shares %s", got)
 	}
 }
@@ -265,12 +266,10 @@ func TestReplayRejectsStepsOfAnotherOrder(t *testing.T) {
 func TestStackAllocatesNothing(t *testing.T) {
 	var s Stack
 	o := bigCart(50)
-	half, added := percent(5000, 700), unitOff(1, AddNewItems)
-	cheapest := with(effect(percent(5000, 0), ApplyToCheapest), func(d *Discount) { d.Buy = buy(2, 1, "cap") })
-	byUnits := effect(amountOff(500), ApplyToItemsProportionallyByQuantity)
+	half, fixed := percent(5000, 700), amountOff(500)
 	run := func() {
 		s.Start(o)
-		for _, d := range [...]*Discount{&half, &added, &cheapest, &byUnits} {
+		for _, d := range [...]*Discount{&half, &fixed} {
 			if s.Discount(d) != coupon.OK {
 				t.Fatal("refused")
 			}

@@ -149,9 +149,7 @@ func (r *ReportedOrder) moveDiscount(d *Discount) *Discount {
 		}
 	}
 
-	if d.OfGoods {
-		moved.Roles = rolesOf(r.Order)
-	}
+	moved.Roles = rolesOf(r.Order)
 
 	return &moved
 }

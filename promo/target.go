@@ -58,8 +58,6 @@ func (t *Target) matches(it *Item) bool {
 	switch {
 	case t.Collection:
 		return it.Known != nil && it.Known.In(t.ID) == Yes
-	case it.position != 0 && t.isPositional():
-		return *t == targetAt(int(it.position))
 	case t.SourceID == withoutSKU && it.SKUID != "":
 		return false
 	case t.SourceID == unnamedLines:

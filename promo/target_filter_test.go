@@ -23,12 +23,12 @@ func TestTargetFilterKeepsEveryMatch(t *testing.T) {
 			return list
 		}
 
-		d := Discount{OfGoods: true, ApplicableTo: targets(), Buy: Buy{Quantity: random.Int64N(2), Of: targets()}}
+		d := Discount{ApplicableTo: targets(), Buy: Buy{Quantity: random.Int64N(2), Of: targets()}}
 		for range random.IntN(3) {
 			d.bundle = append(d.bundle, bundleItem{targets: targets()})
 		}
 
-		item := Item{ProductID: id(), SKUID: id(), SourceID: id(), Role: Role(random.IntN(3)), position: random.Int32N(2)}
+		item := Item{ProductID: id(), SKUID: id(), SourceID: id(), Role: Role(random.IntN(3))}
 
 		if filter := d.lineFilter(); len(new(lineNames).appendCandidates(nil, []Item{item}, &filter)) == 0 {
 			excluded++

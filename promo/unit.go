@@ -17,27 +17,17 @@ func (d *Discount) Gives(it *Item) bool {
 func (d *Discount) free(one *[1]FreeUnits) []FreeUnits {
 	if d.Effect != AddManyItems {
 		one[0] = d.unit()
-		one[0].ofGoods = one[0].ofGoods || d.OfGoods
 
 		return one[:]
 	}
 
-	if !d.OfGoods {
-		return d.Units
-	}
-
-	units := slices.Clone(d.Units)
-	for i := range units {
-		units[i].ofGoods = true
-	}
-
-	return units
+	return d.Units
 }
 
 // isUnitemizedShipping reports whether shipping is part of the unitemized amount. Its price is then unknown,
 // so it cannot be waived.
 func (u *FreeUnits) isUnitemizedShipping(o *Order, r *Result) bool {
-	if !u.ofGoods || !isShipping(u.UnitType) || len(o.Items) == 0 || o.lacksPrices() {
+	if !isShipping(u.UnitType) || len(o.Items) == 0 || o.lacksPrices() {
 		return false
 	}
 	rest := r.Amount
@@ -55,13 +45,6 @@ func (u *FreeUnits) isUnitemizedShipping(o *Order, r *Result) bool {
 func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	price, into := u.price(o, r)
 	item := u.item(price)
-
-	// An order change has kept this gift at its old price, beside a dearer line of its product.
-	for i := range o.soldGifts {
-		if sold := &o.soldGifts[i]; sold.Price < price && u.matches(sold) {
-			item, price, into = *sold, sold.Price, -1
-		}
-	}
 
 	cost, ok := coupon.MulAmount(price, count)
 	if !ok || r.Amount+cost > coupon.AmountMax {
@@ -93,7 +76,7 @@ func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	like := -1
 	for i := range r.Lines {
-		if it := r.item(o, i); it.HasPrice && u.matches(it) && (like < 0 || u.ofGoods && isBefore(it, r.item(o, like))) {
+		if it := r.item(o, i); it.HasPrice && u.matches(it) && (like < 0 || isBefore(it, r.item(o, like))) {
 			like = i
 		}
 	}
@@ -111,20 +94,18 @@ func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	return price, -1
 }
 
-// isBefore picks among a product's lines independently of their order. A return changes their
-// quantities, which must not move a gift to another line.
+// isBefore picks among a product's lines independently of their order.
 func isBefore(a, b *Item) bool {
 	return cmp.Or(
 		cmp.Compare(a.Price, b.Price),
 		compareNames(a, b),
-		falseFirst(!a.hadGift, !b.hadGift),
 		cmp.Compare(a.Quantity, b.Quantity),
 	) < 0
 }
 
 // matches reports whether the line is the free product. A SKU does not match sibling SKUs.
 func (u *FreeUnits) matches(it *Item) bool {
-	if u.ofGoods && it.Role == RoleShipping && isShipping(u.UnitType) {
+	if it.Role == RoleShipping && isShipping(u.UnitType) {
 		return true
 	}
 	if !u.SKU.Empty() {

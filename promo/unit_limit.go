@@ -16,21 +16,20 @@ func (d *Discount) AtMostUnits(n int64) *Discount {
 
 // CountUnits returns the number of units that d would discount as the next step, or 0 if d does not
 // come from AtMostUnits. It leaves the stack unchanged.
-func (s *Stack) CountUnits(d *Discount) (total int64) {
-	if d.limitsUnits && s.allocates(d) {
-		g, _ := s.Bid(d).grant(s.Runs()) // a decline has no units
-		return g.count()
+func (s *Stack) CountUnits(d *Discount) int64 {
+	if !d.limitsUnits || !s.byUnit() {
+		return 0
 	}
-	for _, n := range s.unitsByLine(d) {
-		total = sumUnits(total, n)
-	}
-	return total
+
+	g, _ := s.Bid(d).grant(s.Runs()) // a decline has no units
+
+	return g.count()
 }
 
 // RetainedUnits returns how many of a step's discounted units the customer keeps after f, a result
 // of s.Refund. The step discounted redeemed units at the sale, and its discount must be limited by
 // AtMostUnits to those that remained before f. A line's full-price units count as returned first.
-func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund, policy Policy) int64 {
+func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund) int64 {
 	returned, own := s.Refunded, &s.Steps[step]
 	returned.Add(f)
 	held := own.Discount.unitsMax
@@ -46,18 +45,25 @@ func (s *Sale) RetainedUnits(step int, redeemed int64, f *Refund, policy Policy)
 		return held
 	case returned.IsAll(&sold), own.Taken() > 0 && returned.Steps[step] >= own.Taken():
 		return 0
-	case policy == Recompute:
-		return s.recomputed(&sold, &returned, nil).units[step]
 	}
+
+	// The sale has no allocation, so its discount is evaluated again.
 	order := *s.Order
-	order.Items = slices.Clone(order.Items)
+	order.Items, order.IsByLine = slices.Clone(order.Items), false
 	SetRoles(order.Items, own.Discount.Roles)
 	var recomputed Stack
 	recomputed.Start(&order)
 	for i := range step {
 		recomputed.Repeat(&s.Steps[i], true)
 	}
-	units := recomputed.unitsByLine(own.Discount.AtMostUnits(redeemed))
+	units := make([]int64, len(sold.Lines))
+	granted, _ := recomputed.Bid(own.Discount.AtMostUnits(redeemed)).grant(recomputed.Runs()) // a decline has no units
+	for _, run := range granted.discounted {
+		units[run.Line] += run.Count
+	}
+	for _, gift := range own.Units {
+		units[gift.Line] += gift.Added
+	}
 	for line := range sold.Lines {
 		n := at(units, line)
 		held -= min(n, s.Refunded.Left(&sold, line)) - min(n, returned.Left(&sold, line))

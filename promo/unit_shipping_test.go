@@ -22,7 +22,6 @@ func storedSale(t *testing.T, discounts ...*Discount) *Sale {
 	t.Helper()
 
 	sale := &Sale{Order: cart(priced("jacket", 1, 6000), priced("shirt", 1, 2000), priced(ShippingUnit, 1, 500))}
-	sale.Order.ByUnit = true
 
 	var stack Stack
 	stack.Start(sale.Order)
@@ -55,7 +54,7 @@ func asReleased(d *Discount) *Discount {
 func wantJacketRefund(t *testing.T, sale *Sale, want int64) {
 	t.Helper()
 
-	refund, outcome := sale.Refund([]int64{1}, false, Recompute)
+	refund, outcome := sale.refundUnder([]int64{1}, false, Recompute)
 	if outcome != coupon.OK || refund.Total() != want {
 		t.Errorf("refund = %d with the outcome %v, want %d", refund.Total(), outcome, want)
 	}
@@ -71,19 +70,5 @@ func TestSecondShipmentOfAnOlderSaleStaysFree(t *testing.T) {
 		t.Fatalf("shipments added = %d, want 1", added)
 	}
 
-	wantJacketRefund(t, sale, 6000)
-}
-
-func TestOlderReleaseRecomputesWaivedShippingAlike(t *testing.T) {
-	t.Parallel()
-
-	sale := storedSale(t, shippingOffer(t, "ADD_NEW_ITEMS"))
-	if total := sale.Steps[0].Base - sale.Steps[0].Taken(); total != 8000 || sale.Steps[0].Units[0].Added != 0 {
-		t.Fatalf("total = %d with the units %+v, want 8000 and none added", total, sale.Steps[0].Units)
-	}
-
-	wantJacketRefund(t, sale, 6000)
-
-	sale.Steps[0].Discount = asReleased(sale.Steps[0].Discount)
 	wantJacketRefund(t, sale, 6000)
 }

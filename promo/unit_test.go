@@ -68,7 +68,7 @@ func TestFreeUnits(t *testing.T) {
 	f(three, cart(priced("shirt", 1, 10), priced("shirt", 1, 12)), "32-32=0 2(2)20-20 1(1)12-12")         // line by line
 	f(three, cart(priced("shirt", 0, 10)), "30-30=0 3(3)30-30")                                           // a line of nothing
 	f(three, cart(priced("shirt", 2, 10), priced("shirt", 2, 12)), "44-32=12 2(2)20-20 2(1)24-12")        // enough are there
-	f(three, cart(Item{SourceID: "S-1", Quantity: 4, Amount: 10, HasAmount: true}), "10-8=2 4(3)10-8")    // 7.5 rounds up
+	f(three, cart(Item{SourceID: "S-1", Quantity: 4, Amount: 10, HasAmount: true}), "10-7=3 4(3)10-7")    // the cheapest units are free
 	f(missing, cart(Item{SKUID: "shirt", Quantity: 1, Amount: 10, HasAmount: true}), "10-10=0 1(1)10-10") // the unit type is a SKU's id
 
 	// A line whose amount is not quantity × price is left as it is.

@@ -96,9 +96,6 @@ func (d *Discount) Use() Use {
 	return *d.use
 }
 
-// PricesByUnit reports whether the discount has evaluation 3, which Order.ByUnit requires.
-func (d *Discount) PricesByUnit() bool { return d.mergesLines }
-
 // Stage is the position of a discount when those of an order are sorted by what they apply to.
 type Stage uint8
 

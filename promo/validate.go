@@ -51,7 +51,7 @@ func (d *Discount) validate() error {
 	if err := d.validateRoles(); err != nil {
 		return err
 	}
-	if err := d.validateOptions(); err != nil {
+	if err := d.validateSame(); err != nil {
 		return err
 	}
 	return d.validateMoney()

@@ -137,3 +137,28 @@ func (s *Shard) EndedCards(dst []CodePlace, now int64, limit int) []CodePlace {
 func (s *Shard) PendingCards(campaign uint32) (all []CodePlace) {
 	return s.tables.Codes.ScanPendingCards(campaign)
 }
+
+// EachResidentCode visits the codes that are not retired, slot by slot. visit must not retain v or call
+// the shard.
+func (s *Shard) EachResidentCode(visit func(v *CodeView)) {
+	for slot := range uint16(coupon.Slots) {
+		s.scanResident(slot, func(_ tables.Code, v *CodeView) { visit(v) })
+	}
+}
+
+// scanResident releases the slot between batches.
+func (s *Shard) scanResident(slot uint16, visit func(tables.Code, *CodeView)) {
+	var v CodeView
+
+	read := func(code tables.Code) {
+		code.Read(&v)
+		v.Code = code.Text()
+		visit(code, &v)
+	}
+
+	for from, more := uint32(0), true; more; from += deadScanBatch {
+		view := s.tables.View(slot)
+		more = s.tables.Codes.ScanResident(slot, from, deadScanBatch, read)
+		view.Close()
+	}
+}

@@ -20,14 +20,10 @@ const deadScanBatch = 1024
 func (s *Shard) FindDead(slot uint16, isDead func(v *CodeView, lastChanged int64) bool) (dead DeadCodes) {
 	residence := newResidenceRules(s.tables)
 
-	var v CodeView
 	var recorded map[uint32]bool
 
-	visit := func(code tables.Code) {
-		code.Read(&v)
-		v.Code = code.Text()
-
-		if !isDead(&v, code.LastChanged()) || residence.mustStay(code, &v) {
+	s.scanResident(slot, func(code tables.Code, v *CodeView) {
+		if !isDead(v, code.LastChanged()) || residence.mustStay(code, v) {
 			return
 		}
 
@@ -42,13 +38,7 @@ func (s *Shard) FindDead(slot uint16, isDead func(v *CodeView, lastChanged int64
 
 		dead.Ordinals = append(dead.Ordinals, v.Ordinal)
 		dead.Bytes += code.Cost()
-	}
-
-	for from, more := uint32(0), true; more; from += deadScanBatch {
-		view := s.tables.View(slot)
-		more = s.tables.Codes.ScanResident(slot, from, deadScanBatch, visit)
-		view.Close()
-	}
+	})
 
 	return dead
 }

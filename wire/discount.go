@@ -63,8 +63,7 @@ type Discount struct {
 	Currency string `json:"currency,omitempty" check:"currency"`
 	// Amounts defines the discount in other currencies. Scrip extension.
 	Amounts []DiscountAmounts `json:"amounts,omitzero" null:"keep"`
-	// Evaluation is the version of the pricing rules, an addition to the Voucherify API. It defaults
-	// to the project's in a request, and to 1 in a response.
+	// Evaluation is Evaluation3, except in a sale of an earlier release. Scrip extension.
 	Evaluation Opt[int64] `json:"evaluation,omitzero"`
 }
 
@@ -74,13 +73,8 @@ const (
 	SameProduct = "PRODUCT"
 )
 
-// Values of Discount.Evaluation and Project.Evaluation. Each version builds on the previous one,
-// so compare them with < and >=.
-const (
-	EvaluationOfAll   = 1 // discounts and conditions cover the whole order, shipping included
-	EvaluationOfGoods = 2 // they cover purchased items only
-	Evaluation3       = 3 // free shipping covers every parcel; per-line amounts apply per product
-)
+// Evaluation3 is the version of the pricing rules.
+const Evaluation3 = 3
 
 // HasAmounts reports whether d has any amount in Currency.
 func (d *Discount) HasAmounts() bool {

@@ -39,7 +39,7 @@ type Project struct {
 	// permission. null means none.
 	CardSalesADay Opt[int64]    `json:"card_sales_a_day"`
 	StackingRules StackingRules `json:"stacking_rules"`
-	// Evaluation is the default Discount.Evaluation for new discounts.
+	// Evaluation is always Evaluation3.
 	Evaluation int64 `json:"evaluation"`
 	// NotGoods lists order lines exempt from item discounts.
 	NotGoods   NotGoods   `json:"not_goods"`

@@ -293,8 +293,7 @@ func TestDiscountsLeaveCardsOut(t *testing.T) {
 		}
 	}
 	f(`"type":"PERCENT","percent_off":10`, 200)
-	f(`"type":"PERCENT","percent_off":10,"evaluation":1`, 200)
-	f(`"type":"AMOUNT","amount_off":5000,"evaluation":1`, 2000)
+	f(`"type":"AMOUNT","amount_off":5000`, 2000)
 	f(`"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS"`, 200)
 	f(`"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","applicable_to":[{"object":"product","source_id":"present"}]`, 1000)
 }

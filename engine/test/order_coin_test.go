@@ -65,13 +65,6 @@ func TestOrderRoundsToWholeForints(t *testing.T) {
 		w.ok(err)
 		wholeForints(t, jsonOf(t, rolled.Redemption))
 	}
-
-	w.set(`{"evaluation":1}`)
-	w.shop().Create("BEFORE", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
-	sold, err = w.tryStack("", "BEFORE", order)
-	if w.ok(err); sold.Order.TotalAmount != 879680 {
-		t.Errorf("%d is left to pay in an older project", sold.Order.TotalAmount)
-	}
 }
 
 var amounts = regexp.MustCompile(`"[a-z_]*(?:amount|price|balance)":-?[0-9]+`)

@@ -71,31 +71,30 @@ func TestLinesOfOneNameAreDistinguished(t *testing.T) {
 // Without this a free bag helps its customer to the next offer for those who have spent much, and uses up a budget over
 // orders, but only where its code was the only one.
 func TestFreeItemIsExcludedFromOrderTotals(t *testing.T) {
-	for evaluation, counts := range map[int]int64{1: 6200, 2: 5000} { // order: they are independent
-		w := newWorld(t, 1)
-		w.set(fmt.Sprintf(`{"evaluation":%d}`, evaluation))
-		w.shop().Product(`{"source_id":"bag","name":"Bag","price":1200}`)
-		campaign := w.shop().Campaign(fmt.Sprintf(`{"name":"Bags","limits":[{"scope":"per_campaign","order_amount":%d}],"voucher":{"type":"DISCOUNT_VOUCHER",
-			"discount":{"type":"UNIT","unit_off":1,"unit_type":"bag","effect":"ADD_MISSING_ITEMS"},"redemption":{"quantity":null}}}`, counts))
-		w.shop().Add(campaign.ID, "BAG", `{}`)
-		sums := func(when string, want int64) {
-			t.Helper()
-			w.ok(w.customers.AwaitViews(t.Context()))
-			ann, err := w.customers.Customer(t.Context(), w.c, "ann")
-			w.ok(err)
-			all, err := w.reports.CampaignSummary(t.Context(), w.c, "Bags")
-			w.ok(err)
-			same(t, when+": of the customer", ann.Summary.Orders.TotalAmount, want)
-			same(t, when+": of the campaign", all.Redemptions.OrderAmount, want)
-			same(t, when+": of its budget", all.Limits[0].Used, want)
-		}
-		order := `,"customer":{"source_id":"ann"},"order":` + items(goodsLine("coat", 1, 5000))
-		sold := w.shop().Redeem("BAG", order)
-		sums("redeemed", counts)
-		w.shop().Declined("BAG", order, wire.KeyBudgetExceeded)
-		w.reopen()
-		sums("after a restart", counts)
-		w.rollBack(sold.ID)
-		sums("rolled back", 0)
+	const counts = 5000
+
+	w := newWorld(t, 1)
+	w.shop().Product(`{"source_id":"bag","name":"Bag","price":1200}`)
+	campaign := w.shop().Campaign(fmt.Sprintf(`{"name":"Bags","limits":[{"scope":"per_campaign","order_amount":%d}],"voucher":{"type":"DISCOUNT_VOUCHER",
+		"discount":{"type":"UNIT","unit_off":1,"unit_type":"bag","effect":"ADD_MISSING_ITEMS"},"redemption":{"quantity":null}}}`, counts))
+	w.shop().Add(campaign.ID, "BAG", `{}`)
+	sums := func(when string, want int64) {
+		t.Helper()
+		w.ok(w.customers.AwaitViews(t.Context()))
+		ann, err := w.customers.Customer(t.Context(), w.c, "ann")
+		w.ok(err)
+		all, err := w.reports.CampaignSummary(t.Context(), w.c, "Bags")
+		w.ok(err)
+		same(t, when+": of the customer", ann.Summary.Orders.TotalAmount, want)
+		same(t, when+": of the campaign", all.Redemptions.OrderAmount, want)
+		same(t, when+": of its budget", all.Limits[0].Used, want)
 	}
+	order := `,"customer":{"source_id":"ann"},"order":` + items(goodsLine("coat", 1, 5000))
+	sold := w.shop().Redeem("BAG", order)
+	sums("redeemed", counts)
+	w.shop().Declined("BAG", order, wire.KeyBudgetExceeded)
+	w.reopen()
+	sums("after a restart", counts)
+	w.rollBack(sold.ID)
+	sums("rolled back", 0)
 }

@@ -67,15 +67,11 @@ func TestExhaustedLimitPrecedesMinimumAmount(t *testing.T) {
 	w.shop().Add("repair", "REPAIR", `{"redemption":{"quantity":null}}`)
 	w.shop().Redeem("REPAIR", `,"customer":{"source_id":"ann"},"order":{"amount":3000}`)
 	for _, c := range []struct {
-		evaluation     int64
 		customer, want string
 	}{
-		{2, "ann", wire.KeyOrderRulesViolated},
-		{3, "ann", wire.KeyQuantityExceeded},
-		{3, "bob", wire.KeyOrderRulesViolated},
+		{"ann", wire.KeyQuantityExceeded},
+		{"bob", wire.KeyOrderRulesViolated},
 	} {
-		_, err := w.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{Evaluation: wire.Some(c.evaluation)})
-		w.ok(err)
 		cart := `,"customer":{"source_id":"` + c.customer + `"},"order":{"amount":2200}`
 		w.shop().Declined("REPAIR", cart, c.want)
 		explained, err := w.Explain(t.Context(), w.c, bootstraptest.Request(w.t, "REPAIR", cart))

@@ -29,7 +29,6 @@ type goodsCase struct {
 	Order  json.RawMessage
 	Pays   string
 	InCart string `json:"in_cart"` // where who only asks is told something else
-	Before string // by offers of the first releases
 }
 
 // Without this a customer gets a percentage of what shipping costs, a minimum is met by a gift, or a gift card is charged
@@ -64,12 +63,6 @@ func TestOffersMeanItems(t *testing.T) {
 			t.Errorf("%s is valid in the cart alone, and nothing says so", c.Codes)
 		}
 		holds(c, c.Pays, s.everyWay(true))
-	}
-	w.set(`{"evaluation":1,"not_goods":{"shipping":[],"fees":[]}}`)
-	for _, c := range table.Cases {
-		if c.Before != "" {
-			holds(c, c.Before, w.saleOf(&table, c).everyWay(false))
-		}
 	}
 }
 

@@ -95,35 +95,6 @@ func TestCardsPayLastButKeepRequestPosition(t *testing.T) {
 	}
 }
 
-// Without this offers that run would change with the program, or with a setting that is for new ones.
-func TestOffersKeepHowTheyAreComputed(t *testing.T) {
-	w := newWorld(t, 1)
-	w.set(`{"evaluation":1}`)
-	const old = `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`
-	w.shop().Create("OLD", old)
-	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "NEW", bootstraptest.Decode[wire.VoucherCreate](t, strings.Replace(old, `10}`, `10,"evaluation":2}`, 1)))
-	if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Field != "discount.evaluation" {
-		t.Errorf("a project that does not know it makes one: %v", err)
-	}
-	w.set(`{"evaluation":2}`)
-	w.shop().Create("NEW", old)
-	pays := func(code string, want int64) {
-		t.Helper()
-		r := w.shop().Redeem(code, `,"order":{"items":[{"product_id":"g","price":6000},{"product_id":"prod_5h1pp1ng","price":490}]}`)
-		if r.Order.TotalAmount != want {
-			t.Errorf("%s: %d, want %d", code, r.Order.TotalAmount, want)
-		}
-	}
-	pays("OLD", 5841)
-	pays("NEW", 5890)
-	_, err = w.update("OLD", `{"discount":{"percent_off":20}}`)
-	w.ok(err)
-	pays("OLD", 5192)
-	_, err = w.update("OLD", `{"discount":{"evaluation":2}}`)
-	w.ok(err)
-	pays("OLD", 5290)
-}
-
 // Without this "not on sale" would be for shops alone that write their products down here.
 func TestLineAttributesMatchWithoutStoredProduct(t *testing.T) {
 	w := newWorld(t, 1)
@@ -162,15 +133,13 @@ func TestAnOrderOfManyLinesIsReadAgain(t *testing.T) {
 		w.ok(err)
 		items = append(items, `{"product_id":"`+p.ID+`"}`)
 	}
-	for i, evaluation := range []string{"1", "2"} {
-		code := "BOOKS" + evaluation
-		w.shop().Create(code, `{"discount":{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Books"}],"evaluation":`+evaluation+`}}`)
-		r := w.shop().Redeem(code, `,"order":{"items":[`+strings.Join(items, ",")+`]}`)
-		for range 2 {
-			back, err := w.orders.Return(t.Context(), w.shop().Keyed(fmt.Sprint("back", i)), r.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"policy":"RECOMPUTE","items":[{"line":7}]}`))
-			if w.ok(err); back.Amount != 900 {
-				t.Errorf("a book for 9.00 gives %d back", back.Amount)
-			}
+	code := "BOOKS"
+	w.shop().Create(code, `{"discount":{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Books"}]}}`)
+	r := w.shop().Redeem(code, `,"order":{"items":[`+strings.Join(items, ",")+`]}`)
+	for range 2 {
+		back, err := w.orders.Return(t.Context(), w.shop().Keyed("back"), r.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"policy":"RECOMPUTE","items":[{"line":7}]}`))
+		if w.ok(err); back.Amount != 900 {
+			t.Errorf("a book for 9.00 gives %d back", back.Amount)
 		}
 	}
 }
@@ -182,7 +151,6 @@ func TestReturnReevaluatesRules(t *testing.T) {
 	from300 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[30000]}},"2":{"name":"customer.email","conditions":{"$is":["ann@shop.example"]}}}`)
 	spec := `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null},"validation_rules":["` + from300.ID + `"]}`
 	w.shop().Create("TEN", spec)
-	w.shop().Create("OLD", strings.Replace(spec, "10}", `10,"evaluation":1}`, 1))
 	n := 0
 	back := func(code, order, body string, want int64) {
 		t.Helper()
@@ -200,7 +168,6 @@ func TestReturnReevaluatesRules(t *testing.T) {
 	back("TEN", six, strings.Replace(five, "RECOMPUTE", "KEEP", 1), 22500)
 	back("TEN", six, five, 22000)
 	back("TEN", eight, strings.Replace(five, "5}", "2}", 1), 9000) // 300.00 are left
-	back("OLD", six, five, 22500)
 	fromSix := w.rule(`{"1":{"name":"order.items.count","conditions":{"$more_than_or_equal":[6]}}}`).ID
 	w.shop().Create("PIECES", strings.Replace(spec, from300.ID, fromSix, 1))
 	back("PIECES", six, five, 22000)

@@ -171,19 +171,6 @@ func TestItemsAreReturnedBehindTwoRequests(t *testing.T) {
 	}
 }
 
-// Without this an offer that runs since before takes less of an order than it did.
-func TestOlderOffersDiscountWholeOrder(t *testing.T) {
-	w := newWorld(t, 1)
-	w.set(`{"evaluation":1}`)
-	for _, code := range []string{"A", "B"} {
-		w.shop().Create(code, `{"discount":{"type":"PERCENT","percent_off":40},"redemption":{"quantity":null}}`)
-		r, err := w.shop().Try(code, code, shopOrderFor("o-1", 10000))
-		if w.ok(err); r.Order.TotalAppliedDiscountAmount != 4000 || r.Order.TotalAmount != 6000 {
-			t.Errorf("%s takes %d off and leaves %d", code, r.Order.TotalAppliedDiscountAmount, r.Order.TotalAmount)
-		}
-	}
-}
-
 // Without this two codes that come at one instant are both computed from the whole order.
 func TestCodesOfOneOrderAtOneInstant(t *testing.T) {
 	w := newWorld(t, 1)

@@ -20,9 +20,7 @@ const (
 	ManagementKeyProject    Key = "management_key_project"
 	SetNeedsApproval        Key = "set_needs_approval"
 	CartDeadline            Key = "cart_deadline"
-	OnceNeedsEvaluation     Key = "once_needs_evaluation"
 	PlanExceedsMemory       Key = "plan_exceeds_memory"
-	PromotionsOnOlderOrder  Key = "promotions_on_older_order"
 	UnexpectedTotal         Key = "unexpected_total"
 
 	LimitProjects     Key = "limit_projects"
@@ -51,9 +49,7 @@ var english = map[Key]string{
 	ManagementKeyProject:    "Management keys must belong to the project {1}, and cannot have scopes",
 	SetNeedsApproval:        "Approval is required to change {1}, because the active campaign {2} uses it",
 	CartDeadline:            "The cart was not priced before the deadline; try again",
-	OnceNeedsEvaluation:     "One item discount per unit needs evaluation 3: set it in the project first",
 	PlanExceedsMemory:       "The plan needs about {1} MiB of memory, and {2} MiB are free. Split it, give the server more memory, or lower --memory-budget",
-	PromotionsOnOlderOrder:  "Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead",
 	UnexpectedTotal:         "The order's total is now {1}, not {2}. Nothing was redeemed: validate the cart again",
 
 	LimitProjects:     "A server can have at most {1} projects. Reuse a project, or start another server",

@@ -60,7 +60,7 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
-	if err := p.patchEvaluation(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
+	if err := patchNotGoods(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
 		return nil, err
 	}
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)
@@ -141,9 +141,9 @@ func (e *Service) renderProject(p *catalog.Project) *wire.Project {
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
 		TimeZone: domain.ZoneName(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: domain.StackingRules(p),
 		GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
-		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: domain.EvaluationOf(p),
-		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
-		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
+		PublicKeys: renderPublicKeys(&p.PublicKeys),
+		NotGoods:   wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
+		CreatedAt:  wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.SessionTTLMax = domain.SessionSecondsOf(p)
 	out.Empty = e.isKnownEmpty(p)

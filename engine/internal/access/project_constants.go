@@ -15,7 +15,7 @@ const (
 )
 
 func setConstants(out *wire.Project) {
-	out.Compatibility = compatibility
+	out.Compatibility, out.Evaluation = compatibility, wire.Evaluation3
 	out.PricingCompatibility, out.ImportCompatibility = productCompatibility, productCompatibility
 	out.SessionsTakeOver, out.QuestionsStopImports, out.CancelRollsBack = true, true, true
 	out.Repricing, out.PriceLists = wire.RepricingAsSold, wire.PriceListsNewest
@@ -36,6 +36,7 @@ func checkConstants(c *core.Call, req *wire.ProjectUpdate) error {
 		{"cancel_rolls_back", true, req.CancelRollsBack.Or(true)},
 		{"repricing", wire.RepricingAsSold, req.Repricing.Or(wire.RepricingAsSold)},
 		{"price_lists", wire.PriceListsNewest, req.PriceLists.Or(wire.PriceListsNewest)},
+		{"evaluation", int64(wire.Evaluation3), req.Evaluation.Or(wire.Evaluation3)},
 	} {
 		if property.requested != property.value {
 			return removedValue(c, property.field, property.value)

@@ -1,10 +1,7 @@
 package backtest
 
 import (
-	"slices"
-
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,12 +11,6 @@ import (
 // shipping, and the tax as the rest of the amount. Its items are valid until the next call.
 func (f *fileSource) orderOf(c *orders.Cart) wire.Order {
 	o := wire.Order{SourceID: c.Number, Status: c.Status, Currency: c.Currency, Amount: wire.Some(c.Amount), Items: withUnitPrices(c.Items)}
-
-	// Where discounts cover the whole order, they would treat a shipping line as a product.
-	coversWholeOrder := domain.EvaluationOf(f.project) < wire.EvaluationOfGoods
-	if coversWholeOrder && !slices.ContainsFunc(f.campaigns, func(c *campaign) bool { return c.needs.shipping }) {
-		return o
-	}
 
 	// Without priced lines, everything but shipping counts as goods, so the tax must be left out.
 	if len(o.Items) == 0 {

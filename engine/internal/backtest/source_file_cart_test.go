@@ -7,9 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -187,16 +185,5 @@ func TestPreviewAgreesWithBacktest(t *testing.T) {
 			cost = b.Report.GrossCost
 		}
 		w.equal(tc.request+": open rows, refusal and cost", []any{open, len(preview.Refused) > 0, cost}, []any{tc.open, tc.cost == 0, tc.cost})
-	}
-}
-
-func TestDiscountsOnTheWholeOrder(t *testing.T) {
-	w := newWorld(t)
-	update := &catalog.UpdateProject{Project: w.Call.Caller.Project, Evaluation: catalog.Set[uint8](1)}
-	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "as in v1.0.0", update)
-	w.OK(err)
-
-	for discount, want := range map[string]int64{tenPercent: 369, freeShipping: 450} {
-		w.equal(discount, w.backtest(w.draft(discount, ""), `{}`, exportsOfOneOrder["Shopify"]).Report.GrossCost, want)
 	}
 }

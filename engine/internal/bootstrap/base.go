@@ -164,8 +164,16 @@ func (b *Base) OpenCatalog() error {
 	return b.bootstrap(ctx)
 }
 
-// UpgradeChanges returns what opening the catalog has changed in the behaviour of projects.
-func (b *Base) UpgradeChanges() []migrate.Change { return b.migration.Changes() }
+// Upgrade opens only what the migration needs, and returns what that has changed in the behaviour of projects.
+func (b *Base) Upgrade() ([]migrate.Change, error) {
+	if err := b.OpenCatalog(); err != nil {
+		return nil, err
+	}
+
+	err := b.replayShards()
+
+	return b.migration.Changes(), err
+}
 
 // Stop cancels all work. In-flight requests succeed, fail or report an unknown outcome.
 func (b *Base) Stop() {

@@ -40,7 +40,8 @@ func (b *Base) replayCatalog() error {
 	return nil
 }
 
-func (b *Base) openShards() error {
+// replayShards opens the shards, and completes the migration.
+func (b *Base) replayShards() error {
 	n := int(b.Core.Catalog.View().Cluster().Shards)
 	for i := range n {
 		f, err := core.NewBloomFilter()
@@ -96,7 +97,11 @@ func (b *Base) openShards() error {
 	if err := b.Core.Host.Settled(); err != nil {
 		return err
 	}
-	if err := b.migration.Run(migrate.ShardReplayed); err != nil {
+	return b.migration.Run(migrate.ShardReplayed)
+}
+
+func (b *Base) openShards() error {
+	if err := b.replayShards(); err != nil {
 		return err
 	}
 	if !b.staysInRecovery() {

@@ -20,6 +20,8 @@ var oldSettings = map[string]catalog.UpdateProject{
 	"defaults: scrip":                            {Defaults: catalog.Clear[string]()},
 	"defaults: voucherify":                       {Defaults: catalog.Set("voucherify")},
 	"repricing: fresh":                           {Repricing: catalog.Clear[string]()},
+	"evaluation: 1":                              {Evaluation: catalog.Clear[uint8]()},
+	"evaluation: 2":                              {Evaluation: catalog.Set[uint8](2)},
 	oldPricing:                                   {PricingCompatibility: catalog.Set("v1.5.0")},
 	oldImports:                                   {ImportCompatibility: catalog.Set("v1.5.0")},
 	"sessions_take_over: false":                  {SessionsTakeOver: catalog.Set(false)},

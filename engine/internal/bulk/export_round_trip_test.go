@@ -9,8 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -44,8 +42,6 @@ func (w *world) back(object, kind string, columns []string, amounts string, shee
 		file = changed.String()
 	}
 	w.Call = w.Project(fmt.Sprint("copy ", w.Keys.Add(1)), "ADMIN")
-	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "as new", &catalog.UpdateProject{Project: w.Call.Caller.Project, Evaluation: catalog.Set[uint8](wire.Evaluation3)})
-	w.OK(err)
 	req := &ImportRequest{Kind: kind, Format: FormatCSV}
 	if amounts == wire.AmountsMajor && kind == "" { // 50.00 does not say it
 		req.Amounts = amounts

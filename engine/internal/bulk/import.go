@@ -66,7 +66,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	if err := b.core.CheckWritable(&c); err != nil {
 		return nil, nil, err
 	}
-	if err := b.checkKeepOptions(c, req); err != nil {
+	if err := checkKeepOptions(c, req); err != nil {
 		return nil, nil, err
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: wire.AsyncVoucherImport}}

@@ -14,21 +14,10 @@ import (
 // With ImportHints.KeepFreeShipping, the codes that have a discount and free shipping join a campaign of
 // their own, and an automatic promotion gives free shipping with the codes of that campaign.
 
-// checkKeepOptions checks keep_free_shipping and keep_sale_exclusion before the file is read.
-func (b *Bulk) checkKeepOptions(c core.Call, req *ImportRequest) error {
-	option := "keep_free_shipping"
-
-	switch {
-	case req.KeepFreeShipping && (req.Campaign != "" || req.Create != nil):
-		return core.Field(&c, wire.KeyInvalidQueryParams, option, "cannot be combined with a campaign, because those codes need one of their own")
-	case req.KeepSaleExclusion:
-		option = "keep_sale_exclusion"
-	case !req.KeepFreeShipping:
-		return nil
-	}
-
-	if domain.EvaluationOf(domain.ProjectOf(&c, b.core.Catalog.View())) < wire.Evaluation3 {
-		return core.Field(&c, wire.KeyInvalidQueryParams, option, "needs evaluation 3: set it in the project first")
+// checkKeepOptions checks keep_free_shipping before the file is read.
+func checkKeepOptions(c core.Call, req *ImportRequest) error {
+	if req.KeepFreeShipping && (req.Campaign != "" || req.Create != nil) {
+		return core.Field(&c, wire.KeyInvalidQueryParams, "keep_free_shipping", "cannot be combined with a campaign, because those codes need one of their own")
 	}
 
 	return nil

@@ -3,8 +3,6 @@ package bulk
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +49,7 @@ func TestCellsMayBePhrases(t *testing.T) {
 
 // Without this a code for a department, for all but the wine, or for every third item cannot move in, or takes its money off each line.
 func TestImportKeepsEligibility(t *testing.T) {
-	w := newWorldOfGoods(t)
+	w := newWorld(t, 1)
 	w.Product(`{"source_id":"boot","price":6000,"metadata":{"Dept":"SHOES "}}`)
 	const file = "Code,Value,Max uses,Good on\nSHOES,$5 off,9,shoes only\nDRY,10%,9,everything but Wine\nALL,10%,9,all\nCAPPED,50% (max $20),9,shoes\nTHREE,3 for 2,9,\nNOMUG,10%,9,\n"
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Good on": "collections"}), Fix: []string{"THREE:one_free_in_every=3", "NOMUG:except=mug"}}
@@ -142,7 +140,7 @@ func TestNegativeBalancePrompts(t *testing.T) {
 
 // Without this a correction to one product leaves a code to its whole department, or members and half prices have no way in.
 func TestCorrectionsNarrowACode(t *testing.T) {
-	w := newWorldOfGoods(t)
+	w := newWorld(t, 1)
 	const file = "Code,Value,Max uses,Dept\nEARS,,9,treats\nSECOND,2nd half price,9,treats\nCLUB,10%,9,all\nFOUR,10%,2 a persona,treats\nFIVE,10%,9,treats\n"
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Dept": "collections"}),
 		Fix: []string{"EARS:one_free_in_every=3", "EARS:applicable_to=ear", "SECOND:one_free_of=2 50%", "CLUB:segments=Members", "FOUR:minimum_items=4", "FIVE:minimum_items=5"}}
@@ -163,14 +161,6 @@ func TestRemainingAmbiguityIsReported(t *testing.T) {
 	r := w.dry("", file, w.answerAll(file, map[string]string{"Orig Value": "gift_amount", "Per Cust": "redemption_per_customer"}))
 	w.hasAll(r.First, `"balance":12050`)
 	w.hasAll(r.Review, "EACH", "no per-customer usage", "!TWICE")
-}
-
-// newWorldOfGoods has a project that evaluates as new ones do.
-func newWorldOfGoods(t *testing.T) *world {
-	w := newWorld(t, 1)
-	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "as new", &catalog.UpdateProject{Project: w.Call.Caller.Project, Evaluation: catalog.Set[uint8](2)})
-	w.OK(err)
-	return w
 }
 
 // Without this a list that waits for the answer about a person shows its money in cents.

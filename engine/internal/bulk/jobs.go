@@ -234,10 +234,9 @@ func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	}{found.ID, count, req}
 	put := &catalog.PutJob{Project: found.Project, Campaign: found.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncGenerate}}
 	job, rejection := b.Generation(&c, domain.ProjectOf(&c, b.core.Catalog.View()), found, count, req)
-	var notices []string
 	if rejection == nil {
 		put.NewJob = *job
-		notices, rejection = b.vouchers.ReviewGeneration(&c, found, req)
+		rejection = b.vouchers.ReviewGeneration(&c, found, req)
 	}
 	reply, err := b.putJob(ctx, &c, rejection, input, found, put)
 	if err != nil {
@@ -245,9 +244,6 @@ func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	}
 	b.Jobs.wake()
 	out := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}
-	if len(notices) > 0 {
-		out.Notes = &notices
-	}
 	if pattern, err := b.vouchers.Pattern(&c, domain.ProjectOf(&c, b.core.Catalog.View()), found, req.CodeConfig); err == nil {
 		out.Warning = domain.GuessWarning(pattern, max(b.domain.CountCodes(found), count))
 	}

@@ -60,10 +60,6 @@ func checkTierDiscount(c *core.Call, campaign *catalog.Campaign, before, after [
 		return nil
 	}
 
-	if campaign.Automatic && !supportsSelection(after) {
-		return core.Field(c, wire.KeyInvalidPayload, "action.discount.evaluation", "must be 3 in an automatic promotion")
-	}
-
 	if err := checkSaleDiscount(c, campaign, after); err != nil {
 		return err
 	}

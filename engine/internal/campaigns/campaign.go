@@ -68,7 +68,7 @@ func (svc *Service) UpdateCampaign(ctx context.Context, c core.Call, ref string,
 		}
 		out, err := svc.campaignChanged(ctx, &c, ref, reply, err)
 		if err == nil {
-			out.Notices = append(svc.campaignNotices(ctx, &c, campaign, reply.Ordinal, body), review.Notices...)
+			out.Notices = svc.campaignNotices(ctx, &c, campaign, reply.Ordinal, body)
 			svc.domain.RecentEdits.Record(&c, svc.beginCampaignEdit(campaign), out.UpdatedAt)
 		}
 		return out, err

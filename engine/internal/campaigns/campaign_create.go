@@ -80,7 +80,7 @@ func (svc *Service) CreateCampaign(ctx context.Context, c core.Call, req *wire.C
 	if endedNotice := vouchers.CampaignEndedNotice(campaign, wire.Time(svc.core.Clock.UnixMilli())); endedNotice != "" {
 		out.Notices = []string{endedNotice}
 	}
-	out.Notices = slices.Concat(out.Notices, review.Notices, svc.vouchers.CampaignConflicts(campaign))
+	out.Notices = slices.Concat(out.Notices, svc.vouchers.CampaignConflicts(campaign))
 	return out, nil
 }
 

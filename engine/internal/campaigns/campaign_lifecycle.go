@@ -34,7 +34,7 @@ func (svc *Service) patchLifecycle(c *core.Call, m *catalog.Campaign, req *wire.
 	}
 	body.InStore = patchFlag(m.InStore, req.InStore)
 	body.Sale = patchFlag(m.Sale, req.Sale)
-	if err := svc.patchAutomatic(c, m, req.Automatic, body); err != nil {
+	if err := patchAutomatic(c, m, req.Automatic, body); err != nil {
 		return err
 	}
 	if err := svc.patchJoinBy(c, m, req.JoinBy, body); err != nil {

@@ -27,7 +27,7 @@ func (svc *Service) RequireAdmin(ctx context.Context, c *core.Call) error {
 // ApplyProjectDefaults sets a new project's redemption settings.
 func ApplyProjectDefaults(p *catalog.CreateProject) {
 	p.Defaults = cmp.Or(p.Defaults, wire.Defaults202701)
-	project := &catalog.Project{Defaults: p.Defaults, Evaluation: wire.Evaluation3}
+	project := &catalog.Project{Defaults: p.Defaults}
 
 	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrder
 	p.NoEffect, p.Conflict = domain.DefaultsOf(project).NoEffect, defaultConflictRule(project)

@@ -51,7 +51,7 @@ func (svc *Service) CreatePromotionTier(ctx context.Context, c core.Call, campai
 		return nil, err
 	}
 	out := svc.render.Tier(svc.core.Catalog.View(), d)
-	out.Notices = append(review.Notices, svc.vouchers.TierConflicts(c.Caller.Project, d.ID)...)
+	out.Notices = svc.vouchers.TierConflicts(c.Caller.Project, d.ID)
 	return out, nil
 }
 
@@ -262,10 +262,8 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 		v := svc.core.Catalog.View()
 		svc.domain.ResolveDates(domain.ProjectOf(&c, v), v.Campaign(d.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
 	}
-	var notices []string
 	edit := func(t *offerterms.TierBody) error {
 		review := svc.vouchers.ReviewTierUpdate(&c, id, t, req)
-		notices = review.Notices
 		return cmp.Or(svc.patchTier(&c, t, req), review.Err)
 	}
 	if req.ValidationRules.Set {
@@ -277,7 +275,7 @@ func (svc *Service) UpdatePromotionTier(ctx context.Context, c core.Call, id str
 	plain.Copied = wire.Copied{}
 	out, err := svc.editTier(ctx, &c, id, &plain, req.Copied, edit)
 	if err == nil {
-		out.Notices = append(notices, svc.vouchers.TierConflicts(c.Caller.Project, out.ID)...)
+		out.Notices = svc.vouchers.TierConflicts(c.Caller.Project, out.ID)
 	}
 	return out, err
 }

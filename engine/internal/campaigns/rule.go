@@ -53,7 +53,6 @@ func (svc *Service) CreateValidationRule(ctx context.Context, c core.Call, req *
 		return nil, err
 	}
 	out := svc.ruleResponse(reply.Ordinal)
-	out.Notices = review.Notices
 	return out, nil
 }
 
@@ -142,7 +141,7 @@ func (svc *Service) UpdateValidationRule(ctx context.Context, c core.Call, id st
 			return nil, err
 		}
 		out := svc.ruleResponse(reply.Ordinal)
-		out.Notices = append(review.Notices, svc.vouchers.RuleConflicts(reply.Ordinal)...)
+		out.Notices = svc.vouchers.RuleConflicts(reply.Ordinal)
 		svc.domain.RecentEdits.Record(&c, saved, out.UpdatedAt)
 		return out, nil
 	}

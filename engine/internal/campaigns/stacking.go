@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,9 +37,6 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 				fmt.Sprintf("must be from 1 to %d", wire.RedeemablesMax))
 		}
 	}
-	if w.ProductsMode == wire.ProductsOnce && domain.EvaluationOf(p) < wire.Evaluation3 {
-		return catalog.StackingPatch{}, core.FieldWith(c, wire.KeyNotSupported, "stacking_rules.redeemables_products_application_mode", messages.OnceNeedsEvaluation)
-	}
 	w.ExclusiveCategories, w.JointCategories = categoryNames(c, v, w.ExclusiveCategories), categoryNames(c, v, w.JointCategories)
 	w.CategoryHierarchy = categoryNames(c, v, w.CategoryHierarchy)
 	if err := checkCategories(c, p, &w); err != nil {
@@ -59,7 +55,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 
 // defaultConflictRule returns the stored rule of a new project, which null also restores.
 func defaultConflictRule(p *catalog.Project) string {
-	if domain.EvaluationOf(p) < wire.Evaluation3 || p.Defaults == wire.DefaultsVoucherify {
+	if p.Defaults == wire.DefaultsVoucherify {
 		return ""
 	}
 	return wire.ConflictBestDeal

@@ -2,7 +2,6 @@ package domain
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"sync/atomic"
 
@@ -16,16 +15,7 @@ import (
 )
 
 // CompileDiscount validates and encodes a discount. Errors use key, and field prefixes their path.
-// The evaluation version defaults to the project's.
 func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key string) ([]byte, error) {
-	ofProject := EvaluationOf(ProjectOf(c, svc.core.Catalog.View()))
-	if evaluation := w.Evaluation.Or(ofProject); !w.Evaluation.Set {
-		own := *w
-		own.Evaluation = wire.Some(evaluation)
-		w = &own
-	} else if evaluation > ofProject && evaluation <= wire.Evaluation3 {
-		return nil, core.Field(c, key, field+"discount.evaluation", "is newer than the project's: raise evaluation in the project first")
-	}
 	d, err := promo.FromRequest(w)
 	var invalid *wire.FieldError
 	if errors.As(err, &invalid) {
@@ -61,9 +51,6 @@ func (svc *Service) CheckTotalCap(c *core.Call, d *wire.Discount, path string) e
 	return core.Field(c, wire.KeyInvalidPayload, path+"discount.aggregated_amount_limit",
 		"is required, because amount_limit caps each product separately. Send null for no cap on the total")
 }
-
-// EvaluationOf returns the evaluation version of a project's new discounts.
-func EvaluationOf(p *catalog.Project) int64 { return int64(cmp.Or(p.Evaluation, wire.EvaluationOfAll)) }
 
 // discountCache holds decoded discounts, which are shared and must not be modified.
 type discountCache struct {

@@ -73,7 +73,7 @@ func (svc *Service) AtPricesOf(p *catalog.Project, items, before []wire.OrderIte
 	items = slices.Clone(items) // do not modify the request
 	for i := range items {
 		g, it := svc.LineProduct(v, p.Ordinal, &items[i]), orderlines.ToItem(&items[i])
-		if it.HasPrice || it.HasAmount || g.Product == nil || !g.IsCard() && (!isSold || EvaluationOf(p) < wire.EvaluationOfGoods) {
+		if it.HasPrice || it.HasAmount || g.Product == nil || !g.IsCard() && !isSold {
 			continue
 		}
 		for k := range before { // try the same position first

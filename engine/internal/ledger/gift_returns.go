@@ -80,7 +80,7 @@ func settleGifts(gifts []*Gift, last *Return) {
 // discounted other lines, whose return leaves the gift free.
 func (r *Return) chargeable(gift *Gift) int64 {
 	index := slices.Index(r.Redemptions, gift.Redemption)
-	if step := &r.Steps[index]; !r.Order.ByUnit || step.Taken() == step.Lines[gift.Position] {
+	if step := &r.Steps[index]; r.Order.IsByLine || step.Taken() == step.Lines[gift.Position] {
 		return gift.Cost
 	}
 

@@ -210,7 +210,7 @@ func (l *Ledger) showGifts() {
 
 		// A v1.1.0 discount is independent of the order's other requests.
 		discount := request.Steps[gift.step].Discount
-		joinsOrder := request.IsActive() && discount != nil && discount.OfGoods
+		joinsOrder := request.IsActive() && discount != nil && discount.WasOfGoods()
 
 		if gift.Placement == Omitted && joinsOrder && gift.Cost > 0 {
 			l.show(gift, l.lineOf(gift))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -67,7 +68,7 @@ type code func(*promo.Stack) coupon.Outcome
 
 func amountOff(amount int64) code {
 	return func(s *promo.Stack) coupon.Outcome {
-		return s.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: amount, OfGoods: true})
+		return s.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: amount})
 	}
 }
 
@@ -81,7 +82,7 @@ func freeMug(line int) code {
 		const price = 500
 
 		step := promo.Step{
-			Discount: &promo.Discount{Kind: promo.Unit, OfGoods: true},
+			Discount: &promo.Discount{Kind: promo.Unit},
 			Items:    price,
 			Lines:    make([]int64, max(len(s.Result().Lines), line+1)),
 			Units:    []promo.StepUnits{{Line: line, Free: 1, Added: 1, Cost: price, New: promo.Item{SourceID: "mug", Price: price, HasPrice: true}}},
@@ -95,7 +96,7 @@ func freeMug(line int) code {
 
 func (o *testOrder) redeem(lines string, codes ...code) {
 	items := o.parse(lines)
-	order := &promo.Order{Items: orderlines.AppendItems(nil, items), Amount: costOfAll(items), HasAmount: true, ByUnit: o.byUnit}
+	order := &promo.Order{Items: orderlines.AppendItems(nil, items), Amount: costOfAll(items), HasAmount: true, IsByLine: !o.byUnit}
 
 	var stack promo.Stack
 	stack.Start(order)
@@ -138,9 +139,17 @@ func (o *testOrder) takeBack(policy promo.Policy, positions ...int) {
 	}
 
 	sale := request.Return.Priced()
-	sale.Meets = func(step int, _ *promo.Goods) bool { return len(sale.Steps[step].Units) == 0 }
+	refund, outcome := sale.Refund(units, false)
 
-	refund, outcome := sale.Refund(units, false, policy)
+	if policy == promo.Recompute {
+		kept := make([]owed.Kept, len(sale.Steps))
+		for i := range kept {
+			kept[i].AsPaid = len(sale.Steps[i].Units) == 0
+		}
+
+		refund, outcome = sale.RefundAt(units, false, kept)
+	}
+
 	if outcome != coupon.OK {
 		o.t.Fatalf("return declined: %v", outcome)
 	}

@@ -95,7 +95,7 @@ func (ly *Loyalty) pointsOfMember(ctx context.Context, c *core.Call, r *earningR
 // creditOrder writes an order's first entry under a rule, with the points that it still retains.
 func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrder, r *earningRule, card *shard.CodeView, cause, basis *shard.Record, entry *shard.Earned) (err error) {
 	entry.Stands = o.due(entry)
-	if ly.reevaluates(c, o, entry) {
+	if o.reevaluates(entry) {
 		if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, r, entry, basis); err != nil {
 			return err
 		}
@@ -233,13 +233,12 @@ func metadataInt(metadata wire.Raw, name string) int64 {
 	return int64(math.Min(n, coupon.AmountMax))
 }
 
-// rateCoversItem reports whether a line is of the products that a rate names. From evaluation 3, lines
+// rateCoversItem reports whether a line is of the products that a rate names. Lines
 // that are not goods count only if the rate names their product or SKU.
 func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, rec *shard.Record) bool {
 	targets := targetsOf(rate)
 	it := ly.redemption.ItemAt(rec.Project, item, rec.Stamp)
-	project := ly.core.Catalog.View().Project(rec.Project)
-	eligible := domain.EvaluationOf(project) < wire.Evaluation3 || ly.redemption.IsMerchandise(rec.Project, item)
+	eligible := ly.redemption.IsMerchandise(rec.Project, item)
 	for _, t := range targets {
 		target := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
 		if target.Covers(&it) && (eligible || !target.Collection) {

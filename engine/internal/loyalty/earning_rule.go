@@ -31,7 +31,6 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body must list at least one earning rule")
 	}
 	bodies := make([]json.RawMessage, len(req))
-	notices := make([][]string, len(req))
 	for i := range req {
 		q := &req[i]
 		start, end := q.StartDate, q.ExpirationDate
@@ -59,7 +58,7 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 		if bodies[i], err = ly.earningBody(&c, "["+strconv.Itoa(i)+"].", content); err != nil {
 			return nil, err
 		}
-		if notices[i], err = ly.vouchers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
+		if err := ly.vouchers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
 			return nil, err
 		}
 	}
@@ -86,7 +85,6 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 			return nil, err
 		}
 		out = append(out, *ly.domain.RenderEarningRule(ly.core.Catalog.View(), d))
-		out[i].Notices = notices[i]
 	}
 	return out, nil
 }
@@ -261,8 +259,7 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 	if _, err := domain.CompileSchedule(&c, domain.PatchedSchedule(old.Schedule, &req.ScheduleUpdate)); err != nil {
 		return nil, err
 	}
-	notices, err := ly.vouchers.ReviewEarningRuleUpdate(&c, found, old, req)
-	if err != nil {
+	if err := ly.vouchers.ReviewEarningRuleUpdate(&c, found, old, req); err != nil {
 		return nil, err
 	}
 	start, end := req.StartDate.Value, req.ExpirationDate.Value
@@ -294,9 +291,6 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 		}
 		r.Metadata = campaigns.EditedMetadata(r.Metadata, &req.Metadata)
 	})
-	if err == nil {
-		out.Notices = notices
-	}
 	return out, err
 }
 

@@ -5,20 +5,17 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// reevaluates reports whether the order's returns re-evaluate an earning rule. Before evaluation 3,
-// a return removes points in proportion to its amount.
-func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
-	project := domain.ProjectOf(c, ly.core.Catalog.View())
+// reevaluates reports whether the order's returns re-evaluate an earning rule.
+func (o *earningOrder) reevaluates(entry *shard.Earned) bool {
 	hasReturns := o.returned > 0 || o.state.ReturnedCost() > 0 // a free unit has no value, but may be refunded
 
-	return hasReturns && o.due(entry) > 0 && domain.EvaluationOf(project) >= wire.Evaluation3
+	return hasReturns && o.due(entry) > 0
 }
 
 // leavesToLaterReturn reports whether a return after rec will adjust the order's points. If a replay of rec
@@ -51,7 +48,7 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 	if isReferral(by.newest.Rule) {
 		return ly.refereeCreditDue(c, o, by)
 	}
-	if !ly.reevaluates(c, o, &by.newest) {
+	if !o.reevaluates(&by.newest) {
 		return o.due(&by.newest), nil
 	}
 	terms, err := ly.termsOf(c, o, by)

@@ -25,13 +25,6 @@ func itemsRule(kind, field, rate string) string {
 
 var pointsForPots = itemsRule("QUANTITY", "quantity", `"every":1,"points":500,"object":"product","id":"pot"`)
 
-func worldOfEvaluation(t *testing.T, evaluation uint8) *world {
-	w := newWorld(t, 1)
-	w.SetEvaluation(evaluation)
-
-	return w
-}
-
 func (w *world) returnOne(redemption, product string) *wire.Return {
 	w.Helper()
 	out, err := w.Orders.Return(w.Context(), w.Call, redemption, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: product}}})
@@ -42,13 +35,12 @@ func (w *world) returnOne(redemption, product string) *wire.Return {
 func TestReturnReevaluatesEarningRules(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		evaluation uint8
-		returned   string
-		want       int64
-	}{{3, "pot", 0}, {3, "sofa", 500}, {2, "pot", 450}, {2, "sofa", 50}} {
+		returned string
+		want     int64
+	}{{"pot", 0}, {"sofa", 500}} {
 		t.Run(fmt.Sprint(tc), func(t *testing.T) {
 			t.Parallel()
-			w := worldOfEvaluation(t, tc.evaluation)
+			w := newWorld(t, 1)
 			card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
 			rule := w.earningRules("club", "["+pointsForPots+"]")[0]
 			w.Create("TEN", tenPercent)
@@ -106,11 +98,10 @@ func TestReturnLeavesThePointsOfTheKeptGoods(t *testing.T) {
 func TestShippingEarnsItemPointsOnlyWhenNamed(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		evaluation uint8
-		target     string
-		want       int64
-	}{{3, "", 10}, {2, "", 15}, {3, `,"object":"product","id":"` + promo.ShippingUnit + `"`, 5}} {
-		w := worldOfEvaluation(t, tc.evaluation)
+		target string
+		want   int64
+	}{{"", 10}, {`,"object":"product","id":"` + promo.ShippingUnit + `"`, 5}} {
+		w := newWorld(t, 1)
 		w.club("[" + itemsRule("AMOUNT", "amount", `"every":100,"points":1`+tc.target) + "]")
 		w.sell("o", `,"status":"PAID","items":[{"product_id":"mug","price":1000},`+shippingLine+`]`)
 		w.points(tc.want)

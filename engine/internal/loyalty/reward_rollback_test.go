@@ -8,26 +8,19 @@ import (
 
 func TestRewardPurchaseIsRolledBackWhole(t *testing.T) {
 	t.Parallel()
-	for _, evaluation := range []uint8{wire.EvaluationOfGoods, wire.Evaluation3} {
-		w := worldOfEvaluation(t, evaluation)
-		card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
-		w.give(card, 100)
-		campaign := w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "")
-		reward := w.priced(`"parameters":{"campaign":{"id":"`+campaign.ID+`"}}`, `"parameters":{"loyalty":{"points":100}}`)
-		bought := w.Redeem(card, `,"customer":"ann","reward":{"id":"`+reward+`"}`)
-		w.settleAll()
+	w := newWorld(t, 1)
+	card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
+	w.give(card, 100)
+	campaign := w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "")
+	reward := w.priced(`"parameters":{"campaign":{"id":"`+campaign.ID+`"}}`, `"parameters":{"loyalty":{"points":100}}`)
+	bought := w.Redeem(card, `,"customer":"ann","reward":{"id":"`+reward+`"}`)
+	w.settleAll()
 
-		_, err := w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
-		if evaluation < wire.Evaluation3 {
-			w.OK(err)
-			w.wantCard(card, 99, 0)
-			continue
-		}
-		w.Wants(err, wire.KeyInvalidRollbackParams)
-		w.wantCard(card, 0, 0)
-		_, err = w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
-		w.OK(err)
-		w.settleAll()
-		w.wantCard(card, 100, 0)
-	}
+	_, err := w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
+	w.Wants(err, wire.KeyInvalidRollbackParams)
+	w.wantCard(card, 0, 0)
+	_, err = w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
+	w.OK(err)
+	w.settleAll()
+	w.wantCard(card, 100, 0)
 }

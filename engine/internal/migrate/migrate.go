@@ -31,7 +31,7 @@ var steps = []struct {
 }{
 	{CatalogReplayed, "check the number of logs", (*Migration).requireOneLog},
 	{CatalogReplayed, "raise the format of the catalog", (*Migration).raiseCatalog},
-	{CatalogReplayed, "upgrade the projects", (*Migration).upgradeProjects},
+	{ShardReplayed, "upgrade the projects", (*Migration).upgradeProjects},
 	{ShardReplayed, "raise the format of the shard", (*Migration).raiseShard},
 	{ShardReplayed, "take snapshots", (*Migration).takeSnapshots},
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"sync"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -13,7 +14,7 @@ import (
 type Change struct {
 	Project string `json:"project"` // its name
 
-	// Object is project, key or source. ID and Name identify it.
+	// Object is project, key, source or offer. ID and Name identify it.
 	Object string `json:"object"`
 	ID     string `json:"id"`
 	Name   string `json:"name"`
@@ -33,17 +34,20 @@ func (m *Migration) upgradeProjects(ctx context.Context) error {
 		return nil
 	}
 
-	v := m.node.Catalog.View()
+	v := m.node.Catalog.View().At(m.node.Clock.UnixMilli())
+	olderCodes := sync.OnceValue(func() map[uint32]olderCodes { return findOlderCodes(m.node.Shards[0].State, v) })
 
 	for _, p := range v.Projects() {
 		if p.Upgraded != 0 {
 			continue
 		}
 
-		old, err := readOldProject(v, p, m.node.Clock.UnixMilli())
+		old, err := readOldProject(v, p, v.Time())
 		if err != nil {
 			return err
 		}
+
+		old.olderCodes = olderCodes()[p.Ordinal]
 
 		if err := m.upgradeProject(ctx, old); err != nil {
 			return fmt.Errorf("project %s: %w", p.Name, err)
@@ -56,8 +60,13 @@ func (m *Migration) upgradeProjects(ctx context.Context) error {
 // upgradeProject writes the notes first, so that a crash can repeat one but never loses one.
 func (m *Migration) upgradeProject(ctx context.Context, p *oldProject) error {
 	changes, err := p.changes()
-	if len(changes) == 0 || err != nil {
+	if err != nil {
 		return err
+	}
+
+	// A project without changes is marked only once that excludes no node, which ends the search for codes.
+	if len(changes) == 0 && m.node.CatLog.ActiveVersion() < upgradedFormat {
+		return nil
 	}
 
 	for _, c := range changes {

@@ -16,6 +16,10 @@ const (
 	paymentEffect = "A redemption with the status PAID marks its order as paid, which issues its gift cards and earns its points. " +
 		"A declined validation has the total without the declined codes."
 	paymentAction = "Send PAID only after the payment, and roll the order back if its capture fails. A later PUT of that status is harmless."
+
+	evaluationEffect = "All discounts follow the current pricing rules. An offer that can never apply, or a limit or return fee that would " +
+		"be ignored, is rejected. A return re-evaluates earning rules, and shipping earns no item points."
+	evaluationAction = "Review the offers that are listed with discount.evaluation. Remove that field from your requests."
 )
 
 // removedSettings are the project settings that this release ignores, with their former values. A text
@@ -48,7 +52,16 @@ var removedSettings = []struct {
 		name: "price_lists", was: "lowest", applies: (*oldProject).prefersLowestPrice,
 		effect: "The newest approved list that covers a product sets its price, even if an earlier one is lower. " +
 			"An upload no longer edits the promotions of earlier lists.",
-		action: "Review the rows that are listed with this setting. To keep a lower price, upload it again.",
+		action: "Review the offers that are listed with this setting. To keep a lower price, upload it again.",
+	},
+	{
+		name: "evaluation", was: "1", applies: func(p *oldProject) bool { return p.Evaluation < 2 },
+		effect: evaluationEffect + " A later request on an order follows the earlier ones, and forints are rounded to whole units.",
+		action: evaluationAction,
+	},
+	{
+		name: "evaluation", was: "2", applies: func(p *oldProject) bool { return p.Evaluation == 2 },
+		effect: evaluationEffect, action: evaluationAction,
 	},
 	{
 		name: "compatibility", was: "v1.1.0", applies: (*oldProject).followsV110,
@@ -93,6 +106,8 @@ type oldProject struct {
 	now  int64
 	v110 recordOfV110
 	v150 recordOfV150
+
+	olderCodes olderCodes
 }
 
 func readOldProject(v catalog.View, p *catalog.Project, now int64) (*oldProject, error) {
@@ -141,9 +156,11 @@ func (p *oldProject) changes() ([]Change, error) {
 			Action: "Replace the key with one that has only the scopes it needs."})
 	}
 
-	sources, err := p.sourceChanges()
+	sources, sourcesErr := p.sourceChanges()
+	offers, offersErr := p.offerChanges()
+	prices, pricesErr := p.priceChanges()
 
-	return append(all, sources...), err
+	return slices.Concat(all, sources, offers, prices), errors.Join(sourcesErr, offersErr, pricesErr)
 }
 
 func (p *oldProject) sourceChanges() (all []Change, err error) {

@@ -20,9 +20,6 @@ type Ladder struct {
 	Kind  Kind
 	Basis promo.AmountBasis
 
-	// The evaluation version determines which lines count toward the amount.
-	ofGoods, byUnit bool
-
 	exclusive bool // the amount is at list prices, not at sale prices
 }
 
@@ -84,7 +81,7 @@ func (t *tables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.
 		return
 	}
 
-	ladder := Ladder{e.kind, thresholds[0].Basis, discount.OfGoods, discount.PricesByUnit(), e.Campaign.Exclusive}
+	ladder := Ladder{e.kind, thresholds[0].Basis, e.Campaign.Exclusive}
 	if !slices.Contains(t.ladders, ladder) {
 		t.ladders = append(t.ladders, ladder)
 	}

@@ -95,7 +95,7 @@ func (rep *replaced) addActive(g *core.ShardGroup, sold *orderstate.OrderRequest
 	s, c := sold.StoredOrder, rep.call
 
 	for k := range s.Children {
-		one := pricing.HeldOffer{Record: s.Children[k], Discount: s.Steps[k].Discount, Lines: lineDiscounts(s, k)}
+		one := pricing.HeldOffer{Record: s.Children[k], Discount: s.Steps[k].Discount.Current(), Lines: lineDiscounts(s, k)}
 		if sold.RolledBackAt[k] != (ledger.Moment{}) || boughtReward(&one) {
 			continue
 		}

@@ -16,10 +16,7 @@ import (
 // adoptPromotions decides which redemptions are the order's automatic promotions. So is every tier of an
 // automatic campaign, however it got onto the order, unless the request lists its codes without the option.
 func (rep *replaced) adoptPromotions(v catalog.View) {
-	hasOlderArithmetic := slices.ContainsFunc(rep.Offers, func(w pricing.HeldOffer) bool {
-		return w.Record.IsDiscount() && !shard.HasField(w.Record.Details, shard.TagAllocation)
-	})
-	adopts := rep.Request.Options.AutomaticPromotions || !rep.IsReport && !hasOlderArithmetic && !rep.Request.Redeemables.Set
+	adopts := rep.Request.Options.AutomaticPromotions || !rep.IsReport && !rep.Request.Redeemables.Set
 
 	for i := range rep.Offers {
 		w := &rep.Offers[i]

@@ -2,6 +2,7 @@ package orderchange
 
 import (
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -27,7 +28,7 @@ type Return struct {
 }
 
 // PriceReturn returns what each step of the sale gives the goods that remain. They cost what they would
-// after a change that removes the returned ones. The result is nil if no change is equivalent.
+// after a change that removes the returned ones. If no change is equivalent, they keep their discounts.
 func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]owed.Kept, error) {
 	stored, err := r.Order.Ledger()
 	if err != nil {
@@ -35,7 +36,7 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 	}
 
 	if !r.coversOrder(stored) {
-		return nil, nil
+		return slices.Repeat([]owed.Kept{{AsPaid: true}}, len(r.Sale.Children)), nil
 	}
 
 	replaced, err := svc.loadReplaced(c, domain.ProjectOf(c, svc.core.Catalog.View()), r.Order, &wire.OrderChange{Dry: true})

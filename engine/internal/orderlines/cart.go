@@ -36,7 +36,7 @@ func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
 			c.Currency = UnknownCurrency
 		}
 	}
-	c.Order.Currency, c.Order.Coin, c.Order.CardsInCoins = c.Currency, c.Currency.Coin(), p.Evaluation >= wire.EvaluationOfGoods
+	c.Order.Currency, c.Order.Coin = c.Currency, c.Currency.Coin()
 	c.Order.Amount, c.Order.HasAmount = o.Amount.Get()
 	c.Order.Items = AppendItems(c.Order.Items, o.Items)
 	for i := range c.Order.Items {

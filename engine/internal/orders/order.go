@@ -44,7 +44,7 @@ func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate
 	for range core.EditAttemptsMax {
 		o, err := svc.tryOrderWrite(ctx, c, ch)
 		if !core.IsReevaluate(err) {
-			return svc.orderState.WarnIgnoredRedeemables(c, ch.Req, o), err
+			return svc.orderState.WarnIgnoredRedeemables(ch.Req, o), err
 		}
 	}
 	return nil, core.Fail(c, wire.KeyUnavailable, "The order was modified concurrently; try again")
@@ -76,7 +76,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 	if isSuperseded {
 		named = *orderstate.WithoutGoods(&named)
 	}
-	if requested.Req, err = intendedWrite(p, was, &named); err != nil {
+	if requested.Req, err = intendedWrite(was, &named); err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
 	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
@@ -138,14 +138,14 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 }
 
 // intendedWrite states a write as the order's records do: with gifts, in full, and before returns.
-func intendedWrite(p *catalog.Project, was *orderstate.ShopOrder, req *wire.OrderPut) (*wire.OrderPut, error) {
+func intendedWrite(was *orderstate.ShopOrder, req *wire.OrderPut) (*wire.OrderPut, error) {
 	req, err := was.WithQuotedGifts(req)
 	if err != nil {
 		return nil, err
 	}
 
 	req, err = was.WithFullAmount(req)
-	if err != nil || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
+	if err != nil {
 		return req, err
 	}
 

@@ -37,8 +37,7 @@ func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wir
 	if !ok {
 		return nil, core.Missing(&c, "redemption", id)
 	}
-	review, err := svc.checkReturn(&c, req)
-	if err != nil {
+	if err := svc.checkReturn(&c, req); err != nil {
 		return nil, err
 	}
 	named, err := svc.redemption.CurrentID(ctx, &c, red)
@@ -54,8 +53,6 @@ func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wir
 	if err != nil {
 		return nil, err
 	}
-
-	out.Notices = review.Notices
 
 	return out, nil
 }
@@ -82,17 +79,16 @@ func (svc *Service) returnFrom(ctx context.Context, c *core.Call, id string, nam
 }
 
 // checkReturn validates a return without its order.
-func (svc *Service) checkReturn(c *core.Call, req *wire.ReturnRequest) (*Review, error) {
-	review := svc.NewReview(c, req.IgnoredLimit)
-	if review.Err != nil {
-		return nil, review.Err
+func (svc *Service) checkReturn(c *core.Call, req *wire.ReturnRequest) error {
+	if review := svc.NewReview(c, req.IgnoredLimit); review.Err != nil {
+		return review.Err
 	}
 
 	if len(req.Items) == 0 && !req.Rest {
-		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
+		return core.Field(c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
 	}
 
-	return review, nil
+	return nil
 }
 
 // attempt makes the return once. named is the redemption in the request, and id its public form.
@@ -205,11 +201,11 @@ func (r *ItemReturn) replayOr(rejection error) (shard.Reply, error) {
 	return shard.Reply{Outcome: coupon.OK, Seq: rec.Seq, Replayed: true}, domain.SameRequest(r.Call, rec, r.id.Fingerprint)
 }
 
-// coin returns the smallest refundable amount, which is 1 in older projects.
+// coin returns the smallest refundable amount.
 func (r *ItemReturn) coin() int64 {
 	p := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
 	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.Head.Currency, p.Currency))
-	if err != nil || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
+	if err != nil {
 		return 1
 	}
 	return currency.Coin()

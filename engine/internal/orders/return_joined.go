@@ -80,11 +80,10 @@ func (r *ItemReturn) emptySelections() (selections []*shard.Record) {
 }
 
 // checkPaidAmount rejects an order whose amount dropped between redemption and payment. Its codes were
-// not recomputed, so a return would refund money that was never paid. Older projects refund by the
-// redemption.
+// not recomputed, so a return would refund money that was never paid.
 func (r *ItemReturn) checkPaidAmount(all []*orderstate.OrderRequest) error {
 	p := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
-	if domain.EvaluationOf(p) < wire.EvaluationOfGoods || len(all) == 0 || orderstate.LastReturn(all, nil) != nil {
+	if len(all) == 0 || orderstate.LastReturn(all, nil) != nil {
 		return nil
 	}
 	milestones, err := r.Service.orderState.MilestonesOf(p.Ordinal, r.named.Parent.OrderName())

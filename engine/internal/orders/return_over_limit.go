@@ -80,7 +80,7 @@ func (r *ItemReturn) unpaidOf(order *ledger.Ledger, sale *promo.Sale, units []in
 		return owed.Unpaid{}, err
 	}
 
-	asPaid, outcome := sale.Refund(units, r.Req.Rest, promo.Keep)
+	asPaid, outcome := sale.Refund(units, r.Req.Rest)
 	if outcome != coupon.OK {
 		return owed.Unpaid{}, render.ErrSteps
 	}

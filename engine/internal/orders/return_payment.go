@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 func (r *ItemReturn) hasRecordedPayment() bool { return r.payment != nil && !r.payment.Inferred }
@@ -53,15 +52,12 @@ func (r *ItemReturn) loadPayment(order []byte, requests []*orderstate.OrderReque
 // none to be refunded by unit, which makes the refunds of cash and cards add up to the item's price.
 func (r *ItemReturn) orderToRefund() *promo.Order {
 	hasDiscount := slices.ContainsFunc(r.Sold.Children, func(red shard.Record) bool { return red.IsDiscount() })
-	project := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
-
-	hasOlderArithmetic := !r.hasRecordedPayment() || domain.EvaluationOf(project) < wire.Evaluation3
-	if !r.Sold.HasOrder || hasDiscount || hasOlderArithmetic {
+	if !r.Sold.HasOrder || hasDiscount || !r.hasRecordedPayment() {
 		return r.Sold.OrderOrNil()
 	}
 
 	order := r.Sold.Order
-	order.ByUnit = true
+	order.IsByLine = false
 
 	return &order
 }

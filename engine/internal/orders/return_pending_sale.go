@@ -20,8 +20,7 @@ func (svc *Service) openSaleForReturn(ctx context.Context, c *core.Call, order *
 		return nil, err
 	}
 
-	review, err := svc.checkReturn(c, req)
-	if err != nil {
+	if err := svc.checkReturn(c, req); err != nil {
 		return nil, err
 	}
 
@@ -50,8 +49,6 @@ func (svc *Service) openSaleForReturn(ctx context.Context, c *core.Call, order *
 	if preview.Redemption == svc.domain.RedemptionID(request.Rec.ID) {
 		preview.Redemption = ""
 	}
-
-	preview.Notices = review.Notices
 
 	return preview, nil
 }

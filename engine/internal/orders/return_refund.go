@@ -8,7 +8,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderchange"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
@@ -26,11 +25,10 @@ func (r *ItemReturn) saleToRefund(refunded promo.Refund) (*promo.Sale, error) {
 	}
 
 	return &promo.Sale{
-		Order:     r.orderToRefund(),
-		Steps:     steps,
-		Tax:       ledger.LineTaxes(r.Sold.Items),
-		Refunded:  refunded,
-		CardsLast: orderstate.PaysCardsLast(r.Sold),
+		Order:    r.orderToRefund(),
+		Steps:    steps,
+		Tax:      ledger.LineTaxes(r.Sold.Items),
+		Refunded: refunded,
 
 		ReplacesDiscount: r.replacesDiscount(),
 	}, nil
@@ -63,28 +61,16 @@ func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64
 
 // refundByPolicy applies the request's policy.
 func (r *ItemReturn) refundByPolicy(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
-	policy := policyOf(r.Req)
-	if policy == promo.Keep || !r.Sold.HasOrder {
-		return r.checkRefund(sale.Refund(units, r.Req.Rest, policy))
+	if policyOf(r.Req) == promo.Keep || !r.Sold.HasOrder {
+		return r.checkRefund(sale.Refund(units, r.Req.Rest))
 	}
-
-	terms, err := r.loadTerms()
-	if err != nil {
-		return promo.Refund{}, domain.HistoryError(r.Call, err)
-	}
-
-	sale.Meets, sale.Applies = terms.meets, terms.markApplied
 
 	kept, err := r.priceAsSold(ctx, sale, units)
 	if err != nil {
 		return promo.Refund{}, err
 	}
 
-	if kept != nil {
-		return r.checkRefund(sale.RefundAt(units, r.Req.Rest, kept))
-	}
-
-	return r.checkRefund(sale.Refund(units, r.Req.Rest, policy))
+	return r.checkRefund(sale.RefundAt(units, r.Req.Rest, kept))
 }
 
 func (r *ItemReturn) priceAsSold(ctx context.Context, sale *promo.Sale, units []int64) (_ []owed.Kept, err error) {

@@ -32,7 +32,7 @@ func (r *ItemReturn) retainUnits(q *shard.Reversal, sale *promo.Sale, back *prom
 			continue
 		}
 		if sale.Steps[i].Discount != nil {
-			units = sale.RetainedUnits(i, units, back, policyOf(r.Req))
+			units = sale.RetainedUnits(i, units, back)
 		}
 		q.Children[i].Details = shard.AppendUnits(q.Children[i].Details, units)
 	}

@@ -15,15 +15,13 @@ import (
 )
 
 // Review finds defects in a well-formed request: an offer that can never apply, or a limit that
-// would be ignored. From evaluation 3 on a defect rejects the request. Older projects have always
-// accepted such requests, and get a notice instead.
+// would be ignored. A defect rejects the request.
 type Review struct {
 	e       *Service
 	c       *core.Call
 	Project *catalog.Project
 
-	Err     error    // the first defect, if the project rejects defects
-	Notices []string // for the response
+	Err error // the first defect
 }
 
 // NewReview starts a review. ignoredLimit is the request's field of that name.
@@ -36,9 +34,7 @@ func (svc *Service) NewReview(c *core.Call, ignoredLimit string) *Review {
 }
 
 func (v *Review) Defect(key, field, message string) {
-	if domain.EvaluationOf(v.Project) < wire.Evaluation3 {
-		v.Notices = append(v.Notices, field+" "+message+".")
-	} else if v.Err == nil {
+	if v.Err == nil {
 		v.Err = core.Field(v.c, key, field, message)
 	}
 }
@@ -117,12 +113,4 @@ func (v *Review) Rescheduled(campaign *catalog.Campaign, start, end wire.Time, n
 	if next := domain.PatchedSchedule(now, patch); !reflect.DeepEqual(*next, now) && !next.Empty() {
 		v.Validity("", campaign, start, end, next)
 	}
-}
-
-// Annotate adds the notices to a successful response.
-func (v *Review) Annotate(out *wire.Voucher, err error) (*wire.Voucher, error) {
-	if err == nil {
-		out.Notices = append(out.Notices, v.Notices...)
-	}
-	return out, err
 }

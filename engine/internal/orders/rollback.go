@@ -174,7 +174,7 @@ func (svc *Service) prepareRollback(c *core.Call, g *core.ShardGroup, q *shard.R
 	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
 		return nil, core.Field(c, wire.KeyNotSupported, "amount", "A payment with points is rolled back in full. Omit amount, or return items for a partial refund")
 	}
-	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && svc.isIndivisibleReward(c, rec) {
+	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && svc.isIndivisibleReward(rec) {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must cover all points of a reward: omit it to roll back the whole purchase")
 	}
 	q.Details = slices.Clone(q.Details) // the next attempt starts from the original
@@ -188,10 +188,10 @@ func (svc *Service) prepareRollback(c *core.Call, g *core.ShardGroup, q *shard.R
 }
 
 // isIndivisibleReward reports whether a redemption bought a code that a partial refund would leave
-// valid. Projects before evaluation 3 accept such refunds.
-func (svc *Service) isIndivisibleReward(c *core.Call, red *shard.Record) bool {
+// valid.
+func (svc *Service) isIndivisibleReward(red *shard.Record) bool {
 	v := svc.core.Catalog.View()
-	return shard.HasField(red.Details, shard.TagReward) && svc.render.RewardCampaign(v, red) != "" && domain.EvaluationOf(domain.ProjectOf(c, v)) >= wire.Evaluation3
+	return shard.HasField(red.Details, shard.TagReward) && svc.render.RewardCampaign(v, red) != ""
 }
 
 func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) error {

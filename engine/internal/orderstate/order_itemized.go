@@ -156,7 +156,7 @@ func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder, l *ledge
 // is left to pay.
 func payLast(s *render.StoredOrder, cards []render.PaidUse) bool {
 	if currency, err := coupon.ParseCurrency(s.Head.Currency); err == nil {
-		s.Order.Coin, s.Order.CardsInCoins = currency.Coin(), true
+		s.Order.Coin = currency.Coin()
 	}
 
 	var stack promo.Stack

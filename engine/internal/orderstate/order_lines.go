@@ -45,7 +45,7 @@ func (o *ShopOrder) sharedLines() (lines []wire.OrderItem, amount int64, err err
 // are exempt, because a shop may omit those when it redeems.
 func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
 	isUnpaid := o.Sale != nil && !o.Sale.Counted().Settled
-	if !isUnpaid || !svc.mayReplaceLines(o) || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
+	if !isUnpaid || !svc.mayReplaceLines(o) {
 		return nil
 	}
 
@@ -76,8 +76,8 @@ func (svc *Service) CostOfCards(p *catalog.Project, lines []wire.OrderItem) (cos
 }
 
 // WarnIgnoredRedeemables warns that an order write ignores redeemables. out may be nil.
-func (svc *Service) WarnIgnoredRedeemables(c *core.Call, req *wire.OrderPut, out *wire.OrderCalculated) *wire.OrderCalculated {
-	if out != nil && req.HasRedeemables() && domain.EvaluationOf(domain.ProjectOf(c, svc.core.Catalog.View())) >= wire.EvaluationOfGoods {
+func (svc *Service) WarnIgnoredRedeemables(req *wire.OrderPut, out *wire.OrderCalculated) *wire.OrderCalculated {
+	if out != nil && req.HasRedeemables() {
 		out.Notice = domain.JoinSentences(out.Notice, "The field redeemables is ignored here. POST /v1/redemptions redeems codes, and POST /v1/orders/{id}/changes changes those of an order.")
 	}
 	return out

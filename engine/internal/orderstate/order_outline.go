@@ -42,7 +42,7 @@ func (o *ShopOrder) Outline() (*ledger.Ledger, error) {
 		return o.Ledger()
 	}
 
-	sale := ledger.Sale{Order: &promo.Order{Amount: on.Rec.Order, HasAmount: true}}
+	sale := ledger.Sale{Order: &promo.Order{Amount: on.Rec.Order, HasAmount: true, IsByLine: true}}
 	records := ledger.Records{Requests: []ledger.Request{{Sale: sale, At: ledger.MomentOf(&on.Rec), Redemptions: redemptions}}}
 
 	if o.Sale != nil {

@@ -38,7 +38,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 		steps[i] = of[i].Steps[at[i]]
 		out.Children = append(out.Children, of[i].Children[at[i]])
 	}
-	out.Order.ByUnit = promo.PricedByUnit(steps)
+	out.Order.IsByLine = !promo.PricedByUnit(steps)
 	out.RestoreTies(steps)
 	for i := range with { // restore shipping and fee roles
 		if step := &of[i].Steps[at[i]]; step.Discount != nil && ledger.AreSameLines(of[i].Order.Items, base.Order.Items) {
@@ -61,7 +61,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 			moved, fits := step.Moved(len(of[i].Order.Items), len(again.Result().Lines), added[of[i]], same)
 			if fits {
 				added[of[i]], step = moved.Added, keepingGifts(&moved.Step, again.Result())
-			} else if onBase, ok := stepOnBase(step, of[i], base); ok && out.Order.ByUnit {
+			} else if onBase, ok := stepOnBase(step, of[i], base); ok && !out.Order.IsByLine {
 				step, fits = &onBase, true
 			}
 			again.Repeat(step, fits)
@@ -102,7 +102,7 @@ func keepingGifts(step *promo.Step, order *promo.Result) *promo.Step {
 // pricing. A return fixes the positions of the redemptions so far, and later ones follow them.
 func PaysCardsLast(s *render.StoredOrder) bool {
 	firstCard := slices.IndexFunc(s.Children, isCardPayment)
-	if !s.IsJoined || !s.Order.ByUnit || firstCard < 0 {
+	if !s.IsJoined || s.Order.IsByLine || firstCard < 0 {
 		return false
 	}
 

@@ -81,7 +81,7 @@ func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps
 	}
 
 	if raw := shard.DetailOf(rec.Details, shard.TagDiscount); raw != nil {
-		discount, _, err := promo.DecodeDiscount(raw)
+		discount, _, err := promo.DecodeRecordedDiscount(raw)
 		if err != nil {
 			return s, err
 		}
@@ -91,7 +91,7 @@ func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps
 	if err := step.DecodeAllocation(shard.DetailOf(rec.Details, shard.TagAllocation)); err != nil {
 		return s, err
 	}
-	s.Steps, s.Order.ByUnit = []promo.Step{step}, step.ByUnit
+	s.Steps, s.Order.IsByLine = []promo.Step{step}, !step.ByUnit
 
 	return s, nil
 }

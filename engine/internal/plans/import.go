@@ -92,9 +92,6 @@ func (svc *Service) receive(ctx context.Context, heap *lease, body io.Reader) ([
 }
 
 func (d *draft) addFile(ctx context.Context, file []byte, u *Upload) error {
-	if domain.EvaluationOf(d.project) < wire.Evaluation3 {
-		return core.Fail(d.call, wire.KeyNotSupported, "Automatic promotions need evaluation 3: raise evaluation in the project first")
-	}
 
 	if err := d.setName(&u.PlanImport); err != nil {
 		return err

@@ -183,9 +183,7 @@ func (ps *pass) applyTerms(p *Verdict, addStep func(*limiter, *Verdict, *promo.D
 }
 
 func addNamedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
-	if u.cart.Order.ByUnit {
-		d = withSharingRules(u.cart.in, p, d)
-	}
+	d = withSharingRules(u.cart.in, p, d)
 
 	return u.cart.Stack.Discount(u.limitUnits(p, d))
 }

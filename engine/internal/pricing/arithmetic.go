@@ -5,76 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// PricesByUnit chooses the arithmetic of a request. It prices by unit if every discount of the order
-// has evaluation 3, and no stored sale of the order has the older arithmetic. Every later
-// operation follows what the records show (promo.PricedByUnit).
-func (in *Input) PricesByUnit() bool {
-	if in.Order == nil || in.Purpose == ForImport {
-		return false
-	}
-
-	stored := in.storedArithmetic()
-	if stored.byLine {
-		return false
-	}
-
-	// These features have no older results, so older discounts do not turn them off.
-	if in.Stacking.ProductsMode == wire.ProductsOnce || in.hasPromotions() || in.ReportsQuote || len(in.Sales) > 0 {
-		return true
-	}
-
-	requested := in.requestedArithmetic()
-	if requested.needsUnits || stored.needsUnits {
-		return true
-	}
-
-	return !requested.byLine && (requested.byUnit || stored.byUnit)
-}
-
-// arithmetic records which kinds of discounts were found.
-type arithmetic struct{ byUnit, byLine, needsUnits bool }
-
-func (a *arithmetic) add(byUnit bool) {
-	a.byUnit = a.byUnit || byUnit
-	a.byLine = a.byLine || !byUnit
-}
-
-// storedArithmetic examines the discounts that the order already has.
-func (in *Input) storedArithmetic() (found arithmetic) {
-	for i := range in.Earlier.Steps {
-		if step := &in.Earlier.Steps[i]; step.Discount != nil || step.ByUnit {
-			found.add(step.ByUnit)
-			found.needsUnits = found.needsUnits || step.Discount.IsSale() || step.Discount != nil && step.Discount.Same != 0
-		}
-	}
-
-	for i := 0; in.Change != nil && i < len(in.Change.Offers); i++ {
-		if rec := &in.Change.Offers[i].Record; rec.IsDiscount() {
-			found.add(shard.HasField(rec.Details, shard.TagAllocation))
-		}
-	}
-
-	return found
-}
-
-// requestedArithmetic examines the request's discounts. A payment with points follows the project.
-func (in *Input) requestedArithmetic() (found arithmetic) {
-	for i := range in.Offers {
-		switch code := in.Offers[i]; {
-		case code.Discount != nil:
-			found.add(code.Discount.PricesByUnit())
-			found.needsUnits = found.needsUnits || code.isSale() || code.Discount.Same != 0
-		case code.PaysWithPoints() && in.Project.Evaluation >= wire.Evaluation3:
-			found.add(true)
-		}
-	}
-
-	return found
-}
 
 // chooseTies keeps generated IDs out of the price, unless the order depends on them.
 // A cart without catalog products has none.

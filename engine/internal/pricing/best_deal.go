@@ -54,9 +54,7 @@ func bestDeal(first *Result) *Result {
 	ranked := rankDiscounts(first)
 
 	deals := greedyDeals(first, ranked)
-	if first.Cart.Order.ByUnit {
-		deals = appendSubsets(first, deals, ranked)
-	}
+	deals = appendSubsets(first, deals, ranked)
 
 	best := first
 	for _, skips := range deals {

@@ -3,7 +3,6 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/saleterms"
@@ -31,9 +30,6 @@ type cartState struct {
 	Completed    *wire.Order    // the input's order, completed from the catalog
 	Outcome      coupon.Outcome // OK if the order has a valid amount
 	TiesBySource bool           // see chooseTies
-
-	// PurchasedOnly is set while collections are matched for an offer on purchased items.
-	PurchasedOnly bool
 
 	resolved *resolvedCart   // nil if the project has no catalog
 	soldCart *saleterms.Cart // in an order change: the lines as the terms of the sale see them
@@ -65,13 +61,12 @@ func (c *Cart) reset() {
 	c.cartState = cartState{}
 }
 
-// prepare reduces the lines to what is bought, and chooses the arithmetic.
+// prepare reduces the lines to what is bought.
 func (c *Cart) prepare() {
 	c.Order.Expected = c.in.FixedCurrency
 	c.normalizeFreeItemLines()
 
-	c.Order.ByUnit = c.in.PricesByUnit()
-	if c.Order.ByUnit {
+	if c.HasOrder {
 		c.alignPriorSteps()
 		c.chooseTies()
 	}
@@ -148,7 +143,7 @@ func (c *Cart) DiscountOf(p *Verdict) (*promo.Discount, bool) {
 	if p.Discount == nil {
 		return nil, false
 	}
-	return c.excludingGiftCards(p.Discount), true
+	return p.Discount, true
 }
 
 // SellsCards reports whether a line is a gift card.
@@ -158,28 +153,4 @@ func (c *Cart) SellsCards() bool {
 
 func (c *Cart) ForbidsCardPayment() bool {
 	return !c.in.IsReconciled && (c.SellsCards() || c.in.HasStoredCards)
-}
-
-// excludingGiftCards restricts a discount to merchandise if the order sells gift cards, so that they are
-// never sold below face value.
-func (c *Cart) excludingGiftCards(d *promo.Discount) *promo.Discount {
-	if d.OfGoods || !c.SellsCards() {
-		return d
-	}
-	ofGoods := *d
-	ofGoods.OfGoods = true
-	return &ofGoods
-}
-
-// isPurchasedOnly also covers any discount on an order that sells gift cards; see excludingGiftCards.
-func (c *Cart) isPurchasedOnly(p *Verdict) bool {
-	return p.IsPurchasedOnly(c.in.Project) || p.Discount != nil && c.SellsCards()
-}
-
-// IsPurchasedOnly reports whether a code applies to purchased items only. Cards follow the project.
-func (p *Offer) IsPurchasedOnly(project *catalog.Project) bool {
-	if p.Discount != nil {
-		return p.Discount.OfGoods
-	}
-	return p.PaysWithPoints() || project.Evaluation >= wire.EvaluationOfGoods
 }

@@ -88,7 +88,7 @@ func (c *Cart) setPurchasedLines(items []wire.OrderItem, given int64) {
 
 	// The amount of an order without lines is merchandise. Beside an empty line it would count as tax.
 	hadNoLines := c.Order.Amount > 0 && len(ledger.WithoutAdded(c.in.Order.Items)) == 0
-	if hadNoLines && c.in.PricesByUnit() {
+	if hadNoLines {
 		order.Items, c.Order.Items, c.lines = nil, c.Order.Items[:0], c.lines[:0]
 	}
 }
@@ -116,17 +116,12 @@ func HasQuantities(items []wire.OrderItem) bool {
 	return false
 }
 
-// isFreeItemLine reports whether any offer gives away a line's product, optionally counting only discounts
-// on purchased items.
-func (c *Cart) isFreeItemLine(line int, ofGoods bool) bool {
+// isFreeItemLine reports whether any offer gives away a line's product. Automatic promotions may yet lose,
+// so they count only on request.
+func (c *Cart) isFreeItemLine(line int, countsAutomatic bool) bool {
 	return slices.ContainsFunc(c.in.Offers, func(p *Offer) bool {
-		mayLose := p.IsAutomatic() && !ofGoods
-		if !p.Exists || p.Discount == nil || mayLose {
-			return false
-		}
+		counts := p.Exists && p.Discount != nil && (countsAutomatic || !p.IsAutomatic())
 
-		d := c.excludingGiftCards(p.Discount)
-
-		return (d.OfGoods || !ofGoods) && d.Gives(&c.Order.Items[line])
+		return counts && p.Discount.Gives(&c.Order.Items[line])
 	})
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// Discounts with OfGoods, and their rules, consider purchased items only. Free items echoed from an
+// Discounts and their rules consider purchased items only. Free items echoed from an
 // earlier response do not count and are not granted twice.
 
 // countFreeUnits counts the units of each line that the pass's codes make free, evaluating each code
@@ -30,7 +30,7 @@ func (c *Cart) countFreeUnits(sequence []*Verdict, steps []promo.Step) {
 		if c.scratch == nil {
 			c.scratch = new(promo.Stack)
 		}
-		c.PurchasedOnly, p.freeUnits = d.OfGoods, make([]int64, lines)
+		p.freeUnits = make([]int64, lines)
 		d.FreesAfterSales(steps, &c.Order, c.scratch, p.freeUnits)
 		c.freeUnits = append(c.freeUnits, make([]int64, lines-len(c.freeUnits))...)
 		for i, n := range p.freeUnits {
@@ -57,14 +57,13 @@ func (c *Cart) recountAfterSales(sequence []*Verdict, position int) {
 
 // markFreeUnits marks the units that codes other than p make free.
 func (c *Cart) markFreeUnits(p *Verdict, sequence []*Verdict) {
-	c.PurchasedOnly = c.isPurchasedOnly(p)
 	for i, n := range c.freeUnits {
 		if p.freeUnits != nil {
 			n -= p.freeUnits[i]
 		}
 		c.Order.Items[i].Given = n
 	}
-	if p.freeUnits != nil && c.Order.ByUnit {
+	if p.freeUnits != nil {
 		c.releaseSameBenefit(p, sequence)
 	}
 }
@@ -131,5 +130,5 @@ func (c *Cart) carryFreeUnits(lines int) {
 // LacksShipping reports whether a free shipping code found no shipping line.
 func (c *Cart) LacksShipping(p *Verdict, step *promo.Step) bool {
 	d, ok := c.DiscountOf(p)
-	return ok && d.Kind == promo.Unit && d.OfGoods && c.HasOrder && len(step.Units) == 0
+	return ok && d.Kind == promo.Unit && c.HasOrder && len(step.Units) == 0
 }

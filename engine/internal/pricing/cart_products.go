@@ -22,18 +22,14 @@ type resolvedLine struct {
 var _ promo.Known = (*resolvedLine)(nil)
 
 // In satisfies promo.Known.
-func (k *resolvedLine) In(collection string) promo.Answer {
-	return k.inCollection(collection, k.cart.PurchasedOnly)
-}
-
-func (k *resolvedLine) inCollection(name string, asPurchased bool) promo.Answer {
+func (k *resolvedLine) In(name string) promo.Answer {
 	if k.sold != nil {
-		return k.sold.InCollection(name, asPurchased)
+		return k.sold.InCollection(name)
 	}
 
 	k.cart.resolved.SetTime(k.cart.in.Now)
 
-	return k.Line.In(name, asPurchased)
+	return k.Line.In(name)
 }
 
 // AddNames lets package promo rule out most lines without calling In or Is.

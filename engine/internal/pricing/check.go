@@ -145,9 +145,9 @@ func waivePINIfReserved(in *Input, p *Verdict) {
 
 // preferExhaustedLimit replaces a decline for an ineligible order with an exhausted limit, if there
 // is one, so that shoppers do not add items only to be declined again. It changes the reason that is
-// reported, never whether the code applies. Projects before evaluation 3 keep coupon.Precedence.
+// reported, never whether the code applies.
 func preferExhaustedLimit(in *Input, p *Verdict) {
-	if p.Check.Outcome != coupon.OrderRules || in.Project.Evaluation < wire.Evaluation3 {
+	if p.Check.Outcome != coupon.OrderRules {
 		return
 	}
 	// Offline sales and order changes treat limits specially, and the rest is not about the cart.

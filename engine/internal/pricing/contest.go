@@ -12,7 +12,6 @@ type Contest struct{ result *Result }
 // NewContest returns false if the order has no amount. The caller must release the contest either way.
 func NewContest(in *Input, ws *Workspace) (c Contest, isPriced bool) {
 	r := Unpriced(in, ws)
-	r.Cart.Order.ByUnit, r.Cart.PurchasedOnly = true, true
 	r.Cart.AttachProducts()
 
 	return Contest{r}, r.Cart.Start() == coupon.OK

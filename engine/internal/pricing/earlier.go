@@ -11,8 +11,7 @@ import (
 )
 
 // Codes sent in separate requests discount an order as if they were stacked in one. The steps of
-// earlier requests are replayed first, but a record stores only its own. This does not apply to
-// v1.1.0 discounts.
+// earlier requests are replayed first, but a record stores only its own.
 
 // Earlier summarizes the active redemptions of earlier requests on the order.
 type Earlier struct {
@@ -84,7 +83,7 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 		case less == 0 && ledger.AddsNothing(&prior.Step) && c.sameLines(prior.OrderItems):
 			c.Stack.Repeat(&prior.Step, true)
 		case off <= 0:
-		case prior.Discount == nil || c.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
+		case prior.Discount == nil || c.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off}) != coupon.OK:
 			c.Stack.Repeat(&promo.Step{Order: off}, false)
 		}
 	}

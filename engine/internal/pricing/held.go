@@ -120,7 +120,7 @@ func (h heldPricer) discountByTerms(p *Verdict) {
 // that echoed gifts have left empty.
 func matchesOnlyEmptyLines(cart *Cart, d *promo.Discount) bool {
 	needsItems := d.Kind != promo.Unit && len(d.ApplicableTo) > 0
-	if !needsItems || !cart.Order.ByUnit || cart.LastStep().Taken() > 0 {
+	if !needsItems || cart.LastStep().Taken() > 0 {
 		return false
 	}
 
@@ -173,18 +173,14 @@ func reapplyImportedDiscount(cart *Cart, p *Verdict) {
 	if now < before {
 		off, _ = coupon.MulDivHalfUp(off, now, before) // cannot overflow
 	}
-	p.Discount = cart.ImportedDiscount(off)
-	if off == 0 || cart.Stack.Discount(p.Discount) != coupon.OK {
-		cart.Stack.Nothing(p.Discount)
-	}
+	p.Discount = cart.ApplyImported(off)
 }
 
-// ImportedDiscount returns a fixed amount that substitutes for unknown terms. It is at least 1, because
-// zero cannot be decoded.
-func (c *Cart) ImportedDiscount(off int64) *promo.Discount {
-	var goods promo.Goods
-	c.Stack.Goods(&goods, nil)
-	// otherwise it covered shipping too
-	ofGoods := c.in.Project.Evaluation >= wire.EvaluationOfGoods && off <= goods.Left
-	return &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1), OfGoods: ofGoods}
+// ApplyImported applies an amount whose terms are unknown: to the merchandise, and any excess to the other
+// lines. It returns the discount that substitutes for them.
+func (c *Cart) ApplyImported(off int64) *promo.Discount {
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1)} // zero cannot be decoded
+	c.Stack.Repeat(&promo.Step{Discount: d, Order: off}, false)
+
+	return d
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/internal/metermap"
 	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -88,13 +87,9 @@ func countOrder(cart *Cart, p *Verdict) {
 		p.Use.Order = 1 // each line is checked on its own
 		return
 	}
-	result := cart.Stack.Result()
-	if p.Use.Order = result.InitialAmount; !cart.in.IsStacked {
-		p.Use.Order = result.Amount - AddedItemsCost(cart, p, result)
-	}
 
 	p.Unquoted = cart.unquotedAmount()
-	p.Use.Order -= p.Unquoted
+	p.Use.Order = cart.Stack.Result().InitialAmount - p.Unquoted
 }
 
 // unquotedAmount returns the part of the order amount that limits do not count: the tax and gifts that a report
@@ -118,15 +113,6 @@ func (c *Cart) unquotedAmount() (unquoted int64) {
 
 // LimitedAmount returns the order amount that limits count.
 func (c *Cart) LimitedAmount() int64 { return c.Stack.Result().InitialAmount - c.unquotedAmount() }
-
-// AddedItemsCost returns the cost of the free items that a single code added. Its record includes them
-// in the order amount; totals exclude them, except for v1.1.0 discounts.
-func AddedItemsCost(cart *Cart, p *Verdict, result *promo.Result) int64 {
-	if !cart.isPurchasedOnly(p) {
-		return 0
-	}
-	return result.Amount - result.InitialAmount
-}
 
 // AssumeMinCost gives a use without an order a minimum cost, so that it fails an exhausted budget.
 func AssumeMinCost(cart *Cart, p *Verdict, use *shard.Part) {

@@ -23,7 +23,6 @@ func (c *Cart) MatchedLines(p *Verdict) (lines []int) {
 		return nil
 	}
 
-	c.PurchasedOnly = true
 	bid := c.Stack.Bid(p.Discount)
 
 	for line := range c.Order.Items {

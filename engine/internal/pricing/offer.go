@@ -111,14 +111,14 @@ func (p *Offer) Object() string {
 func (p *Offer) isSale() bool { return p.Discount.IsSale() }
 
 // IsAutomaticTier reports whether a loaded tier can be selected. The campaign's flag and its tiers are
-// separate writes, so a tier may briefly have an older evaluation, or not suit a sale.
+// separate writes, so a tier may briefly not suit a sale.
 func (p *Offer) IsAutomaticTier() bool {
 	inAutomaticCampaign := p.Exists && p.Campaign != nil && p.Campaign.Automatic
 	if !inAutomaticCampaign || p.Discount == nil {
 		return false
 	}
 
-	return p.Discount.PricesByUnit() && (p.isSale() || !p.Campaign.Sale)
+	return p.isSale() || !p.Campaign.Sale
 }
 
 func (p *Offer) IsRunning() bool {

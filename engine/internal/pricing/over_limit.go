@@ -109,7 +109,7 @@ func overLimitWeights(cart *Cart, p *Verdict, redeemed *promo.Step) []int64 {
 	}
 
 	own, _ := cart.DiscountOf(p)
-	onMerchandise := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: p.Report.Amount, OfGoods: true}
+	onMerchandise := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: p.Report.Amount}
 
 	for _, discount := range []*promo.Discount{own, onMerchandise} {
 		weights := sharesAlone(cart, discount)

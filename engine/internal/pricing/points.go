@@ -78,7 +78,7 @@ func payWithPoints(cart *Cart, p *Verdict) coupon.Outcome {
 		offered = max(v.Balance-v.ReservedBalance, 1) // so that an empty card is declined
 	}
 	worth, _ := ledger.MulDiv(offered, money, points)
-	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1)}
 	if decline := cart.Stack.Discount(d); decline != coupon.OK {
 		return decline
 	}
@@ -104,7 +104,7 @@ func reapplyPoints(cart *Cart, p *Verdict) coupon.Outcome {
 		return cart.Outcome
 	}
 	was := p.Held
-	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(was.Remaining, 1), OfGoods: true}
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(was.Remaining, 1)}
 	if was.Remaining == 0 || cart.Stack.Discount(d) != coupon.OK {
 		cart.Stack.Nothing(d)
 		return coupon.OK

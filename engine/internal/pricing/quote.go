@@ -107,7 +107,7 @@ func redeemQuote(in *Input, ws *Workspace) *Result {
 		return nil
 	}
 
-	r.Cart.Order.ByUnit, r.OmittedPromotions = true, quote.omittedPromotions
+	r.OmittedPromotions = quote.omittedPromotions
 	r.FollowsQuote, r.SaleTerms = true, quote.terms
 
 	for i := range quote.codes {

@@ -25,8 +25,6 @@ func reportQuote(in *Input, ws *Workspace, quote *Quote) *Result {
 	}
 
 	r := prepare(in, ws)
-	r.Cart.Order.ByUnit = true
-	r.Cart.chooseTies()
 
 	match := matchReport(r, quote)
 	if match == nil {

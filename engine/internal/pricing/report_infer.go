@@ -10,9 +10,7 @@ import (
 // granted them already.
 
 func addReportedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
-	if u.cart.Order.ByUnit {
-		d = withReportedUse(u.cart, p, d)
-	}
+	d = withReportedUse(u.cart, p, d)
 
 	if outcome := u.cart.Stack.Discount(u.limitUnits(p, d)); outcome != coupon.OK {
 		return outcome
@@ -78,7 +76,7 @@ func applyReportedAmount(u *limiter, p *Verdict) coupon.Outcome {
 func countReportedUnits(u *limiter, p *Verdict) {
 	step := u.cart.LastStep()
 
-	hasAllocation := step.ByUnit && step.Discount.PricesByUnit() && step.Order == 0
+	hasAllocation := step.ByUnit && step.Order == 0
 	isUnpricedGift := step.Discount.Kind == promo.Unit && step.Taken() == 0
 
 	if !hasAllocation || isUnpricedGift {

@@ -53,7 +53,7 @@ func (m *reportMatch) reservedOrder() (amount int64) {
 func matchReport(r *Result, quote *Quote) *reportMatch {
 	cart := quote.outline
 
-	if r.Input.storedArithmetic().byLine || cart.currency != r.Cart.Currency || r.Cart.Start() != coupon.OK {
+	if cart.currency != r.Cart.Currency || r.Cart.Start() != coupon.OK {
 		return nil
 	}
 

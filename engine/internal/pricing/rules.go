@@ -75,20 +75,9 @@ func (c *Cart) CaptureOrder(p *Verdict) {
 	if !hasRules && !hadRules {
 		return
 	}
-	result := c.Stack.Result()
-	d, ok := c.DiscountOf(p)
-	if !ok {
-		d = &promo.Discount{OfGoods: c.isPurchasedOnly(p)}
-	}
-	c.Stack.Purchase(&c.purchased, c.freeUnits, d)
+	c.Stack.Purchase(&c.purchased, c.freeUnits)
 	c.hasCapture = true
-
-	if d.OfGoods {
-		p.Before = OrderAmounts{c.purchased.Amount, c.purchased.Amount, c.purchased.Left}
-		return
-	}
-	added := result.Amount - result.InitialAmount
-	p.Before = OrderAmounts{c.purchased.Amount, c.purchased.Amount - added, result.TotalAmount}
+	p.Before = OrderAmounts{c.purchased.Amount, c.purchased.Amount, c.purchased.Left}
 }
 
 // RuleChecker evaluates validation rules against a cart as it is now.
@@ -172,10 +161,7 @@ func (k RuleChecker) orderRequest(p *Verdict) promo.RuleRequest {
 	if k.cart.Outcome == coupon.OK {
 		q.Currency = k.cart.Currency
 	}
-	q.OfGoods = k.cart.isPurchasedOnly(p)
-
-	followsSteps := len(k.cart.Stack.Steps()) > 0 && p.Skip == "" // those may have made units free
-	if k.cart.hasCapture && (q.OfGoods || followsSteps) {
+	if k.cart.hasCapture {
 		q.Items = k.cart.purchased.Items
 	}
 	if key := in.View.Key(in.AccessKey); key != nil {

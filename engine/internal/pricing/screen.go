@@ -62,7 +62,6 @@ func (r *Result) screenTiers() (tiers []*Verdict, sales []AppliedSale) {
 func (r *Result) restart() {
 	r.Sequence, r.Applied = r.Sequence[:0], r.Applied[:0]
 	r.Cart.restart(nil)
-	r.Cart.PurchasedOnly = true
 }
 
 // Promotions returns the automatic tiers, oldest first.

@@ -146,12 +146,12 @@ func (t termsRecorder) recordMentions(r *saleterms.Record, p *Verdict) {
 	}
 
 	for _, name := range m.Collections {
-		r.Mention(name, t.cart.isPurchasedOnly(p), false)
+		r.Mention(name, false)
 	}
 
 	for _, text := range m.Texts {
 		if orderlines.IsCollection(t.in.View, t.in.Project.Ordinal, text) {
-			r.Mention(text, t.cart.isPurchasedOnly(p), true)
+			r.Mention(text, true)
 		}
 	}
 
@@ -177,7 +177,7 @@ func (t termsRecorder) recordLines(r *saleterms.Record) {
 		for i := range r.Lines {
 			answer := promo.No
 			if len(t.cart.lines) > 0 {
-				answer = t.cart.lines[i].inCollection(m.Name, m.AsPurchased)
+				answer = t.cart.lines[i].In(m.Name)
 			}
 
 			answers = append(answers, answer)

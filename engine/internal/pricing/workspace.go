@@ -77,7 +77,7 @@ func (ws *Workspace) hasCatalog(c *Catalog) bool {
 
 	index := ws.productsOf(c)
 
-	return index.HasProducts() || index.HasCollections() && c.Project.Evaluation >= wire.EvaluationOfGoods
+	return index.HasProducts() || index.HasCollections()
 }
 
 // Lines returns items with their products, for a search of offers at a time.

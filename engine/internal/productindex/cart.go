@@ -99,9 +99,9 @@ func (c *Cart) collectionNamed(name string) *collection {
 	return c.lastCollection
 }
 
-// In reports whether the line is in the collection with an ID or name. With asPurchased, a filter
-// matches only merchandise and sees Line.Field. Otherwise it tests the stored item, as in evaluation 1.
-func (l *Line) In(name string, asPurchased bool) promo.Answer {
+// In reports whether the line is in the collection with an ID or name. A filter matches only merchandise,
+// and sees Line.Field.
+func (l *Line) In(name string) promo.Answer {
 	c := l.cart.collectionNamed(name)
 
 	switch {
@@ -116,7 +116,7 @@ func (l *Line) In(name string, asPurchased bool) promo.Answer {
 
 	l.match()
 
-	if asPurchased && c.Filter != nil {
+	if c.Filter != nil {
 		// A filter such as "not on sale" must not match shipping.
 		return promo.AnswerOf(l.IsMerchandise && l.purchased.has(c.ordinal))
 	}

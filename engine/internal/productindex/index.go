@@ -14,9 +14,6 @@ type Index struct {
 
 	names       *names // nil if the project has no products
 	collections *collections
-
-	// findsNested is set if a line can name its product by product.source_id or sku.source_id alone.
-	findsNested bool
 }
 
 // Cache holds the newest index of each project.
@@ -39,13 +36,7 @@ func (ix *Index) IsCurrentIn(v catalog.View) bool {
 
 // UpdatedTo satisfies viewcache.Index.
 func (ix *Index) UpdatedTo(v catalog.View) *Index {
-	next := &Index{view: v, project: ix.project, read: ix.read, names: ix.namesIn(v), collections: ix.collectionsIn(v)}
-
-	if p := v.Project(ix.project); p != nil {
-		next.findsNested = p.Evaluation >= wire.EvaluationOfGoods
-	}
-
-	return next
+	return &Index{view: v, project: ix.project, read: ix.read, names: ix.namesIn(v), collections: ix.collectionsIn(v)}
 }
 
 func (ix *Index) changed(v catalog.View, kinds ...catalog.DocumentKind) (ordinals []uint32) {
@@ -72,7 +63,7 @@ func (ix *Index) FindLine(line *wire.OrderItem) Item {
 	item := ix.Find(productID, skuID, line.SourceID, line.RelatedObject)
 
 	hasNested := line.Product.SourceID != "" || line.SKU.SourceID != ""
-	if item.Product == nil && hasNested && ix.findsNested {
+	if item.Product == nil && hasNested {
 		return ix.Find(line.Product.SourceID, line.SKU.SourceID, "", "")
 	}
 

@@ -57,7 +57,6 @@ func matchTiers(matches []TierMatch, cart *pricing.Cart, p *catalog.Project, fir
 		match := &matches[i]
 
 		discount := scopedDiscountOf(match.Tier)
-		cart.PurchasedOnly = discount.OfGoods
 
 		matcher.Each(discount, func(item int, as promo.Participation) {
 			match.Items, match.Best = append(match.Items, first+item), max(match.Best, as)

@@ -88,7 +88,7 @@ func (s *randomShop) targets() string {
 }
 
 func (s *randomShop) discount() string {
-	percent := `{"type":"PERCENT","percent_off":10,"evaluation":` + s.pick("1", "2", "3", "3")
+	percent := `{"type":"PERCENT","percent_off":10`
 	gift := `{"type":"UNIT","unit_off":1,"unit_type":"p0","effect":"ADD_MISSING_ITEMS"`
 	buy := `,"buy":{"quantity":1,"of":` + s.targets() + `}`
 	items := `,"effect":"APPLY_TO_ITEMS","applicable_to":` + s.targets()

@@ -12,7 +12,7 @@ import (
 
 func TestEarlyArchiveKeepsRecentOrdersWhileViewsLag(t *testing.T) {
 	t.Parallel()
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	w.reusableCode("TEN", `"type":"PERCENT","percent_off":10`, "")
 	w.exclusiveCode("STAFF")
 	w.Create("DOLLARS", `{"discount":{"type":"AMOUNT","amount_off":100}}`)

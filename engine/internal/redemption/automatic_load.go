@@ -224,9 +224,6 @@ func (ld *loader) markNamedTiers(required []string) (ids []string) {
 
 // priceCart is price for a request with automatic promotions.
 func (co *checkout) priceCart(ctx context.Context, in *pricing.Input) error {
-	if !in.PricesByUnit() {
-		return core.FieldWith(co.Call, wire.KeyNotSupported, automaticOption, messages.PromotionsOnOlderOrder)
-	}
 
 	in.Interrupted = ctx.Err
 	co.setResult(pricing.Price(in, &co.workspace))

@@ -125,10 +125,8 @@ func TestRulesSeeSalePrices(t *testing.T) {
 	} {
 		name, rule := s.newName(), s.rule(condition)
 
-		for evaluation := 1; evaluation <= wire.Evaluation3; evaluation++ {
-			code := s.offer(fmt.Sprintf(`{"type":"AMOUNT","amount_off":100,"evaluation":%d}`, evaluation), rule)
-			s.price(13900, automatically, cart, withCodes(code))
-		}
+		code := s.offer(amountOffOrder(100), rule)
+		s.price(13900, automatically, cart, withCodes(code))
 
 		s.promotion(name, amountOffOrder(100), rule)
 		s.price(13900, automatically, cart)

@@ -113,8 +113,8 @@ func TestAutomaticStages(t *testing.T) {
 	s.promotion("three", cheapestFreeOf(3))
 	s.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":300}}`)
 
-	older := s.offer(`{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","evaluation":2}`)
-	request := []string{withCodes("CARD", s.offer(percentOffOrder(10)), older), orderOf("o", "3*a@10000 1*socks@500 1*"+promo.ShippingUnit+"@490")}
+	onItems := s.offer(`{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS"}`)
+	request := []string{withCodes("CARD", s.offer(percentOffOrder(10)), onItems), orderOf("o", "3*a@10000 1*socks@500 1*"+promo.ShippingUnit+"@490")}
 
 	near := s.price(15000, append(request, `"options":{"automatic_promotions":true,"near_misses":true}`)...).Near
 	if len(near) != 1 || near[0].Name != "top" || near[0].MissingAmount != 5000 {

@@ -23,7 +23,7 @@ func (w *world) wantRefund(want int64, sale *wire.RedeemResponse, line string) {
 
 func TestBundleReturnsAndChanges(t *testing.T) {
 	t.Parallel()
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	w.reusableCode("THREE", `"type":"FIXED","fixed_amount":1000,"bundle":[{"quantity":3,"of":[{"source_id":"crisps"}]}]`, "")
 	w.wantTotal(wire.KeyOrderRulesViolated, "THREE", basket("a", "crisps 2 450", "nuts 1 450"))
 	w.wantTotal(1450, "THREE", basket("a", "crisps 4 450"))
@@ -43,7 +43,7 @@ func TestBundleReturnsAndChanges(t *testing.T) {
 
 func TestBundleUpdates(t *testing.T) {
 	t.Parallel()
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	w.reusableCode("SET", `"type":"AMOUNT","amount_off":100`, "")
 	for _, tc := range []struct {
 		order, change string
@@ -77,7 +77,7 @@ func TestOnlyNullRemovesBundle(t *testing.T) {
 
 func TestBundleMustFitUnitLimit(t *testing.T) {
 	t.Parallel()
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	bundle := func(units int) string {
 		return fmt.Sprintf(`{"discount":{"type":"AMOUNT","amount_off":100,"bundle":[{"quantity":%d},{"quantity":1,"full_price":true}]}}`, units)
 	}

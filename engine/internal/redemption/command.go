@@ -151,8 +151,8 @@ func (b *commandBuilder) proposal() (*shard.Order, error) {
 			p.Use.Lines = b.lineShares(result)
 		}
 		p.Use.Details = b.withImportMark(domain.WithFormer(b.Call, b.withPriorDeduction(withReward(p, b.withTier(b.withDiscount(b.encodeDetails(result), p, result), p)))))
-		p.Use.Details = b.withAdded(p, result)
-		if b.cart.Order.ByUnit {
+		p.Use.Details = withAdded(p.Use.Details, result)
+		if b.cart.HasOrder {
 			p.MarkReportedPromotion(b.cart.LastStep())
 			b.scratch.details = b.withAllocation(p.Use.Details, b.cart.LastStep())
 			p.Use.Details = b.scratch.details

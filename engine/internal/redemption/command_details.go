@@ -81,7 +81,7 @@ func (b *commandBuilder) withDiscount(details []byte, p *pricing.Verdict, result
 	// The step's discount includes the resolved scopes, roles and currency.
 	own := b.cart.LastStep().Discount
 	isResolved := b.cart.HasProducts() || p.Converted || len(own.Scopes)+len(own.Roles) > 0
-	if isResolved || p.PaysWithPoints() || p.Quoted != nil {
+	if isResolved || p.PaysWithPoints() || p.Quoted != nil || promo.StoredEvaluation(d) != wire.Evaluation3 {
 		d = promo.AppendDiscount(nil, own)
 	}
 	b.scratch.details = shard.AppendLong(details, shard.TagDiscount, d)
@@ -153,11 +153,8 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 		details = orderstate.AppendQuoteMark(details, b.late.quote, b.quotedItemOffers())
 	}
 
-	emptied := b.replaces != nil && b.replaces.WasAutomatic && len(b.result.Applied) == 0
-	isStaged := b.cart.Order.ByUnit || emptied
-	if b.isEmptyReport { // it must not alter how the order's other requests are priced
-		isStaged = !b.paid.OverLimit.IsSale
-	}
+	// An empty report must not alter how the order's other requests are priced.
+	isStaged := !b.isEmptyReport || !b.paid.OverLimit.IsSale
 
 	reported := b.req.Sold && b.req.Options.AutomaticPromotions && isStaged
 	addsCodes := !b.automatic.selects && b.replaces == nil && !b.session.reserves()
@@ -173,13 +170,15 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 	return details
 }
 
-// withAdded appends that cost to the code's details.
-func (b *commandBuilder) withAdded(p *pricing.Verdict, result *promo.Result) []byte {
-	cost := pricing.AddedItemsCost(b.cart, p, result)
+// withAdded appends the cost of the free items that a single code added. Its record includes them in the
+// order amount, and totals exclude them.
+func withAdded(details []byte, result *promo.Result) []byte {
+	cost := result.Amount - result.InitialAmount
 	if cost == 0 {
-		return p.Use.Details
+		return details
 	}
-	return shard.AppendDetail(p.Use.Details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
+
+	return shard.AppendDetail(details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
 }
 
 // withTerms appends the terms to the details of the request's record.

@@ -3,7 +3,6 @@ package redemption_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -71,24 +70,15 @@ func TestFreeShippingAddsNoShipment(t *testing.T) {
 func TestSecondFreeShippingCodeHasNoEffect(t *testing.T) {
 	t.Parallel()
 
-	for name, evaluation := range map[string]uint8{"first": 1, "of goods": wire.EvaluationOfGoods, "by unit": wire.Evaluation3} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+	s := newStorefront(t)
+	first, second := s.offer(waiveShipping), s.offer(waiveShipping)
 
-			s := newStorefront(t)
-			s.patchPricing(&catalog.UpdateProject{Evaluation: catalog.Set(evaluation)})
-			first, second := s.offer(waiveShipping), s.offer(waiveShipping)
+	s.wantOneShipment(s.sell(8000, withCodes(first, second), shippedOrder).Order)
 
-			s.wantOneShipment(s.sell(8000, withCodes(first, second), shippedOrder).Order)
+	s.rejects(wire.KeyNoEffect, withCodes(second), shippedOrder)
 
-			if seesEarlierLines := evaluation >= wire.EvaluationOfGoods; seesEarlierLines {
-				s.rejects(wire.KeyNoEffect, withCodes(second), shippedOrder)
-			}
-
-			if used := s.Voucher(second).Redemption.RedeemedQuantity; used != 0 {
-				t.Errorf("uses of the second code = %d, want 0", used)
-			}
-		})
+	if used := s.Voucher(second).Redemption.RedeemedQuantity; used != 0 {
+		t.Errorf("uses of the second code = %d, want 0", used)
 	}
 }
 

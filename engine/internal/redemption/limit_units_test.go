@@ -226,25 +226,19 @@ func TestUnitLimitRefunds(t *testing.T) {
 	}{
 		"discount moves":               {[]int64{3, 3000, 1, 4000}, 4000, []step{{recompute, 1, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 0, 0}}},
 		"released unit stays released": {[]int64{1, 4000, 1, 5000, 1, 6000}, 6000, []step{{keep, 2, 0, 0}, {recompute, 0, 4000, 0}, {recompute, 1, 5000, 0}}},
-		"discount never grows":         {[]int64{4, 3000}, 3000, []step{{keep, 0, 2250, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 750, 0}}},
+		"discount never grows":         {[]int64{4, 3000}, 3000, []step{{keep, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 0, 0}}},
 	} {
-		for _, evaluation := range []uint8{wire.EvaluationOfAll, wire.Evaluation3} {
-			t.Run(fmt.Sprint(name, "/", evaluation), func(t *testing.T) {
-				discount := fmt.Sprintf(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_ITEMS","evaluation":%d}`, evaluation)
-				s := newLimitedSale(t, discount, `{"scope":"per_campaign","units":1}`)
-				r := s.buy(saleCart("a", c.items...), c.off)
-				steps := c.steps
-				if name == "discount never grows" && evaluation == wire.Evaluation3 { // full-price units return first
-					steps = []step{{keep, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 3000, 1}, {recompute, 0, 0, 0}}
+		t.Run(name, func(t *testing.T) {
+			discount := `{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_ITEMS"}`
+			s := newLimitedSale(t, discount, `{"scope":"per_campaign","units":1}`)
+			r := s.buy(saleCart("a", c.items...), c.off)
+			for i, want := range c.steps {
+				if got := s.returnOne(r, want.line, want.policy); got != want.refund {
+					t.Fatalf("return %d refunds %d, want %d", i, got, want.refund)
 				}
-				for i, want := range steps {
-					if got := s.returnOne(r, want.line, want.policy); got != want.refund {
-						t.Fatalf("return %d refunds %d, want %d", i, got, want.refund)
-					}
-					s.wantUsage(want.units, 0)
-				}
-			})
-		}
+				s.wantUsage(want.units, 0)
+			}
+		})
 	}
 }
 

@@ -40,7 +40,7 @@ func (p *loadedCode) setsSalePrices() bool {
 
 	dependsOnCart := func(rule pricing.Rule) bool { return rule.Rules != nil && !rule.Rules.AllowsSale() }
 
-	return p.Declared.PricesByUnit() && p.Declared.IsPerUnit() && !slices.ContainsFunc(p.Rules, dependsOnCart)
+	return p.Declared.IsPerUnit() && !slices.ContainsFunc(p.Rules, dependsOnCart)
 }
 
 func (p *loadedCode) saleDiscount() *promo.Discount {

@@ -186,8 +186,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 	defer ev.Release()
 	meant, isLess := b.Intended(ev.Cart.Completed)
 	if isLess && !ld.quote { // a quote may be for a different order
-		// A v1.1.0 project may send part of the balance due.
-		ld.paid.IsLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Cart.Completed.Items) > 0 || ledger.OrderAmount(ev.Cart.Completed) > b.Order.Amount.Value-slices.Max(b.Ledger.Deductions())
+		ld.paid.IsLess = true
 	}
 	if meant != nil && !ld.HasRoomFor(len(wire.AppendItems(nil, meant.Items))) {
 		meant.Items = cmp.Or(ld.paid.intended, ld.req.Order).Items // otherwise too large to store
@@ -196,13 +195,8 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 }
 
 // mayContinueOrder reports whether the request may refer to the order as already redeemed. That excludes
-// quotes for the order's own codes, and v1.1.0 discounts.
+// quotes for the order's own codes.
 func (ld *loader) mayContinueOrder(o *orderstate.ShopOrder) bool {
-	for i := range ld.Codes {
-		if d := ld.Codes[i].Discount; d != nil && !d.OfGoods {
-			return false
-		}
-	}
 
 	isRequested := func(red shard.Record) bool { return ld.codeFor(&red) != nil }
 
@@ -228,7 +222,7 @@ func (ld *loader) completeOrder(o *orderstate.ShopOrder) (*wire.Order, error) {
 	}
 
 	onlyNamesOrder := len(ld.req.Order.Items) == 0 && !ld.req.Order.Amount.Set
-	if !onlyNamesOrder || ld.reconciled() != nil || domain.EvaluationOf(ld.Project) < wire.EvaluationOfGoods {
+	if !onlyNamesOrder || ld.reconciled() != nil {
 		return nil, nil
 	}
 
@@ -262,7 +256,7 @@ func (ld *loader) withStoredLines(o *orderstate.ShopOrder) (*wire.Order, error) 
 		own.Items = ld.Service.domain.AtPricesOf(ld.Project, own.Items, lines, o.Sale.Uses > 0)
 		return &own, nil
 	}
-	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods
+	byNumber := !own.Amount.Set && len(o.Redemptions) == 0
 	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(amount))
 	if withCards := ld.priorOrder.sellsCards && own.Amount.Value > goods; !byNumber && !withCards {
 		return nil, nil

@@ -12,7 +12,7 @@ import (
 func newSplitPaymentWorld(t *testing.T) *world {
 	t.Helper()
 
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	w.reusableCode("SIXTY", `"type":"PERCENT","percent_off":60`, "")
 	w.reusableCode("HALF", `"type":"PERCENT","percent_off":50`, "")
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)

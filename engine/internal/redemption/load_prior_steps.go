@@ -14,12 +14,7 @@ func (ld *loader) dependsOnPriorSteps() bool {
 	if ld.Group == nil || ld.assume.AnyOrder || IsAnonymous(ld.Call) {
 		return false
 	}
-	for i := range ld.Codes {
-		if ld.Codes[i].IsPurchasedOnly(ld.Project) {
-			return true
-		}
-	}
-	return ld.automatic.enabled
+	return len(ld.Codes) > 0 || ld.automatic.enabled
 }
 
 // loadPriorSteps loads the steps of earlier requests.

@@ -76,27 +76,25 @@ func TestPromotionResultsAfterAReturn(t *testing.T) {
 func TestPromotionResultsOfOldSales(t *testing.T) {
 	t.Parallel()
 
-	for _, evaluation := range []uint8{1, wire.EvaluationOfGoods, wire.Evaluation3} {
-		s := storefront{newPricingWorld(t, evaluation)}
-		s.Campaign(`{"name":"tea","campaign_type":"PROMOTION"}`)
-		named := `"redeemables":[{"object":"promotion_tier","id":"` + s.addTier("tea", "tea", percentOffItems(20, "tea")).ID + `"}]`
+	s := storefront{newWorld(t, 1)}
+	s.Campaign(`{"name":"tea","campaign_type":"PROMOTION"}`)
+	named := `"redeemables":[{"object":"promotion_tier","id":"` + s.addTier("tea", "tea", percentOffItems(20, "tea")).ID + `"}]`
 
-		sale := s.sell(2100, named, orderOf("o", "3*tea@500 1*mug@900"))
-		s.sell(320, named, `"order":{"currency":"EUR","items":[{"source_id":"tea","amount":400}]}`)
+	sale := s.sell(2100, named, orderOf("o", "3*tea@500 1*mug@900"))
+	s.sell(320, named, `"order":{"currency":"EUR","items":[{"source_id":"tea","amount":400}]}`)
 
-		s.Advance(time.Second)
-		_, err := s.Campaigns.UpdateCampaign(s.Context(), s.Call, "tea", &wire.CampaignUpdate{EndNow: true})
-		s.OK(err)
+	s.Advance(time.Second)
+	_, err := s.Campaigns.UpdateCampaign(s.Context(), s.Call, "tea", &wire.CampaignUpdate{EndNow: true})
+	s.OK(err)
 
-		s.ArchiveEarly()
-		s.takeBack(400, sale, "tea", wire.PolicyKeep)
-		s.wantResults("tea", "1 2 1000 200, EUR 1 1 400 80")
+	s.ArchiveEarly()
+	s.takeBack(400, sale, "tea", wire.PolicyKeep)
+	s.wantResults("tea", "1 2 1000 200, EUR 1 1 400 80")
 
-		s.ArchiveEarly()
-		restore := s.RebuildViews()
-		s.wantResults("tea", "1 2 1000 200, EUR 1 1 400 80")
-		restore()
-	}
+	s.ArchiveEarly()
+	restore := s.RebuildViews()
+	s.wantResults("tea", "1 2 1000 200, EUR 1 1 400 80")
+	restore()
 }
 
 func TestPromotionResultsRequests(t *testing.T) {

@@ -11,14 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// newPricingWorld returns a world whose project has the given evaluation.
-func newPricingWorld(t *testing.T, evaluation uint8) *world {
-	t.Helper()
-	w := newWorld(t, 1)
-	w.patchPricing(&catalog.UpdateProject{Evaluation: catalog.Set(evaluation)})
-	return w
-}
-
 func (w *world) patchPricing(patch *catalog.UpdateProject) {
 	w.Helper()
 	patch.Project = w.Call.Caller.Project
@@ -61,15 +53,6 @@ func (w *world) wantTotal(want any, codes, order string) {
 	}
 }
 
-func eachEvaluation(t *testing.T, test func(w *world, evaluation uint8)) {
-	for evaluation := uint8(wire.EvaluationOfAll); evaluation <= wire.Evaluation3; evaluation++ {
-		t.Run(fmt.Sprint("evaluation ", evaluation), func(t *testing.T) {
-			t.Parallel()
-			test(newPricingWorld(t, evaluation), evaluation)
-		})
-	}
-}
-
 func TestFreeUnitsDoNotCountAsPurchased(t *testing.T) {
 	t.Parallel()
 	const (
@@ -78,75 +61,58 @@ func TestFreeUnitsDoNotCountAsPurchased(t *testing.T) {
 		fiveOff  = `"type":"AMOUNT","amount_off":500`
 		isSample = `{"name":"product.id","conditions":{"$is":["sample"]}}`
 	)
-	eachEvaluation(t, func(w *world, evaluation uint8) {
-		w.reusableCode("BOGO", bogo, "")
-		w.reusableCode("BOGO2", bogo, "")
-		w.reusableCode("MUG", `"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_MISSING_ITEMS","buy":{"quantity":2}`, "")
-		w.reusableCode("PAIR", fiveOff, `{"name":"order.items.count","conditions":{"$more_than":[1]}}`)
-		w.reusableCode("FROM100", fiveOff, `{"name":"order.amount","conditions":{"$more_than":[9999]}}`)
-		w.reusableCode("WITH", fiveOff, isSample)
-		w.reusableCode("WITHOUT", fiveOff, isSample+`,"logic":"not 1"`)
+	w := newWorld(t, 1)
+	w.reusableCode("BOGO", bogo, "")
+	w.reusableCode("BOGO2", bogo, "")
+	w.reusableCode("MUG", `"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_MISSING_ITEMS","buy":{"quantity":2}`, "")
+	w.reusableCode("PAIR", fiveOff, `{"name":"order.items.count","conditions":{"$more_than":[1]}}`)
+	w.reusableCode("FROM100", fiveOff, `{"name":"order.amount","conditions":{"$more_than":[9999]}}`)
+	w.reusableCode("WITH", fiveOff, isSample)
+	w.reusableCode("WITHOUT", fiveOff, isSample+`,"logic":"not 1"`)
 
-		for _, code := range []string{"BOGO", "MUG", "PAIR", "WITH", "WITHOUT"} {
-			w.wantTotal(declined, code, basket("sample"+code, "coat 1 5000", "sample 1 0"))
-		}
-		for _, code := range []string{"BOGO2", "MUG", "PAIR"} {
-			w.wantTotal(declined, "BOGO "+code, basket("one line"+code, "coat 2 5000"))
-			w.wantTotal(declined, "BOGO "+code, basket("two lines"+code, "coat 1 5000", "hat 1 3000"))
-		}
-		w.wantTotal(9500, "BOGO PAIR", basket("three", "coat 3 5000"))
-		if evaluation == wire.Evaluation3 {
-			w.wantTotal(declined, "BOGO FROM100", basket("minimum", "coat 2 5000"))
-		} else {
-			w.wantTotal(4500, "BOGO FROM100", basket("minimum", "coat 2 5000"))
-		}
+	for _, code := range []string{"BOGO", "MUG", "PAIR", "WITH", "WITHOUT"} {
+		w.wantTotal(declined, code, basket("sample"+code, "coat 1 5000", "sample 1 0"))
+	}
+	for _, code := range []string{"BOGO2", "MUG", "PAIR"} {
+		w.wantTotal(declined, "BOGO "+code, basket("one line"+code, "coat 2 5000"))
+		w.wantTotal(declined, "BOGO "+code, basket("two lines"+code, "coat 1 5000", "hat 1 3000"))
+	}
+	w.wantTotal(9500, "BOGO PAIR", basket("three", "coat 3 5000"))
+	w.wantTotal(declined, "BOGO FROM100", basket("minimum", "coat 2 5000"))
 
-		out := w.validateAll(naming("MUG"), basket("gift", "coat 2 5000", "mug 1 0"))
-		if items := out.Order.Items; len(items) != 2 || !strings.Contains(jsonOf(w, items[1]), `"quantity":1`) {
-			w.Errorf("the gift in the cart was added again: %s", jsonOf(w, items))
-		}
+	out := w.validateAll(naming("MUG"), basket("gift", "coat 2 5000", "mug 1 0"))
+	if items := out.Order.Items; len(items) != 2 || !strings.Contains(jsonOf(w, items[1]), `"quantity":1`) {
+		w.Errorf("the gift in the cart was added again: %s", jsonOf(w, items))
+	}
 
-		if evaluation >= wire.EvaluationOfGoods { // evaluation 1 prices each request separately
-			w.wantTotal(5000, "BOGO", basket("split", "coat 2 5000"))
-			w.wantTotal(declined, "BOGO2", basket("split", "coat 2 5000"))
-			w.wantTotal(declined, "BOGO2", basket("split", "sample 1 0", "coat 2 5000"))
-		}
-	})
+	w.wantTotal(5000, "BOGO", basket("split", "coat 2 5000"))
+	w.wantTotal(declined, "BOGO2", basket("split", "coat 2 5000"))
+	w.wantTotal(declined, "BOGO2", basket("split", "sample 1 0", "coat 2 5000"))
 }
 
 func TestFreeShippingCoversEveryParcel(t *testing.T) {
 	t.Parallel()
-	eachEvaluation(t, func(w *world, evaluation uint8) {
-		w.reusableCode("SHIP", `"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"`, "")
-		check := func(total int64, lines ...string) {
-			out := w.validateAll(naming("SHIP"), basket("1", append(lines, "book 1 5000")...))
-			if notice := out.Redeemables[0].Notice; out.Order.TotalAmount != total || (notice != "") != (total > 5000) {
-				w.Errorf("%v: total %d with notice %q, want %d", lines, out.Order.TotalAmount, notice, total)
-			}
+	w := newWorld(t, 1)
+	w.reusableCode("SHIP", `"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"`, "")
+	check := func(total int64, lines ...string) {
+		out := w.validateAll(naming("SHIP"), basket("1", append(lines, "book 1 5000")...))
+		if notice := out.Redeemables[0].Notice; out.Order.TotalAmount != total || (notice != "") != (total > 5000) {
+			w.Errorf("%v: total %d with notice %q, want %d", lines, out.Order.TotalAmount, notice, total)
 		}
-		check(5000, "prod_5h1pp1ng 1 490")
-		if evaluation < wire.Evaluation3 {
-			check(5990, "prod_5h1pp1ng 1 490", "prod_5h1pp1ng 1 990")
-			return
-		}
-		check(5000, "prod_5h1pp1ng 1 490", "prod_5h1pp1ng 1 990")
-		w.patchPricing(&catalog.UpdateProject{Shipping: catalog.Set([]string{"DHL", "UPS"})})
-		check(5000, "DHL 2 490", "UPS 1 990")
-	})
+	}
+	check(5000, "prod_5h1pp1ng 1 490")
+	check(5000, "prod_5h1pp1ng 1 490", "prod_5h1pp1ng 1 990")
+	w.patchPricing(&catalog.UpdateProject{Shipping: catalog.Set([]string{"DHL", "UPS"})})
+	check(5000, "DHL 2 490", "UPS 1 990")
 }
 
 func TestItemAmountsApplyPerProduct(t *testing.T) {
 	t.Parallel()
-	eachEvaluation(t, func(w *world, evaluation uint8) {
-		w.reusableCode("FIVE", `"type":"AMOUNT","amount_off":500,"effect":"APPLY_TO_ITEMS"`, "")
-		w.reusableCode("CAPPED", `"type":"PERCENT","percent_off":50,"amount_limit":500,"aggregated_amount_limit":null,"effect":"APPLY_TO_ITEMS"`, "")
-		want := 4500
-		if evaluation == wire.Evaluation3 {
-			want = 5500
-		}
-		for _, code := range []string{"FIVE", "CAPPED"} {
-			w.wantTotal(5500, code, basket("merged"+code, "pot 3 2000"))
-			w.wantTotal(want, code, basket("split"+code, "pot 1 2000", "pot 1 2000", "pot 1 2000"))
-		}
-	})
+	w := newWorld(t, 1)
+	w.reusableCode("FIVE", `"type":"AMOUNT","amount_off":500,"effect":"APPLY_TO_ITEMS"`, "")
+	w.reusableCode("CAPPED", `"type":"PERCENT","percent_off":50,"amount_limit":500,"aggregated_amount_limit":null,"effect":"APPLY_TO_ITEMS"`, "")
+	for _, code := range []string{"FIVE", "CAPPED"} {
+		w.wantTotal(5500, code, basket("merged"+code, "pot 3 2000"))
+		w.wantTotal(5500, code, basket("split"+code, "pot 1 2000", "pot 1 2000", "pot 1 2000"))
+	}
 }

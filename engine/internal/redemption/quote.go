@@ -54,5 +54,5 @@ func (co *checkout) storesQuote() bool {
 	isPaying := co.reservesPromotions() && !co.session.multiCapture
 
 	// A request that repeats a code of its order is replayed or changes the order, and uses no quote.
-	return isPaying && co.result.Cart.Order.ByUnit && !slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool { return p.Own.Active })
+	return isPaying && co.result.Cart.HasOrder && !slices.ContainsFunc(co.result.Applied, func(p *pricing.Verdict) bool { return p.Own.Active })
 }

@@ -26,9 +26,6 @@ func TestOrderOfFormat4KeepsItsArithmetic(t *testing.T) {
 
 	s.sell(8000, withCodes(codes["sale"]), orderOf("begun", "2*a@10000"))
 	s.sell(4000, withCodes(codes["free"], codes["sale"]), orderOf("later", "2*a@10000"))
-
-	older := s.offer(`{"type":"AMOUNT","amount_off":1,"evaluation":2}`)
-	s.sell(7999, withCodes(codes["free"], codes["sale"], older), orderOf("evaluation 2", "2*a@10000"))
 }
 
 // A paidOrder has played "charge PAID undo".

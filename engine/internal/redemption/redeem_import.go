@@ -81,14 +81,7 @@ func (r *Redemption) applyImportedDiscount(p *pricing.Verdict) error {
 	if off > r.result.Cart.Stack.Result().Amount {
 		return core.Field(r.Call, wire.KeyInvalidPayload, "order.discount_amount", "exceeds the order total")
 	}
-	d := r.result.Cart.ImportedDiscount(off)
-	if off == 0 {
-		r.result.Cart.Stack.Nothing(d)
-		return nil
-	}
-	if decline := r.result.Cart.Stack.Discount(d); decline != coupon.OK {
-		return core.Declined(r.Call, decline, "")
-	}
+	r.result.Cart.ApplyImported(off)
 	p.Use.Discount, p.Use.Applied = r.result.Cart.LastStep().Order, r.result.Cart.LastStep().Taken()
 	return nil
 }

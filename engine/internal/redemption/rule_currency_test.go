@@ -15,7 +15,7 @@ func TestMinimumPerCurrency(t *testing.T) {
 		minimum = `"conditions":{"$more_than_or_equal":[5000]}`
 		francs  = `{"currency":"CHF","conditions":{"$more_than_or_equal":[6000]}}`
 	)
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	w.reusableCode("TEN", `"type":"PERCENT","percent_off":10`, `{"name":"order.amount",`+minimum+`,"amounts":[`+francs+`]}`)
 	in := func(currency, order string) string {
 		return strings.Replace(order, "{", `{"currency":"`+currency+`",`, 1)

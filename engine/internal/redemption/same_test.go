@@ -44,9 +44,9 @@ func TestSameProductFollowsTheCatalog(t *testing.T) {
 
 	order := orderOf("o", "3*small@1000 2*large@1000 1*cap@300")
 	bySKU, byProduct := s.offer(everyFourthFree(wire.SameSKU)), s.offer(everyFourthFree(wire.SameProduct))
-	older := s.offer(`{"type":"AMOUNT","amount_off":100,"evaluation":2}`)
+	plain := s.offer(`{"type":"AMOUNT","amount_off":100}`)
 
 	s.rejects(wire.KeyOrderRulesViolated, withCodes(bySKU), order)
-	s.price(4200, withCodes(byProduct, older), order)
+	s.price(4200, withCodes(byProduct, plain), order)
 	s.takeBack(1000, s.sell(4300, withCodes(byProduct), order), "large", wire.PolicyRecompute)
 }

@@ -27,35 +27,34 @@ func (w *world) exclusiveCode(code string) {
 
 func TestExclusiveCodeAcrossRequests(t *testing.T) {
 	t.Parallel()
-	eachEvaluation(t, func(w *world, _ uint8) {
-		w.reusableCode("TEN", `"type":"PERCENT","percent_off":10`, "")
-		w.wantTotal(9000, "TEN", cartOf("b", 10000))
-		w.exclusiveCode("STAFF")
-		w.Create("SALE", `{"category":"sale","discount":{"type":"PERCENT","percent_off":5},"redemption":{"quantity":null}}`)
-		w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
+	w := newWorld(t, 1)
+	w.reusableCode("TEN", `"type":"PERCENT","percent_off":10`, "")
+	w.wantTotal(9000, "TEN", cartOf("b", 10000))
+	w.exclusiveCode("STAFF")
+	w.Create("SALE", `{"category":"sale","discount":{"type":"PERCENT","percent_off":5},"redemption":{"quantity":null}}`)
+	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
 
-		first := w.mustRedeem(naming("STAFF"), cartOf("a", 10000))
-		w.wantTotal(notStackable, "TEN", cartOf("a", 10000))
-		w.wantTotal(7000, "STAFF", cartOf("a", 10000)) // a retry
-		w.wantTotal(wire.KeyNotFound, "UNKNOWN", cartOf("a", 10000))
-		if w.validateAll(naming("TEN"), cartOf("a", 10000)).Valid || !w.validateAll(naming("STAFF"), cartOf("a", 10000)).Valid {
-			w.Error("a validation must accept only the code that the order has")
-		}
-		w.wantTotal(6000, "TEN CARD", cartOf("a", 10000))
-		_, err := w.Orders.Rollback(w.Context(), w.Call, first.Redemptions[0].ID, &wire.RollbackRequest{})
-		w.OK(err)
-		w.mustRedeem(naming("SALE"), cartOf("a", 10000))
+	first := w.mustRedeem(naming("STAFF"), cartOf("a", 10000))
+	w.wantTotal(notStackable, "TEN", cartOf("a", 10000))
+	w.wantTotal(7000, "STAFF", cartOf("a", 10000)) // a retry
+	w.wantTotal(wire.KeyNotFound, "UNKNOWN", cartOf("a", 10000))
+	if w.validateAll(naming("TEN"), cartOf("a", 10000)).Valid || !w.validateAll(naming("STAFF"), cartOf("a", 10000)).Valid {
+		w.Error("a validation must accept only the code that the order has")
+	}
+	w.wantTotal(6000, "TEN CARD", cartOf("a", 10000))
+	_, err := w.Orders.Rollback(w.Context(), w.Call, first.Redemptions[0].ID, &wire.RollbackRequest{})
+	w.OK(err)
+	w.mustRedeem(naming("SALE"), cartOf("a", 10000))
 
-		w.wantTotal(notStackable, "STAFF", cartOf("b", 10000))
-		w.due("0 0", "b", naming("STAFF", "TEN"))
-		w.due("-2000 0", "b", naming("STAFF"))
-		w.due("0 0", "b", naming("TEN", "STAFF"))
-		w.wantTotal(notStackable, "SALE", cartOf("b", 10000))
+	w.wantTotal(notStackable, "STAFF", cartOf("b", 10000))
+	w.due("0 0", "b", naming("STAFF", "TEN"))
+	w.due("-2000 0", "b", naming("STAFF"))
+	w.due("0 0", "b", naming("TEN", "STAFF"))
+	w.wantTotal(notStackable, "SALE", cartOf("b", 10000))
 
-		// An exclusive campaign wins over an exclusive category; they do not cancel each other out.
-		w.patchPricing(&catalog.UpdateProject{Stacking: catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"sale"})}})
-		w.wantTotal(7000, "SALE STAFF", cartOf("c", 10000))
-	})
+	// An exclusive campaign wins over an exclusive category; they do not cancel each other out.
+	w.patchPricing(&catalog.UpdateProject{Stacking: catalog.StackingPatch{ExclusiveCategories: catalog.Set([]string{"sale"})}})
+	w.wantTotal(7000, "SALE STAFF", cartOf("c", 10000))
 }
 
 // Random codes reach one order in sequential or concurrent requests, followed by a change. The
@@ -63,65 +62,63 @@ func TestExclusiveCodeAcrossRequests(t *testing.T) {
 func TestPropertyStackingRulesApplyToTheOrder(t *testing.T) {
 	t.Parallel()
 	rng := suite.Rand(t)
-	for _, evaluation := range []uint8{wire.EvaluationOfAll, wire.Evaluation3} {
-		w := newPricingWorld(t, evaluation)
-		codes := []string{"STAFF"}
-		w.exclusiveCode("STAFF")
-		for i, category := range []string{"sale", "sale", "joint", "plain", "plain", ""} {
-			codes = append(codes, fmt.Sprint("CODE", i))
-			w.Create(codes[i+1], fmt.Sprintf(`{"category":%q,"discount":{"type":"PERCENT","percent_off":%d},"redemption":{"quantity":null}}`,
-				category, 1+rng.IntN(40)))
+	w := newWorld(t, 1)
+	codes := []string{"STAFF"}
+	w.exclusiveCode("STAFF")
+	for i, category := range []string{"sale", "sale", "joint", "plain", "plain", ""} {
+		codes = append(codes, fmt.Sprint("CODE", i))
+		w.Create(codes[i+1], fmt.Sprintf(`{"category":%q,"discount":{"type":"PERCENT","percent_off":%d},"redemption":{"quantity":null}}`,
+			category, 1+rng.IntN(40)))
+	}
+	for round := range 12 {
+		var patch catalog.UpdateProject
+		patch.Stacking.Applicable = catalog.Set(1 + rng.Int64N(4))
+		patch.Stacking.PerCategory = catalog.Set(1 + rng.Int64N(2))
+		patch.Stacking.ExclusiveCategories = catalog.Set([]string{[]string{"sale", "unused"}[rng.IntN(2)]})
+		patch.Stacking.Conflict = catalog.Set(wire.ConflictBestDeal)
+		if round%4 >= 2 { // the property also holds for FIRST
+			patch.Stacking.Conflict = catalog.Clear[string]()
 		}
-		for round := range 12 {
-			var patch catalog.UpdateProject
-			patch.Stacking.Applicable = catalog.Set(1 + rng.Int64N(4))
-			patch.Stacking.PerCategory = catalog.Set(1 + rng.Int64N(2))
-			patch.Stacking.ExclusiveCategories = catalog.Set([]string{[]string{"sale", "unused"}[rng.IntN(2)]})
-			patch.Stacking.Conflict = catalog.Set(wire.ConflictBestDeal)
-			if round%4 >= 2 { // the property also holds for FIRST
-				patch.Stacking.Conflict = catalog.Clear[string]()
-			}
-			patch.Stacking.JointCategories = catalog.Set([]string{"joint"})
-			w.patchPricing(&patch)
+		patch.Stacking.JointCategories = catalog.Set([]string{"joint"})
+		w.patchPricing(&patch)
 
-			number, amount := fmt.Sprint("order-", round), 5000+rng.Int64N(5000)
-			check := func(responses ...*wire.RedeemResponse) {
-				var applied []string
-				for _, out := range responses {
-					for i := range out.Redemptions {
-						applied = append(applied, out.Redemptions[i].Voucher.Code)
-					}
-				}
-				if out := w.validateAll(naming(applied...), cartOf("unused", amount)); !out.Valid || len(out.Skipped) > 0 {
-					t.Fatalf("round %d: the order has %s under %s", round, strings.Join(applied, ", "), jsonOf(t, patch.Stacking))
+		number, amount := fmt.Sprint("order-", round), 5000+rng.Int64N(5000)
+		check := func(responses ...*wire.RedeemResponse) {
+			var applied []string
+			for _, out := range responses {
+				for i := range out.Redemptions {
+					applied = append(applied, out.Redemptions[i].Voucher.Code)
 				}
 			}
-			shuffle := func() { rng.Shuffle(len(codes), func(i, k int) { codes[i], codes[k] = codes[k], codes[i] }) }
-
-			shuffle()
-			responses := make([]*wire.RedeemResponse, 3)
-			var requests sync.WaitGroup
-			for i := range responses {
-				named := naming(codes[2*i:][:1+rng.IntN(2)]...)
-				requests.Go(func() {
-					var err error
-					responses[i], err = w.redeemAll(named, cartOf(number, amount))
-					if err != nil && bootstraptest.KeyOf(err) != notStackable {
-						t.Error(err)
-					}
-				})
-				if round%2 == 0 {
-					requests.Wait()
-				}
+			if out := w.validateAll(naming(applied...), cartOf("unused", amount)); !out.Valid || len(out.Skipped) > 0 {
+				t.Fatalf("round %d: the order has %s under %s", round, strings.Join(applied, ", "), jsonOf(t, patch.Stacking))
 			}
-			requests.Wait()
-			check(responses...)
-
-			shuffle()
-			changed, err := w.changeOrder(number, naming(codes[:4]...))
-			w.OK(err)
-			check(changed)
 		}
+		shuffle := func() { rng.Shuffle(len(codes), func(i, k int) { codes[i], codes[k] = codes[k], codes[i] }) }
+
+		shuffle()
+		responses := make([]*wire.RedeemResponse, 3)
+		var requests sync.WaitGroup
+		for i := range responses {
+			named := naming(codes[2*i:][:1+rng.IntN(2)]...)
+			requests.Go(func() {
+				var err error
+				responses[i], err = w.redeemAll(named, cartOf(number, amount))
+				if err != nil && bootstraptest.KeyOf(err) != notStackable {
+					t.Error(err)
+				}
+			})
+			if round%2 == 0 {
+				requests.Wait()
+			}
+		}
+		requests.Wait()
+		check(responses...)
+
+		shuffle()
+		changed, err := w.changeOrder(number, naming(codes[:4]...))
+		w.OK(err)
+		check(changed)
 	}
 }
 
@@ -132,7 +129,7 @@ func (stalledJournal) LastSeq() uint64 { return 0 }
 
 func TestStackingRulesAreNotBypassedWhileViewsLag(t *testing.T) {
 	t.Parallel()
-	w := newPricingWorld(t, wire.Evaluation3)
+	w := newWorld(t, 1)
 	w.reusableCode("TEN", `"type":"PERCENT","percent_off":10`, "")
 	w.exclusiveCode("STAFF")
 	stalled, err := views.Open(views.Config{FS: vfs.NewMem(), Dir: "views", Sources: []views.Source{stalledJournal{w.Core.Shards[0].State}}, Logger: w.Core.Log})

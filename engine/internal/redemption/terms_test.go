@@ -295,7 +295,7 @@ func TestSaleRecordsItsAlternatives(t *testing.T) {
 	terms := s.termsOf(changed)
 
 	for amount, want := range map[int64]bool{19999: false, 20000: true} {
-		if got := terms.Cart(new(wire.Order), 0).Meets(terms.Alternatives[1], &promo.Goods{Amount: amount}, nil); got != want {
+		if got := terms.Cart(new(wire.Order), 0).MeetsRequest(terms.Alternatives[1], promo.RuleRequest{Amount: amount, InitialAmount: amount}); got != want {
 			t.Errorf("a guest qualifies with %d = %v, want %v", amount, got, want)
 		}
 	}

@@ -209,7 +209,7 @@ func OrderHead(b *Buffer, rec *shard.Record) (wire.OrderCalculated, bool) {
 
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
 func GiftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
-	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin(), CardsInCoins: true}
+	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin()}
 	o.Items = slices.Grow(o.Items, len(items))
 	for i := range items {
 		o.Items = append(o.Items, orderlines.ToItem(&items[i]))

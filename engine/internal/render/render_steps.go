@@ -170,7 +170,7 @@ func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, it
 	s := OrderSteps{buffer: b, Items: items, Steps: steps}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
-	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, ByUnit: promo.PricedByUnit(s.Steps)}
+	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, IsByLine: !promo.PricedByUnit(s.Steps)}
 	return s
 }
 

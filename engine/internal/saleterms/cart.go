@@ -150,42 +150,42 @@ func (l *Line) RecordedFamily() string {
 }
 
 // In satisfies promo.Known, for discounts on purchased goods.
-func (l *Line) In(collection string) promo.Answer { return l.InCollection(collection, true) }
+func (l *Line) In(collection string) promo.Answer { return l.InCollection(collection) }
 
 // InCollection is productindex.Line.In as of the sale.
-func (l *Line) InCollection(name string, asPurchased bool) promo.Answer {
-	return l.inCollection(name, asPurchased, nil)
+func (l *Line) InCollection(name string) promo.Answer {
+	return l.inCollection(name, nil)
 }
 
 // inCollection prefers the answer of one request, since the catalog can change between two.
-func (l *Line) inCollection(name string, asPurchased bool, preferred *request) promo.Answer {
+func (l *Line) inCollection(name string, preferred *request) promo.Answer {
 	var answer promo.Answer
 
 	isRecorded := false
 
 	for _, sold := range l.sold {
-		m := sold.membership(name, asPurchased)
+		m := sold.membership(name)
 		if m != nil && (!isRecorded || sold.request == preferred) {
 			answer, isRecorded = m.Lines[sold.position], true
 		}
 	}
 
 	if !isRecorded {
-		return l.today.In(name, asPurchased)
+		return l.today.In(name)
 	}
 
 	return answer
 }
 
-// membership returns a collection that r mentions, preferably with the same evaluation, or nil.
-func (r *Record) membership(name string, asPurchased bool) (found *Membership) {
+// membership returns a collection that r mentions, or nil.
+func (r *Record) membership(name string) *Membership {
 	for i := range r.Collections {
-		if m := &r.Collections[i]; m.Name == name && (found == nil || m.AsPurchased == asPurchased) {
-			found = m
+		if m := &r.Collections[i]; m.Name == name {
+			return m
 		}
 	}
 
-	return found
+	return nil
 }
 
 // Product returns some fields of the metadata of the line's product, and its unit price.

@@ -54,7 +54,7 @@ const (
 )
 
 const (
-	collectionAsPurchased = 1 << iota
+	collectionAsPurchased = 1 << iota // always set, and read only by v1.7.0
 	collectionIsText
 )
 
@@ -99,7 +99,7 @@ func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
 
 	dst = appendNumbers(dst, uint64(len(r.Collections)))
 	for _, m := range r.Collections {
-		dst = append(dst, flag(m.AsPurchased, collectionAsPurchased)|flag(m.IsText, collectionIsText))
+		dst = append(dst, collectionAsPurchased|flag(m.IsText, collectionIsText))
 		dst = appendAnswers(appendText(dst, m.Name), m.Lines)
 	}
 
@@ -297,7 +297,7 @@ func (in *decoder) membership(lines int) Membership {
 	flags := in.U8()
 
 	m := Membership{Name: in.text(), Lines: in.answers()}
-	m.AsPurchased, m.IsText = flags&collectionAsPurchased != 0, flags&collectionIsText != 0
+	m.IsText = flags&collectionIsText != 0
 
 	if len(m.Lines) != lines {
 		in.Fail("a collection does not fit the lines")

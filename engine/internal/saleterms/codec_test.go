@@ -60,7 +60,7 @@ func drawRecord(t *rapid.T) (r *Record, items []wire.OrderItem) {
 	}
 
 	for range oneOf(t, 0, 2) {
-		r.Collections = append(r.Collections, Membership{text(), flag(), flag(), drawAnswers(t, len(r.Lines))})
+		r.Collections = append(r.Collections, Membership{text(), flag(), drawAnswers(t, len(r.Lines))})
 	}
 
 	return r, items

@@ -91,9 +91,8 @@ func (id Identity) is(name string) bool { return name != "" && (id.ID == name ||
 
 // Membership holds the lines of a collection that an offer mentions.
 type Membership struct {
-	Name        string // the ID or name that the offer uses
-	AsPurchased bool   // see productindex.Line.In
-	IsText      bool   // a rule lists it among products; see promo.Mentions.Texts
+	Name   string // the ID or name that the offer uses
+	IsText bool   // a rule lists it among products; see promo.Mentions.Texts
 
 	Lines []promo.Answer // parallel to Record.Lines
 }
@@ -108,15 +107,15 @@ func (r *Record) Reset() {
 }
 
 // Mention adds a collection without lines, unless r has it.
-func (r *Record) Mention(name string, asPurchased, isText bool) {
+func (r *Record) Mention(name string, isText bool) {
 	for i := range r.Collections {
-		if m := &r.Collections[i]; m.Name == name && m.AsPurchased == asPurchased {
+		if m := &r.Collections[i]; m.Name == name {
 			m.IsText = m.IsText || isText
 			return
 		}
 	}
 
-	r.Collections = append(r.Collections, Membership{Name: name, AsPurchased: asPurchased, IsText: isText})
+	r.Collections = append(r.Collections, Membership{Name: name, IsText: isText})
 }
 
 // MentionFields adds the keys that r lacks.

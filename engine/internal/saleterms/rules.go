@@ -9,27 +9,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Meets reports whether purchased goods meet an offer's conditions on the order. Their items are
-// parallel to the cart's lines.
-func (c *Cart) Meets(offer *Offer, goods *promo.Goods, codes promo.AppliedCodes) bool {
-	return c.MeetsRequest(offer, promo.RuleRequest{
-		Items:         goods.Items,
-		Amount:        goods.Amount,
-		InitialAmount: goods.Amount,
-		TotalAmount:   goods.Left,
-		Currency:      c.priced.Currency,
-		OfGoods:       true,
-		Codes:         codes,
-	})
-}
-
-// MeetsRequest is Meets for the items and amounts of q. The rest of q comes from the terms.
+// MeetsRequest reports whether the items and amounts of q meet the rules of an offer. The rest of q comes from the terms.
 func (c *Cart) MeetsRequest(offer *Offer, q promo.RuleRequest) bool {
 	if len(offer.Rules) == 0 {
 		return true
 	}
 
-	context := &ruleContext{cart: c, asPurchased: q.OfGoods}
+	context := &ruleContext{cart: c}
 	q.Order = c.order
 
 	if offer.request != nil && len(offer.request.Lines) > 0 {
@@ -53,9 +39,8 @@ func (c *Cart) MeetsRequest(offer *Offer, q promo.RuleRequest) bool {
 
 // ruleContext is a promo.RuleContext for conditions on the order. The customer is unknown to it.
 type ruleContext struct {
-	cart        *Cart
-	request     *request // of the offer; nil if that has no facts of lines
-	asPurchased bool
+	cart    *Cart
+	request *request // of the offer; nil if that has no facts of lines
 }
 
 func (*ruleContext) Customer() (*wire.Customer, int64) { return nil, 0 }
@@ -64,14 +49,14 @@ func (*ruleContext) InSegment(string) (in, known bool) { return false, false }
 func (*ruleContext) IsHolder() bool                    { return false }
 
 func (k *ruleContext) InCollection(collection string, line int) (in, known bool) {
-	answer := k.cart.Lines[line].inCollection(collection, k.asPurchased, k.request)
+	answer := k.cart.Lines[line].inCollection(collection, k.request)
 	if answer != promo.Unknown || k.request == nil {
 		return answer == promo.Yes, answer != promo.Unknown
 	}
 
 	// A line that was added after the collection was deleted is not in it. Leaving that unknown would
 	// void the rule for the lines that were sold.
-	m := k.request.membership(collection, k.asPurchased)
+	m := k.request.membership(collection)
 	existed := m != nil && slices.ContainsFunc(m.Lines, func(a promo.Answer) bool { return a != promo.Unknown })
 
 	return false, existed
@@ -83,7 +68,7 @@ func (k *ruleContext) IsCollection(text string) bool {
 		return orderlines.IsCollection(source.View, source.Project.Ordinal, text)
 	}
 
-	m := k.request.membership(text, k.asPurchased)
+	m := k.request.membership(text)
 
 	return m != nil && m.IsText
 }

@@ -125,7 +125,7 @@ func (t *Terms) WithoutOffers() *Record {
 
 func (r *Record) mentionAll(other *Record) {
 	for _, m := range other.Collections {
-		r.Mention(m.Name, m.AsPurchased, m.IsText)
+		r.Mention(m.Name, m.IsText)
 	}
 
 	r.MentionFields(other.Fields)

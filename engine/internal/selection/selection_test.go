@@ -34,7 +34,7 @@ func parseDiscount(t testing.TB, format string, args ...any) *promo.Discount {
 
 func newCart(items []promo.Item) *promo.Stack {
 	cart := new(promo.Stack)
-	cart.Start(&promo.Order{Items: items, ByUnit: true})
+	cart.Start(&promo.Order{Items: items})
 
 	return cart
 }

@@ -20,14 +20,10 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 		return svc.compileUpdated(c, requested, field, key)
 	}
 	current, updated := *now, *requested
-	current.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see OmitImplicitEffect
-	current.Evaluation = wire.Some(now.Evaluation.Or(wire.EvaluationOfAll)) // not the project's, which may be newer
+	current.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder) // see OmitImplicitEffect
 	if now = &current; requested.Type != "" && requested.Type != now.Type {
 		if len(updated.Bundle) == 0 {
 			updated.Bundle = nil
-		}
-		if !requested.Evaluation.Set {
-			updated.Evaluation = current.Evaluation
 		}
 		return svc.compileUpdated(c, &updated, field, key)
 	}

@@ -76,9 +76,9 @@ func (svc *Service) ReviewTierUpdate(c *core.Call, id string, now *offerterms.Ti
 }
 
 // ReviewGeneration reviews the terms that generated codes share.
-func (svc *Service) ReviewGeneration(c *core.Call, campaign *catalog.Campaign, req *wire.GenerateRequest) (notices []string, err error) {
+func (svc *Service) ReviewGeneration(c *core.Call, campaign *catalog.Campaign, req *wire.GenerateRequest) error {
 	v := svc.reviewVoucher(c, campaign.ID, &wire.VoucherCreate{StartDate: req.StartDate, ExpirationDate: req.ExpirationDate, IgnoredLimit: req.IgnoredLimit})
-	return v.Notices, v.Err
+	return v.Err
 }
 
 // ReviewImportRow checks a row for an ignored limit. Its dates are not checked: an import also
@@ -92,18 +92,18 @@ func (svc *Service) ReviewImportRow(c *core.Call, row *wire.VoucherImport) error
 
 // ReviewEarningRule reviews a new rule at path. It disregards the program's dates, so that a
 // program that was ended early can be copied or imported with all its rules.
-func (svc *Service) ReviewEarningRule(c *core.Call, path string, program *catalog.Campaign, req *wire.EarningRuleCreate) (notices []string, err error) {
+func (svc *Service) ReviewEarningRule(c *core.Call, path string, program *catalog.Campaign, req *wire.EarningRuleCreate) error {
 	v := svc.orders.NewReview(c, req.IgnoredLimit)
 	v.Validity(path, &catalog.Campaign{TimeZone: program.TimeZone}, req.StartDate, req.ExpirationDate, &req.Schedule)
-	return v.Notices, v.Err
+	return v.Err
 }
 
 // ReviewEarningRuleUpdate is ReviewEarningRule for an update of the rule now.
-func (svc *Service) ReviewEarningRuleUpdate(c *core.Call, program *catalog.Campaign, now *wire.EarningRule, req *wire.EarningRuleUpdate) (notices []string, err error) {
+func (svc *Service) ReviewEarningRuleUpdate(c *core.Call, program *catalog.Campaign, now *wire.EarningRule, req *wire.EarningRuleUpdate) error {
 	v := svc.orders.NewReview(c, req.IgnoredLimit)
 	v.Rescheduled(&catalog.Campaign{TimeZone: program.TimeZone},
 		patchedTime(now.StartDate, req.StartDate), patchedTime(now.ExpirationDate, req.ExpirationDate), now.Schedule, &req.ScheduleUpdate)
-	return v.Notices, v.Err
+	return v.Err
 }
 
 // ReviewRules checks the conditions of a validation rule. EncodeRule reports malformed ones.

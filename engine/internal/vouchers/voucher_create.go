@@ -86,7 +86,6 @@ func (svc *Service) Issue(ctx context.Context, c *core.Call, ref, code string, r
 	if err == nil {
 		campaign, _ := svc.core.Catalog.View().CampaignByRef(n.p.Ordinal, out.CampaignID)
 		out.Notices = append(svc.unredeemableNotices(out, campaign, false), initialUsageNotices(out, copied)...)
-		out.Notices = append(out.Notices, review.Notices...)
 		out.Notices = append(out.Notices, svc.CodeConflicts(n.p.Ordinal, out)...)
 		if parts := giftMinorUnitNotice(out.Gift); parts != "" {
 			out.Notices = append(out.Notices, parts)

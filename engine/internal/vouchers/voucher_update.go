@@ -85,7 +85,7 @@ func (svc *Service) updateVoucher(ctx context.Context, c core.Call, ref string, 
 		return nil, err
 	}
 	if c.Key == "" && changesNothing(now, &l.View, req, &q) {
-		return review.Annotate(svc.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal))
+		return svc.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal)
 	}
 	if holder != nil {
 		if err := svc.customers.EnsureCustomer(ctx, &c, holder, nil); err != nil {
@@ -104,7 +104,7 @@ func (svc *Service) updateVoucher(ctx context.Context, c core.Call, ref string, 
 	if err == nil && q.Terms { // otherwise concurrent changes were not excluded
 		svc.domain.RecentEdits.Record(&c, saved, out.UpdatedAt)
 	}
-	return review.Annotate(out, err)
+	return out, err
 }
 
 // identifyVoucherUpdate fingerprints an update without the timestamps of the copy it was based on.

@@ -1,20 +1,10 @@
 package test
 
 import (
-	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-func tierOfEvaluation(evaluation int) string {
-	return fmt.Sprintf(`{"name":"ten","action":{"discount":{"type":"PERCENT","percent_off":10,"evaluation":%d}}}`, evaluation)
-}
-
-func promotionOfEvaluation(name string, automatic bool, evaluation int) string {
-	return fmt.Sprintf(`{"name":%q,"campaign_type":"PROMOTION","automatic":%t,"promotion":{"tiers":[%s]}}`, name, automatic, tierOfEvaluation(evaluation))
-}
 
 func (w *world) storedCampaign(name string) *wire.Campaign {
 	w.Helper()
@@ -27,7 +17,7 @@ func (w *world) storedCampaign(name string) *wire.Campaign {
 
 func TestAutomaticFlagIsStored(t *testing.T) {
 	w := newWorld(t, 1)
-	w.Campaign(promotionOfEvaluation("sale", true, 3))
+	w.Campaign(`{"name":"sale","campaign_type":"PROMOTION","automatic":true}`)
 
 	for _, step := range []struct {
 		update string
@@ -46,24 +36,11 @@ func TestAutomaticFlagIsStored(t *testing.T) {
 	}
 }
 
-func TestAutomaticFlagNeedsTiersOfEvaluation3(t *testing.T) {
+func TestAutomaticFlagNeedsAPromotion(t *testing.T) {
 	w := newWorld(t, 1)
-
-	_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t, promotionOfEvaluation("old", true, 2)))
-	w.Wants(err, wire.KeyInvalidCampaignParams)
-
-	w.Campaign(promotionOfEvaluation("old", false, 2))
-	w.Wants(w.updateCampaignJSON("old", `{"automatic":true}`), wire.KeyInvalidCampaignParams)
 
 	w.TenPercent("codes", "", "")
 	w.Wants(w.updateCampaignJSON("codes", `{"automatic":true}`), wire.KeyInvalidCampaignParams)
-
-	tier := w.Campaign(promotionOfEvaluation("new", true, 3)).Promotion.Tiers[0]
-	_, err = w.Campaigns.CreatePromotionTier(t.Context(), w.Call, "new", bootstraptest.Decode[wire.PromotionTierCreate](t, tierOfEvaluation(2)))
-	w.Wants(err, wire.KeyInvalidPayload)
-
-	_, err = w.Campaigns.UpdatePromotionTier(t.Context(), w.Call, tier.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, tierOfEvaluation(2)))
-	w.Wants(err, wire.KeyInvalidPayload)
 }
 
 func TestJoinByIsStored(t *testing.T) {

@@ -17,14 +17,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// compiledLine implements promo.Known as a checkout does.
-type compiledLine struct {
-	*productindex.Line
-	asPurchased bool
-}
-
-func (l compiledLine) In(collection string) promo.Answer { return l.Line.In(collection, l.asPurchased) }
-
 func (s *randomShop) resolve(v catalog.View, items []wire.OrderItem) *productindex.Cart {
 	cart := new(productindex.Cart)
 	cart.Resolve(s.Domain.ProductIndexes.At(v, s.project()), items, s.zone)
@@ -38,7 +30,7 @@ func (s *randomShop) resolve(v catalog.View, items []wire.OrderItem) *productind
 	return cart
 }
 
-func (s *randomShop) compareLine(got compiledLine, want *interpretedLine) {
+func (s *randomShop) compareLine(got *productindex.Line, want *interpretedLine) {
 	s.Helper()
 
 	sameContent := reflect.DeepEqual(got.Content, want.Content) && reflect.DeepEqual(got.SKU, want.SKU)
@@ -63,7 +55,7 @@ func (s *randomShop) compareLine(got compiledLine, want *interpretedLine) {
 // recordedSteps applies the discounts, and returns what a sale would store of them.
 func recordedSteps(items []promo.Item, discounts []*promo.Discount) (encoded []byte) {
 	var stack promo.Stack
-	stack.Start(&promo.Order{ByUnit: true, Items: items})
+	stack.Start(&promo.Order{Items: items})
 
 	for _, d := range discounts {
 		if stack.Discount(d) == coupon.OK {
@@ -79,13 +71,12 @@ func recordedSteps(items []promo.Item, discounts []*promo.Discount) (encoded []b
 func (s *randomShop) compareCart(v catalog.View) bool {
 	s.Helper()
 
-	items, asPurchased := s.cart(), s.rng.IntN(3) > 0
+	items := s.cart()
 	cart := s.resolve(v, items)
 	compiled, interpreted := make([]promo.Item, len(items)), make([]promo.Item, len(items))
 
 	for i := range items {
-		got, want := compiledLine{&cart.Lines[i], asPurchased}, s.interpret(v, &items[i])
-		want.asPurchased = asPurchased
+		got, want := &cart.Lines[i], s.interpret(v, &items[i])
 
 		s.compareLine(got, want)
 
@@ -169,7 +160,7 @@ func TestConcurrentLookupsSeeTheirOwnView(t *testing.T) {
 				v, items := views[i/10], []wire.OrderItem{{SourceID: fmt.Sprint("n", i%10)}}
 				got, want := &s.resolve(v, items).Lines[0], s.interpret(v, &items[0])
 
-				if got.Product != want.Product || got.Sku != want.Sku || got.In("c0", false) != want.In("c0") {
+				if got.Product != want.Product || got.Sku != want.Sku || got.In("c0") != want.In("c0") {
 					t.Errorf("%s in view %d differs from the interpreter", items[0].SourceID, v.Index())
 				}
 			}
@@ -200,7 +191,7 @@ func TestDescribedLinesAreMatchedOnce(t *testing.T) {
 			cart.Resolve(index, items, s.zone)
 			cart.Lines[0].IsMerchandise = true
 
-			if cart.Lines[0].In("shoes", true) != promo.Yes {
+			if cart.Lines[0].In("shoes") != promo.Yes {
 				t.Fatalf("the %s product is not in its line's category", product)
 			}
 		})

@@ -21,7 +21,7 @@ type interpretedLine struct {
 	view      catalog.View
 	requested *wire.OrderItem
 
-	isMerchandise, asPurchased bool
+	isMerchandise bool
 }
 
 func toItem(line *wire.OrderItem) promo.Item {
@@ -36,7 +36,7 @@ func (s *randomShop) interpret(v catalog.View, line *wire.OrderItem) *interprete
 	found := s.find(v, it.ProductID, it.SKUID, line.SourceID, line.RelatedObject)
 
 	hasNested := line.Product.SourceID+line.SKU.SourceID != ""
-	if found.Product == nil && hasNested && v.Project(s.project()).Evaluation >= wire.EvaluationOfGoods {
+	if found.Product == nil && hasNested {
 		found = s.find(v, line.Product.SourceID, line.SKU.SourceID, "", "")
 	}
 
@@ -107,11 +107,8 @@ func (l *interpretedLine) isMemberOf(set productindex.Definition) bool {
 
 	filter := *set.Filter
 
-	if l.asPurchased {
-		return l.isMerchandise && filter.Meets(l.shop.now, l.shop.zone, l.purchasedField)
-	}
+	return l.isMerchandise && filter.Meets(l.shop.now, l.shop.zone, l.purchasedField)
 
-	return l.Exists() && filter.Meets(l.shop.now, l.shop.zone, l.Field)
 }
 
 func (l *interpretedLine) purchasedField(name string) []byte {

@@ -171,7 +171,7 @@ func (s *randomShop) discount() *promo.Discount {
 	}
 
 	terms := s.pick(
-		`"evaluation":`+s.pick("1", "2", "3", "3")+`,"effect":"APPLY_TO_ITEMS","applicable_to":`+targets(),
+		`"effect":"APPLY_TO_ITEMS","applicable_to":`+targets(),
 		`"evaluation":3,"effect":"APPLY_TO_ITEMS","applicable_to":`+targets()+`,"buy":{"quantity":2,"of":`+targets()+`}`,
 		`"evaluation":3,"bundle":[{"quantity":2,"of":`+targets()+`}]`,
 	)

@@ -6,20 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// patchEvaluation adds discount evaluation settings to body. Unchanged values are omitted, since
+// patchNotGoods adds the lines that are not merchandise to body. Unchanged values are omitted, since
 // clients echo them.
-func (e *Service) patchEvaluation(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
-	switch n, ok := req.Evaluation.Get(); {
-	case !ok || n == domain.EvaluationOf(p):
-	case n < wire.EvaluationOfAll || n > wire.Evaluation3:
-		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1, 2 or 3")
-	default:
-		body.Evaluation = catalog.Set(uint8(n))
-	}
+func patchNotGoods(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
 	shipping, fees := p.Shipping, p.Fees
 	w := &req.NotGoods.Value
 	if req.NotGoods.Null || w.Shipping.Set {
