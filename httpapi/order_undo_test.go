@@ -207,6 +207,24 @@ func TestCancellationKeepsCodesOnRequest(t *testing.T) {
 	s.wantSums(6500, 6500)
 }
 
+func TestCancellationThatKeepsCodesRefundsPoints(t *testing.T) {
+	s := startRecommendedShop(t)
+	s.admin(post, "/v1/loyalties", `{"name":"Club","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":500}}}`)
+	s.admin(post, "/v1/campaigns/Club/vouchers/MEMBER", `{}`)
+	s.admin(post, "/v1/loyalties/Club/members", `{"voucher":"MEMBER","customer":{"source_id":"ann"}}`)
+
+	reward := s.admin(post, "/v1/rewards", `{"name":"Pay","type":"COIN","parameters":{"coin":{"exchange_ratio":"0.1","points_ratio":"1"}}}`)["id"]
+	s.admin(post, "/v1/loyalties/Club/rewards", `{"reward":"`+reward+`"}`)
+
+	s.post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"TEN"},{"object":"voucher","id":"MEMBER","reward":{"id":"`+reward+`","points":200}}],
+		"customer":{"source_id":"ann"},"order":{"source_id":"o","status":"PAID","items":[`+wholeCart+`]}}`, jsonFields{"paid": "true"})
+	s.get("/v1/vouchers/MEMBER", jsonFields{"loyalty_card.balance": "300"})
+
+	s.has(s.call("SHOP", put, "/v1/orders/o", keepingCodes), jsonFields{"status": "CANCELED"})
+	s.get("/v1/vouchers/MEMBER", jsonFields{"loyalty_card.balance": "500"})
+	s.get("/v1/vouchers/TEN", jsonFields{"redemption.redeemed_quantity": "1"})
+}
+
 func TestRollbackAfterACancellationSucceeds(t *testing.T) {
 	want := jsonFields{"key": "", "refund_amount": "0", "cancellation_refund_amount": "6500"}
 

@@ -180,7 +180,7 @@ func (svc *Service) rollBackRequest(ctx context.Context, c *core.Call, r *orders
 		return err
 	}
 
-	keepsAny, err := r.HasMember(func(member ledger.Redemption) bool { return keepsCodes && member.IsDiscount && member.IsActive() })
+	keepsAny, err := r.HasMember(func(member ledger.Redemption) bool { return keepsCodes && !member.IsPayment && member.IsActive() })
 	if err != nil {
 		return err
 	}
@@ -192,7 +192,7 @@ func (svc *Service) rollBackRequest(ctx context.Context, c *core.Call, r *orders
 	request := &orderstate.ShopOrder{Redemptions: []orderstate.RedeemedOn{*r}}
 
 	return request.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
-		if !isActive || red.IsDiscount() {
+		if isPayment := red.Flags&shard.RecordIsGift != 0; !isActive || !isPayment {
 			return nil
 		}
 
