@@ -38,6 +38,7 @@ func (ch *change) compose() error {
 	}
 
 	ch.Held = ch.newHeld(ch.head(ch.Order, stored), current)
+	ch.Held.IsRewritten = imported == nil && !ch.Terms.IsReported && ch.isRewritten(stored)
 
 	if err := ch.loadEarlier(stored); err != nil {
 		return err
@@ -66,6 +67,16 @@ func (ch *change) compose() error {
 	}
 
 	return ch.composeWrite()
+}
+
+// isRewritten reports whether a write has given the order another amount than it was redeemed with.
+func (ch *change) isRewritten(stored *ledger.Ledger) bool {
+	isWritten := ch.Order.Sale != nil && !ch.Order.Sale.IsChanged()
+	if !isWritten || !stored.IsPriced || len(stored.Returns) > 0 {
+		return false
+	}
+
+	return stored.Amount != stored.Requests[stored.Basis].Amount()
 }
 
 // decideStatus sets the status of the changed order.

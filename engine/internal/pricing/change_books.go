@@ -135,7 +135,11 @@ func compareWithBooks(cart *Cart) (*HeldOrder, owed.Change) {
 	rep := cart.in.Change
 
 	current := changeSince(cart, rep.Held)
-	if current.Scope == owed.Unchanged {
+	if rep.Held.IsRewritten {
+		current.Scope = owed.Mixed
+	}
+
+	if current.Scope == owed.Unchanged || rep.Held.IsRewritten {
 		return rep.Held, current
 	}
 

@@ -15,6 +15,9 @@ type HeldOrder struct {
 	ledger.Kept
 	Head   wire.Order // without lines and amount
 	Ledger *ledger.Ledger
+	// IsRewritten means that the shop has written another amount than the offers were priced for. Their
+	// discounts then settle nothing.
+	IsRewritten bool
 
 	items     []promo.Item      // the kept items, followed by the charged gifts
 	OverLimit ledger.OverLimits // on the kept items

@@ -28,6 +28,10 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 		return err
 	}
 
+	if basis.IsRewritten {
+		base.booked = base.byTerms
+	}
+
 	change.Goods = base.goods
 	booked := sumByAccount(accounts, base.booked, len(change.Before))
 	byTerms := sumByAccount(accounts, base.byTerms, len(change.Before))
