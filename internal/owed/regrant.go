@@ -49,12 +49,14 @@ func (l *Ledger) Regrant(prices []int64, books Books, kept []Kept) *Ledger {
 				overflow[step] += Deduct(next.discountable(l, step, line), step, amount)
 			}
 		}
-
-		next.countUnits(step, discount.Units)
 	}
 
 	for step, amount := range overflow {
 		Deduct(next.All(), step, amount)
+
+		if books.Kinds[step] != Card && !kept[step].AsPaid {
+			next.countUnits(step, kept[step].Units)
+		}
 	}
 
 	for step, kind := range books.Kinds {

@@ -172,7 +172,12 @@ func (c *Change) addedShare(offer Offer) []int64 {
 		return offer.OnAdded
 	}
 
-	return c.onAdded(offer.After.Lines)
+	shares := c.onAdded(offer.After.Lines)
+	for line := range shares {
+		shares[line] -= shares[line] % max(c.Coin, 1)
+	}
+
+	return shares
 }
 
 // lower reduces amounts until they add up to limit, but none of them below its floor.
