@@ -2,6 +2,7 @@ package plans
 
 import (
 	"iter"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
@@ -85,6 +86,21 @@ func (ix *extentIndex) overlapping(row *extent) iter.Seq[*extent] {
 			}
 		}
 	}
+}
+
+// continues reports whether another row for the same products and channels follows a row without a gap.
+func (ix *extentIndex) continues(row *extent) bool {
+	after := *row
+	after.Span = timespan.Span{Start: row.End, End: row.End + 1}
+
+	for other := range ix.overlapping(&after) {
+		hasChannels := other.channels.InStore == row.channels.InStore && slices.Equal(other.channels.Branches, row.channels.Branches)
+		if hasChannels && slices.Equal(other.items, row.items) {
+			return true
+		}
+	}
+
+	return false
 }
 
 // hasFrom reports whether another row with at least some rank overlaps a row.

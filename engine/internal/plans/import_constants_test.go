@@ -105,7 +105,7 @@ func TestDashesZerosAndFurtherHeaders(t *testing.T) {
 	}{
 		"dash":             {"SKU,Sale price\nTEA,4\nMINT,-", "", 800},
 		"accounting dash":  {"SKU,Sale price,To\nTEA,4,2027-01-31\nMINT, $ -   ,–", "", 800},
-		"dash among signs": {"SKU,Discount\nTEA,20%\nMINT,-", "", 700},
+		"dash among signs": {"SKU,Discount\nTEA,20%\nMINT,-", "", 800},
 		"no percent":       {"SKU,Discount %\nTEA,20\nMUG,0", "", 700},
 		"no amount":        {"SKU,Type,Discount\nTEA,Amount off,1\nMUG,Amount off,0.00", "", 700},
 		"beside a price":   {"SKU,Sale price,Discount %\nTEA,4,0\nMINT,-,0%\nMUG,-,10", "", 800},

@@ -107,7 +107,7 @@ func TestAmbiguousLayoutsNameTheirCause(t *testing.T) {
 	}
 }
 
-func TestCorrectedPriceListUpdatesItsPromotions(t *testing.T) {
+func TestPriceListExportsAsPromotionsAndIsCorrectedByNewRows(t *testing.T) {
 	s := newBarcodeShop(t)
 	s.apply("SKU,Sale price,Start date\nTEA,3.99,2027-01-14\n", "@in_store=yes")
 
@@ -117,7 +117,7 @@ func TestCorrectedPriceListUpdatesItsPromotions(t *testing.T) {
 	}
 
 	s.wantCounts(s.preview(s.export()), wire.PlanCounts{Unchanged: 1})
-	s.wantCounts(s.preview("UPC,Promo price,From\n012345678905,4.49,14.01.2027\nTEA,3.49,21.01.2027\n"), wire.PlanCounts{Changed: 1, New: 1})
+	s.wantCounts(s.preview("UPC,Promo price,From\n012345678905,4.49,14.01.2027\nTEA,3.49,21.01.2027\n"), wire.PlanCounts{New: 2})
 }
 
 func TestOwnLayoutKeepsItsMeaning(t *testing.T) {

@@ -45,7 +45,7 @@ func (r *rowReader) addPriceList(edits []*edit, blank []planfile.Row) []wire.Pla
 			continue
 		}
 
-		r.noteFallbacks(row, earlier)
+		r.noteFallbacks(row, own, earlier)
 
 		if e := row.edit; e.after.hasEndedBy(r.view.Time()) {
 			r.preview.Counts.Unchanged++
@@ -130,7 +130,7 @@ func (r *rowReader) keep(m *catalog.Campaign) {
 
 // noteFallbacks names the earlier prices that apply after a row, or when its conditions do not hold. A row in the past
 // ends none.
-func (r *rowReader) noteFallbacks(row *extent, earlier *extentIndex) {
+func (r *rowReader) noteFallbacks(row *extent, own, earlier *extentIndex) {
 	if m, exists := r.findCampaign(row.edit.campaign.SourceID); exists && row.IsEmpty() && r.view.IsLive(m) {
 		r.notes.outlasting = append(r.notes.outlasting, idOf(m))
 	}
@@ -142,7 +142,7 @@ func (r *rowReader) noteFallbacks(row *extent, earlier *extentIndex) {
 		case other.campaign == nil || other.isRegular:
 		case isConditional:
 			r.notes.fallbacks = append(r.notes.fallbacks, idOf(other.campaign))
-		case other.End > row.End:
+		case other.End > row.End && !own.continues(row):
 			r.notes.outlasting = append(r.notes.outlasting, idOf(other.campaign))
 		}
 	}

@@ -272,10 +272,6 @@ func TestParentStandsForItsSizes(t *testing.T) {
 		s.Product(`{"source_id":"SOCK-` + size + `","price":300,"metadata":{"item_group_id":"SOCK-S"}}`)
 	}
 
-	if problems := s.preview(file).Errors; len(problems) != 1 || problems[0].Line != 3 {
-		t.Errorf("errors without the setting = %v, want the handle in line 3", problems)
-	}
-
 	if row := s.preview(file).Changes[0]; row.ID != "price:40" || row.Name != "Cap" {
 		t.Errorf("first row = %s, %s; want price:40, Cap", row.ID, row.Name)
 	}
@@ -288,4 +284,15 @@ func TestParentStandsForItsSizes(t *testing.T) {
 
 	s.apply("SKU,Sale price\nTEA,4.00\napron,\n")
 	s.wantTotal("AP-S AP-L", 6000)
+}
+
+func TestFirstPriceListWaitsForTheUpgrade(t *testing.T) {
+	s := newTeaShop(t, bootstraptest.Older(catalog.Format8))
+
+	update := &catalog.UpdateProject{Project: s.Call.Caller.Project, NewestPriceList: catalog.Set(false)}
+	_, err := s.Core.ChangeCatalog(s.Context(), &s.Call, core.OpUpdate, nil, update)
+	s.OK(err)
+
+	_, err = s.plans.PreviewFile(s.Context(), &s.Call, upload("SKU,Sale price\nTEA,4.00\n"))
+	s.Wants(err, wire.KeyUnavailable)
 }

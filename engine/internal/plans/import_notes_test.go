@@ -35,7 +35,7 @@ func TestDroppedAndContradictedCellsAreNamed(t *testing.T) {
 		"earlier end":   {thisWeek, "id,end\n1,2027-01-16", "id,end\n1,2027-01-20", stops},
 		"paused":        {thisWeek, "id,active\n1,no", "id,value\n1,4.50", stops},
 		"fewer places":  {"id,SKU,Sale price,in_store\n1,TEA,4,yes", "id,in_store\n1,no", "id,value\n1,4.50", stops},
-		"replaced":      {"SKU,Sale price\nTEA,4", "SKU,Sale price,From\nTEA,3,2027-01-22", "SKU,Sale price\nMUG,3", "store: 1 (price:TEA)"},
+		"replaced":      {"SKU,Sale price\nTEA,4", "SKU,Sale price,From\nTEA,3,2027-01-22", "SKU,Sale price\nMUG,3", "shortens: 1 (price:TEA)"},
 		"other terms":   {thisWeek, "id,other_terms\n1,members", "id,other_terms,value\n1,,3", "differ from the promotion: 1 (1)"},
 
 		"other regular price": {"", compared + "MUG,3.00,2.40", compared + "MUG,9.00,2.40", "MUG: 3.00 ≠ 9.00"},

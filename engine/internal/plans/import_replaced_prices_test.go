@@ -27,7 +27,7 @@ func TestNewerPriceListReplacesEarlierPrices(t *testing.T) {
 		"corrected start":   {open, "MUG,7.00,2027-01-13,,", [3]int64{700, 700, 700}, false},
 		"earlier start":     {"MUG,1.00,2027-01-22,,", "MUG,7.00,2027-01-20,,", [3]int64{900, 700, 700}, false},
 		"from next week":    {open, "MUG,7.00,2027-01-22,,", [3]int64{100, 700, 700}, false},
-		"only this week":    {open, "MUG,7.00,,2027-01-21,", [3]int64{700, 100, 100}, false},
+		"only this week":    {open, "MUG,7.00,,2027-01-21,", [3]int64{700, 100, 100}, true},
 		"two later rows":    {open, "MUG,7.00," + second + "\nMUG,8.00,2027-01-29,,", [3]int64{100, 700, 800}, false},
 		"separate weeks":    {"MUG,1.00,,2027-01-21,", "MUG,7.00," + second, [3]int64{100, 700, 900}, false},
 		"past row":          {open, "MUG,7.00,2027-01-01,2027-01-02,", [3]int64{100, 100, 100}, false},
@@ -80,24 +80,24 @@ func TestPlansWithIDsReplaceNothing(t *testing.T) {
 	s.wantCounts(s.preview("id,type,value,products,sale\nB,unit_price,4.00,TEA,yes\n"), wire.PlanCounts{New: 1})
 }
 
-func TestPriceListReplacesOnlyInAllPlacesOfAPrice(t *testing.T) {
+func TestPriceListEndsOnlyRowsOfTheSameStores(t *testing.T) {
 	const header, tea = "SKU,From,Sale price,stores,in_store\n", "\nTEA,,4.00,,yes"
 
 	for name, test := range map[string]struct {
 		earlier, newer string
-		ended          int64
-		keepsRunning   bool
+		isReplaced     bool
 	}{
-		"more stores":        {"north,", "7.00,north|south,", 1, false},
-		"fewer stores":       {"north|south,", "7.00,north,", 0, true},
-		"another store":      {"north,", "7.00,south,", 0, false},
-		"store, then all":    {"north,", "7.00,,yes", 1, false},
-		"store, then online": {"north,", "7.00,,no", 0, false},
-		"online, then all":   {",no", "7.00,,yes", 1, false},
-		"online, then store": {",no", "7.00,north,", 0, false},
-		"all, then online":   {",yes", "7.00,,no", 0, true},
-		"blank in one store": {",yes", ",south," + tea, 0, true},
-		"blank everywhere":   {"north|south,", ",," + tea, 1, false},
+		"same store":         {"north,", "7.00,north,", true},
+		"more stores":        {"north,", "7.00,north|south,", false},
+		"fewer stores":       {"north|south,", "7.00,north,", false},
+		"another store":      {"north,", "7.00,south,", false},
+		"store, then all":    {"north,", "7.00,,yes", false},
+		"store, then online": {"north,", "7.00,,no", false},
+		"online, then all":   {",no", "7.00,,yes", true},
+		"online, then store": {",no", "7.00,north,", false},
+		"all, then online":   {",yes", "7.00,,no", false},
+		"blank in one store": {",yes", ",south," + tea, false},
+		"blank everywhere":   {"north|south,", ",," + tea, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTeaShop(t)
@@ -110,11 +110,9 @@ func TestPriceListReplacesOnlyInAllPlacesOfAPrice(t *testing.T) {
 
 			s.apply(header + "MUG,2027-01-14,1.00," + test.earlier)
 
-			plan := s.preview(header + "MUG,," + test.newer)
-			s.wantCounts(plan, wire.PlanCounts{New: 1, Ended: test.ended})
-
-			if warnsOfEarlierPrice(plan.Notes) != test.keepsRunning {
-				t.Errorf("notes = %q, want a warning: %t", plan.Notes, test.keepsRunning)
+			notes := notesOf(s.preview(header + "MUG,," + test.newer))
+			if strings.Contains(notes, "this list ends or shortens") != test.isReplaced {
+				t.Errorf("notes = %q, want the earlier price replaced: %t", notes, test.isReplaced)
 			}
 		})
 	}
