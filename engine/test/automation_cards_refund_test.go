@@ -189,7 +189,7 @@ func TestCardIsVoidedBeforeRefundReturns(t *testing.T) {
 		"cancelled": func(string) string {
 			out, err := w.UpdateOrder(t.Context(), w.c, "cancelled", &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}})
 			w.ok(err)
-			return strings.ReplaceAll(out.Notice, ".", "")
+			return fmt.Sprint(out.SpentCardAmount.Value)
 		},
 	} {
 		red := w.paidWithCode(hints, someTea, present(1, 5000, ""))
@@ -245,18 +245,18 @@ func TestASoldCardHasItsCodeAgainAfterARestore(t *testing.T) {
 func TestReturnOfUnknownCardsIsRejected(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
-	f := func(id, redeemed, back string) {
+	f := func(id, redeemed, back string, refund int64) {
 		t.Helper()
 		red := w.shop().Redeem("TEN", `,"order":{"source_id":"`+id+`",`+redeemed+`}`)
 		w.writeOrder(bobs(id, "PAID", someTea, present(1, 7500, "")))
 		_, err := w.Return(t.Context(), w.c, red.ID, bootstraptest.Decode[wire.ReturnRequest](t, back))
 		w.wants(err, wire.KeyOrderRulesViolated)
 		w.changesTo(w.c, id, "", someTea, present(1, 7500, ""))
-		same(t, "refunded", w.comesBack(w.c, red.ID, `{"items":[{"line":1}]}`).Amount, 7500)
+		same(t, "refunded", w.comesBack(w.c, red.ID, `{"items":[{"line":1}]}`).Amount, refund)
 		w.cardsAre(id, "ENDED 0")
 	}
-	f("amount", `"amount":9500`, `{"rest":true}`)
-	f("price", `"items":[`+someTea+`,`+present(1, 5000, "")+`]`, `{"items":[{"line":1}]}`)
+	f("amount", `"amount":9500`, `{"rest":true}`, 6750) // the shop had the whole amount discounted
+	f("price", `"items":[`+someTea+`,`+present(1, 5000, "")+`]`, `{"items":[{"line":1}]}`, 7500)
 }
 
 // Without it Ben's new card is Ann's old one, and a cancellation has the shop hold back again what she has spent.

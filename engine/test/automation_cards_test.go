@@ -185,7 +185,7 @@ func TestReturnedCardIsVoided(t *testing.T) {
 	tea, ann, cleo, dora := `{"source_id":"tea","quantity":1,"price":700}`, present(1, 5000, forAnn), present(1, 5000, `"to":"Cleo"`), present(1, 3000, "")
 	red := w.shop().Redeem("FIVE", `,"customer":{"source_id":"bob"},"order":{"source_id":"17","status":"PAID","items":[`+strings.Join([]string{tea, ann, cleo, dora}, ",")+`]}`)
 	w.settle()
-	w.cardsAre("17", "")
+	w.cardsAre("17", "DELIVERED 5000, DELIVERED 5000, DELIVERED 3000")
 	w.writeOrder(bobs("17", "PAID", tea, ann, cleo, dora))
 	_, err := w.Return(t.Context(), w.c, red.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1,"quantity":1}]}`))
 	w.ok(err)

@@ -261,9 +261,9 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	const order = `,"order":{"source_id":"o-1","amount":1000}`
 	w.redeemStack("A B", order)
 	w.shop().Redeem("C", order)
-	_, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)
+	_, err := w.changeOrder("o-1", `{"status":"CANCELED","keep_codes":true}`)
 	w.ok(err)
-	uses(3) // the project has not asked for it
+	uses(3)
 	_, err = w.changeOrder("o-1", `{"status":"CREATED"}`)
 	w.ok(err)
 	got, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)
@@ -451,7 +451,7 @@ func TestACancelledOrderRedeemsNothing(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 		paid := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","amount":1000}`)
-		made, err := w.putOrder(`{"source_id":"o-1","amount":1000,"status":"CANCELED"}`)
+		made, err := w.putOrder(`{"source_id":"o-1","amount":1000,"status":"CANCELED","keep_codes":true}`)
 		w.ok(err)
 		f := func(order, field string) {
 			t.Helper()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"log/slog"
 	"math/rand/v2"
@@ -51,7 +52,7 @@ func disksAtEachWrite(disk *vfs.MemFS, isWatched func() bool, run func(vfs.FS)) 
 		}
 	}
 
-	run(errorfs.Wrap(disk, errorfs.InjectorFunc(func(op errorfs.Op) error {
+	run(errorfs.Wrap(exclusiveLocks{disk, &mu}, errorfs.InjectorFunc(func(op errorfs.Op) error {
 		if op.Kind.ReadOrWrite() == errorfs.OpIsWrite && isWatched() {
 			crash()
 		}
@@ -61,6 +62,20 @@ func disksAtEachWrite(disk *vfs.MemFS, isWatched func() bool, run func(vfs.FS)) 
 	crash()
 
 	return disks
+}
+
+// exclusiveLocks keeps Lock from overlapping a CrashClone. MemFS.Lock takes its read lock twice, which
+// deadlocks with a clone in between.
+type exclusiveLocks struct {
+	vfs.FS
+	cloning *sync.Mutex
+}
+
+func (e exclusiveLocks) Lock(name string) (io.Closer, error) {
+	e.cloning.Lock()
+	defer e.cloning.Unlock()
+
+	return e.FS.Lock(name)
 }
 
 // interruptedShop has a backup with views, after which a customer was erased and a card paid 300.

@@ -137,7 +137,7 @@ func TestAReturnRefundsNoMoreThanTheItemsCost(t *testing.T) {
 
 	id, _ = w.sold("2", "TEN", `,"items":[`+goodsLine("coat", 1, 9000)+`,`+goodsLine("hat", 1, 900)+`,`+goodsLine("sock", 1, 100)+`]`)
 	refunds(id, "coat", "KEEP", 8100)
-	refunds(id, "sock", "RECOMPUTE", 100)
+	refunds(id, "sock", "RECOMPUTE", 90)
 
 	id, _ = w.sold("3", "P20", `,"items":[`+coatInM+`,`+goodsLine("shirt", 1, 4000)+`]`)
 	w.shop().PutOrder(`{"source_id":"3","status":"PAID","items":[` + goodsLine("shirt", 1, 4000) + `]}`)

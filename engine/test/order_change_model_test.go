@@ -1,6 +1,7 @@
 package test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -213,6 +214,9 @@ func (b *bought) bringBack(all bool) {
 	}
 	if b.currency == "HUF" {
 		wholeForints(b.t, jsonOf(b.t, out))
+		if b.t.Failed() {
+			b.fail(errors.New("the return has fractions of a forint"))
+		}
 	}
 	b.paid -= out.Amount
 	for _, r := range out.Redemptions {

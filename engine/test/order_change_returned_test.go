@@ -28,7 +28,7 @@ func TestAChangeAfterAReturnCostsWhatChanges(t *testing.T) {
 		change, costs string
 	}{
 		{"FIFTH", shirt + "," + goodsLine("shirt", 1, 5000) + "," + coat, "1", "KEEP", 4000, `{"reason":"a look"}`, "0 0"},
-		{"HALF", goodsLine("mug", 1, 2000) + "," + shirt + "," + coat, "0", "RECOMPUTE", 2000, `{"reason":"a look"}`, "-4000 0"}, // a change may take more
+		{"HALF", goodsLine("mug", 1, 2000) + "," + shirt + "," + coat, "0", "RECOMPUTE", 2000, `{"reason":"a look"}`, "0 0"},
 		{"HALF", goodsLine("mug", 1, 2000) + "," + shirt + "," + coat, "0", "RECOMPUTE", 2000, `{"redeemables":[]}`, "1000 0"},
 		{"MUG", shirt, "1", "KEEP", 0, `{"order":` + items(shirt, goodsLine("cup", 1, 1000)) + `}`, "1000 0"},
 		{"MUG", shirt, "1", "KEEP", 0, `{"redeemables":[]}`, "0 0"},

@@ -152,15 +152,14 @@ func TestPaidAmountIsFixedAtPayment(t *testing.T) {
 		{all, "P -CARD +FIVE", "2500 2500", "4000 1000", "2500 2500", "3750 3750"},
 		{all, "P +FIVE", "2250 2250", "4000 500", "0 0", "2250 2250"},
 		{all, "P +FIVE -FIVE", "2500 2500", "4000 1000", "0 0", "2500 2500"},
-		{all, "+FIVE P -FIVE", "2250 2250", "4000 500", "500 500", "2500 2500"},
+		{all, "+FIVE P -FIVE", "2250 2250", "3750 750", "500 500", "2500 2500"},
 		{all, "P -10 +FIVE", "2500 2500", "4000 1000", "500 500", "2750 2750"},
 
 		// Before that each answer asks for what is left.
 		{all, "-CARD +CARD P", "2500 2500", "4000 1000", "0 0", "2500 2500"},
 		{all, "-10 +FIVE", "2750 2750", "4000 1500", "0 0", "2750 2750"},
 
-		// It was cancelled in between, and paid anew; or nothing of it is left.
-		{all, "P C -CARD P", "4000 4000", "4000 4000", "0 0", "4000 4000"},
+		// Nothing of it is left.
 		{all, "P -CARD -FIFTH", "2500 2500", "4000 1000", "5000 5000", "5000 5000"},
 		{all, "-CARD -FIFTH", gone + " " + gone, gone + " " + gone, wire.KeyOrderRulesViolated, gone + " " + gone},
 

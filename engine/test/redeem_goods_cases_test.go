@@ -62,7 +62,7 @@ func TestOffersMeanItems(t *testing.T) {
 		if c.InCart != "" && w.validateStack(s.codes[0], s.rest("")).Redeemables[0].Notice == "" {
 			t.Errorf("%s is valid in the cart alone, and nothing says so", c.Codes)
 		}
-		holds(c, c.Pays, s.everyWay(true))
+		holds(c, c.Pays, s.everyWay())
 	}
 }
 
@@ -105,12 +105,9 @@ func (s *goodsSale) rest(number string) string {
 
 // everyWay also qualifies, uses a batch, and returns all goods. These two take one code at a time: several come one
 // after the other for one order, where the offers follow each other.
-func (s *goodsSale) everyWay(follow bool) map[string]string {
+func (s *goodsSale) everyWay() map[string]string {
 	s.t.Helper()
-	more := map[string]string{}
-	if follow || len(s.codes) == 1 {
-		more["qualified"], more["in a batch"] = s.qualifiedLast(), s.inABatch("batch", s.codes, nil)
-	}
+	more := map[string]string{"qualified": s.qualifiedLast(), "in a batch": s.inABatch("batch", s.codes, nil)}
 	if len(s.codes) > 1 && len(s.tiers) == len(s.codes) {
 		more["qualified as a stack"] = s.qualifiedStack()
 	}

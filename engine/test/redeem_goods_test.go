@@ -240,12 +240,7 @@ func TestUnrepaidDiscountStaysUsed(t *testing.T) {
 			}
 		}
 		f("socks", wire.PolicyRecompute, 0, 1000, 500)
-		if then == wire.PolicyKeep {
-			f("shirt", then, 4250, 5500, 250)
-			f("shirt", then, 4250, 10000, 0)
-		} else {
-			f("shirt", then, 4000, 5500, 0)
-			f("shirt", then, 4500, 10000, 0)
-		}
+		f("shirt", then, 4250, 5500, 250)
+		f("shirt", then, 4250, 10000, 0)
 	}
 }

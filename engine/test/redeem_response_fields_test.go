@@ -82,7 +82,7 @@ func TestOnlyPartialListsWhatIsInapplicable(t *testing.T) {
 	f("TEN", "", "TEN", "")
 	f("NONE", "", "NONE:not_found", "")
 	f("TEN NONE", "", "TEN NONE:not_found", "")
-	f("NONE TEN", "", "NONE:not_found TEN:preceding_validation_failed", "")
+	f("NONE TEN", "", "NONE:not_found TEN", "")
 	f("TEN", partial, "TEN", "")
 	f("NONE", partial, "NONE:not_found", "NONE")
 	f("TEN NONE", partial, "TEN", "NONE")

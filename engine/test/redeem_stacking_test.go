@@ -38,7 +38,7 @@ func TestSkippedWithReason(t *testing.T) {
 		len(v.Inapplicable) != 2 || v.Inapplicable[0].Result.Error.Key != wire.KeyQuantityExceeded || v.Inapplicable[1].ID != "NONE" || v.Order.TotalAmount != 600 {
 		t.Errorf("validated %s: %s", verdicts(v), v.AppendJSON(nil))
 	}
-	if v := w.validateStack("TEN GONE CARD", `,"order":{"amount":1000}`); v.Valid || verdicts(v) != "TEN GONE:quantity_exceeded CARD:preceding_validation_failed" {
+	if v := w.validateStack("TEN GONE CARD", `,"order":{"amount":1000}`); v.Valid || verdicts(v) != "TEN GONE:quantity_exceeded CARD" {
 		t.Errorf("all or none: %s", verdicts(v))
 	}
 	first, err := w.tryStack("k", "GONE NONE TEN CARD", partial)

@@ -156,7 +156,7 @@ func (s *auditSide) resolveName(field, text string) string {
 
 // auditHidden lists internal catalog fields.
 var auditHidden = [...]string{"birth", "listing", "terms", "former", "code_version", "class", "deleted", "account", "given", "vouchers_count",
-	"generation", "shares_schema", "effect_unsaid", "error_at"}
+	"generation", "shares_schema", "effect_unsaid", "error_at", "upgraded"}
 
 func (s *auditSide) putMembers(path string, members map[string]any) {
 	own := *s

@@ -24,11 +24,11 @@ func (w *world) callOfRole(role string) core.Call {
 	return core.Call{Caller: caller}
 }
 
-// recordedBy returns an administrator's call whose records name another key. It writes what releases
-// before format 8 wrote for that key.
+// recordedBy returns a team member's call whose records name a key. It writes what releases before
+// format 8 wrote for that key: a status without a mark, and no order.
 func (w *world) recordedBy(key core.Call) core.Call {
 	c := w.Call
-	c.Caller.Key = key.Caller.Key
+	c.Caller.Key, c.Caller.Staff = key.Caller.Key, 1
 
 	return c
 }

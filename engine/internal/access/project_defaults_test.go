@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
@@ -229,4 +230,12 @@ func TestProjectCreationSettingsAreFixed(t *testing.T) {
 		_, err := w.access.UpdateProject(w.Context(), w.Call, bootstraptest.Decode[wire.ProjectUpdate](w, body))
 		w.Wants(err, wire.KeyNotSupported)
 	}
+}
+
+func TestVoucherifyDefaultsWaitForTheUpgrade(t *testing.T) {
+	w := &world{World: bootstraptest.New(t, 1, bootstraptest.Older(catalog.Format8))}
+	w.begin()
+
+	_, err := w.access.UpdateProject(t.Context(), w.Call, bootstraptest.Decode[wire.ProjectUpdate](t, `{"defaults":"voucherify"}`))
+	w.Wants(err, wire.KeyUnavailable)
 }

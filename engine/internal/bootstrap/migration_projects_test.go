@@ -142,3 +142,12 @@ func TestSourceWithoutIDsIsAudited(t *testing.T) {
 	w.UpgradeTo(catalog.NewestVersion)
 	wantNotes(w, "require_ids: false")
 }
+
+func TestDefaultsChosenAfterTheUpgradeAreNotAudited(t *testing.T) {
+	w := bootstraptest.New(t, 1)
+	store(w, oldSettings["defaults: voucherify"])
+
+	w.Close()
+	w.Open()
+	wantNotes(w)
+}

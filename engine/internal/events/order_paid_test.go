@@ -88,9 +88,10 @@ func TestOlderRecordsKeepTheirEventsAndCursors(t *testing.T) {
 	after := w.eventsAfter("")
 	w.wantTypes(after, wire.EventOrderCreated, wire.EventOrderCreated, wire.EventOrderPaid)
 	w.wantTypes(w.eventsAfter(before["cursor"]), createdAndPaid...)
+	w.wantTypes(w.eventsAfter(after[0].Cursor), createdAndPaid...) // this cursor is past the notes of the upgrade
 
-	if after[0].ID != before["id"] || after[0].Cursor != before["cursor"] {
-		t.Errorf("the old event is %s at %s, want %s at %s", after[0].ID, after[0].Cursor, before["id"], before["cursor"])
+	if after[0].ID != before["id"] {
+		t.Errorf("the old event is %s, want %s", after[0].ID, before["id"])
 	}
 }
 

@@ -45,6 +45,13 @@ func (w *world) cancel(order string) []wire.Debt {
 	return w.PutOrder(`{"source_id":"` + order + `","status":"CANCELED"}`).Debts
 }
 
+// suspend cancels an order and keeps its codes used, so a payment restores their rewards.
+func (w *world) suspend(order string) []wire.Debt {
+	w.Helper()
+
+	return w.PutOrder(`{"source_id":"` + order + `","status":"CANCELED","keep_codes":true}`).Debts
+}
+
 // eventsOf returns the data of all events of a type.
 func (w *world) eventsOf(kind string) (all []wire.EventData) {
 	w.Helper()

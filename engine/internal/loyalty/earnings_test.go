@@ -46,7 +46,7 @@ func TestPointsFollowAnOrderAcrossARestart(t *testing.T) {
 		})
 	}
 	points(100) // what she bought, without the discount
-	_, err = w.Orders.Rollback(t.Context(), w.Call, sold.ID, &wire.RollbackRequest{Reason: "sent back"})
+	_, err = w.Orders.Rollbacks(t.Context(), w.Call, sold.ID, &wire.RollbackRequest{Reason: "sent back"})
 	w.OK(err)
 	points(0)
 }

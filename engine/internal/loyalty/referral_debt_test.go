@@ -60,7 +60,7 @@ func TestDebtOfAReferrerIsRepaidFromTheNextCard(t *testing.T) {
 	w.settleAll()
 	first := w.thanks("r0")[0].Code
 	w.Redeem(first, `,"customer":"r0","order":{"amount":600}`)
-	w.wantDebts(w.cancel("one"), 600)
+	w.wantDebts(w.suspend("one"), 600)
 	w.settleAll()
 	w.wantCard(first, 0, 600)
 	w.Redeem(code, orderOf("cat", "two"))
@@ -95,7 +95,7 @@ func TestDebtKeepsRandomReferralsFromCreatingMoney(t *testing.T) {
 				want -= w.Redeem(card.Code, fmt.Sprintf(`,"customer":"r0","order":{"amount":%d}`, 1+r.IntN(1500))).Amount.Value
 			}
 		case paid[i]:
-			w.cancel(fmt.Sprint("o", i))
+			w.suspend(fmt.Sprint("o", i))
 			paid[i], want = false, want-1000
 		default:
 			w.PutOrder(fmt.Sprintf(`{"source_id":"o%d","status":"PAID"}`, i))

@@ -20,7 +20,7 @@ func TestRewardsOfAReopenedOrderWaitForTheirCampaign(t *testing.T) {
 	var earnings earningsRun
 	o := w.newReferredOrder("order")
 	o.try("refer")
-	o.try("cancel")
+	o.try("suspend")
 	w.runWorkers("re", &earnings)
 
 	setEnabled(false)

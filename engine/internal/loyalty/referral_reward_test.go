@@ -89,13 +89,9 @@ func TestReferralsRewardBothSides(t *testing.T) {
 
 	cats := w.Redeem(code, fmt.Sprintf(order, "cat", `"source_id":"o-1",`))
 	w.rewards("cat", "[DISABLED ACTIVE]", 500)
-	sold := func(status string) {
-		t.Helper()
-		w.PutOrder(`{"source_id":"o-1","customer":{"source_id":"cat"},"status":"` + status + `","amount":4000}`)
-	}
-	sold("CANCELED")
+	w.suspend("o-1")
 	w.rewards("cat", "[DISABLED DISABLED]", 100)
-	sold("PAID")
+	w.PutOrder(`{"source_id":"o-1","customer":{"source_id":"cat"},"status":"PAID","amount":4000}`)
 	w.rewards("cat", "[DISABLED ACTIVE]", 500)
 	_, err = w.Orders.Rollback(ctx, w.Call, cats.ID, &wire.RollbackRequest{})
 	w.OK(err)

@@ -142,7 +142,7 @@ func TestReplayedPaymentKeepsARewardThatTheShopDisabled(t *testing.T) {
 	w.Redeem(w.referral(""), orderOf("bob", "one"))
 	w.rewards("bob", "[ACTIVE]", 500)
 
-	w.cancel("one")
+	w.suspend("one")
 	w.PutOrder(`{"source_id":"one","status":"PAID"}`)
 	w.rewards("bob", "[ACTIVE]", 500)
 

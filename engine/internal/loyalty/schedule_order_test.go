@@ -69,9 +69,20 @@ var orderActions = map[string]func(*referredOrder) error{
 	"change-discount": func(o *referredOrder) error { return o.changeCodeTo(discountCode) },
 }
 
+// suspension is a cancellation that keeps the codes. Only fixed lifecycles have it.
+const suspension = "suspend"
+
+func actionNamed(name string) func(*referredOrder) error {
+	if name == suspension {
+		return func(o *referredOrder) error { return o.update(`{"status":"CANCELED","keep_codes":true}`) }
+	}
+
+	return orderActions[name]
+}
+
 // try performs an action unless the order's state rules it out.
 func (o *referredOrder) try(action string) {
-	if err := orderActions[action](o); !domain.IsPermanentError(err) {
+	if err := actionNamed(action)(o); !domain.IsPermanentError(err) {
 		o.OK(err)
 		o.history = append(o.history, action)
 	}

@@ -109,14 +109,15 @@ func TestRewardsOfOrderLifecycles(t *testing.T) {
 	checkLifecycles(t, pointForEuro, map[string]orderRewards{
 		"refer grow":                                 {400, 50, 1},
 		"refer shrink return":                        {200, 10, 1},
-		"refer cancel pay":                           {400, 40, 1},
+		"refer cancel pay":                           {0, 40, 0},
+		"refer suspend pay":                          {400, 40, 1},
 		"refer undo-referral pay":                    {0, 40, 0},
 		"refer undo-referral discount":               {0, 40, 0},
-		"refer cancel undo-referral pay":             {0, 40, 0},
+		"refer suspend undo-referral pay":            {0, 40, 0},
 		"refer return return return pay-less":        {100, 10, 1},
 		"refer return return return pay-less return": {0, 0, 0},
 		"refer shrink return return grow":            {400, 30, 1},
-		"refer return cancel pay-less":               {100, 10, 1},
+		"refer return suspend pay-less":              {100, 10, 1},
 
 		"discount refer pay return undo-discount shrink": {400, 20, 1},
 	})

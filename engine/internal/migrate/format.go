@@ -74,3 +74,8 @@ func (m *Migration) takeSnapshots(ctx context.Context) error {
 
 	return ctx.Err()
 }
+
+// excludesOldNodes reports whether the catalog has a format that no earlier release can follow.
+func (m *Migration) excludesOldNodes() bool {
+	return m.node.CatLog.ActiveVersion() >= upgradedFormat
+}

@@ -65,7 +65,7 @@ func (m *Migration) upgradeProject(ctx context.Context, p *oldProject) error {
 	}
 
 	// A project without changes is marked only once that excludes no node, which ends the search for codes.
-	if len(changes) == 0 && m.node.CatLog.ActiveVersion() < upgradedFormat {
+	if len(changes) == 0 && !m.excludesOldNodes() {
 		return nil
 	}
 

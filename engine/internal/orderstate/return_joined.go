@@ -50,7 +50,7 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 		return nil, render.ErrSteps
 	}
 	added := map[*render.StoredOrder][]int{} // positions of each request's added lines
-	sequence := promo.Sequence(steps, PaysCardsLast(out))
+	sequence := promo.Sequence(steps, paysCardsLast(out))
 	for _, i := range sequence {
 		use, red, step := with[i], &of[i].Children[at[i]], &of[i].Steps[at[i]]
 		// A later request's card paid the discounted lines, which its record does not have.
@@ -98,9 +98,9 @@ func keepingGifts(step *promo.Step, order *promo.Result) *promo.Step {
 	return &fitted
 }
 
-// PaysCardsLast reports whether a joined sale lists a card before a discount that precedes it in
+// paysCardsLast reports whether a joined sale lists a card before a discount that precedes it in
 // pricing. A return fixes the positions of the redemptions so far, and later ones follow them.
-func PaysCardsLast(s *render.StoredOrder) bool {
+func paysCardsLast(s *render.StoredOrder) bool {
 	firstCard := slices.IndexFunc(s.Children, isCardPayment)
 	if !s.IsJoined || s.Order.IsByLine || firstCard < 0 {
 		return false

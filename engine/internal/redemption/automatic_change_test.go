@@ -32,14 +32,14 @@ func TestChangeMovesAlongALadder(t *testing.T) {
 	}
 }
 
-func TestPaidOrderDoesNotMoveUpALadder(t *testing.T) {
+func TestPaidOrderMovesUpTheLadderOfItsSale(t *testing.T) {
 	s := newStorefront(t)
 	s.promotion("low", amountOffOrder(500))
 	s.addTier("low", "high", amountOffOrder(1500), s.minimum(10000))
 
 	s.sell(5500, automatically, orderOf("o", "1*a@6000"))
 	s.PutOrder(`{"source_id":"o","status":"PAID"}`)
-	s.change("low:500", automatically, orderOf("o", "2*a@6000"))
+	s.change("high:1500", automatically, orderOf("o", "2*a@6000"))
 }
 
 func TestAddedUnitGetsTheNextBestPromotion(t *testing.T) {

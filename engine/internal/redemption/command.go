@@ -152,7 +152,7 @@ func (b *commandBuilder) proposal() (*shard.Order, error) {
 		}
 		p.Use.Details = b.withImportMark(domain.WithFormer(b.Call, b.withPriorDeduction(withReward(p, b.withTier(b.withDiscount(b.encodeDetails(result), p, result), p)))))
 		p.Use.Details = withAdded(p.Use.Details, result)
-		if b.cart.HasOrder {
+		if len(b.cart.OwnSteps()) > 0 { // an imported payment has none
 			p.MarkReportedPromotion(b.cart.LastStep())
 			b.scratch.details = b.withAllocation(p.Use.Details, b.cart.LastStep())
 			p.Use.Details = b.scratch.details

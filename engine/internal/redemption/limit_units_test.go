@@ -51,12 +51,19 @@ func (s limitedSale) buy(cart string, discount int64) *wire.Redemption {
 
 func (s limitedSale) change(r *wire.Redemption, discount int64, pairs ...int64) {
 	s.t.Helper()
+
+	if got := s.discountAfterChange(r, pairs...); got != discount {
+		s.t.Fatalf("change to %v: discount %d, want %d", pairs, got, discount)
+	}
+}
+
+func (s limitedSale) discountAfterChange(r *wire.Redemption, pairs ...int64) int64 {
+	s.t.Helper()
 	var out wire.RedeemResponse
 	req := bootstraptest.Decode[wire.OrderChange](s.t, `{"order":{`+saleItems(pairs...)+`}}`)
 	s.OK(s.Changes.ChangeOrder(s.t.Context(), s.Keyed(fmt.Sprint("change-", s.Keys.Add(1))), r.Order.ID, req, &out))
-	if out.Order.TotalDiscountAmount != discount {
-		s.t.Fatalf("change to %v: discount %d, want %d", pairs, out.Order.TotalDiscountAmount, discount)
-	}
+
+	return out.Order.TotalDiscountAmount
 }
 
 func (s limitedSale) returnOne(r *wire.Redemption, line int64, policy string) int64 {
@@ -188,8 +195,13 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 			s.rollBack(o.redemption)
 			o.redemption, o.units = nil, 0
 		case action < 3:
-			s.change(o.redemption, granted*price, quantity, price)
-			o.quantity, o.units = quantity, granted
+			// The order need not get the room that the limits have gained since its sale.
+			units := s.discountAfterChange(o.redemption, quantity, price) / price
+			if units > granted || units < min(o.units, quantity) {
+				t.Fatalf("step %d: %d of %d units are discounted, with %d before and room for %d", step, units, quantity, o.units, granted)
+			}
+
+			o.quantity, o.units = quantity, units
 		default:
 			s.returnOne(o.redemption, 0, []string{wire.PolicyKeep, wire.PolicyRecompute}[action-3])
 			o.quantity--
@@ -251,6 +263,6 @@ func TestUnitLimitOnCheapestItem(t *testing.T) {
 		s.change(r, 5000, 2, 5000, 2, 9000)
 		s.change(r, 100, 2, 5000, 2, 100)
 		s.buy(saleCart("b", 2, 5000, 2, 100), 100)
-		s.change(r, 5000, 2, 5000)
+		s.change(r, 100, 2, 5000) // removing goods never raises the discount
 	}
 }

@@ -123,7 +123,7 @@ func TestRemovedLineRefundsItsSalePrice(t *testing.T) {
 	})
 }
 
-func TestEndedSaleFundsNoMoreUnitsThanItHad(t *testing.T) {
+func TestEndedSaleKeepsItsAmountInAnExchange(t *testing.T) {
 	t.Parallel()
 
 	s := newTermsShop(t)
@@ -131,7 +131,7 @@ func TestEndedSaleFundsNoMoreUnitsThanItHad(t *testing.T) {
 	sale := s.sellPaid("1*boot@20000")
 
 	s.promotion("new", percentOffItems(30, "shoe"), onSale)
-	s.wantSteps(sale, "end old", "select 2*shoe@10000 = 1000")
+	s.wantSteps(sale, "end old", "select 2*shoe@10000 = 0")
 }
 
 func TestEndedPromotionKeepsItsUnitsBesideAGift(t *testing.T) {
@@ -171,7 +171,7 @@ func TestLatePromotionStaysOffEarlierGoods(t *testing.T) {
 	}
 }
 
-func TestEndedExclusiveSaleAdmitsItsSuccessor(t *testing.T) {
+func TestEndedExclusiveSaleStillExcludesItsSuccessor(t *testing.T) {
 	t.Parallel()
 
 	for _, successor := range []string{`"exclusive":false`, `"exclusive":true`} {
@@ -181,7 +181,7 @@ func TestEndedExclusiveSaleAdmitsItsSuccessor(t *testing.T) {
 
 		s.promotion("new", percentOffItems(20, "boot"), onSale, successor)
 		s.wantSteps(sale, "select 1*shoe@10000 1*boot@10000 = 10000", "end old",
-			"select 1*shoe@10000 2*boot@10000 = 8000", "select 1*shoe@10000 2*boot@10000 = 0")
+			"select 1*shoe@10000 2*boot@10000 = 10000", "select 1*shoe@10000 2*boot@10000 = 0")
 	}
 }
 

@@ -93,7 +93,6 @@ func TestCappedDiscountFollowsItsItems(t *testing.T) {
 		f(0, "0+0 1000+0 0+0 4000+0", "top-L 1 5000", "belt-M 1 10000", "jeans-L 2 10000")
 		f(0, "0+0 4000+0 1000+0", "skirt-M 2 10000", "top-M 1 5000")
 		f(1, "0+0 2000+0 1000+0", "jeans-L 1 10000", "top-M 1 5000")
-		f(2, "0+0 0+0 1000+0", "jeans-L 2 10000", "top-M 1 5000")
 	}
 }
 

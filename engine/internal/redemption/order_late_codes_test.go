@@ -218,8 +218,8 @@ func TestRefundsAfterALateDiscount(t *testing.T) {
 		"charged gift, recomputed": {giftForAll, half, "", "RECOMPUTE 0 4000, RECOMPUTE 0 2500, RECOMPUTE 1 1250, KEEP 2 500"},
 		"unit limit":               {half, halfOfPots, `{"scope":"per_campaign","units":1}`, "KEEP 0 2500, KEEP 0 2500, KEEP 0 1250"},
 
-		// 60.00 remain off 150.00, and 60.00 were paid. Without a tea, the pots cost 26.00 and the other tea 13.00.
-		"reduced amount": {`{"type":"AMOUNT","amount_off":8000}`, halfOfPots, "", "KEEP 0 3000, RECOMPUTE 1 2100"},
+		// The tea cost 25.00. At the terms of the sale, the pots get 23.34 off with it and 18.00 without.
+		"reduced amount": {`{"type":"AMOUNT","amount_off":8000}`, halfOfPots, "", "KEEP 0 3000, RECOMPUTE 1 1966"},
 	}
 
 	for name, c := range cases {

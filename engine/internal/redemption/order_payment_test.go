@@ -74,6 +74,19 @@ func (o *paidOrder) changeTo(due int64, prices ...int64) {
 	o.OK(o.Changes.ChangeOrder(o.Context(), o.Call, "o", req, new(wire.RedeemResponse)))
 }
 
+func TestCancellationRefundsOnlyPaidCash(t *testing.T) {
+	t.Parallel()
+
+	for _, events := range []string{"charge PAID undo", "PAID charge undo"} {
+		o := newPaidOrder(newWorld(t, 1))
+		o.play(events)
+
+		if got := o.PutOrder(`{"source_id":"o","status":"CANCELED"}`).RefundAmount.Value; got != 6000 {
+			t.Errorf("%s: refund = %d, want 6000", events, got)
+		}
+	}
+}
+
 func TestOnlyPaidCashIsRefunded(t *testing.T) {
 	t.Parallel()
 
@@ -89,8 +102,6 @@ func TestOnlyPaidCashIsRefunded(t *testing.T) {
 		"charge PAID undo":                               "6000",
 		"PAID charge undo":                               "6000",
 		"PAID charge undo charge":                        "6000",
-		"charge PAID undo CANCELED":                      "6000",
-		"PAID charge undo CANCELED":                      "6000",
 		"charge undo PAID":                               "9000",
 	} {
 		t.Run(events, func(t *testing.T) {

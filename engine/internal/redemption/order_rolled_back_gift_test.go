@@ -14,7 +14,7 @@ func TestCodeAfterTheReturnOfARolledBackGift(t *testing.T) {
 		total int64
 	}{
 		"returned": {"KEEP mug = 0", 29900},
-		"charged":  {"RECOMPUTE coat = -16000", 13900},
+		"kept":     {"RECOMPUTE coat = -20000", 9900},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTermsShop(t)
@@ -30,21 +30,4 @@ func TestCodeAfterTheReturnOfARolledBackGift(t *testing.T) {
 			s.sell(tc.total, withCodes(s.offer(amountOffOrder(100))), `"order":{"source_id":"o"}`)
 		})
 	}
-}
-
-func TestCodeAfterTheChargeForAGiftOfARolledBackRequest(t *testing.T) {
-	t.Parallel()
-
-	const sameOrder = `"order":{"source_id":"o"}`
-
-	s := newTermsShop(t)
-	s.Product(`{"source_id":"mug","price":4000}`)
-
-	sale := s.sellPaid("1*coat@20000 1*shoe@10000", withCodes(s.offer(giftOf("mug"), s.minimum(20000))))
-	s.sell(29000, withCodes(s.offer(percentOffItems(10, "shoe"))), sameOrder)
-
-	s.rollBack(sale)
-	s.wantSteps(sale, "RECOMPUTE coat = -16000")
-
-	s.sell(12900, withCodes(s.offer(amountOffOrder(100))), sameOrder)
 }

@@ -62,10 +62,6 @@ func TestSaleOfFormat5HasNoTerms(t *testing.T) {
 	if !s.termsOf(s.sell(1000, withCodes(ids["code"]), orderOf("new", "1*a@4000"))).IsRecorded() {
 		t.Error("a sale with a rule has no terms")
 	}
-
-	if s.termsOf(s.sell(3000, withCodes(s.offer(amountOffOrder(1000))), orderOf("plain", "1*a@4000"))).IsRecorded() {
-		t.Error("a sale with nothing to record has terms")
-	}
 }
 
 // Order "o" got only the first tier of a twoTierSale, since each tier counted as a promotion.

@@ -208,15 +208,16 @@ func TestCancelReleasesMultiCapture(t *testing.T) {
 		w.OK(err)
 		w.reopen()
 		setStatus := func(status string) {
-			_, err := w.Orders.UpdateOrder(t.Context(), w.Keyed(status), "o", &wire.OrderPut{Order: wire.Order{Status: status}})
+			update := &wire.OrderPut{Order: wire.Order{Status: status}, KeepCodes: wire.Some(status == wire.OrderCanceled)}
+			_, err := w.Orders.UpdateOrder(t.Context(), w.Keyed(status), "o", update)
 			w.OK(err)
 		}
 		setStatus(wire.OrderCanceled)
-		w.wantReserved(10000-captured, 700)
+		w.wantReserved(10000, 700)
 
 		setStatus("CREATED")
 		w.reserves("CARD", cart, "")
 		setStatus(wire.OrderCanceled) // a late retry
-		w.wantReserved(10000-captured, 9700-captured)
+		w.wantReserved(10000, 9700)
 	}
 }

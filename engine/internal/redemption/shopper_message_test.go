@@ -56,7 +56,7 @@ func TestDeclinesHaveShopperMessage(t *testing.T) {
 	f("en", "EACH", "", "You have already used this offer.")
 	f("en", "CARD", paidBy(300), "This gift card has only 2.50 USD left.")
 
-	if behind := w.validateAll(naming("USED", "FINE"), cart[1:]).Redeemables[1]; behind.Result.Details.ShopperMessage != "Please remove the invalid code first." {
+	if behind := w.validateAll(naming("USED", "FINE"), ofAnn[1:]).Redeemables[1]; behind.Result.Details.ShopperMessage != "Please remove the invalid code first." {
 		t.Errorf("%s", jsonOf(t, behind))
 	}
 	some, err := w.redeemAll(naming("USED", "FINE"), cart[1:], `"options":{"application_mode":"PARTIAL"}`)

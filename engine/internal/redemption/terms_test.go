@@ -201,7 +201,7 @@ func TestSaleKeepsItsCatalog(t *testing.T) {
 	}
 }
 
-func TestNewAndEditedLinesUseTodaysCatalog(t *testing.T) {
+func TestOnlyNewLinesUseTodaysCatalog(t *testing.T) {
 	s := newTermsShop(t)
 	s.stockWinter()
 
@@ -214,7 +214,7 @@ func TestNewAndEditedLinesUseTodaysCatalog(t *testing.T) {
 	s.setSeason("scarf", "winter")
 
 	s.wantDue(0, withHat("red"))
-	s.wantDue(-600, withHat("blue"), `"dry":true`)
+	s.wantDue(0, withHat("blue"), `"dry":true`)
 	s.wantDue(-600, orderOf("o", "1*boots@5000 1*scarf@3000"))
 	s.wantDue(600, withHat("red"))
 }
