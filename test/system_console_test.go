@@ -75,15 +75,6 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 
 func TestSystemConsoleOfferTypes(t *testing.T) { usePages(t, "offer-types.mjs") }
 
-// The console and the point of sale also sell, change and refund under the recommended defaults.
-func TestSystemConsoleRecommendedDefaults(t *testing.T) {
-	t.Parallel()
-
-	for _, name := range []string{"cart.mjs", "till.mjs", "goods.mjs"} {
-		t.Run(name, func(t *testing.T) { usePages(t, name, "--defaults", "2027-01") })
-	}
-}
-
 // The shop starts empty, so that only the plan prices its carts.
 func TestSystemConsolePromotionPlan(t *testing.T) {
 	t.Parallel()
@@ -102,7 +93,7 @@ func TestSystemConsolePriceList(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s := start(t, t.TempDir(), "--defaults", "2027-01")
+	s := start(t, t.TempDir())
 	openPages(t, "price-list.mjs", 0, s.url, s.welcome, workbook)
 }
 
@@ -198,10 +189,10 @@ func pinClock(t *testing.T) (prefix []string, offset time.Duration) {
 }
 
 // usePages runs a file of web/test with a server of its own.
-func usePages(t *testing.T, name string, flags ...string) {
+func usePages(t *testing.T, name string) {
 	t.Parallel() // a browser waits much of its time
 	prefix, offset := pinClock(t)
-	s := startUnder(t, prefix, t.TempDir(), append(flags, "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")...)
+	s := startUnder(t, prefix, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
 	runPages(t, name, s, offset)
 }
 

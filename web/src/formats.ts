@@ -89,8 +89,8 @@ export function readInteger(typed: string): number | undefined {
 /** Currencies with minor units but no cash fractions (Unicode CLDR, currencyData). */
 const withoutCoins = new Set('AFN ALL AMD COP CRC CZK GYD HUF IDR IRR KPW LAK LBP MGA MMK MNT MUR NOK PKR RSD SEK SLL SOS SYP TWD TZS UZS YER'.split(' '))
 
-/** Reports whether an amount is not payable in a project that rounds to coins. */
-export const isBelowCoin = (minor: number, currency: string, evaluation: number | undefined) => (evaluation ?? 1) >= 2 && minor % (coins[currency] ?? 1) !== 0
+/** Reports whether an amount is not payable in whole coins. */
+export const isBelowCoin = (minor: number, currency: string) => minor % (coins[currency] ?? 1) !== 0
 
 /** Common currency abbreviations missing from Intl. */
 const moreMarks: Readonly<Record<string, string[]>> = { CHF: ['fr', 'sfr'], INR: ['rs'], TRY: ['tl'] }

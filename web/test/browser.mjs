@@ -24,7 +24,7 @@ export async function person({ clockRate, ...options } = {}) {
   page.on('pageerror', (e) => wrong.push(`${page.url()}: ${e.message}`))
   page.on('request', (r) => !r.url().startsWith(address) && !/^(data|blob):/.test(r.url()) && wrong.push(`asks another host: ${r.url()}`))
   page.on('response', (r) => {
-    const ignored = r.headers()['x-scrip-ignored-fields'] // the recommended defaults would reject the request
+    const ignored = r.headers()['x-scrip-ignored-fields']
     if (ignored) wrong.push(`${r.request().method()} ${r.url()} has unknown fields: ${ignored}`)
   })
   return page

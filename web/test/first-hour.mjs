@@ -179,17 +179,14 @@ async function addPromotedItem(shop, support) {
   await press(dialog, 'Edit order')
   await dialog.getByText('Order updated. Collect US$4.00').waitFor()
 
-  await addItemAsSold(shop, support)
+  await addItem(shop, support)
 }
 
-/** As sold, every role's edit gives an added item its current price. */
-async function addItemAsSold(shop, support) {
-  const { repricing = 'fresh' } = await asks(shop, 'GET', '/v1/project')
+/** Every role's edit gives an added item its current price. */
+async function addItem(shop, support) {
   const order = { source_id: '1008', items: [{ product_id: 'rug', price: 3000, quantity: 1 }] }
 
-  await asks(shop, 'PUT', '/v1/project', { repricing: 'as_sold' })
   await asks(shop, 'POST', '/v1/redemptions', { order, options: { automatic_promotions: true } })
-  await asks(shop, 'PUT', '/v1/project', { repricing })
 
   await support.goto(`${address}/console/orders/1008`)
   await press(support, 'Edit order')

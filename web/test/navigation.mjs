@@ -36,15 +36,7 @@ async function settings(page) {
   expect('help is shown before it is requested', !(await help.isVisible()))
   await page.locator('#general').getByRole('button', { name: 'Help' }).click()
   await help.waitFor()
-  expect('a new project is offered older calculations', (await page.getByText('Discount basis').count()) === 0)
 
-  await asks(page, 'PUT', '/v1/project', { evaluation: 1 })
-  await page.reload()
-  await page.getByRole('radio', { name: 'Order total', checked: true }).waitFor()
-  for (const [name, version] of [[/^Product subtotal$/, 2], [/calculated per product/, 3]]) {
-    await page.getByRole('radio', { name }).check()
-    expect(`evaluation ${version} was not saved`, (await save(page)).evaluation === version)
-  }
   await go(page, 'Combinations')
   for (const [name, rule] of [['Apply in order', 'FIRST'], ['Apply the best deal', 'BEST_DEAL']]) {
     await page.getByRole('radio', { name }).check()

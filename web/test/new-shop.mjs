@@ -41,7 +41,6 @@ async function setUp(admin) {
 
   await admin.getByRole('link', { name: 'Skip for now' }).click()
   await steps(admin).getByText('Prices are in USD').waitFor()
-  assert.equal((await asks(admin, 'GET', '/v1/project')).defaults, 'scrip')
 
   await step(admin, 'Change settings').click()
   await admin.getByRole('combobox', { name: 'Currency' }).fill('euro')
@@ -52,7 +51,6 @@ async function setUp(admin) {
 
   const project = await asks(admin, 'GET', '/v1/project')
   assert.deepEqual([project.currency, project.time_zone], ['EUR', 'Europe/Berlin'])
-  assert.deepEqual([project.defaults, project.repricing, project.price_lists], ['2027-01', 'as_sold', 'newest'])
 }
 
 /** A marketer cannot change settings or import codes, but can import products. */
@@ -167,21 +165,13 @@ async function showsNoPriceIds(admin, planUrl) {
   }
 }
 
-/** A newer list raises the price of all sizes until its end, and Settings shows that the other rule would lower it again. */
-async function switchRule(admin) {
+/** A newer list raises the price of all sizes until its end. */
+async function raisePrice(admin) {
   await admin.goto(`${address}/console/promotions/import`)
   await upload(admin, 'next.csv', 'SKU,Sale price,in_store,End date\nshirt,9.00,yes,2090-01-31\n')
   await admin.getByText(/Earlier prices that apply again when rows of this list have ended: 2/).waitFor()
   await press(admin, 'Apply plan')
   await row(admin, /€9\.00.*€0\.00$/).waitFor()
-
-  await admin.goto(`${address}/console/settings`)
-  await admin.getByRole('radio', { name: 'The lowest price applies' }).check()
-  await admin.getByText('Products whose price changes when you save: 2.').waitFor()
-
-  const prices = admin.getByRole('table', { name: 'Changing prices' }).getByRole('row')
-  await prices.filter({ hasText: /^Shirt, S.*Online, until 31 Jan 2090.*€9\.00.*€8\.00$/ }).waitFor()
-  await examine(admin, 'the prices that another rule changes')
 }
 
 await test(async () => {
@@ -194,5 +184,5 @@ await test(async () => {
   const planUrl = await importPrices(admin)
   await findSale(admin, await sell(admin))
   await showsNoPriceIds(admin, planUrl)
-  await switchRule(admin)
+  await raisePrice(admin)
 })

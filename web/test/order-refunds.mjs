@@ -106,7 +106,6 @@ async function canceledCardSale(page) {
   const product = { source_id: 'present', gift_card: { campaign: 'Cards', min_amount: 1000, max_amount: 9000 } }
   const order = { source_id: 'PRESENT', status: 'PAID', items: [{ product_id: 'present', price: 4000 }] }
 
-  await asks(page, 'PUT', '/v1/project', { cancel_rolls_back: true })
   await asks(page, 'POST', '/v1/campaigns', { name: 'Cards', voucher: card })
   await asks(page, 'POST', '/v1/products', product)
   await asks(page, 'POST', '/v1/orders', order)

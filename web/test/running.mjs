@@ -9,19 +9,14 @@ await test(async () => {
 
   // A setting changes alone: what a colleague has changed meanwhile stays.
   await olga.getByRole('link', { name: 'Settings' }).click()
-  await olga.getByRole('radio', { name: 'Keep codes redeemed' }).waitFor()
+  await olga.getByLabel('Longest reservation, in minutes').fill('60')
   await asks(olga, 'PUT', '/v1/project', { sessions_per_customer: 7 })
-  await olga.getByRole('radio', { name: 'Restore redeemed codes' }).check()
-  await olga.getByRole('radio', { name: /^Fresh/, checked: true }).waitFor()
-  await olga.getByRole('radio', { name: /^As sold \(recommended\)/ }).check()
-  await olga.getByText('This applies to new sales.').waitFor()
   await olga.getByLabel('Websites allowed to validate codes').first().fill('https://shop.example')
   await olga.keyboard.press('Enter')
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Settings saved.').waitFor()
   const project = await asks(olga, 'GET', '/v1/project')
-  expect(`the project is ${JSON.stringify(project)}`, project.cancel_rolls_back && project.sessions_per_customer === 7 && project.public_keys.origins[0] === 'https://shop.example')
-  expect(`repricing = ${project.repricing}, want as_sold`, project.repricing === 'as_sold')
+  expect(`the project is ${JSON.stringify(project)}`, project.session_ttl_max === 3600 && project.sessions_per_customer === 7 && project.public_keys.origins[0] === 'https://shop.example')
   await examine(olga, 'settings')
 
   // Whose defaults hold is one question.
@@ -32,20 +27,6 @@ await test(async () => {
     const { stacking_rules: rules } = await asks(olga, 'GET', '/v1/project')
     expect(`${answer}: the rules are ${JSON.stringify(rules)}`, rules.applicable_redeemables_limit === limit)
   }
-
-  // The recommended defaults list what they change, and a choice made afterwards overrides them.
-  await asks(olga, 'PUT', '/v1/project', { repricing: 'fresh', cancel_rolls_back: false })
-  await olga.reload()
-  await olga.getByRole('radio', { name: /^Recommended defaults/ }).check()
-  await olga.getByText('Canceling an order will roll back its codes and cards.').waitFor()
-  await olga.locator('input[type=radio][value=not]').check()
-  await olga.getByText('Canceling an order will roll back').waitFor({ state: 'hidden' })
-  await olga.getByLabel('Longest reservation, in minutes').fill('60')
-  await olga.getByRole('button', { name: 'Save' }).click()
-  await olga.getByText('Settings saved.').waitFor()
-  const { defaults, repricing, cancel_rolls_back: rollsBack, session_ttl_max: seconds } = await asks(olga, 'GET', '/v1/project')
-  const switched = String([defaults, repricing, rollsBack, seconds])
-  expect(`after the switch: ${switched}`, switched === '2027-01,as_sold,false,3600')
 
   // A page of the shop tries a code that does not exist.
   const key = await asks(olga, 'POST', '/v1/keys', { name: 'shop page', role: 'CLIENT' })

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import { change, readOnly, type Key } from './mutation'
-import { api, unwrap, RequestError } from './client'
+import { api, unwrap } from './client'
 import { searchOrders, type Query } from './order-search'
 import type { components } from './schema'
 
@@ -15,25 +15,8 @@ const at = (orderId: string) => ({ params: { path: { orderId } } })
 
 export const changes = (id: string) => queryOptions({ queryKey: [...keys.one(id), 'changes'] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}/changes', { signal, ...at(id) })) })
 
-/** Previews a change, and returns the options to apply it with. As sold, added items get current promotions. */
-export const previewChange = (id: string) => readOnly(async (body: Change) => {
-  const preview = async (options: Change['options']) => {
-    const result = await unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, options, dry: true } }))
-
-    return { ...result, options }
-  }
-
-  const plain = await preview(body.options)
-  if (plain.repricing !== 'as_sold' || body.options || body.redeemables) return plain
-
-  try {
-    return await preview({ automatic_promotions: true })
-  } catch (error) {
-    // Orders with an older evaluation cannot have promotions.
-    if (error instanceof RequestError && error.answer?.key === 'not_supported') return plain
-    throw error
-  }
-})
+/** Previews a change. */
+export const previewChange = (id: string) => readOnly((body: Change) => unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, dry: true } })))
 /** Updates an order and recalculates its redemptions. Retries share an idempotency key. */
 export const applyChange = (id: string) => change(({ key, ...body }: Change & { key: string }) => unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), headers: { 'Idempotency-Key': key }, body })), 'orders', 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'promotions')
 

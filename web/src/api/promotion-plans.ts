@@ -101,14 +101,6 @@ export const results = (planId: string) =>
     refetchInterval: pollInterval,
   })
 
-/** The prices that change if the project switches away from its current rule for price lists. */
-export const switchPreview = (current: string) =>
-  queryOptions({
-    queryKey: ['promotions', 'price-lists', current] as Key,
-    queryFn: ({ signal }) => unwrap(api.GET('/v1/promotion-plans/price-lists/preview', { signal })),
-    gcTime: 0,
-  })
-
 /** The jobs of the newest plans that have a name. */
 export const recent = queryOptions({
   queryKey: ['jobs', 'plans'] as Key,

@@ -10,9 +10,9 @@ export function useSearchablePages(): Page[] {
   const setting = (hash: keyof typeof titles, ...labels: string[]): Page => ({ name: titles[hash], to: '/settings', hash, section: t.settings, keywords: labels.join(' ') })
   const settings = [
     setting('general', t.u.shop, t.u.zone),
-    setting('discounts', t.u.counts, t.u.priceLists.title, t.u.shipping, t.u.fees),
+    setting('discounts', t.u.shipping, t.u.fees),
     setting('checkout', t.u.email, t.u.sessions),
-    setting('refunds', t.u.cancels, t.u.window),
+    setting('refunds', t.u.window),
     setting('credit', t.u.goodwill, t.sold.mayDay),
     setting('approvals'),
     setting('integrations', t.u.defaults, t.u.twice, t.u.origins),

@@ -18,11 +18,8 @@ export const en: Messages = {
   set_needs_approval: (name: string, campaign: string) =>
     `Approval is required to change ${name}, because the active campaign ${campaign} uses it`,
   cart_deadline: 'The cart was not priced before the deadline; try again',
-  once_needs_evaluation: 'One item discount per unit needs evaluation 3: set it in the project first',
   plan_exceeds_memory: (needed: string, free: string) =>
     `The plan needs about ${needed} MiB of memory, and ${free} MiB are free. Split it, give the server more memory, or lower --memory-budget`,
-  promotions_on_older_order:
-    'Automatic promotions are not available for an order with a discount of an older release or evaluation: name the promotions instead',
   unexpected_total: (total: string, expected: string) =>
     `The total is now ${total}, not ${expected}. Nothing was redeemed`,
   limit_projects: (max: string) =>
@@ -69,12 +66,8 @@ export const de: Messages = {
   set_needs_approval: (name: string, campaign: string) =>
     `Änderungen an ${name} brauchen eine Freigabe, weil die aktive Kampagne ${campaign} davon abhängt`,
   cart_deadline: 'Der Warenkorb wurde nicht rechtzeitig berechnet. Versuchen Sie es erneut',
-  once_needs_evaluation:
-    'Ein Artikelrabatt pro Stück setzt Berechnung 3 voraus. Stellen Sie diese zuerst im Projekt ein',
   plan_exceeds_memory: (needed: string, free: string) =>
     `Der Plan braucht etwa ${needed} MiB Arbeitsspeicher, frei sind ${free} MiB. Teilen Sie ihn auf, geben Sie dem Server mehr Speicher oder verringern Sie --memory-budget`,
-  promotions_on_older_order:
-    'Für eine Bestellung mit einem Rabatt aus einer älteren Version oder Berechnung gibt es keine automatischen Aktionen. Geben Sie die Aktionen einzeln an',
   unexpected_total: (total: string, expected: string) =>
     `Die Summe beträgt jetzt ${total} statt ${expected}. Es wurde nichts eingelöst`,
   limit_projects: (max: string) =>

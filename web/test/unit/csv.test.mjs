@@ -33,10 +33,9 @@ test('what was rolled back is no use', () => {
 })
 
 test('nobody gives half a forint where forints stay whole', () => {
-  assert.equal(formats.isBelowCoin(50, 'HUF', 2), true)
-  assert.equal(formats.isBelowCoin(100, 'HUF', 2), false)
-  assert.equal(formats.isBelowCoin(50, 'HUF', 1), false)
-  assert.equal(formats.isBelowCoin(50, 'EUR', 2), false)
+  assert.equal(formats.isBelowCoin(50, 'HUF'), true)
+  assert.equal(formats.isBelowCoin(100, 'HUF'), false)
+  assert.equal(formats.isBelowCoin(50, 'EUR'), false)
 })
 
 test('the file of a day is in the words and figures of who reads it, and runs nothing', async () => {

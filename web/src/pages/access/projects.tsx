@@ -54,7 +54,7 @@ function NewProject({ open, close, made }: { open: boolean; close: () => void; m
   const [zone, setZone] = useState(() => Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC')
   const [sensitive, setSensitive] = useState(false)
   const [chosen, setDefaults] = useState<Project['defaults']>()
-  const defaults = chosen ?? here?.defaults ?? 'scrip'
+  const defaults = chosen ?? here?.defaults ?? '2027-01'
   const create = useMutation({
     ...projects.create,
     onSuccess: (p) => {

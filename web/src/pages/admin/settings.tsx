@@ -19,9 +19,7 @@ import { Choice, useFocusInvalid } from '../offers/fields'
 import { readCount, type Amount } from '../../offer-form/form'
 import '../offers/offers.css'
 import { approvalChanges, ApprovalSettings, approvalsFormOf } from '../approvals/settings'
-import { DefaultsChanges, DefaultsField, recommendedDefaults } from './defaults'
-import { PriceListsField, SwitchedPrices } from './price-lists'
-import { DiscountBasis } from './discount-basis'
+import { DefaultsChange, DefaultsField } from './defaults'
 import './admin.css'
 
 type Update = components['schemas']['ProjectUpdate']
@@ -33,14 +31,12 @@ const reservationMinutesMax = 1440
 const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_customer']
 
 const formOf = (p: Project, f: Formats) => ({
-  shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
+  shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source,
   window: p.rollback_window_seconds !== null, days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: Boolean(p.goodwill_a_day), aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
   sales: Boolean(p.card_sales_a_day), sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
-  evaluation: String(p.evaluation), shipping: p.not_goods.shipping, fees: p.not_goods.fees,
-  repricing: p.repricing ?? 'fresh',
-  priceLists: p.price_lists ?? 'lowest',
+  shipping: p.not_goods.shipping, fees: p.not_goods.fees,
   minutes: String((p.session_ttl_max ?? 900) / 60),
   releases: approvalsFormOf(p.releases, f),
 })
@@ -55,19 +51,15 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
   const lines = { ...(!same('shipping') && { shipping: now.shipping }), ...(!same('fees') && { fees: now.fees }) }
   return {
     ...(!same('shop') && { display_name: now.shop.trim() || null }),
-    ...(!same('defaults') && { defaults: now.defaults, repricing: now.repricing, cancel_rolls_back: now.cancels === 'back' }),
+    ...(!same('defaults') && { defaults: now.defaults }),
     ...(!same('zone') && { time_zone: now.zone }),
     ...(!same('email') && { email_identity: now.email }),
     ...(!same('twice') && { idempotency_source: now.twice }),
-    ...(!same('repricing') && { repricing: now.repricing }),
-    ...(!same('priceLists') && { price_lists: now.priceLists }),
-    ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window ? (readCount(now.days) ?? 1) * daySeconds : null }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
     ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill ? (amount(now.aDay) ?? null) : null }),
     ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales ? (amount(now.sold) ?? null) : null }),
     ...(hasAny(keys) && { public_keys: keys }),
-    ...(!same('evaluation') && { evaluation: Number(now.evaluation) }),
     ...(hasAny(lines) && { not_goods: lines }),
   }
 }
@@ -79,16 +71,6 @@ function reservationChange(was: Form, now: Form): { change: Update; isValid: boo
   const minutes = readCount(now.minutes) ?? 0
 
   return { change: { session_ttl_max: minutes * 60 }, isValid: minutes > 0 && minutes <= reservationMinutesMax }
-}
-
-/** Selecting the recommended defaults also selects their refund settings, and changing your mind restores them. */
-function selectDefaults(defaults: Form['defaults'], was: Form, now: Form): Partial<Form> {
-  if (was.defaults === recommendedDefaults) return { defaults }
-  if (defaults === recommendedDefaults) return { defaults, repricing: 'as_sold', cancels: 'back' }
-
-  const { repricing, cancels } = now.defaults === recommendedDefaults ? was : now
-
-  return { defaults, repricing, cancels }
 }
 
 export function Settings() {
@@ -158,10 +140,6 @@ function Edit({ project }: { project: Project }) {
         {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
       </SettingsSection>
       <SettingsSection id="discounts" title={t.navigation.settings.discounts} disabled={fixed}>
-        <DiscountBasis value={form.evaluation} onChange={(evaluation) => set({ evaluation })} />
-        {changes.evaluation !== undefined && changes.evaluation > project.evaluation && <Note tone="warn">{t.u.countsNew}</Note>}
-        <PriceListsField value={form.priceLists} onChange={(priceLists) => set({ priceLists })} />
-        {form.priceLists !== was.priceLists && <SwitchedPrices current={was.priceLists} />}
         <TagsInput label={t.u.shipping} description={t.u.shippingHelp} disabled={fixed} value={form.shipping} onChange={(shipping) => set({ shipping })} acceptValueOnBlur />
         <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
       </SettingsSection>
@@ -179,17 +157,6 @@ function Edit({ project }: { project: Project }) {
         {(readCount(form.minutes) ?? 0) > reservationMinutesDefault && <Note tone="warn">{t.u.publicReservations}</Note>}
       </SettingsSection>
       <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
-        <Choice
-          label={t.u.repricing}
-          value={form.repricing}
-          onChange={(repricing) => set({ repricing })}
-          options={[
-            { value: 'as_sold', label: t.u.repricingAsSold, help: t.u.repricingAsSoldHelp },
-            { value: 'fresh', label: t.u.repricingFresh, help: t.u.repricingFreshHelp },
-          ]}
-        />
-        {form.repricing !== was.repricing && <Note tone="warn">{t.u.repricingNewSales}</Note>}
-        <Choice label={t.u.cancels} value={form.cancels} onChange={(cancels) => set({ cancels })} options={[{ value: 'back', label: t.u.cancelsBack }, { value: 'not', label: t.u.cancelsNot }]} />
         <Toggle label={t.u.window} checked={form.window} onChange={(window) => set({ window })}>
           <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} />
         </Toggle>
@@ -204,8 +171,8 @@ function Edit({ project }: { project: Project }) {
       </SettingsSection>
       <ApprovalSettings was={project.releases} form={form.releases} checked={Boolean(wrong.releases)} onChange={(typed) => set({ releases: typed })} />
       <SettingsSection id="integrations" title={t.navigation.settings.integrations} disabled={fixed}>
-        <DefaultsField value={form.defaults} onChange={(defaults) => set(selectDefaults(defaults, was, form))} />
-        {changes.defaults && <DefaultsChanges from={was} to={form} />}
+        <DefaultsField value={form.defaults} onChange={(defaults) => set({ defaults })} />
+        {changes.defaults && <DefaultsChange to={changes.defaults} />}
         <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
         <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
         {form.origins.length > 0 && (

@@ -10,10 +10,9 @@ import { Failed, PageHead } from '../../parts'
 import { useText } from '../../text'
 import { Landing } from '../landing'
 import '../offers/offers.css'
-import { DefaultsField, recommendedDefaults } from './defaults'
-import { PriceListsField, type PriceLists } from './price-lists'
+import { DefaultsField } from './defaults'
 
-type Form = Pick<Project, 'currency' | 'time_zone' | 'defaults'> & { price_lists: PriceLists }
+type Form = Pick<Project, 'currency' | 'time_zone' | 'defaults'>
 
 /** Asks a project without data for the settings that are hard to change later. */
 export function Setup() {
@@ -37,8 +36,7 @@ function suggestionsFor({ currency, time_zone: zone, defaults }: Project): Form 
   return {
     currency,
     time_zone: zone === 'UTC' ? browserZone : zone,
-    defaults: defaults === 'scrip' ? recommendedDefaults : defaults,
-    price_lists: 'newest',
+    defaults,
   }
 }
 
@@ -86,7 +84,6 @@ function SetupForm({ project }: { project: Project }) {
         nothingFoundMessage={t.nothingFound}
       />
       <DefaultsField value={form.defaults} onChange={(defaults) => set({ defaults })} />
-      <PriceListsField value={form.price_lists} onChange={(value) => set({ price_lists: value })} />
       {save.error && <Failed error={save.error} />}
       <div className="acts">
         <Button type="submit" loading={save.isPending}>

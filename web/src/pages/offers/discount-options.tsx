@@ -1,5 +1,4 @@
 import { Checkbox } from '@mantine/core'
-import { useProject } from '../../session'
 import { useText } from '../../text'
 import { Choice } from './fields'
 import { canExcludeSaleItems } from '../../offer-form/form'
@@ -11,8 +10,6 @@ const countings = ['together', 'PRODUCT', 'SKU'] as const
 /** The options that several offer types share. */
 export function DiscountOptions({ form, set }: StepProps) {
   const { wizard: text } = useText().t
-  const pricesByUnit = (useProject()?.evaluation ?? 1) >= 3
-  if (!pricesByUnit) return null
 
   return (
     <>

@@ -1,5 +1,4 @@
 import { Checkbox, Stack } from '@mantine/core'
-import { useProject } from '../../session'
 import { useText } from '../../text'
 import { canBeSale } from '../../offer-form/form'
 import type { StepProps } from './problems'
@@ -7,7 +6,6 @@ import type { StepProps } from './problems'
 /** Where a promotion applies, and whether it is a sale. */
 export function PromotionOptions({ form, set }: StepProps) {
   const { wizard: text } = useText().t
-  const canBeAutomatic = (useProject()?.evaluation ?? 1) >= 3
 
   const option = (field: 'automatic' | 'sale' | 'inStore') => (
     <Checkbox
@@ -20,7 +18,7 @@ export function PromotionOptions({ form, set }: StepProps) {
 
   return (
     <Stack gap="sm">
-      {(canBeAutomatic || form.automatic) && option('automatic')}
+      {option('automatic')}
       {canBeSale(form) && option('sale')}
       {option('inStore')}
     </Stack>

@@ -1,7 +1,6 @@
 import { Checkbox, SegmentedControl, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useFormat } from '../../format'
-import { useProject } from '../../session'
 import { useText } from '../../text'
 import { languages } from '../../text/i18n'
 import { UnitInput } from '../../unit-input'
@@ -18,14 +17,13 @@ import { SignUpDeadline } from './sign-up-deadline'
 
 export function KindStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const selectable = (useProject()?.evaluation ?? 1) >= 3
   const channels = <PromotionOptions form={form} wrong={wrong} set={set} />
   return (
     <>
       <TextInput label={t.o.campaignName} description={t.o.campaignNameHelp} value={form.name} error={wrong.name} maxLength={200} onChange={(e) => set({ name: e.currentTarget.value })} />
       <NameForCustomers form={form} wrong={wrong} set={set} />
       {form.offer !== 'cards' && !isProgram(form.offer) && (
-        <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ ...withKind(form, kind), automatic: selectable })}
+        <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ ...withKind(form, kind), automatic: true })}
           options={kinds.filter((kind) => kind !== 'cards').map((value) => ({ value, label: t.o.kindNames[value], help: t.o.kindHelp[value], more: value === 'promotion' && channels }))} />
       )}
     </>

@@ -7,7 +7,6 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { MoneyInput } from '../../money-input'
 import { Failed, Note } from '../../parts'
-import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { edited, nameOf, priceOf, retainedQuantity, wholeNumber } from './order-lines'
 import { ReasonInput } from './reason-input'
@@ -34,7 +33,6 @@ export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalcul
 function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
-  const may = usePermission()
   const [o] = useState(order) // frozen when the form opens
   const lines = o.items ?? []
   const [keeps, setKeeps] = useState(lines.map((line) => String(retainedQuantity(line))))
@@ -42,7 +40,6 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const [amount, setAmount] = useState('')
   const [reason, setReason] = useState('')
   const [frees, setFrees] = useState(true)
-  const [automatic, setAutomatic] = useState(false)
   const [tried, setTried] = useState(false)
   const key = useRef('')
   const preview = useMutation({
@@ -64,7 +61,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const body = () => ({
     reason,
     ...(keepsNothing && frees && { redeemables: [] }),
-    ...(automatic && !keepsNothing && { options: { automatic_promotions: true } }),
+    ...(!keepsNothing && { options: { automatic_promotions: true } }),
     order: lines.length === 0 ? { amount: money(amount) ?? 0 } : {
       items: [
         ...lines.map((line, n) => edited(line, wholeNumber(keeps[n] ?? '') ?? 0)),
@@ -76,7 +73,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
     e.preventDefault()
     setTried(true)
     if (wrong || act.data) return
-    if (preview.data) act.mutate({ key: key.current, ...body(), options: preview.data.options, difference_due: preview.data.difference_due ?? 0 })
+    if (preview.data) act.mutate({ key: key.current, ...body(), difference_due: preview.data.difference_due ?? 0 })
     else preview.mutate(body())
   }
   const write = (n: number, part: Partial<Added>) => {
@@ -118,18 +115,6 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
       ))}
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
       {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
-      {!keepsNothing && may('redeem', 'change') && preview.data?.repricing !== 'as_sold' && (
-        <Checkbox
-          label={t.desk.applyPromotions}
-          description={t.desk.applyPromotionsHelp}
-          checked={automatic}
-          disabled={done}
-          onChange={(e) => {
-            edit()
-            setAutomatic(e.currentTarget.checked)
-          }}
-        />
-      )}
       <ReasonInput description={t.desk.reasonHelp} value={reason} disabled={done} onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
       {result && <AmountDue answer={result} done={done} byCards={Boolean(o.applied_payment_amount)} />}
       {(act.error ?? preview.error) && <Failed error={act.error ?? preview.error} />}

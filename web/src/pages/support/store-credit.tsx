@@ -36,7 +36,7 @@ export function StoreCredit({ card, currency, loud, named }: { /** A card ID, or
   const amount = f.amount(sum, currency)
   const inCurrency = currency ?? f.currency
   const wrong = sum !== '' && !amount ? f.notMoney(sum, t.desk.sumUnclear, t.otherMoney, currency)
-    : isBelowCoin(amount ?? 0, inCurrency, project?.evaluation) ? t.desk.sumBelowCoin(f.money(coins[inCurrency], inCurrency))
+    : isBelowCoin(amount ?? 0, inCurrency) ? t.desk.sumBelowCoin(f.money(coins[inCurrency], inCurrency))
     : left !== undefined && (amount ?? 0) > left ? t.desk.goodwillTooMuch : undefined
   const isNew = typeof card !== 'string'
   const label = isNew ? t.tried.makeCard : t.desk.goodwill

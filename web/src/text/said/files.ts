@@ -167,7 +167,7 @@ export const files: Record<string, string> = {
   '{}: the file has no discount values. Choose a campaign with the same discount using --campaign': '{1}: Die Datei enthält keine Rabattwerte. Wählen Sie eine Kampagne mit demselben Rabatt',
   'the rows reference more than {} campaigns. To import standalone codes, use --drop campaign': 'Die Zeilen nennen mehr als {1} Kampagnen',
   'the rows reference more than {} campaigns': 'Die Zeilen nennen mehr als {1} Kampagnen',
-  'The field {} is not supported. Projects with evaluation 3 reject its rows; older projects ignore the field.': 'Das Feld {1} wird nicht unterstützt. Projekte mit Berechnungsmethode 3 lehnen diese Zeilen ab; ältere Projekte ignorieren das Feld.',
+  'The field {} is not supported, so its rows are rejected.': 'Das Feld {1} wird nicht unterstützt. Die Zeilen damit werden abgelehnt.',
   'The memory is full: {} done, {} remaining. Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget. Then {}':
     'Der Arbeitsspeicher ist voll: {1} erledigt, {2} nicht. Es hilft mehr Speicher: --memory-budget und ein Neustart, in einem Cluster scrip cluster memory-budget. Dann {3}',
   'The memory is full. Deletion resumes when older records are archived; until then the remaining codes are valid unless you disable their campaign. Increase --memory-budget and restart, or in a cluster run scrip cluster memory-budget':
@@ -265,7 +265,6 @@ export const files: Record<string, string> = {
   'the project has approvals, so a new promotion for free shipping is a draft: launch it after the import': 'Das Projekt hat Freigaben, daher ist eine neue Aktion für kostenlosen Versand ein Entwurf: Starten Sie sie nach dem Import',
   'the codes get no free shipping until the promotion {} is running': 'Die Codes erhalten erst kostenlosen Versand, wenn die Aktion {1} läuft',
   'cannot be combined with a campaign, because those codes need one of their own': 'lässt sich nicht mit einer Kampagne verbinden, weil diese Codes eine eigene brauchen',
-  'needs evaluation 3: set it in the project first': 'braucht die Berechnung 3: Stellen Sie sie zuerst im Projekt ein',
   'The import has started, but its promotion for free shipping was not created yet: {}': 'Der Import läuft, aber seine Aktion für kostenlosen Versand ist noch nicht angelegt: {1}',
   'Only an automatic promotion that discounts nothing but shipping can have a rule on order.applied_campaigns': 'Nur eine automatische Aktion, die allein den Versand rabattiert, kann einen Code voraussetzen',
   'names {}, which is not a campaign of discount codes': 'nennt {1}, aber das ist keine Kampagne mit Rabattcodes',

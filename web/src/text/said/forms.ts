@@ -131,8 +131,6 @@ export const forms: Record<string, string> = {
   'The validation rule was modified concurrently; try again': 'Die Regel wurde gleichzeitig geändert; versuchen Sie es erneut',
   'is older than the last change to the {}, at {}. Fetch it again, or send only the fields to change': 'ist älter als die letzte Änderung, um {2}. Laden Sie die Seite neu, und ändern Sie dann',
   'is not allowed for a {}': 'gehört nicht zu {1}',
-  'must be 3 in an automatic promotion': 'muss in einer automatischen Aktion 3 sein',
-  'requires evaluation 3 in the discount of every tier: update the tier {}': 'setzt evaluation 3 im Rabatt jeder Stufe voraus: Ändern Sie die Stufe {1}',
   'is only allowed in campaigns of type {}': 'gehört zu einer Kampagne der Art {1}',
   'conflicts with limits[{}], which sets the same limit to a different value': 'ist dasselbe Limit wie Nummer {1}, mit einer anderen Zahl',
   'has more than {} limits': 'hat mehr als {1} Limits',

@@ -16,8 +16,6 @@ export const plans: Record<string, string> = {
     'Die Spalte {1} ist unbekannt: Ordnen Sie sie einem Feld zu, oder ignorieren Sie sie',
   'The file has no column id, which identifies each promotion':
     'Der Datei fehlt die Spalte id, die jede Aktion kennzeichnet',
-  'Automatic promotions need evaluation 3: raise evaluation in the project first':
-    'Automatische Aktionen erfordern Berechnungsversion 3: Erhöhen Sie sie zuerst im Projekt',
   'Other plans are being checked. Try again in a few seconds':
     'Andere Pläne werden gerade geprüft. Versuchen Sie es in einigen Sekunden erneut',
   'The promotion {} cannot be saved': 'Die Aktion {1} kann nicht gespeichert werden',
@@ -49,8 +47,6 @@ export const plans: Record<string, string> = {
     'Frühere Preise, die gelten, sobald ein Budget dieser Liste aufgebraucht ist oder ihre Bedingungen nicht erfüllt sind: {1}. Beenden Sie sie, wenn sie falsch sind',
   'Earlier prices that apply again: {}': 'Frühere Preise, die wieder gelten: {1}',
   'A newer price list has the same price': 'Eine neuere Preisliste enthält denselben Preis',
-  'Earlier prices that still apply on the dates of this list: {}. They have other stores or conditions, or run both before and after it. End them if they are wrong':
-    'Frühere Preise, die im Zeitraum dieser Liste weiter gelten: {1}. Sie haben andere Filialen oder Bedingungen oder gelten sowohl davor als auch danach. Beenden Sie sie, wenn sie falsch sind',
   'Rows that reopen an ended promotion: {}': 'Zeilen, die eine beendete Aktion wieder starten: {1}',
   'Rows that resume a paused promotion: {}': 'Zeilen, die eine pausierte Aktion fortsetzen: {1}',
   'Prices were checked for only {} products, so others may be reduced further':
