@@ -24,7 +24,7 @@ async function startScrip() {
   const addresses = ['--http-addr', '127.0.0.1:0', '--ops-addr', '127.0.0.1:0']
   const scrip = spawn(
     binary,
-    ['serve', '-o', 'json', '--defaults', '2027-01', '--data', data, '--log-level', 'error', ...addresses],
+    ['serve', '-o', 'json', '--data', data, '--log-level', 'error', ...addresses],
     {
       env: { SCRIP_APP_ID: key.appId, SCRIP_APP_TOKEN: key.appToken },
       stdio: ['ignore', 'pipe', 'inherit'],

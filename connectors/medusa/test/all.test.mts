@@ -4,7 +4,6 @@ import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { carts } from './carts.mts'
 import { catalog } from './catalog.mts'
-import { defaults } from './defaults.mts'
 import { moved } from './moved.mts'
 import { orders } from './orders.mts'
 import { outages } from './outages.mts'
@@ -22,7 +21,6 @@ before(async () => {
 afterEach(() => scrip.start())
 after(stopServers)
 
-describe('project defaults', defaults)
 describe('situations', situations)
 describe('carts', carts)
 describe('moved promotions', moved)

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { after, before, it } from 'node:test'
-import { DATED_DEFAULTS, DEFAULTS } from '../../testing/defaults.cjs'
 import { CAMPAIGNS, CART, GIFT_CAMPAIGN, SAVINGS } from '../../testing/promotions.mjs'
 import { back } from './outages.mts'
 import { type Json, postgres, scrip } from './servers.mts'
@@ -91,7 +90,7 @@ export function promotions(): void {
     await agreed(id)
 
     // As sold, the pot that was added during the outage keeps its full price.
-    assert.deepEqual(await redeemed(id), { ...sold, Pots: DEFAULTS === DATED_DEFAULTS ? 799 : 1199 })
+    assert.deepEqual(await redeemed(id), { ...sold, Pots: 799 })
   })
 
   it('a gift that is out of stock yields to a discount', async (t) => {

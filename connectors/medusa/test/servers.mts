@@ -6,7 +6,6 @@ import { closeSync, existsSync, openSync, readdirSync, readFileSync, rmSync, wri
 import http from 'node:http'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { DEFAULTS } from '../../testing/defaults.cjs'
 import { freeze } from '../../testing/freeze.cjs'
 import { freePort } from '../../testing/ports.cjs'
 import { StripeStandIn } from '../../testing/stripe.mjs'
@@ -137,7 +136,7 @@ export class Scrip extends Program {
 
   async start(): Promise<void> {
     if (this.child) return this.signal('SIGCONT')
-    const flags = ['--data', this.data, '--http-addr', new URL(this.url).host, '--ops-addr', this.ops, '--currency', 'EUR', '--defaults', DEFAULTS]
+    const flags = ['--data', this.data, '--http-addr', new URL(this.url).host, '--ops-addr', this.ops, '--currency', 'EUR']
     await this.run([process.env.SCRIP ?? '', 'serve', ...flags], this.key, () => answers(`http://${this.ops}/readyz`))
   }
 

@@ -2,7 +2,7 @@
 
 import { optionWarnings, type ShopSettings } from './check-options'
 import type { Address, Transport } from './http'
-import { type ApiResponse, type Body, explain, succeeded } from './wire'
+import { type ApiResponse, explain, succeeded } from './wire'
 
 export interface Finding {
   level: 'error' | 'warning'
@@ -43,7 +43,7 @@ export async function checkConnection(
   const { name, currency } = response.body
   if (!succeeded(response) || typeof name !== 'string' || typeof currency !== 'string') return result([failure(response, url)])
 
-  const findings = [...await rights(send), ...projectFindings(response.body, currency, shop.currencies ?? [])]
+  const findings = [...await rights(send), ...projectFindings(currency, shop.currencies ?? [])]
 
   const get = (path: string) => send({ method: 'GET', path }, checkMillisMax)
   const warnings = await optionWarnings(shop, get, settings.now())
@@ -77,20 +77,12 @@ async function rights(send: Transport): Promise<Finding[]> {
   return open > 0 ? [warning('sold_beyond_limit', `Sales that exceeded a code limit or gift card balance: ${open}. Review them in the console under "Over-limit sales".`)] : []
 }
 
-function projectFindings(project: Body, currency: string, currencies: readonly string[]): Finding[] {
+function projectFindings(currency: string, currencies: readonly string[]): Finding[] {
   const findings: Finding[] = []
   const others = [...new Set(currencies.map((c) => c.toUpperCase()))].filter((c) => c !== currency)
   if (others.length > 0) {
     findings.push(warning('currency', `The project currency is ${currency}, but the shop sells in ${others.join(', ')}. Percentage discounts work; fixed amounts and gift cards `
       + `must specify that currency. If the shop uses no other, create a project for it: scrip projects create shop --currency ${others[0]}`))
-  }
-  if (Number(project.evaluation ?? 1) < 2) {
-    findings.push(warning('evaluation', 'This project also applies percentage discounts to shipping. You can change this in the console settings.'))
-  }
-  // Older servers lack the setting.
-  if (project.repricing === 'fresh') {
-    findings.push(warning('repricing', 'Order edits can charge or refund for items that the customer keeps. Set the project setting repricing to as_sold: '
-      + 'https://github.com/scrip-engine/scrip/blob/main/docs/guides/refunds.md#repricing'))
   }
   return findings
 }

@@ -4,7 +4,6 @@
 //   D2  Each write compares the row's version, so only one of several processes continues.
 
 import { newNote, type Note, noted, type Reported, type Step } from './note'
-import type { Project } from './project'
 import type { Scrip } from './scrip'
 import { nameOf, nextStep, type Policy } from './settle'
 import type { BeyondLimit, Order } from './shapes'
@@ -15,7 +14,6 @@ import { type ApiResponse, type Body, explain, messageOf, refused, succeeded, wi
 export type Outcome = 'settled' | 'refused' | 'waiting' | 'away' | 'taken'
 
 export interface Settings extends Policy {
-  project: Project
   retryMs: number
   leaseMs: number
   onBeyondLimit?: (sale: BeyondLimit) => unknown
@@ -66,7 +64,7 @@ export class Delivery {
         return problem ? 'refused' : 'settled'
       }
 
-      const chosen = paying && await this.settings.project.paysInRedemption(this.timeout()) ? paying : step
+      const chosen = paying ?? step
       const stopped = await (chosen.refunds?.length ? this.previewReturn(chosen) : this.begin(chosen))
       if (stopped) return stopped
     }

@@ -11,7 +11,6 @@
 //   outbox    order scheduling; store is its table, and delivery sends one order
 //   postgres-store  that table in PostgreSQL
 //   settle    an order's next request, from sale (its current state) and note (its acknowledged state)
-//   project   whether a redemption can also pay its order
 //   history   import of existing customers, products and orders
 //   check     the connection check; check-options covers the shop's options
 //   wire      request and response types; http is the transport

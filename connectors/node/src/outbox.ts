@@ -2,7 +2,6 @@
 
 import { Delivery, type Outcome } from './delivery'
 import type { Note } from './note'
-import { Project } from './project'
 import { clearResolved } from './resolved'
 import type { Scrip } from './scrip'
 import type { BeyondLimit, Order } from './shapes'
@@ -46,10 +45,8 @@ export class Outbox {
   private queued?: Promise<Drained>
   private reconciling?: Promise<number>
   private stopped = false
-  private readonly project: Project
 
   constructor(private readonly scrip: Scrip, private readonly store: Store, private readonly shop: Shop, private readonly options: OutboxOptions = {}) {
-    this.project = new Project(scrip)
   }
 
   /** Drains and reconciles periodically. A shop with a scheduler can call both methods itself. */
@@ -116,7 +113,7 @@ export class Outbox {
         const rows = await this.store.due(began, batchRows)
         if (rows.length === 0) break
         const { retryMs = 1000, leaseMs = 30_000 } = this.options
-        const settings = { ...this.options, project: this.project, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
+        const settings = { ...this.options, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
         for (const row of rows) {
           if (shouldContinue()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
         }

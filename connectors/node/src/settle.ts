@@ -22,7 +22,7 @@ const statuses = { open: undefined, placed: 'CREATED', paid: 'PAID', fulfilled: 
 
 /**
  * Returns the first step that Scrip has not rejected. No step means that the order is settled, apart from `problems`. `order` is
- * undefined if it was deleted. Throws if its amounts are inconsistent. `paying` can replace the step if the project allows it.
+ * undefined if it was deleted. Throws if its amounts are inconsistent. `paying` replaces the step, unless Scrip has rejected it.
  */
 export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; paying?: Step; problems: string[] } {
   const problems: string[] = []
@@ -107,7 +107,7 @@ function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step
     const kept = policy.keepCodesOfCancelled ? { keep_codes: true } : {}
     yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...kept, ...unknown, ...past }), effect: { kind: 'cancel' } }
   }
-  // Safe even if the project rolls back cancelled orders automatically: Scrip never refunds twice.
+  // Safe although a cancellation rolls back too: Scrip never refunds twice.
   yield* live([...note.cards, ...policy.keepCodesOfCancelled ? [] : note.codes]).map((taken) => rollBack(taken, note))
   yield* releases([isPast(order, note, policy) ? undefined : order.cartId, ...(order.cards ?? []).map((card) => card.session)], note)
 }

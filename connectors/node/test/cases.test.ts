@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { cardShares, digitsOf, reason, split, toMinor } from '../src'
-import { DATED_DEFAULTS, root, Server } from './server'
+import { root, Server } from './server'
 import { cases, live, replay, withoutWording } from './stories'
 
 test('currencies have the digits that the server counts', () => {
@@ -30,16 +30,9 @@ test('reasons', () => {
 for (const story of cases.stories) test(story.name, () => replay(story))
 
 test('the server answers as the file says', async (t) => {
-  const server = await Server.open('scrip')
+  const server = await Server.open()
   t.after(() => server.close())
   for (const story of cases.stories) {
     await t.test(story.name, async () => assert.deepEqual(withoutWording(await live(story, server)), withoutWording(story)))
   }
-})
-
-test('the stories end the same under dated defaults', async (t) => {
-  const server = await Server.open(DATED_DEFAULTS)
-  t.after(() => server.close())
-
-  for (const story of cases.stories) await t.test(story.name, async () => void await live(story, server))
 })

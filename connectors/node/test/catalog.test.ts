@@ -39,7 +39,6 @@ async function shopWithCode(t: TestContext) {
 
 test('null overrides the imported product, and the order keeps the quoted values', async (t) => {
   const { server, scrip, settle } = await shopWithCode(t)
-  await server.api('/v1/project', { repricing: 'as_sold' }, 'PUT')
   await server.api('/v1/products', { source_id: 'mug', name: 'Mug', metadata: { collection: 'premium' } })
 
   const quote = await scrip.quote(await described(cart, { collection: null }))
@@ -105,7 +104,6 @@ test('the check compares the options with the project', async (t) => {
   const promote = (name: string, fields = {}) =>
     server.api('/v1/campaigns', { name, campaign_type: 'PROMOTION', automatic: true, promotion, ...fields })
 
-  await server.api('/v1/project', { repricing: 'as_sold' }, 'PUT')
   await promote('Manual', { automatic: false })
   await promote('Future', { start_date: '2099-01-01T00:00:00Z' })
   await promote('Ended', { expiration_date: '2020-01-01T00:00:00Z' })

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { bringAlong, broughtAlong, type Cart, describe, type History, MemoryStore, type Options, optionsFromEnv, type Order, Outbox, Scrip } from '../src'
 import { httpTransport } from '../src/http'
-import { DATED_DEFAULTS, DEFAULTS, patientMs, root, Server, until } from './server'
+import { patientMs, root, Server, until } from './server'
 
 let server: Server
 before(async () => { server = await Server.open() })
@@ -150,8 +150,7 @@ test('an order whose event was lost is found, and two processes send it once', a
   const second = new Outbox(s.scrip, s.store, { readOrder: async (ref) => s.orders.get(ref), changedSince: async () => ({ items: [] }) })
   assert.equal(await s.outbox.reconcile(), 10)
   const [a, b] = await Promise.all([s.outbox.drain(), second.drain()])
-  const projectLookups = [a, b].filter(({ settled }) => settled > 0).length
-  const requests = projectLookups + (DEFAULTS === DATED_DEFAULTS ? 10 : 20)
+  const requests = 10
   assert.deepEqual([a.settled + b.settled, s.waits.length, await server.uses('FOUND')], [10, requests, 10])
   await s.outbox.reconcile()
   await s.outbox.drain()
@@ -219,15 +218,9 @@ test('the example of the README prints what its comments say', async () => {
   assert.equal(printed, [...example.matchAll(/\) \/\/ (.*\n)/g)].map(([, said]) => said).join(''))
 })
 
-test('the check names what is set up wrongly', async (t) => {
+test('the check names what is set up wrongly', async () => {
   const keys = async (options: Partial<Options>, currencies = ['usd']) => (
     (await shop({ timeoutMs: patientMs, ...options }).scrip.check({ currencies })).findings.map((f) => `${f.level} ${f.key}`))
-  assert.deepEqual(await keys({}), DEFAULTS === DATED_DEFAULTS ? [] : ['warning repricing'])
-
-  const setRepricing = (repricing: string) => server.api('/v1/project', { repricing }, 'PUT')
-  await setRepricing('as_sold')
-  t.after(() => setRepricing('fresh'))
-
   assert.deepEqual(await keys({}), [])
   assert.deepEqual(await keys({}, ['USD', 'EUR']), ['warning currency'])
   assert.deepEqual(await keys({ now: () => Date.now() + 3600_000 }), ['warning clocks'])

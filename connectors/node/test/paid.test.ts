@@ -4,7 +4,6 @@ import type { Order } from '../src'
 import { newNote } from '../src/note'
 import { nameOf, nextStep } from '../src/settle'
 import type { Request } from '../src/wire'
-import { DATED_DEFAULTS } from './server'
 import { openShop, paidOrder } from './shop'
 
 const basket = { currency: 'USD', lines: [{ id: '1', productId: 'pot', quantity: 1, amount: 6000 }] }
@@ -17,8 +16,8 @@ function summaryOf({ path, body }: Request): string {
   return [path.slice('/v1/'.length), status].join(' ').trim()
 }
 
-async function shopUnder(t: TestContext, defaults: string) {
-  const { server, sent, settle } = await openShop(t, defaults)
+async function payingShop(t: TestContext) {
+  const { server, sent, settle } = await openShop(t)
 
   await server.api('/v1/vouchers/TEN', {
     discount: { type: 'PERCENT', percent_off: 10 },
@@ -42,10 +41,10 @@ async function shopUnder(t: TestContext, defaults: string) {
   return { server, report, payments }
 }
 
-test('under dated defaults, the last redemption pays the order once', async (t) => {
-  const { report, payments } = await shopUnder(t, DATED_DEFAULTS)
+test('the last redemption pays the order once', async (t) => {
+  const { report, payments } = await payingShop(t)
 
-  assert.deepEqual(await report('code'), ['project', 'redemptions PAID'])
+  assert.deepEqual(await report('code'), ['redemptions PAID'])
   assert.deepEqual(await report('code'), [])
   assert.deepEqual(await report('code', { status: 'fulfilled' }), ['orders FULFILLED'])
 
@@ -59,30 +58,13 @@ test('under dated defaults, the last redemption pays the order once', async (t) 
 })
 
 test('a sale that is entirely over its limit is paid once', async (t) => {
-  const { server, report, payments } = await shopUnder(t, DATED_DEFAULTS)
+  const { server, report, payments } = await payingShop(t)
   await server.api('/v1/vouchers/TEN/disable', {})
 
   await assert.rejects(report('17'), { actual: /^The code TEN was sold beyond its limit.*$/ })
 
   const { status, total_amount: total } = await server.api('/v1/orders/17')
   assert.deepEqual([status, total, await payments()], ['PAID', 5400, 1])
-})
-
-test('other projects get no status in a redemption', async (t) => {
-  const { report, payments } = await shopUnder(t, 'scrip')
-
-  assert.deepEqual(await report('17'), ['project', 'redemptions', 'orders PAID'])
-  assert.equal(await payments(), 1)
-})
-
-test('an order is still paid if the project has just left the dated defaults', async (t) => {
-  const { server, report, payments } = await shopUnder(t, DATED_DEFAULTS)
-
-  await report('17')
-  await server.api('/v1/project', { defaults: 'scrip' }, 'PUT')
-
-  assert.deepEqual(await report('18'), ['redemptions PAID', 'orders PAID'])
-  assert.equal(await payments(), 2)
 })
 
 test('a rejected payment does not block the redemption', () => {

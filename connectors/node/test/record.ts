@@ -6,7 +6,7 @@ import { Server } from './server'
 import { cases, casesFile, live, type Story } from './stories'
 
 async function record(): Promise<void> {
-  const server = await Server.open('scrip')
+  const server = await Server.open()
   const stories: Story[] = []
   try {
     for (const story of cases.stories) stories.push(await live(story, server))

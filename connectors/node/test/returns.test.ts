@@ -1,37 +1,33 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { DATED_DEFAULTS } from './server'
 import { openShop, paidOrder } from './shop'
 
-for (const repricing of ['fresh', 'as_sold']) {
-  test(`each return of a partly discounted line takes the shop's average: ${repricing}`, async (t) => {
-    const { server, scrip, settle } = await openShop(t)
-    const discount = { type: 'PERCENT', percent_off: 50, effect: 'APPLY_TO_ITEMS' }
+test("each return of a partly discounted line takes the shop's average", async (t) => {
+  const { server, scrip, settle } = await openShop(t)
+  const discount = { type: 'PERCENT', percent_off: 50, effect: 'APPLY_TO_ITEMS' }
 
-    await server.api('/v1/project', { repricing }, 'PUT')
-    await server.api('/v1/campaigns', {
-      name: 'Flash',
-      campaign_type: 'PROMOTION',
-      automatic: true,
-      limits: [{ scope: 'per_campaign', units: 2 }],
-      promotion: { tiers: [{ name: 'Flash', action: { discount } }] },
-    })
-
-    const shoes = { id: '1', productId: 'shoe', quantity: 4, amount: 40_000 }
-    const cart = { id: 'cart', currency: 'USD', lines: [shoes], automaticPromotions: true, paying: true }
-    const order = { ...paidOrder('17', cart, await scrip.quote(cart)), cartId: cart.id }
-
-    for (let kept = shoes.quantity; kept >= 0; kept--) {
-      const stored = await settle({ ...order, lines: [{ ...shoes, returned: shoes.quantity - kept }] })
-      const paid = Number(stored.total_amount) - Number(stored.returned_amount ?? 0)
-
-      assert.deepEqual([paid, stored.total_discount_amount], [kept * 7500, kept * 2500], `${kept} kept`)
-    }
+  await server.api('/v1/campaigns', {
+    name: 'Flash',
+    campaign_type: 'PROMOTION',
+    automatic: true,
+    limits: [{ scope: 'per_campaign', units: 2 }],
+    promotion: { tiers: [{ name: 'Flash', action: { discount } }] },
   })
-}
+
+  const shoes = { id: '1', productId: 'shoe', quantity: 4, amount: 40_000 }
+  const cart = { id: 'cart', currency: 'USD', lines: [shoes], automaticPromotions: true, paying: true }
+  const order = { ...paidOrder('17', cart, await scrip.quote(cart)), cartId: cart.id }
+
+  for (let kept = shoes.quantity; kept >= 0; kept--) {
+    const stored = await settle({ ...order, lines: [{ ...shoes, returned: shoes.quantity - kept }] })
+    const paid = Number(stored.total_amount) - Number(stored.returned_amount ?? 0)
+
+    assert.deepEqual([paid, stored.total_discount_amount], [kept * 7500, kept * 2500], `${kept} kept`)
+  }
+})
 
 test('keepCodesOfCancelled keeps a code used, although Scrip rolls back the cancellation', async (t) => {
-  const { server, scrip, settle } = await openShop(t, DATED_DEFAULTS, { keepCodesOfCancelled: true })
+  const { server, scrip, settle } = await openShop(t, { keepCodesOfCancelled: true })
   await server.api('/v1/vouchers/TEN', { discount: { type: 'PERCENT', percent_off: 10 } })
 
   const cart = {

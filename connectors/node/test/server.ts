@@ -11,7 +11,6 @@ import { type Body, explain, type Request, succeeded } from '../src/wire'
 export const root = join(__dirname, '../../../..')
 const { freeze } = require(join(root, 'connectors/testing/freeze.cjs')) as { freeze: (child?: ChildProcess) => Promise<void> }
 export const { freePort } = require(join(root, 'connectors/testing/ports.cjs')) as { freePort: () => Promise<number> }
-export const { DATED_DEFAULTS, DEFAULTS } = require(join(root, 'connectors/testing/defaults.cjs')) as { DATED_DEFAULTS: string; DEFAULTS: string }
 const program = process.env.SCRIP_PROGRAM ?? join(root, 'bin/scrip')
 // Only a test that fails waits so long.
 export const patientMs = 60_000
@@ -23,11 +22,11 @@ export class Server {
   private process?: ChildProcess
   private readonly data = mkdtempSync(join(tmpdir(), 'scrip-connector-'))
 
-  private constructor(private readonly defaults: string) {}
+  private constructor() {}
 
-  static async open(defaults = DEFAULTS): Promise<Server> {
+  static async open(): Promise<Server> {
     if (!existsSync(program)) throw new Error(`there is no ${program}: run make build`)
-    const server = new Server(defaults)
+    const server = new Server()
     server.shop.url = `http://127.0.0.1:${await freePort()}`
     await server.start()
     server.shop = await server.key({ role: 'SHOP' })
@@ -36,7 +35,7 @@ export class Server {
 
   async start(): Promise<void> {
     const flags = ['--data', this.data, '--http-addr', new URL(this.shop.url).host, '--ops-addr', `127.0.0.1:${await freePort()}`]
-    const child = spawn(program, ['serve', '--defaults', this.defaults, ...flags], { stdio: ['ignore', 'ignore', 'pipe'], env: {} })
+    const child = spawn(program, ['serve', ...flags], { stdio: ['ignore', 'ignore', 'pipe'], env: {} })
     this.process = child
     let log = ''
     child.stderr.on('data', (text: Buffer) => { log += text.toString() })

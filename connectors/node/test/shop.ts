@@ -8,8 +8,8 @@ import { sum } from '../src/money'
 import type { Request } from '../src/wire'
 import { patientMs, Server } from './server'
 
-export async function openShop(t: TestContext, defaults?: string, outboxOptions?: OutboxOptions) {
-  const server = await Server.open(defaults)
+export async function openShop(t: TestContext, outboxOptions?: OutboxOptions) {
+  const server = await Server.open()
   t.after(() => server.close())
 
   const send = httpTransport(server.shop)

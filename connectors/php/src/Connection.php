@@ -57,16 +57,14 @@ final class Connection
     private static function ofProject(array $project, array $currencies): array
     {
         $others = implode(', ', array_diff(array_unique(array_map('strtoupper', $currencies)), [$project['currency']]));
-        $texts = array_filter([
-            'currency' => $others === '' ? null : "The project currency is {$project['currency']}, but the shop sells in $others. Percentage discounts work; "
-                . 'fixed amounts and gift cards must specify that currency.',
-            'evaluation' => ($project['evaluation'] ?? 1) >= 2 ? null : 'This project also applies percentage discounts to shipping. You can change this in the console settings.',
-            // Older servers lack the setting.
-            'repricing' => ($project['repricing'] ?? null) !== 'fresh' ? null
-                : 'Order edits can charge or refund for items that the customer keeps. Set the project setting repricing to as_sold: '
-                . 'https://github.com/scrip-engine/scrip/blob/main/docs/guides/refunds.md#repricing',
-        ]);
-        return array_map(static fn (string $key): array => self::finding('warning', $key, $texts[$key]), array_keys($texts));
+        if ($others === '') {
+            return [];
+        }
+
+        $text = "The project currency is {$project['currency']}, but the shop sells in $others. Percentage discounts work; "
+            . 'fixed amounts and gift cards must specify that currency.';
+
+        return [self::finding('warning', 'currency', $text)];
     }
 
     private static function ofOptions(Transport $transport, array $options): array

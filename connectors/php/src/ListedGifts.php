@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Scrip\Connector;
 
 /**
- * A change omits gift lines, but the order was reported with them. Under as_sold, Scrip therefore takes an added, paid
+ * A change omits gift lines, but the order was reported with them. Scrip therefore takes an added, paid
  * unit of a gift's product for the gift. Such an order is quoted again with both units.
  *
  * @internal

@@ -15,7 +15,6 @@ final class Outbox
     /** Allows for database clock skew and late commits. */
     private const OVERLAP_MILLIS = 5 * 60_000;
 
-    private readonly Project $project;
 
     /** @param bool $keepCodesOfCancelled cancellation refunds gift cards but does not roll back codes */
     public function __construct(
@@ -24,7 +23,6 @@ final class Outbox
         private readonly Shop $shop,
         private readonly bool $keepCodesOfCancelled = false,
     ) {
-        $this->project = new Project($scrip);
     }
 
     /**
@@ -36,7 +34,7 @@ final class Outbox
     {
         $count = ['settled' => 0, 'waiting' => 0, 'refused' => 0, 'taken' => 0];
         try {
-            $settle = new Settle(self::historyBefore($this->store, ($this->scrip->now)()), $this->keepCodesOfCancelled, $this->project);
+            $settle = new Settle(self::historyBefore($this->store, ($this->scrip->now)()), $this->keepCodesOfCancelled);
             foreach ($this->store->due(($this->scrip->now)(), $limit) as $row) {
                 $outcome = (new Delivery($this->scrip, $this->store, $settle, $row))->run($this->shop);
                 $count[$outcome === 'away' ? 'waiting' : $outcome]++;

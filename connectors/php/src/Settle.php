@@ -19,7 +19,7 @@ final class Settle
      * @param int $historyBefore orders that were placed before it, in Unix milliseconds, are history
      * @param bool $keepCodesOfCancelled cancellation refunds gift cards but does not roll back codes
      */
-    public function __construct(private readonly int $historyBefore, private readonly bool $keepCodesOfCancelled, private readonly Project $project)
+    public function __construct(private readonly int $historyBefore, private readonly bool $keepCodesOfCancelled)
     {
     }
 
@@ -47,7 +47,7 @@ final class Settle
         return [null, $problems];
     }
 
-    /** Returns the last redemption of a paid order in the form that also pays it, if the project accepts that form. */
+    /** Returns the last redemption of a paid order in the form that also pays it, unless Scrip has rejected that form. */
     private function withPayment(array $step, ?array $order, Note $note): ?array
     {
         $isNewlyPaid = ($order['status'] ?? null) === 'paid' && $note->written === null;
@@ -60,7 +60,7 @@ final class Settle
 
         $wasRejected = isset($note->refusals[self::nameOf($step['request'])]);
 
-        return !$wasRejected && $this->project->paysInRedemption() ? $step : null;
+        return $wasRejected ? null : $step;
     }
 
     /** Excludes the idempotency key, which changes with every completed step. */
@@ -121,7 +121,7 @@ final class Settle
                 + ($note->written === null && $note->basket === null ? self::unknownOrder($order, $note) : []);
             yield ['request' => Wire::post('/v1/orders', $body), 'effect' => ['kind' => 'cancel']];
         }
-        // Safe even if the project rolls back cancelled orders automatically: Scrip never refunds twice.
+        // Safe although a cancellation rolls back too: Scrip never refunds twice.
         yield from $steps->rollBacks([...$note->cards, ...($this->keepCodesOfCancelled ? [] : $note->codes)]);
         yield from $steps->releases([$this->past($order, $note) === [] ? $order['cartId'] ?? null : null, ...array_column($order['cards'] ?? [], 'session')]);
     }

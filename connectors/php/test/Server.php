@@ -13,7 +13,6 @@ final class Server
 {
     /** Only a test that fails waits so long. */
     public const PATIENT_MILLIS = 60_000;
-    public const DATED_DEFAULTS = '2027-01';
 
     /** With a key of the role SHOP. */
     public readonly Curl $shop;
@@ -49,15 +48,10 @@ final class Server
         };
     }
 
-    public static function defaults(): string
-    {
-        return getenv('SCRIP_TEST_DEFAULTS') ?: 'scrip';
-    }
-
     public function start(): void
     {
         $program = getenv('SCRIP_PROGRAM') ?: __DIR__ . '/../../../bin/scrip';
-        $command = [$program, 'serve', '--defaults', self::defaults(), '--data', "$this->data/data", '--http-addr', $this->address, '--ops-addr', self::freeAddress()];
+        $command = [$program, 'serve', '--data', "$this->data/data", '--http-addr', $this->address, '--ops-addr', self::freeAddress()];
         $log = ['file', "$this->data/log", 'a'];
         $this->process = proc_open($command, [1 => $log, 2 => $log], $pipes, null, []);
         $end = time() + self::PATIENT_MILLIS / 1000;

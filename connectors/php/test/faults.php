@@ -11,9 +11,7 @@ use Scrip\Connector\MemoryStore;
 use Scrip\Connector\Outbox;
 
 // Arrays cannot tell an empty object from an empty list, so only the real server shows that the JSON is right.
-$stories = static function (Server $server, array $cases, string $defaults): void {
-    $server->api('/v1/project', ['defaults' => $defaults], 'PUT');
-
+$stories = static function (Server $server, array $cases): void {
     foreach ($cases['stories'] as $story) {
         foreach ($story['vouchers'] as $code => $body) {
             $server->api("/v1/vouchers/$code", $body);
@@ -84,8 +82,7 @@ return static function (array $cases) use ($stories, $storm, $wrong): array {
     $served = static fn (Closure $test): Closure => Server::around($test, $cases);
     return [
         'a wrong answer leaves the code unchecked, and nothing throws' => $wrong,
-        'the stories end the same with the real server' => Server::around($stories, $cases, 'scrip'),
-        'the stories end the same under dated defaults' => Server::around($stories, $cases, Server::DATED_DEFAULTS),
+        'the stories end the same with the real server' => Server::around($stories, $cases),
         'up, standing still, killed, back: the customer keeps her discount, and it is redeemed once' => $served($storm),
         'the examples of the README print what their comments say' => Server::around(Readme::run(...), __DIR__ . '/..'),
     ];

@@ -6,8 +6,7 @@ namespace Scrip\Connector\Test;
 
 use Scrip\Connector\Answer;
 
-$paidBesideGift = static function (Server $server, string $repricing): void {
-    $server->api('/v1/project', ['repricing' => $repricing], 'PUT');
+$paidBesideGift = static function (Server $server): void {
     $server->api('/v1/vouchers/TENTH', ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]);
     $server->api('/v1/vouchers/MUG', ['discount' => ['type' => 'UNIT', 'unit_off' => 1, 'unit_type' => 'mug', 'effect' => 'ADD_NEW_ITEMS']]);
     $player = new Player(time() * 1000, static fn (array $request): Answer => $server->shop->send($request, Server::PATIENT_MILLIS));
@@ -24,6 +23,5 @@ $paidBesideGift = static function (Server $server, string $repricing): void {
 };
 
 return [
-    "fresh: a paid unit of a gift's product gets the order's other discounts" => Server::around($paidBesideGift, 'fresh'),
-    "as_sold: a paid unit of a gift's product gets the order's other discounts" => Server::around($paidBesideGift, 'as_sold'),
+    "a paid unit of a gift's product gets the order's other discounts" => Server::around($paidBesideGift),
 ];

@@ -8,9 +8,7 @@ namespace Scrip\Connector\Test;
 
 $root = __DIR__ . '/../../..';
 
-$sellAndCancel = static function (Server $server, string $commit, string $defaults) use ($root): void {
-    $server->api('/v1/project', ['defaults' => $defaults], 'PUT');
-
+$sellAndCancel = static function (Server $server, string $commit) use ($root): void {
     $folder = sys_get_temp_dir() . '/scrip-released-' . bin2hex(random_bytes(6));
     mkdir($folder);
 
@@ -24,9 +22,4 @@ $sellAndCancel = static function (Server $server, string $commit, string $defaul
     }
 };
 
-$releaseTests = [];
-foreach (['scrip', Server::DATED_DEFAULTS] as $defaults) {
-    $releaseTests["the released library sells, refunds and cancels: $defaults"] = Server::around($sellAndCancel, '580b7e717', $defaults);
-}
-
-return $releaseTests;
+return ['the released library sells, refunds and cancels' => Server::around($sellAndCancel, '580b7e717')];

@@ -30,7 +30,6 @@ $partlyDiscounted = static function (Server $server): void {
 };
 
 $keptCode = static function (Server $server): void {
-    $server->api('/v1/project', ['defaults' => Server::DATED_DEFAULTS], 'PUT');
     $server->api('/v1/vouchers/TEN', ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]);
 
     $shop = new Player(time() * 1000, static fn (array $request) => $server->shop->send($request, Server::PATIENT_MILLIS));

@@ -19,9 +19,7 @@ $check = static function (Server $server): void {
         return [$connection['ok'], ...array_column($connection['findings'], 'key')];
     };
     $url = $server->environment['SCRIP_SERVER'];
-    Check::same($found($server->shop), Server::defaults() === Server::DATED_DEFAULTS ? [true] : [true, 'repricing']);
 
-    $server->api('/v1/project', ['repricing' => 'as_sold'], 'PUT');
     Check::same($found($server->shop), [true]);
     Check::same($found($server->shop, ['USD', 'EUR'], -1), [true, 'currency', 'slow']);
     Check::same($found(new Curl($url, 'no', 'key')), [false, 'unauthorized']);
@@ -35,7 +33,6 @@ $checkOptions = static function (Server $server): void {
     $keys = static fn (array $options): array => array_column(Connection::check($server->shop, [], Server::PATIENT_MILLIS, $options)['findings'], 'key');
     $options = ['automaticPromotions' => false];
 
-    $server->api('/v1/project', ['repricing' => 'as_sold'], 'PUT');
     Check::same($keys($options), []);
 
     $tiers = [['name' => 'Ten', 'action' => ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]]];

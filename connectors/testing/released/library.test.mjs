@@ -9,7 +9,6 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 
-import { DATED_DEFAULTS, DEFAULTS, OTHER_DEFAULTS, switchTo } from '../defaults.cjs'
 import { flashSale, shops } from './flash-sale.mjs'
 import { sellSaleTiers } from './sale-tiers.mjs'
 
@@ -17,6 +16,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url))
 const require = createRequire(join(root, 'connectors/node/package.json'))
 const ts = require('typescript')
 process.env.SCRIP_PROGRAM ??= join(root, 'bin/scrip')
+
+process.env.SCRIP_TEST_DEFAULTS = '2027-01' // the release's test server would pass a removed value
 
 const commit = '580b7e717'
 const paths = [
@@ -90,31 +91,25 @@ async function sellAndCancel({ MemoryStore, Outbox, totals }, scrip, server) {
 }
 
 /** Opens a server and connects the released library to it. */
-async function connect(t, defaults = DEFAULTS) {
+async function connect(t) {
   const dir = mkdtempSync(join(tmpdir(), 'scrip-released-'))
   t.after(() => rmSync(dir, { recursive: true }))
   const { library, Server } = compile(dir)
 
   const server = await Server.open()
   t.after(() => server.close())
-  await server.api('/v1/project', switchTo(defaults), 'PUT')
 
   return { library, server, scrip: new library.Scrip({ ...server.shop, timeoutMs: 60_000 }) }
 }
 
-for (const defaults of [DEFAULTS, OTHER_DEFAULTS]) {
-  test(`the released library connects, sells, refunds and cancels: ${defaults}`, async (t) => {
-    const { library, server, scrip } = await connect(t, defaults)
+test('the released library connects, sells, refunds and cancels', async (t) => {
+  const { library, server, scrip } = await connect(t)
 
-    const { findings } = await scrip.check({ currencies: ['USD'] })
-    assert.deepEqual(
-      findings.map(({ key }) => key),
-      defaults === DATED_DEFAULTS ? [] : ['repricing'],
-    )
+  const { findings } = await scrip.check({ currencies: ['USD'] })
+  assert.deepEqual(findings, [])
 
-    await sellAndCancel(library, scrip, server)
-  })
-}
+  await sellAndCancel(library, scrip, server)
+})
 
 for (const [name, shop] of Object.entries(shops)) {
   test(`a flash sale through the released library sells exactly its units: ${name}`, async (t) => {

@@ -4,7 +4,6 @@ import { audit } from './audit.mjs'
 import { cards } from './cards.mjs'
 import { carts } from './carts.mjs'
 import { catalog } from './catalog.mjs'
-import { defaults } from './defaults.mjs'
 import { faults } from './faults.mjs'
 import { installation } from './installation.mjs'
 import { january } from './january.mjs'
@@ -16,5 +15,5 @@ import { close, open } from './rig/world.mjs'
 describe('a Vendure shop with Scrip', () => {
   before(open)
   after(close)
-  for (const part of [installation, carts, cards, payments, orders, january, defaults, catalog, promotions, faults, audit]) describe(part.name, { timeout: 600_000 }, part)
+  for (const part of [installation, carts, cards, payments, orders, january, catalog, promotions, faults, audit]) describe(part.name, { timeout: 600_000 }, part)
 })

@@ -1,7 +1,6 @@
 // What happens to an order after the sale.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { DATED_DEFAULTS, DEFAULTS } from '../../testing/defaults.cjs'
 import { A_MUG, askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, SURCHARGE, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
@@ -125,7 +124,7 @@ export function orders() {
     assert.deepEqual(offOf(left), { ANEW: 545 })
     await staff.refund(order.payments[0], order.totalWithTax - left.totalWithTax)
     await merchant.order(order)
-    assert.deepEqual(offOf(await staff.edit(left, { adjustOrderLines: unitsOf(order, 'POT', 1) })), { ANEW: DEFAULTS === DATED_DEFAULTS ? 545 : 1000 })
+    assert.deepEqual(offOf(await staff.edit(left, { adjustOrderLines: unitsOf(order, 'POT', 1) })), { ANEW: 545 })
   })
 
   it('a card has all its money back, and equal refunds go to the other payment: each pot that is cancelled leaves once', async () => {

@@ -5,7 +5,6 @@ import { createServer, request } from 'node:http'
 import { resolve } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { parseEnv } from 'node:util'
-import { DEFAULTS } from '../../../testing/defaults.cjs'
 import { end, freePort, run, start, until } from './processes.mjs'
 
 const PROGRAM = process.env.SCRIP_BIN ?? resolve(import.meta.dirname, '../../../../bin/scrip')
@@ -30,7 +29,7 @@ export class RealScrip {
   }
 
   async begin() {
-    const flags = ['--data', this.folder, '--currency', 'EUR', '--defaults', DEFAULTS, '--http-addr', this.address, '--ops-addr', this.ops]
+    const flags = ['--data', this.folder, '--currency', 'EUR', '--http-addr', this.address, '--ops-addr', this.ops]
     this.process = start(PROGRAM, ['serve', ...flags], { env: OWNER })
     await until('Scrip', async () => (await fetch(`http://${this.ops}/readyz`)).ok)
   }
