@@ -241,14 +241,14 @@ func TestStatusKeepsItsOriginThroughLaterRequests(t *testing.T) {
 	s := startCardShop(t)
 	twoMugs := `{"order":{"items":[` + mugLine + `,` + mugLine + `]}}`
 
-	for number, c := range map[string]struct{ first, second, want string }{
-		"register-then-shop": {"till", "SHOP", "CREATED"},
-		"checkout-then-shop": {"CHECKOUT", "SHOP", "CREATED"},
-		"shop-then-checkout": {"SHOP", "CHECKOUT", "PAID"},
-		"shop-then-support":  {"SHOP", "sue", "PAID"},
+	for number, c := range map[string]struct{ first, second, shown, want string }{
+		"register-then-shop": {"till", "SHOP", "PAID", "CREATED"},
+		"checkout-then-shop": {"CHECKOUT", "SHOP", "CREATED", "CREATED"},
+		"shop-then-checkout": {"SHOP", "CHECKOUT", "PAID", "PAID"},
+		"shop-then-support":  {"SHOP", "sue", "PAID", "PAID"},
 	} {
-		s.has(s.call(c.first, post, "/v1/redemptions", redemptionOf("ONE-OFF", "ann", orderOf(number, "PAID", mugLine))), jsonFields{"order.status": "PAID"})
-		s.has(s.call(c.second, post, "/v1/orders/"+number+"/changes", twoMugs), jsonFields{"order.status": "PAID", "order.amount": "2000"})
+		s.has(s.call(c.first, post, "/v1/redemptions", redemptionOf("ONE-OFF", "ann", orderOf(number, "PAID", mugLine))), jsonFields{"order.status": c.shown})
+		s.has(s.call(c.second, post, "/v1/orders/"+number+"/changes", twoMugs), jsonFields{"order.status": c.shown, "order.amount": "2000"})
 		s.has(jsonFields{number: s.addNote(number)}, jsonFields{number: c.want})
 	}
 

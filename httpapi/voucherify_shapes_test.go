@@ -44,7 +44,7 @@ func TestEmptyFieldsByProjectDefaults(t *testing.T) {
 		n.answers(post, "/v1/customers", `{"source_id":"gone"}`)
 		n.answers(post, "/v1/customers/gone/permanent-deletion", `{}`, left+`"order_events":0`, `"customer":1`)
 	}
-	all(startShaped(t, "scrip"), "")
+	all(startShaped(t, "2027-01"), "")
 	n := startShaped(t, "voucherify")
 	all(n, "!")
 
@@ -84,7 +84,7 @@ func TestCampaignByProjectDefaults(t *testing.T) {
 			t.Errorf("the orders of a validation: %s", response)
 		}
 	}
-	both(startShaped(t, "scrip"), "!", "")
+	both(startShaped(t, "2027-01"), "!", "")
 	n := startShaped(t, "voucherify")
 	both(n, "", "!")
 
@@ -108,7 +108,7 @@ func TestCampaignByProjectDefaults(t *testing.T) {
 // Without this a SKU that nobody has changed tells a client of Voucherify that it was, or a program that was written for a
 // release misses the date.
 func TestNewSKUUpdatedByProjectDefaults(t *testing.T) {
-	for defaults, want := range map[string]string{"scrip": `"updated_at"`, "voucherify": `!"updated_at"`} {
+	for defaults, want := range map[string]string{"2027-01": `"updated_at"`, "voucherify": `!"updated_at"`} {
 		n := startShaped(t, defaults)
 		n.answers(post, "/v1/products", `{"source_id":"pot","name":"Pot"}`, `!"updated_at"`)
 		n.answers(post, "/v1/products/pot/skus", `{"source_id":"pot-l","sku":"Large"}`, want)

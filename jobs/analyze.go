@@ -348,4 +348,4 @@ func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error
 	}
 }
 
-const ignoredLimitNote = "The field %s is not supported. Projects with evaluation 3 reject its rows; older projects ignore the field."
+const ignoredLimitNote = "The field %s is not supported, so its rows are rejected."

@@ -18,7 +18,10 @@ type upgradeStep struct {
 	file, before, after string
 }
 
-var upgradeSteps = []upgradeStep{}
+var upgradeSteps = []upgradeStep{
+	{"docs/openapi.yaml", "defaults: scrip", "defaults: '2027-01'"},
+	{"docs/openapi.yaml", "repricing: fresh, price_lists: lowest", "repricing: as_sold, price_lists: newest"},
+}
 
 // releasedManual extracts the promised manual from the Git history, and applies the upgrade steps to it.
 func releasedManual(t *testing.T) (dir string) {

@@ -14,13 +14,14 @@ import (
 )
 
 // removedNames are names of the promised manual that no longer exist. The changelog has an upgrade step
-// for each one.
+// for each one. A route stands for its fields too.
 var removedNames = []string{
 	"cli.md: scrip bench --shards",
 	"cli.md: scrip restore --keep-logs",
 	"configuration.md: --shards",
 	"configuration.md: SCRIP_SHARDS",
 	"GET /staff/v1/audit view", // ignored
+	"GET /v1/promotion-plans/price-lists/preview",
 	"GET /v1/keys 200 .data.legacy_rights",
 	"POST /v1/keys 200 .legacy_rights",
 	"POST /v1/keys/{keyId}/rotate 200 .legacy_rights",
@@ -47,7 +48,9 @@ func TestReleasedNames(t *testing.T) {
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(released)) {
-		if isRemoved := slices.Contains(removedNames, name); current[name] == isRemoved {
+		covers := func(removed string) bool { return name == removed || strings.HasPrefix(name, removed+" ") }
+
+		if isRemoved := slices.ContainsFunc(removedNames, covers); current[name] == isRemoved {
 			t.Errorf("%q: documented = %v, in removedNames = %v", name, current[name], isRemoved)
 		}
 	}

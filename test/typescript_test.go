@@ -7,6 +7,6 @@ import "testing"
 func TestGeneratedClientsAndStorefront(t *testing.T) {
 	t.Parallel()
 
-	s := start(t, t.TempDir(), "--defaults", "2027-01")
+	s := start(t, t.TempDir())
 	runNode(t, "typescript", []string{"--test", "--test-reporter=spec"}, "*.test.js", "SCRIP_URL="+record(s).proxy.URL)
 }

@@ -159,7 +159,7 @@ func appendResponse(b []byte, s *sale) []byte {
 	text(`","source_id":"`, s.customer)
 	text(`","email":"`, s.email)
 	text(`","metadata":{},"object":"customer"},"related_object_type":"voucher","related_object_id":"v_2rgq4afny2s7wfjs","voucher":{"id":"v_2rgq4afny2s7wfjs","code":"`, s.code)
-	num(`","type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","effect":"APPLY_TO_ORDER","percent_off":10,"evaluation":2},"active":true,"metadata":{},"is_referral_code":false,"publish":{"object":"list","count":0,"url":"/v1/vouchers/v_2rgq4afny2s7wfjs/publications?page=1&limit=10"},"redemption":{"object":"list","quantity":null,"redeemed_quantity":`, s.used)
+	num(`","type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","effect":"APPLY_TO_ORDER","percent_off":10,"evaluation":3},"active":true,"metadata":{},"is_referral_code":false,"publish":{"object":"list","count":0,"url":"/v1/vouchers/v_2rgq4afny2s7wfjs/publications?page=1&limit=10"},"redemption":{"object":"list","quantity":null,"redeemed_quantity":`, s.used)
 	text(`,"per_customer":1,"url":"/v1/vouchers/v_2rgq4afny2s7wfjs/redemption?page=1&limit=10"},"validation_rules_assignments":{"object":"list","data_ref":"data","data":[],"total":0},"created_at":"2026-12-27T20:11:45.490Z","object":"voucher"},"idempotency_key":"`, s.key)
 	text(`"}],"order":`, "")
 	return append(append(b, b[from:to]...), '}')

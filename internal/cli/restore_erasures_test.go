@@ -15,7 +15,7 @@ func TestRestoreOfAOneOffBackup(t *testing.T) {
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }
 
-	s := serveOn(t, in("data"), in("data"), "--defaults", "2027-01")
+	s := serveOn(t, in("data"), in("data"))
 	s.wants(t, 200, "POST", "/v1/vouchers/CARD", `{"gift":{"amount":1000}}`)
 	s.wants(t, 200, "POST", "/v1/campaigns", `{"name":"Sale","campaign_type":"PROMOTION","automatic":true,
 		"promotion":{"tiers":[{"name":"Ten","action":{"discount":{"type":"PERCENT","percent_off":10}}}]}}`)

@@ -57,7 +57,7 @@ func (r upgradeReport) text(t *table) {
 	}
 
 	if len(r.Changes) == 0 {
-		t.row("No project has a removed setting.")
+		t.row("No project, key or offer depends on a removed setting.")
 	} else {
 		t.row("These settings end with the upgrade. A cluster must stop and upgrade together.")
 	}

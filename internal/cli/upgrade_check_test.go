@@ -32,5 +32,5 @@ func TestCheckUpgradeNeedsAStoppedServer(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	want(exitOK, "No project has a removed setting")
+	want(exitOK, "No project, key or offer depends on a removed setting")
 }

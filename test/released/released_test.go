@@ -100,6 +100,7 @@ func eachRelease(t *testing.T, kind string, f func(*testing.T, *release)) {
 			if r.stopped, err = time.Parse(time.RFC3339, strings.TrimSpace(string(text))); err != nil {
 				t.Fatal(err)
 			}
+			r.except(t, filepath.Join("testdata", "corrected.txt"), false)
 			r.except(t, filepath.Join("testdata", name, "corrected.txt"), true)
 			f(t, r)
 		})

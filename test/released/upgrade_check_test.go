@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
@@ -62,8 +63,9 @@ func TestCheckListsWhatTheUpgradeAudits(t *testing.T) {
 	dir := unpackFixture(t, "settings-v1.7.0")
 	before := fileDigests(t, dir)
 
-	want := []string{"compatibility: v1.1.0", "import_compatibility: v1.5.0", "pricing_compatibility: v1.5.0",
-		"questions_stop_imports: false", "sessions_take_over: false", "stacking_rules.gift_cards: REQUESTED_ORDER"}
+	want := []string{"cancel_rolls_back: false", "compatibility: v1.1.0", "defaults: scrip", "import_compatibility: v1.5.0",
+		"pricing_compatibility: v1.5.0", "questions_stop_imports: false", "repricing: fresh",
+		"sessions_take_over: false", "stacking_rules.gift_cards: REQUESTED_ORDER"}
 	if got := checkUpgrade(t, engine.UpgradeCheck{Dir: dir}); !slices.Equal(got, want) {
 		t.Errorf("check = %q, want %q", got, want)
 	}
@@ -97,4 +99,32 @@ func TestCheckOfABackupAgreesWithThatOfANode(t *testing.T) {
 			t.Errorf("node: %q, backup: %q", ofNode, ofBackup)
 		}
 	})
+}
+
+func TestCheckNamesTheOffersThatChange(t *testing.T) {
+	t.Parallel()
+
+	dir := filepath.Join(t.TempDir(), "data")
+	unpack(t, filepath.Join("testdata", "v1.7.0-defaults", "data.tar.gz"), dir)
+
+	changes, err := engine.CheckUpgrade(t.Context(), engine.UpgradeCheck{Dir: dir, TempDir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var offers []string
+
+	for _, c := range changes {
+		if c.Object == "offer" {
+			name, _, _ := strings.Cut(c.Name, ", such as")
+			offers = append(offers, c.Setting+": "+name)
+		}
+	}
+
+	// Used and expired codes do not count, nor does the row of the newer list.
+	want := []string{"discount.evaluation: first", "discount.evaluation: Codes with a discount of their own: 3",
+		"price_lists: Tea (price:tea:2020-01-01)"}
+	if !slices.Equal(offers, want) {
+		t.Errorf("offers = %q, want %q", offers, want)
+	}
 }

@@ -59,7 +59,7 @@ func (a *Accountant) CheckPaidOrders() {
 		o.checkStored()
 
 		for range o.between(0, paidOrderStepsMax) {
-			pick(o.dice, o.returnUnits, o.change, o.change, o.resend, o.resend, o.rollBackCode, o.rollBackCode, o.advanceToCard)()
+			pick(o.dice, o.returnUnits, o.change, o.change, o.resend, o.resend, o.rollBackCode, o.rollBackCode, o.advanceToCard, o.advanceToCard)()
 			o.checkStored()
 		}
 
