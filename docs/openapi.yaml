@@ -4750,19 +4750,6 @@ paths:
               schema: {$ref: '#/components/schemas/Accepted'}
               example: {async_action_id: aa_…}
         default: {$ref: '#/components/responses/Error'}
-  /v1/promotion-plans/price-lists/preview:
-    get:
-      operationId: previewPriceLists
-      tags: [Promotions]
-      summary: Preview switching the rule for price lists
-      description: 'Returns the listed prices that would change if the project''s `price_lists` had its other value. It ignores other promotions, and assumes that budgets and rules hold. *Scrip extension.*'
-      responses:
-        '200':
-          description: Success.
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PriceListsPreview'}
-        default: {$ref: '#/components/responses/Error'}
   /v1/promotion-plans/{planId}:
     get:
       operationId: getPromotionPlan
@@ -5195,21 +5182,21 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/ProjectUpdate'}
-            example: {cancel_rolls_back: true}
+            example: {time_zone: UTC}
       responses:
         '200':
           description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Project'}
-              example: {id: proj_…, name: default, currency: USD, case_sensitive: false, defaults: scrip, email_identity: address, idempotency_source: order,
+              example: {id: proj_…, name: default, currency: USD, case_sensitive: false, defaults: '2027-01', email_identity: address, idempotency_source: order,
                 rollback_window_seconds: null, time_zone: UTC, sessions_per_customer: 10, cancel_rolls_back: true, questions_stop_imports: true,
                 goodwill_a_day: null, card_sales_a_day: null, stacking_rules: {redeemables_limit: 30, applicable_redeemables_limit: 30,
                 applicable_redeemables_per_category_limit: 30, applicable_exclusive_redeemables_limit: 1,
                 applicable_exclusive_redeemables_per_category_limit: 1, exclusive_categories: [], joint_categories: [], redeemables_application_mode: ALL,
                 redeemables_sorting_rule: REQUESTED_ORDER, applicable_redeemables_category_limits: {}, redeemables_no_effect_rule: SKIP,
                 no_effect_skip_categories: [], no_effect_redeem_anyway_categories: [], redeemables_products_application_mode: STACK,
-                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, repricing: fresh, price_lists: lowest, not_goods: {shipping: [], fees: []},
+                redeemables_rollback_order_mode: WITH_ORDER}, evaluation: 3, repricing: as_sold, price_lists: newest, not_goods: {shipping: [], fees: []},
                 public_keys: {origins: ['https://shop.example'], allow: [redeem, publish, track, update_customer]}, created_at: '2026-12-08T09:00:00.000Z',
                 object: project, sessions_take_over: true, releases: {campaigns: false, budget_above: null, card_above: null, codes_above: null}}
         default: {$ref: '#/components/responses/Error'}
@@ -5979,7 +5966,7 @@ paths:
               schema: {$ref: '#/components/schemas/ManagedProject'}
               example: {id: proj_…, name: Staging, timezone: 'Europe/Berlin', currency: EUR, case_sensitive_codes: false, client_trusted_domains: [],
                 client_redeem_enabled: false, client_publish_enabled: false, client_create_customer_enabled: false, client_loyalty_events_enabled: false,
-                created_at: '2026-12-29T09:00:00.000Z', defaults: scrip}
+                created_at: '2026-12-29T09:00:00.000Z', defaults: '2027-01'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}:
     get:
@@ -6025,7 +6012,7 @@ paths:
               schema: {$ref: '#/components/schemas/ManagedProject'}
               example: {id: proj_…, name: Staging, timezone: 'Europe/Paris', currency: EUR, case_sensitive_codes: false, client_trusted_domains: [],
                 client_redeem_enabled: false, client_publish_enabled: false, client_create_customer_enabled: false, client_loyalty_events_enabled: false,
-                created_at: '2026-12-29T09:00:00.000Z', defaults: scrip}
+                created_at: '2026-12-29T09:00:00.000Z', defaults: '2027-01'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/users/invite:
     post:
@@ -8930,7 +8917,7 @@ components:
         spent_card_amount: {type: integer, description: 'The amount already spent from sold gift cards that this change removes. `difference_due` includes it. *Scrip extension.*'}
         spent_of_cards: {type: integer, deprecated: true, description: 'Zero, because `difference_due` includes `spent_card_amount`. *Scrip extension.*'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty, and `order` is omitted unless the report is stored as a sale. *Scrip extension.*'}
-        paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
+        paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs permission to write orders. *Scrip extension.*'}
     LeftOut:
       description: Redeemables that were not applied, with the reason for each. Omitted when there are none.
       type: array
@@ -8996,7 +8983,7 @@ components:
             customer: {$ref: '#/components/schemas/CustomerRequest'}
             updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
             created_at: {type: string, format: date-time, description: 'With `past`, when the order was placed. A value equal to the stored one marks the request as a retrieved copy. Other values are ignored.'}
-            keep_codes: {type: boolean, description: 'With the status `CANCELED`, leaves the order''s codes and promotions used. Cards and cash are refunded regardless. *Scrip extension.*'}
+            keep_codes: {type: boolean, description: 'With the status `CANCELED`, leaves the order''s codes and promotions used. Cards, points and cash are refunded regardless. *Scrip extension.*'}
             past: {type: boolean, description: 'Marks a pre-migration order, which counts toward the customer''s history but earns nothing. Can only be set at creation. *Scrip extension.*'}
     OrderChange:
       description: Changes to a redeemed order. Omitted fields are unchanged.
@@ -9379,7 +9366,7 @@ components:
       type: object
       required: [defaults, id, name, timezone, currency, case_sensitive_codes, client_trusted_domains, client_redeem_enabled, client_publish_enabled, client_create_customer_enabled, client_loyalty_events_enabled, created_at]
       properties:
-        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'The set of defaults for values that a request omits. *Scrip extension.*'}
+        defaults: {type: string, enum: ['2027-01', voucherify], description: 'The set of defaults for values that a request omits. *Scrip extension.*'}
         id: {type: string}
         name: {type: string}
         timezone: {type: string, description: 'An IANA time zone name.'}
@@ -9404,7 +9391,7 @@ components:
       type: object
       properties:
         name: {type: string, maxLength: 255, description: 'Required at creation. The `default` project cannot be renamed.'}
-        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'If omitted at creation, inherited from the first project. *Scrip extension.*'}
+        defaults: {type: string, enum: ['2027-01', voucherify], description: 'If omitted at creation, inherited from the first project. *Scrip extension.*'}
         timezone: {type: string, description: 'An IANA time zone name.'}
         currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
         case_sensitive_codes: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
@@ -9560,7 +9547,7 @@ components:
         Item effects discount each line separately:
 
         - `APPLY_TO_ITEMS` and `APPLY_TO_EVERY` deduct `amount_off` or `percent_off` from every line, or set the unit
-          price to `fixed_amount`. With `evaluation` 3, the lines of one product count as one.
+          price to `fixed_amount`. The lines of one product count as one.
 
         - `APPLY_TO_CHEAPEST` and `APPLY_TO_MOST_EXPENSIVE` do the same for the lines with the lowest or highest price.
 
@@ -9575,9 +9562,9 @@ components:
         effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS, APPLY_TO_ITEMS_PROPORTIONALLY, APPLY_TO_ITEMS_BY_QUANTITY, APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY, APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, ADD_MISSING_ITEMS, ADD_NEW_ITEMS, ADD_MANY_ITEMS], description: 'What the discount applies to, and how it is allocated.'}
         amount_off: {type: integer, minimum: 0, description: 'The amount that an `AMOUNT` discount deducts, in minor units.'}
         percent_off: {type: number, minimum: 0, multipleOf: 0.01, description: 'The percentage that a `PERCENT` discount deducts, such as 12.5.'}
-        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a `PERCENT` discount. With an effect on items it caps each product separately (each line before evaluation 3); `aggregated_amount_limit` caps their sum. That is then required, or `null`, unless the project has the `voucherify` defaults.'}
+        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a `PERCENT` discount. With an effect on items it caps each product separately; `aggregated_amount_limit` caps their sum. That is then required, or `null`, unless the project has the `voucherify` defaults.'}
         fixed_amount: {type: integer, minimum: 0, description: 'The price that a `FIXED` discount sets, in minor units.'}
-        aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum `AMOUNT` or `PERCENT` discount across all lines, allocated in proportion to their discounts. With `evaluation` 1, it is allocated in line order.'}
+        aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum `AMOUNT` or `PERCENT` discount across all lines, allocated in proportion to their discounts.'}
         unit_off: {type: integer, minimum: 0, description: 'The number of free units.'}
         unit_type: {type: string, description: 'The ID of the free product or SKU. `prod_5h1pp1ng` is shipping.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
@@ -9585,13 +9572,13 @@ components:
         units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With `ADD_MANY_ITEMS`, the free units of each product. Replaces the single-product unit fields.'}
         aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. Defaults to 1 with `APPLY_TO_CHEAPEST` and `APPLY_TO_MOST_EXPENSIVE`, where `null` covers all units at that price. *Scrip extension.*'}
         applicable_to: {type: [array, 'null'], minItems: 1, items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
-        bundle: {type: [array, 'null'], minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
+        bundle: {type: [array, 'null'], minItems: 1, maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
         same: {type: [string, 'null'], enum: [SKU, PRODUCT, null], description: 'Counts `buy` or `bundle` separately for each SKU or product. All lists of products must be equal. Not allowed with `UNIT`. *Scrip extension.*'}
-        exclude_sale_items: {type: [boolean, 'null'], description: 'Leaves out the units that a sale reduced. They also do not count toward `buy` or `bundle`. Requires `evaluation` 3. *Scrip extension.*'}
+        exclude_sale_items: {type: [boolean, 'null'], description: 'Leaves out the units that a sale reduced. They also do not count toward `buy` or `bundle`. *Scrip extension.*'}
         buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}], description: 'The purchase that earns the discount, as in buy X, get Y.'}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the amounts. Defaults to the project''s. An order in a currency for which the discount has no amount is declined with `currency_mismatch`. An uncapped `PERCENT` discount has no currency and applies to all.'}
         amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'The discount''s amounts in additional currencies. *Scrip extension.*'}
-        evaluation: {type: integer, minimum: 1, description: "The version of the pricing rules. New discounts default to the project's version. If omitted from a response, it is 1.\n- 1: the discount and its minimum amounts cover the whole order, including shipping and free items.\n- 2: they cover purchased goods only.\n- 3: in addition, free shipping covers every parcel, the lines of one product share a per-line amount or cap, and units discounted to zero do not count toward a minimum amount.\n\n*Scrip extension.*"}
+        evaluation: {type: integer, minimum: 1, description: 'The version of the pricing rules: 3. The discount of a past sale can have another. *Scrip extension.*'}
     DiscountAmounts:
       description: 'A discount''s amounts in an additional currency. Set the same amount fields as on the discount. *Scrip extension.*'
       type: object
@@ -9633,7 +9620,7 @@ components:
       type: object
       properties:
         quantity: {type: integer, minimum: 0, description: 'The number of units required. For `UNIT` discounts, this excludes the free units. For item effects it includes them, so "buy three, get the fourth free" is 4.'}
-        repeat: {type: integer, minimum: 0, default: 1, description: 'How many times per order the free units can be granted. From `evaluation` 2, also repeats the discount on `aggregated_quantity_limit` units.'}
+        repeat: {type: integer, minimum: 0, default: 1, description: 'How many times per order the free units can be granted. It also repeats the discount on `aggregated_quantity_limit` units.'}
         of: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The qualifying products. Defaults to all.'}
     Gift:
       description: 'The value of a gift card. `balance` is the remainder of `amount` after all transactions. At creation, only `amount` is used.'
@@ -10018,7 +10005,7 @@ components:
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         one_code_per_order: {type: boolean, description: 'Prevents an order from combining the discount codes of this campaign. A new campaign has it unless the project has the `voucherify` defaults. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
-        automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Defaults to false. *Scrip extension.*'}
         sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: boolean, description: 'Whether the campaign is hidden from the overview. *Scrip extension.*'}
@@ -10101,7 +10088,7 @@ components:
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         one_code_per_order: {type: boolean, description: 'Prevents an order from combining the discount codes of this campaign. A new campaign has it unless the project has the `voucherify` defaults. *Scrip extension.*'}
         in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
-        automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        automatic: {type: boolean, description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Defaults to false. *Scrip extension.*'}
         sale: {type: boolean, description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: string, format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
@@ -10138,7 +10125,7 @@ components:
         exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
         one_code_per_order: {type: boolean, description: 'Prevents an order from combining the discount codes of this campaign. A new campaign has it unless the project has the `voucherify` defaults. *Scrip extension.*'}
         in_store: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
-        automatic: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Every tier needs `evaluation` 3. Defaults to false. *Scrip extension.*'}
+        automatic: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether Scrip selects its tiers for requests with `options.automatic_promotions`. Defaults to false. *Scrip extension.*'}
         sale: {type: [boolean, 'null'], description: 'For an automatic promotion, whether it sets the unit prices that all other offers start from. Its tiers must price each unit separately, and its rules cannot read the contents or totals of the cart. Defaults to false. *Scrip extension.*'}
         join_by: {type: [string, 'null'], format: date-time, description: 'The deadline for a customer''s first redemption. Customers who joined under a `duration_in_months` limit can renew after it. *Scrip extension.*'}
         archived: {type: [boolean, 'null'], description: 'Hides an ended or disabled campaign from the overview. Reopening the campaign clears it. *Scrip extension.*'}
@@ -12396,31 +12383,6 @@ components:
         regular_amount: {type: integer}
         final_amount: {type: integer}
         stacked_with: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The other promotions that contribute to `final_amount`.'}
-    PriceListsPreview:
-      description: The effect of switching `price_lists` to its other value.
-      type: object
-      required: [currency, object, partial, price_lists, prices, products_count]
-      properties:
-        object: {type: string, enum: [price_lists_preview]}
-        price_lists: {type: string, enum: [lowest, newest], description: 'The value after the switch.'}
-        currency: {type: string}
-        prices: {type: array, items: {$ref: '#/components/schemas/SwitchedPrice'}, description: 'The first 100 changes.'}
-        products_count: {type: integer, description: 'The number of products and SKUs with a catalog price that changes.'}
-        partial: {type: boolean, description: 'Whether the catalog is too large to check in full.'}
-    SwitchedPrice:
-      description: The price that lists set for a product or SKU in one period and place.
-      type: object
-      required: [amount_after, amount_before, id, in_store, name, quantity]
-      properties:
-        id: {type: string, description: 'The source ID, or else the ID.'}
-        name: {type: string}
-        start_date: {type: string, format: date-time}
-        expiration_date: {type: string, format: date-time}
-        in_store: {type: boolean, description: '`false` for the online price.'}
-        store: {type: string, description: 'Absent for the stores that no row names.'}
-        quantity: {type: integer, description: 'The amounts are for this many units.'}
-        amount_before: {type: integer}
-        amount_after: {type: integer}
     PlanField:
       description: 'A column with its values as in an export. An `expiration_date` of `now` is the time at which the plan is applied.'
       type: object
@@ -12794,10 +12756,10 @@ components:
         currency: {type: string, description: 'An ISO 4217 code. Can be changed only while the project is `empty`.'}
         empty: {type: boolean, description: 'Present if the project has no data yet, such as products, campaigns, codes, customers, orders or settings with an amount.'}
         case_sensitive: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
-        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: 'The set of defaults for values that a request omits.'}
+        defaults: {type: string, enum: ['2027-01', voucherify], description: 'The set of defaults for values that a request omits.'}
         email_identity: {type: string, enum: [address, mailbox], description: 'How email addresses are matched to customers: ignoring case only, or by mailbox, which also ignores `+tag` suffixes and periods in Gmail addresses.'}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order], description: 'How duplicate redemptions are detected. With `order`, the default for new projects, an order redeems each discount code once and spends points on each reward once, regardless of `Idempotency-Key`. The other values apply to requests without that header. With `order.source_id`, an order redeems each voucher once, for as long as the redemption is retained.'}
-        cancel_rolls_back: {type: boolean, description: 'Whether setting an order''s status to `CANCELED` rolls back its redemptions.'}
+        cancel_rolls_back: {type: boolean, description: 'Always `true`.'}
         rollback_window_seconds: {type: [integer, 'null'], description: 'How long a redemption can be rolled back, or `null` for no limit.'}
         time_zone: {type: string, description: 'The IANA time zone for daily, weekly and monthly limits, unless a campaign overrides it.'}
         sessions_per_customer: {type: integer, description: 'The maximum number of open reservations per customer.'}
@@ -12805,9 +12767,9 @@ components:
         questions_stop_imports: {type: boolean, description: 'Always `true`.'}
         display_name: {type: string, description: 'The shop name shown to customers and users.'}
         card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. `null` allows none.'}
-        evaluation: {type: integer, minimum: 1, description: 'The default `evaluation` of new discounts. From 3, offers that can never apply, and offers or returns with an unsupported limiting field, are rejected instead of accepted with a notice.'}
-        repricing: {type: string, enum: [fresh, as_sold], description: 'How order changes and `RECOMPUTE` returns price the goods that a customer keeps. `fresh`, the default, recalculates the order''s discounts. `as_sold` preserves what was settled, and selects among the offers of the sale.'}
-        price_lists: {type: string, enum: [lowest, newest], description: 'Which of several price lists sets a price. With `newest`, it is the newest approved list that covers the product, store and time. With `lowest`, the default, a list replaces only prices with the same conditions, and otherwise the lower one applies.'}
+        evaluation: {type: integer, enum: [3], description: 'The same in every project.'}
+        repricing: {type: string, enum: [as_sold], description: 'The same in every project.'}
+        price_lists: {type: string, enum: [newest], description: 'The same in every project.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         public_keys: {$ref: '#/components/schemas/PublicKeys'}
@@ -12839,10 +12801,10 @@ components:
       properties:
         currency: {type: string, description: 'A different value is rejected unless the project is `empty`.'}
         case_sensitive: {type: boolean, description: 'Immutable. A different value is rejected.'}
-        defaults: {type: string, enum: [scrip, voucherify, '2027-01'], description: '`2027-01` is recommended, and also sets `repricing` and `cancel_rolls_back`. A change to or from `voucherify` sets `redeemables_no_effect_rule`. Settings in the same request take precedence.'}
+        defaults: {type: string, enum: ['2027-01', voucherify], description: 'A change to or from `voucherify` sets `redeemables_no_effect_rule`. Settings in the same request take precedence.'}
         email_identity: {type: string, enum: [address, mailbox]}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order]}
-        cancel_rolls_back: {type: [boolean, 'null'], description: 'Whether setting an order''s status to `CANCELED` rolls back its redemptions.'}
+        cancel_rolls_back: {type: [boolean, 'null'], description: 'Always `true`.'}
         rollback_window_seconds: {type: [integer, 'null']}
         time_zone: {type: [string, 'null'], maxLength: 64}
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
@@ -12850,9 +12812,9 @@ components:
         questions_stop_imports: {type: [boolean, 'null'], description: 'Must be `true`.'}
         display_name: {type: [string, 'null'], maxLength: 255}
         card_sales_a_day: {type: [integer, 'null'], minimum: 1}
-        evaluation: {type: integer, minimum: 1}
-        repricing: {type: [string, 'null'], enum: [fresh, as_sold, null], description: 'Applies to later sales. An order keeps the value that it was sold with.'}
-        price_lists: {type: [string, 'null'], enum: [lowest, newest, null], description: 'Also applies to the lists that are running. `GET /v1/promotion-plans/price-lists/preview` shows the prices that change.'}
+        evaluation: {type: integer, enum: [3], description: 'The same in every project.'}
+        repricing: {type: [string, 'null'], enum: [as_sold, null], description: 'The same in every project.'}
+        price_lists: {type: [string, 'null'], enum: [newest, null], description: 'The same in every project.'}
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
@@ -13954,7 +13916,7 @@ components:
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut'}
         order: {$ref: '#/components/schemas/OrderCalculated', description: 'Included if `options.expand` has `order`.'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty, and `order` is omitted unless the report is stored as a sale. *Scrip extension.*'}
-        paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs the defaults `2027-01` and permission to write orders. *Scrip extension.*'}
+        paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs permission to write orders. *Scrip extension.*'}
     BatchResponseMinimal:
       type: object
       required: [results]

@@ -1,5 +1,5 @@
 # Generated from packaging/chart by make manifest. Edit your own copy, or use the chart.
-# First create the image and the secrets scrip-nodes, scrip-key and scrip-backup; see docs/operations/install.md.
+# First create the image and the secrets scrip-nodes, scrip-key and scrip-backup; see docs/operations/upgrades.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -60,7 +60,7 @@ spec:
   podManagementPolicy: Parallel # a new cluster forms once all nodes in --join are running
   # A rolling update ignores the disruption budget and can stop a voter while another is unready.
   # Restart voters as docs/operations/upgrades.md describes.
-  # null clears the default of an existing set. Server-side apply needs the patch in docs/operations/install.md.
+  # null clears the default of an existing set. Server-side apply needs the patch in docs/operations/upgrades.md.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: "scrip"}
@@ -271,7 +271,7 @@ spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: scrip-peak}
   minReplicas: 1
   maxReplicas: 6 # each needs a certificate
-  metrics: # docs/operations/install.md has a better one, which needs an adapter
+  metrics: # docs/operations/upgrades.md has a better one, which needs an adapter
     - type: Resource
       resource:
         name: cpu

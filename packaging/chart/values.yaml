@@ -10,7 +10,7 @@ image:
 # Three or five. Run `scrip cluster remove` before you lower it.
 voters: 3
 
-# Further flags of `scrip serve`, such as --defaults=2027-01 and --currency=EUR.
+# Further flags of `scrip serve`, such as --currency=EUR.
 extraArgs: []
 
 # The volume of each voter. Kubernetes rejects later changes; see "Grow a volume" in the manual.

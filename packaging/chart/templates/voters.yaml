@@ -19,7 +19,7 @@ spec:
   podManagementPolicy: Parallel # a new cluster forms once all nodes in --join are running
   # A rolling update ignores the disruption budget and can stop a voter while another is unready.
   # Restart voters as docs/operations/upgrades.md describes.
-  # null clears the default of an existing set. Server-side apply needs the patch in docs/operations/install.md.
+  # null clears the default of an existing set. Server-side apply needs the patch in docs/operations/upgrades.md.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: "{{ .Release.Name }}"}
