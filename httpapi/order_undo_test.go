@@ -214,7 +214,7 @@ func TestCancellationThatKeepsCodesRefundsPoints(t *testing.T) {
 	s.admin(post, "/v1/loyalties/Club/members", `{"voucher":"MEMBER","customer":{"source_id":"ann"}}`)
 
 	reward := s.admin(post, "/v1/rewards", `{"name":"Pay","type":"COIN","parameters":{"coin":{"exchange_ratio":"0.1","points_ratio":"1"}}}`)["id"]
-	s.admin(post, "/v1/loyalties/Club/rewards", `{"reward":"`+reward+`"}`)
+	s.admin(post, "/v1/loyalties/Club/rewards", `[{"reward":"`+reward+`"}]`)
 
 	s.post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"TEN"},{"object":"voucher","id":"MEMBER","reward":{"id":"`+reward+`","points":200}}],
 		"customer":{"source_id":"ann"},"order":{"source_id":"o","status":"PAID","items":[`+wholeCart+`]}}`, jsonFields{"paid": "true"})
