@@ -22,14 +22,10 @@ async function startScrip() {
   const key = { appId: 'storefront', appToken: randomUUID() }
 
   const addresses = ['--http-addr', '127.0.0.1:0', '--ops-addr', '127.0.0.1:0']
-  const scrip = spawn(
-    binary,
-    ['serve', '-o', 'json', '--data', data, '--log-level', 'error', ...addresses],
-    {
-      env: { SCRIP_APP_ID: key.appId, SCRIP_APP_TOKEN: key.appToken },
-      stdio: ['ignore', 'pipe', 'inherit'],
-    },
-  )
+  const scrip = spawn(binary, ['serve', '-o', 'json', '--data', data, '--log-level', 'error', ...addresses], {
+    env: { SCRIP_APP_ID: key.appId, SCRIP_APP_TOKEN: key.appToken },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
 
   for (const event of ['SIGINT', 'SIGTERM', 'exit']) process.on(event, () => scrip.kill())
 

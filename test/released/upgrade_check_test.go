@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/engine"
 )
@@ -116,15 +116,23 @@ func TestCheckNamesTheOffersThatChange(t *testing.T) {
 
 	for _, c := range changes {
 		if c.Object == "offer" {
-			name, _, _ := strings.Cut(c.Name, ", such as")
-			offers = append(offers, c.Setting+": "+name)
+			offers = append(offers, c.Was+": "+c.Name)
 		}
 	}
 
 	// Used and expired codes do not count, nor does the row of the newer list.
-	want := []string{"discount.evaluation: first", "discount.evaluation: Codes with a discount of their own: 3",
-		"price_lists: Tea (price:tea:2020-01-01)"}
+	want := []string{
+		"1: first",
+		"1: Codes with a discount of their own: 2 (FIRST-ITEMS, FIRST-TEN)",
+		"2: Codes with a discount of their own: 1 (SECOND-ITEMS)",
+		"lowest: Tea (price:tea:2020-01-01)",
+	}
 	if !slices.Equal(offers, want) {
 		t.Errorf("offers = %q, want %q", offers, want)
+	}
+
+	a := apiClient{t, open(t, dir, time.Date(2027, 1, 6, 0, 0, 0, 0, time.UTC), nil), appID, appToken}
+	if audited := a.removedSettings("offer"); len(audited) != len(want) {
+		t.Errorf("audit log = %q, want %d entries", audited, len(want))
 	}
 }

@@ -1,9 +1,10 @@
 package migrate
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -13,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// namedCodesMax bounds the examples of codes that have a discount of their own.
-const namedCodesMax = 3
+// exampleBytesMax bounds the codes that a change names, so that they fit a value of the audit log.
+const exampleBytesMax = 400
 
 // evaluationEffects describes what changes for a discount, by its stored evaluation.
 var evaluationEffects = map[uint8]string{
@@ -49,20 +50,40 @@ func (p *oldProject) offerChanges() (all []Change, err error) {
 		}
 	}
 
-	if codes := p.olderCodes; codes.count > 0 {
-		name := fmt.Sprintf("Codes with a discount of their own: %d, such as %s", codes.count, strings.Join(codes.examples, ", "))
-		all = append(all, p.offerChange(p.ID, name, codes.oldest))
+	for _, evaluation := range slices.Sorted(maps.Keys(p.olderCodes)) {
+		if sample := p.olderCodes[evaluation]; sample.count > 0 {
+			all = append(all, p.offerChange(p.ID, sample.String(), evaluation))
+		}
 	}
 
 	return all, nil
 }
 
-// olderCodes are the usable codes of a project that have a discount of their own with an older evaluation.
+// olderCodes are the usable codes of a project that have a discount of their own, by its older evaluation.
 // An import can create millions, so they are listed together.
-type olderCodes struct {
+type olderCodes map[uint8]*codeSample
+
+type codeSample struct {
 	count    int
 	examples []string
-	oldest   uint8
+	bytes    int
+}
+
+func (s *codeSample) add(code []byte) {
+	s.count++
+
+	if s.bytes += len(code) + len(", "); s.bytes <= exampleBytesMax {
+		s.examples = append(s.examples, string(code))
+	}
+}
+
+func (s *codeSample) String() string {
+	names := slices.Sorted(slices.Values(s.examples))
+	if s.count > len(names) {
+		names = append(names, "…")
+	}
+
+	return fmt.Sprintf("Codes with a discount of their own: %d (%s)", s.count, strings.Join(names, ", "))
 }
 
 // findOlderCodes returns them by project. A retired code is no longer usable.
@@ -75,13 +96,11 @@ func findOlderCodes(state *shard.Shard, v catalog.View) map[uint32]olderCodes {
 			return
 		}
 
-		codes := found[code.Project]
-		if codes.count++; codes.count <= namedCodesMax {
-			codes.examples = append(codes.examples, string(code.Code))
+		if found[code.Project] == nil {
+			found[code.Project] = olderCodes{1: {}, 2: {}}
 		}
 
-		codes.oldest = min(cmp.Or(codes.oldest, evaluation), evaluation)
-		found[code.Project] = codes
+		found[code.Project][evaluation].add(code.Code)
 	})
 
 	return found

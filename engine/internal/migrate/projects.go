@@ -103,7 +103,7 @@ func (m *Migration) audit(ctx context.Context, project uint32, c Change) error {
 		note.Changes = append(note.Changes, catalog.NewChange(field[0], nil, value))
 	}
 
-	key := m.node.Catalog.View().Cluster().Derived().KeyHash([]byte(c.ID + " " + c.Setting))
+	key := m.node.Catalog.View().Cluster().Derived().KeyHash([]byte(c.ID + " " + c.Setting + " " + c.Was))
 
 	return m.commit(ctx, key, note)
 }

@@ -67,7 +67,8 @@ func ReadRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Redemption, e
 func (o *ShopOrder) NotRefundedNotice() (notice string, err error) {
 	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
 		if active && red.Gift != 0 {
-			notice = "Card payments for this order were not refunded. To refund one, use POST /v1/redemptions/{id}/rollback."
+			notice = "The cancellation did not refund this order's card payments. If you have not credited a card yourself, " +
+				"refund it with POST /v1/redemptions/{id}/rollback."
 		}
 		return nil
 	})
