@@ -149,8 +149,12 @@ func compareWithBooks(cart *Cart) (*HeldOrder, owed.Change) {
 			continue
 		}
 
-		// Removing goods never raises the discount, which the equivalent return could not do.
-		if current.Scope != owed.Reduced || rep.discountOf(earlier) <= rep.discountOf(rep.Held) {
+		// Removing goods never raises the discount, which the equivalent return could not do. Adding goods
+		// never lowers it, since they could be an order of their own.
+		growth := rep.discountOf(earlier) - rep.discountOf(rep.Held)
+		isContrary := current.Scope == owed.Reduced && growth > 0 || current.Scope == owed.Extended && growth < 0
+
+		if !isContrary {
 			return earlier, change
 		}
 	}
