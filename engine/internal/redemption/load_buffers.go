@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/slab"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,6 +32,9 @@ type loadBuffers struct {
 
 	requested slab.Slab[wire.Redeemable] // with the candidate tiers
 	limits    slab.Slab[offerterms.Limit]
+
+	steps       slab.Slab[promo.Step] // see stepsForResponse
+	stepAmounts slab.Slab[int64]
 }
 
 // loadState is the part of loadBuffers that is used both before and after the commit.
@@ -74,6 +78,8 @@ func (b *loadBuffers) reset() {
 	b.newCodes(0)
 	b.requested.Reset()
 	b.limits.Reset()
+	b.steps.Reset()
+	b.stepAmounts.Reset()
 	clear(b.customer.DataKey[:])
 	if cap(b.codes) > 2*pricing.PooledCodesMax { // growth at most doubles it
 		b.codes, b.offers = nil, nil

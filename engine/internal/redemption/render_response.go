@@ -57,8 +57,7 @@ func (co *checkout) stepsForResponse() []promo.Step {
 	}
 
 	addsUnits := func(u promo.StepUnits) bool { return u.Added > 0 || u.New != promo.Item{} }
-	steps := slices.Clone(co.result.Cart.OwnSteps())
-	amounts := make([]int64, 0, len(steps)*len(co.result.Cart.Order.Items))
+	steps := co.buf.steps.Clone(co.result.Cart.OwnSteps())
 
 	for i := range steps {
 		step := &steps[i]
@@ -66,9 +65,7 @@ func (co *checkout) stepsForResponse() []promo.Step {
 			return nil
 		}
 
-		start := len(amounts)
-		amounts = append(amounts, step.Lines...)
-		step.Lines, step.Units = slices.Clip(amounts[start:]), slices.Clone(step.Units)
+		step.Lines, step.Units = co.buf.stepAmounts.Clone(step.Lines), slices.Clone(step.Units)
 	}
 
 	return steps
