@@ -4,10 +4,6 @@ package engine
 
 import (
 	"context"
-	"io"
-	"net/netip"
-	"time"
-
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
@@ -22,6 +18,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
+	"io"
+	"net/netip"
+	"time"
 )
 
 // AuditQuery filters the audit log. Empty fields match everything.

@@ -121,21 +121,3 @@ func (b *Bid) savingWithStated(run units.Run) Saving {
 
 	return saving
 }
-
-// retainedSavings returns a step's savings on the retained items of its order. As in notOnSale, the last
-// units that it discounted on a line stay.
-func (s *Step) retainedSavings(retained []Item) (savings units.Runs) {
-	for line := range retained {
-		shares := s.allocation.onLine(line)
-
-		for _, one := range shares {
-			shift := max(shares[len(shares)-1].End()-retained[line].Quantity, 0)
-
-			if first, end := max(one.First-shift, 0), one.End()-shift; first < end {
-				savings = append(savings, units.Run{Span: units.Span{Line: line, First: first, Count: end - first}, Off: one.off})
-			}
-		}
-	}
-
-	return savings
-}

@@ -121,18 +121,6 @@ func (d *Discount) amountOff(r *Result, base int64) int64 {
 	return 0
 }
 
-// computePartDiscounts computes each part's discount, limited only by its cost and the line cap.
-func (d *Discount) computePartDiscounts(r *Result) {
-	switch d.Kind {
-	case Amount:
-		amountOnParts(d, r)
-	case Percent:
-		percentOnParts(d, r)
-	case Fixed:
-		fixedOnParts(d, r)
-	}
-}
-
 // priceRuns sets the discount of each unit, before any cap. It may split and reorder the runs.
 func (d *Discount) priceRuns(runs units.Runs, coin int64) units.Runs {
 	switch d.Kind {

@@ -29,26 +29,6 @@ func amountTraits(d *Discount) traits {
 
 func amountOnTotal(d *Discount, base int64) int64 { return min(d.AmountOff, base) }
 
-func amountOnParts(d *Discount, r *Result) {
-	switch d.Effect {
-	case ApplyToItemsProportionally:
-		r.allocate(min(d.AmountOff, r.partsCost(), r.TotalAmount))
-	case ApplyToItemsProportionallyByQuantity:
-		for i := range r.parts {
-			r.parts[i].weight = r.parts[i].units
-		}
-		r.allocateByUnits(min(d.AmountOff, r.partsCost(), r.TotalAmount))
-	case ApplyToItemsByQuantity:
-		for i := range r.parts {
-			r.parts[i].off = r.parts[i].costAt(d.AmountOff)
-		}
-	default:
-		for i := range r.parts {
-			r.parts[i].off = min(d.AmountOff, r.parts[i].cost)
-		}
-	}
-}
-
 func amountOnRuns(d *Discount, runs units.Runs, coin int64) units.Runs {
 	switch d.Effect {
 	case ApplyToItemsProportionally:

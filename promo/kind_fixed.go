@@ -21,13 +21,6 @@ func fixedTraits(d *Discount) traits { return traits{waives: d.FixedAmount == 0}
 // fixedOnTotal leaves a total below the fixed amount unchanged.
 func fixedOnTotal(d *Discount, base int64) int64 { return max(0, base-d.FixedAmount) }
 
-func fixedOnParts(d *Discount, r *Result) {
-	for i := range r.parts {
-		p := &r.parts[i]
-		p.off = p.cost - p.costAt(d.FixedAmount)
-	}
-}
-
 func fixedOnRuns(d *Discount, runs units.Runs) units.Runs {
 	for i := range runs {
 		runs[i].Off = fixedOnTotal(d, runs[i].Price)

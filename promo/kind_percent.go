@@ -41,17 +41,7 @@ func capPercent(d *Discount, off, base int64) int64 {
 	return min(off, base)
 }
 
-// percentOnParts rounds once and then allocates, since per-line rounding would skew the total.
-func percentOnParts(d *Discount, r *Result) {
-	r.allocate(r.percent(d.PercentOff, r.partsCost()))
-	if d.AmountLimit > 0 {
-		for i := range r.parts {
-			r.parts[i].off = min(r.parts[i].off, d.AmountLimit)
-		}
-	}
-}
-
-// percentOnRuns rounds once, like percentOnParts.
+// percentOnRuns rounds once and then allocates, since per-line rounding would skew the total.
 func percentOnRuns(d *Discount, runs units.Runs, coin int64) units.Runs {
 	rounding := Result{coin: coin}
 

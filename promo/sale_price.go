@@ -147,23 +147,3 @@ func (s *Stack) ItemsFor(d *Discount) []Item {
 
 	return items
 }
-
-// notOnSale returns the units of an order's retained items that the step of a sale has no claim to.
-// Other units of a line count as returned first.
-func (s *Step) notOnSale(retained []Item) (spans []units.Span) {
-	for line := range retained {
-		quantity := retained[line].Quantity
-
-		var first, end int64
-		if shares := s.allocation.onLine(line); len(shares) > 0 {
-			first, end = shares[0].First, shares[len(shares)-1].End()
-		}
-
-		shift := max(end-quantity, 0)
-		first, end = max(first-shift, 0), end-shift
-
-		spans = append(spans, units.Span{Line: line, Count: first}, units.Span{Line: line, First: end, Count: quantity - end})
-	}
-
-	return spans
-}

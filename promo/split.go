@@ -16,21 +16,6 @@ type part struct {
 	off    int64 // allocated discount
 }
 
-// costAt returns the cost of the part's units at a unit price, capped at their current cost.
-func (p *part) costAt(price int64) int64 {
-	if cost, ok := coupon.MulAmount(price, p.units); ok {
-		return min(cost, p.cost)
-	}
-	return p.cost
-}
-
-func (r *Result) partsCost() (cost int64) {
-	for i := range r.parts {
-		cost += r.parts[i].cost
-	}
-	return cost
-}
-
 // remainder is the fractional part of a share.
 type remainder struct {
 	left int64 // of the same denominator for all parts
@@ -95,32 +80,6 @@ func (r *Result) allocate(total int64) {
 	})
 	for _, rest := range r.remainders[:left] {
 		r.parts[rest.part].off += coin
-	}
-}
-
-// allocateByUnits allocates total by quantity, capping each part at its cost and redistributing the
-// excess. It reaches total if the costs allow.
-func (r *Result) allocateByUnits(total int64) {
-	for {
-		rest, units := total, int64(0)
-		for i := range r.parts {
-			rest -= r.parts[i].off
-			units += r.parts[i].weight
-		}
-		full := false
-		for i := range r.parts {
-			p := &r.parts[i]
-			if p.weight == 0 {
-				continue // full already
-			}
-			if share, _ := mustDiv(coupon.MulDiv(rest, p.weight, units)); share >= p.cost {
-				p.off, p.weight, full = p.cost, 0, true
-			}
-		}
-		if !full {
-			r.allocate(rest)
-			return
-		}
 	}
 }
 

@@ -92,7 +92,7 @@ func TestFreeItemIsExcludedFromOrderTotals(t *testing.T) {
 	order := `,"customer":{"source_id":"ann"},"order":` + items(goodsLine("coat", 1, 5000))
 	sold := w.shop().Redeem("BAG", order)
 	sums("redeemed", counts)
-	w.shop().Declined("BAG", order, wire.KeyBudgetExceeded)
+	_ = w.shop().Declined("BAG", order, wire.KeyBudgetExceeded) // it checks the key
 	w.reopen()
 	sums("after a restart", counts)
 	w.rollBack(sold.ID)

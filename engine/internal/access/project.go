@@ -82,23 +82,35 @@ func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error
 	return checkConstants(c, req)
 }
 
+// checkSettings validates the settings that do not depend on the project.
+func checkSettings(c *core.Call, req *wire.ProjectUpdate) error {
+	if n, ok := req.SessionsPerCustomer.Get(); ok && (n < 1 || n > coupon.SessionsPerCustomerMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "sessions_per_customer",
+			fmt.Sprintf("must be from 1 to %d", coupon.SessionsPerCustomerMax))
+	}
+
+	if n, ok := req.GoodwillADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "goodwill_a_day", "must be an amount above 0, or null for none")
+	}
+
+	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
+	}
+
+	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // used in email subjects
+		return core.Field(c, wire.KeyInvalidPayload, "display_name", "is too long, or has control characters")
+	}
+
+	return nil
+}
+
 // patchSettings adds the requested limit, reservation and stacking settings to body.
 func (e *Service) patchSettings(ctx context.Context, c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
 	if err := e.domain.CheckZone(c, wire.KeyInvalidPayload, "time_zone", req.TimeZone.Value); err != nil {
 		return err
 	}
-	if n, ok := req.SessionsPerCustomer.Get(); ok && (n < 1 || n > coupon.SessionsPerCustomerMax) {
-		return core.Field(c, wire.KeyInvalidPayload, "sessions_per_customer",
-			fmt.Sprintf("must be from 1 to %d", coupon.SessionsPerCustomerMax))
-	}
-	if n, ok := req.GoodwillADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
-		return core.Field(c, wire.KeyInvalidPayload, "goodwill_a_day", "must be an amount above 0, or null for none")
-	}
-	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
-		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
-	}
-	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // used in email subjects
-		return core.Field(c, wire.KeyInvalidPayload, "display_name", "is too long, or has control characters")
+	if err := checkSettings(c, req); err != nil {
+		return err
 	}
 	body.DisplayName = domain.PatchOf(req.DisplayName)
 	body.CardSalesADay = domain.PatchOf(req.CardSalesADay)

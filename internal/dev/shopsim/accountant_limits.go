@@ -109,23 +109,6 @@ func (p *probe) usedByOthers(campaign string, l campaignLimit, at time.Time) (us
 	return used
 }
 
-// wasShortOfUnits reports whether the order was priced in a period with too few units for it.
-func (p *probe) wasShortOfUnits(campaign string) bool {
-	for _, l := range p.catalog.limits[campaign] {
-		wasFull := func(x *exchange) bool {
-			demand := l.demand(campaign, x)
-
-			return demand > 0 && p.usedByOthers(campaign, l, x.at)+demand > l.Units
-		}
-
-		if l.Period != "" && l.Units > 0 && slices.ContainsFunc(p.book.exchanges, wasFull) {
-			return true
-		}
-	}
-
-	return false
-}
-
 func (b *orderBook) customer() (id string) {
 	for _, x := range b.exchanges {
 		id = cmp.Or(id, x.sent.Customer.ID)
