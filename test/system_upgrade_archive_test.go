@@ -18,9 +18,7 @@ func TestSystemUpgradeOfTheArchive(t *testing.T) {
 	older, _ := previousRelease(t)
 	u := &upgrade{shift: newShift(t), older: older, newer: filepath.Dir(binary(t))}
 
-	u.program = u.older
-	u.run(strings.ReplaceAll(u.take("cluster: start"), "--node-id", flashSaleBudget+" --node-id"))
-	u.well(upgradeNodes...)
+	u.startOlder(rollingDefaults + " " + flashSaleBudget)
 
 	c := u.client("n1")
 	sale := newFlashSale(t, c)

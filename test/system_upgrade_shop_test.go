@@ -65,12 +65,20 @@ func startUpgradeShop(cluster *shift) *upgradeShop {
 	s.createOffers()
 	s.createProgram()
 	s.createCards()
+	s.start()
+
+	return s
+}
+
+// start opens the shop, or reopens it after stop.
+func (s *upgradeShop) start() {
+	s.stopping.Store(false)
+
 	for worker := range upgradeNodes {
 		s.workers.Go(func() { s.work(worker) })
 	}
-	s.awaitCheckouts()
 
-	return s
+	s.awaitCheckouts()
 }
 
 // stop lets the visits in progress finish, so that no outcome is unknown.
@@ -118,7 +126,7 @@ func (s *upgradeShop) createOffers() {
 }
 
 func (s *upgradeShop) work(worker int) {
-	for n := int64(0); !s.stopping.Load(); n++ {
+	for n := s.visits[worker].Load(); !s.stopping.Load(); n++ {
 		if err := s.visit(context.Background(), worker, n); err != nil {
 			s.t.Errorf("visit %d on %s: %v", n, upgradeNodes[worker], err)
 			return

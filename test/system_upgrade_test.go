@@ -20,6 +20,18 @@ type upgrade struct {
 	shop         *upgradeShop
 }
 
+// rollingDefaults are the settings with which a cluster of the previous release upgrades node by node.
+const rollingDefaults = "--defaults 2027-01"
+
+// startOlder starts a cluster of the previous release, with further flags.
+func (u *upgrade) startOlder(flags string) {
+	u.t.Helper()
+
+	u.program = u.older
+	u.run(strings.ReplaceAll(u.take("cluster: start"), "--node-id", flags+" --node-id"))
+	u.well(upgradeNodes...)
+}
+
 // step starts a product job and runs action. It then waits for the job and for checkouts on every
 // node, and compares the replicas.
 func (u *upgrade) step(name string, action func()) {
@@ -76,9 +88,7 @@ func TestSystemUpgrade(t *testing.T) {
 
 	older, olderVersion := previousRelease(t)
 	u := &upgrade{shift: newShift(t), older: older, newer: filepath.Dir(binary(t))}
-	u.program = u.older
-	u.follow("cluster: start")
-	u.well(upgradeNodes...)
+	u.startOlder(rollingDefaults)
 	if out := u.run("scrip cluster status --data n2"); !strings.Contains(out, olderVersion) {
 		t.Fatalf("the cluster does not run the previous release, %s:\n%s", olderVersion, out)
 	}
