@@ -147,7 +147,7 @@ async function returnRearrangedLines(shop, support) {
   assert.deepEqual(await preview(dialog), ['US$32.00'])
 }
 
-/** An added item gets a promotion that started after the sale only on request. */
+/** An added item gets a promotion that started after the sale, as it would in the shop. */
 async function addPromotedItem(shop, support) {
   const discount = { type: 'PERCENT', percent_off: 50, effect: 'APPLY_TO_ITEMS', applicable_to: [{ source_id: 'mat' }] }
   await asks(shop, 'POST', '/v1/campaigns', {
@@ -157,10 +157,6 @@ async function addPromotedItem(shop, support) {
     promotion: { tiers: [{ name: 'Half price', action: { discount } }] },
   })
 
-  await support.goto(`${address}/console/orders/1007`)
-  await press(support, 'Edit order')
-  assert.equal(await (await opened(support)).getByRole('checkbox').count(), 0, 'support may not redeem')
-
   await shop.goto(`${address}/console/orders/1007`)
   await press(shop, 'Edit order')
 
@@ -168,10 +164,6 @@ async function addPromotedItem(shop, support) {
   await fill(dialog, 'New item', 'mat')
   await fill(dialog, 'Price', '10')
   await fill(dialog, 'Reason', 'Ordered by phone')
-  await press(dialog, 'Preview total')
-  await dialog.getByText('Collect US$8.00 from the customer.').waitFor()
-
-  await dialog.getByRole('checkbox', { name: 'Apply automatic promotions' }).check()
   await press(dialog, 'Preview total')
   await dialog.getByText('Collect US$4.00 from the customer.').waitFor()
   await examine(shop, 'an edit with promotions')

@@ -2,6 +2,7 @@ package redemption_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -173,6 +174,7 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 	var orders [8]struct { // orders 2k and 2k+1 have the same customer
 		redemption      *wire.Redemption
 		quantity, units int64
+		earlier         [5][]int64 // the units before earlier changes, by quantity
 	}
 	var used int64
 	for step := range 150 {
@@ -193,11 +195,14 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 			o.redemption, o.quantity, o.units = s.buy(cart, granted*price), quantity, granted
 		case action == 0 || o.quantity == 0:
 			s.rollBack(o.redemption)
-			o.redemption, o.units = nil, 0
+			o.redemption, o.units, o.earlier = nil, 0, [5][]int64{}
 		case action < 3:
 			// The order need not get the room that the limits have gained since its sale.
 			units := s.discountAfterChange(o.redemption, quantity, price) / price
-			if units > granted || units < min(o.units, quantity) {
+			undoesAddition := quantity < o.quantity && slices.Contains(o.earlier[quantity], units)
+			o.earlier[o.quantity] = append(o.earlier[o.quantity], o.units)
+
+			if units > granted || units < min(o.units, quantity) && !undoesAddition {
 				t.Fatalf("step %d: %d of %d units are discounted, with %d before and room for %d", step, units, quantity, o.units, granted)
 			}
 
