@@ -28,8 +28,11 @@ type call struct {
 	body     []byte
 	upload   *upload // instead of body
 
-	mutates  bool
-	key      string // idempotency key of a mutating POST
+	mutates bool
+	key     string // idempotency key of a mutating POST
+
+	statesCash bool // a PUT that needs a key too
+
 	minimal  bool
 	branch   string
 	transfer bool // limited by stall detection instead of a deadline
@@ -86,10 +89,10 @@ func (q *call) withQuery(values url.Values) *call {
 	return q
 }
 
-// prepare ensures that a mutating POST has an idempotency key. PUT and DELETE are already
+// prepare ensures that a mutating POST, or a PUT that states cash, has an idempotency key. Other writes are already
 // idempotent.
 func (q *call) prepare() error {
-	if q.method != http.MethodPost || !q.mutates {
+	if isKeyed := q.method == http.MethodPost && q.mutates || q.statesCash; !isKeyed {
 		q.key = ""
 		return nil
 	}

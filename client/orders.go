@@ -34,9 +34,12 @@ func (c *Client) Order(ctx context.Context, idOrSource string) (*wire.OrderCalcu
 	return get[wire.OrderCalculated](ctx, c, readCall("orders", idOrSource))
 }
 
-// UpdateOrder changes the fields that are set, merging metadata by key.
-func (c *Client) UpdateOrder(ctx context.Context, idOrSource string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
-	return send[wire.OrderCalculated](ctx, c, writeCall(http.MethodPut, nil, "orders", idOrSource), req)
+// UpdateOrder changes the fields that are set, merging metadata by key. Options: Key.
+func (c *Client) UpdateOrder(ctx context.Context, idOrSource string, req *wire.OrderPut, opts ...Option) (*wire.OrderCalculated, error) {
+	update := writeCall(http.MethodPut, opts, "orders", idOrSource)
+	update.statesCash = true
+
+	return send[wire.OrderCalculated](ctx, c, update, req)
 }
 
 // ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage in

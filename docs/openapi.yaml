@@ -3979,7 +3979,7 @@ paths:
       operationId: returnFromOrder
       tags: [Refunds]
       summary: Return items of an order
-      description: 'Calculates the refund for returned items, and restores the corresponding gift card balances and budgets. The codes remain used. It covers all active redemptions of the order. *Scrip extension.*'
+      description: 'Calculates the refund for returned items, and restores the corresponding gift card balances and budgets. With `amount`, it records a refund without a return. The codes remain used. It covers all active redemptions of the order. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Dry'
         - $ref: '#/components/parameters/OrderId'
@@ -4085,9 +4085,10 @@ paths:
       x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
       tags: [Orders]
       summary: Update an order
-      description: 'Omitted fields and metadata keys are unchanged.'
+      description: 'Omitted fields and metadata keys are unchanged. Other items or another amount on a paid order are recorded as an order change.'
       parameters:
         - $ref: '#/components/parameters/OrderId'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
         content:
@@ -8936,14 +8937,17 @@ components:
         discount_amount: {type: integer, description: 'All deductions from the order as a whole, including those of earlier requests.'}
         items_discount_amount: {type: integer, description: 'All deductions from individual line items, including those of earlier requests.'}
         total_discount_amount: {type: integer, minimum: 0, description: 'The sum of `discount_amount` and `items_discount_amount`.'}
-        total_amount: {type: integer, minimum: 0, description: 'The amount left to pay: `amount` less `total_discount_amount`.'}
+        total_amount: {type: integer, minimum: 0, description: 'The amount to pay: `amount` less `total_discount_amount` and `returned_discount_amount`.'}
         applied_discount_amount: {type: integer, description: 'The part of `discount_amount` that this request deducted.'}
         items_applied_discount_amount: {type: integer, description: 'The part of `items_discount_amount` that this request deducted.'}
         total_applied_discount_amount: {type: integer, minimum: 0, description: 'Everything that this request deducted, including gift cards and points.'}
-        returned_amount: {type: integer, description: 'The value of returned items, included when you retrieve the order. Subtract it from `total_amount` to get the cost of the remaining items. *Scrip extension.*'}
+        returned_amount: {type: integer, description: 'The part of `total_amount` that was for returned items, included when you retrieve the order. Subtract it to get the cost of the remaining items. *Scrip extension.*'}
+        returned_discount_amount: {type: integer, description: 'What discounts and cards had covered of the returned items. `total_discount_amount` excludes it. *Scrip extension.*'}
+        version: {type: string, description: 'An opaque value that changes with the order''s goods and money, included when you retrieve the order. Send it as `order_version` in a return or change. *Scrip extension.*'}
+        difference_due: {type: integer, description: 'What the customer owes for the edit, or is owed if negative. Included in the response to a write that changes a paid order. *Scrip extension.*'}
         paid_amount: {type: integer, minimum: 0, description: 'What the customer has paid through your payment provider, before refunds. Included when you retrieve a paid order. *Scrip extension.*'}
         refunded_amount: {type: integer, minimum: 0, description: 'The part of `paid_amount` that returns, changes, rollbacks and cancellations have refunded. *Scrip extension.*'}
-        refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider. Included in the response to a cancellation that rolls back a paid order. *Scrip extension.*'}
+        refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider. Included in the response to a write that cancels or changes a paid order. *Scrip extension.*'}
         spent_card_amount: {type: integer, description: 'The amount already spent from the sold gift cards that this takes back. `refund_amount` excludes it. *Scrip extension.*'}
         past: {type: boolean, description: 'Whether this is a pre-migration order. *Scrip extension.*'}
         items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}, description: 'Your line items in order, followed by any free items.'}
@@ -8992,6 +8996,7 @@ components:
         order: {$ref: '#/components/schemas/Order', description: 'The new items, amount and metadata.'}
         redeemables: {type: array, maxItems: 658, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes: up to 30, and with `sold` also 628 promotion tiers. Omit it to keep the current codes, or send an empty list to remove them.'}
         difference_due: {type: integer, description: 'The expected `difference_due`. If the result differs, the change is not applied.'}
+        order_version: {type: string, maxLength: 255, description: 'The `version` of the order that you have read. If the order has changed since, the request fails with `outdated_copy`.'}
         session: {$ref: '#/components/schemas/Session'}
         reason: {type: string, description: 'A free-text reason, stored with the operation.'}
         tracking_id: {type: string, maxLength: 255, description: 'Your own reference for the request or visitor.'}
@@ -9115,6 +9120,16 @@ components:
         related_object_id: {type: string}
         stacked: {type: array, items: {type: string}, description: 'The child redemptions, one per code.'}
         rollback_stacked: {type: array, items: {type: string}, description: 'The rollbacks of the child redemptions.'}
+    OfferShare:
+      description: What one offer or card covers of a line item.
+      type: object
+      required: [amount, type]
+      properties:
+        type: {type: string, enum: [DISCOUNT, PAYMENT, UNREDEEMED, REFUND], description: '`PAYMENT` is a gift card or points. `UNREDEEMED` is your own discount or an over-limit amount, and `REFUND` the refunds without a return.'}
+        redemption_id: {type: string, description: 'The redemption of the offer or card.'}
+        campaign_id: {type: string, description: 'Its campaign, if it has one.'}
+        amount: {type: integer, description: 'The share in minor units.'}
+
     OrderItemCalculated:
       description: 'A line item after discounts. `subtotal_amount` is `amount` minus the line''s discounts.'
       type: object
@@ -9142,6 +9157,7 @@ components:
         object: {type: string, const: order_item, description: 'The type of this object.'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
         adjustments: {type: array, items: {$ref: '#/components/schemas/Adjustment'}, description: 'With `automatic_promotions`: the item discounts on this line, or an empty list. *Scrip extension.*'}
+        shares: {type: array, items: {$ref: '#/components/schemas/OfferShare'}, description: 'What each offer, card and refund covers of the kept units, including order discounts. Included when you retrieve an order with up to 20,000 of them. *Scrip extension.*'}
         line: {type: integer, minimum: 0, description: 'In a stored order: the `line` by which a return names this item. It can differ from the position in `items`, and is absent if the item was not redeemed. Ignored if you send the order back. *Scrip extension.*'}
     Rollback:
       description: A full or partial reversal of a redemption. Also appears in redemption lists.
@@ -9190,13 +9206,27 @@ components:
         refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider for all of these rollbacks. *Scrip extension.*'}
         spent_card_amount: {type: integer, description: 'The amount already spent from the sold gift cards that this takes back. `refund_amount` excludes it. *Scrip extension.*'}
         cancellation_refund_amount: {type: integer, minimum: 0, description: 'The `refund_amount` of the cancellation that preceded this rollback. Do not refund it twice. *Scrip extension.*'}
+    StoreCredit:
+      description: A refund that was paid onto a new gift card.
+      type: object
+      required: [amount]
+      properties:
+        amount: {type: integer, description: 'The card''s amount in minor units.'}
+        voucher_id: {type: string, description: 'The ID of the card. Only the response to the refund and its retries have it.'}
+        code: {type: string, description: 'The code to give to the customer. Included with `voucher_id`.'}
+
     ReturnRequest:
-      description: The items to return from an order.
+      description: The items to return from an order, or an amount to refund without a return.
       type: object
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}, description: 'The line items and quantities to return.'}
         rest: {type: boolean, description: 'Also refunds amounts outside the line items, such as shipping and fees, except the `exclusive_tax_amount` of items that are kept.'}
         policy: {type: string, enum: [KEEP, RECOMPUTE], description: '`KEEP` (default) refunds the price paid for the returned units. `RECOMPUTE` refunds the amount paid, minus what the remaining units would have cost with the same codes.'}
+        amount: {type: integer, minimum: 1, description: 'A refund without a return, instead of `items` and `rest`. The order keeps its offers, and later refunds are lower. At most the cash that is left to refund.'}
+        line: {type: integer, minimum: 0, description: 'The `line` of the item that `amount` is for. If absent, the amount is divided over all that the customer keeps.'}
+        fee: {type: integer, minimum: 0, description: 'An amount to keep from the cash refund for the returned items.'}
+        store_credit: {type: boolean, description: 'Pays the cash refund onto a new gift card, which does not expire.'}
+        order_version: {type: string, maxLength: 255, description: 'The `version` of the order that you have read. If the order has changed since, the request fails with `outdated_copy`.'}
         reason: {type: string, description: 'A free-text reason, stored with the operation.'}
         tracking_id: {type: string, maxLength: 255, description: 'Your own reference for the request or visitor.'}
         metadata: {type: object, description: 'Your own key-value data.'}
@@ -9221,11 +9251,13 @@ components:
         redemption: {type: string, description: 'The redemption of the order.'}
         policy: {type: string, enum: [KEEP, RECOMPUTE], description: '`KEEP` leaves the discounts on kept items unchanged. `RECOMPUTE` reprices those items.'}
         currency: {type: string, description: 'The ISO 4217 currency of the amounts.'}
-        amount: {type: integer, description: 'The amount to refund in minor units, excluding gift card credits. Equals the sum of `items` and `rest_amount`.'}
+        amount: {type: integer, description: 'The value of the refund in minor units, before a fee and excluding gift card credits. Equals the sum of `items` and `rest_amount`.'}
         items: {type: array, items: {$ref: '#/components/schemas/ReturnedItem'}, description: 'The line items that this return affects.'}
         rest_amount: {type: integer, description: 'The part of `amount` outside the line items, including their `exclusive_tax_amount`.'}
         redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'The redemptions whose credits were refunded to a card or whose discount was reduced.'}
-        refund_amount: {type: integer, minimum: 0, description: 'Equals `amount`. Rollbacks, changes and cancellations have the same field.'}
+        fee: {type: integer, description: 'The part of `amount` that the shop keeps.'}
+        store_credit: {$ref: '#/components/schemas/StoreCredit'}
+        refund_amount: {type: integer, minimum: 0, description: 'The amount to refund through your payment provider: `amount`, less `fee` and store credit. Rollbacks, changes and cancellations have the same field.'}
         refundable_amount: {type: integer, description: 'The amount paid and not yet refunded by a return.'}
         spent_card_amount: {type: integer, description: 'The amount already spent from returned gift cards. `amount` excludes it.'}
         spent_of_cards: {type: integer, deprecated: true, description: 'Zero, because `amount` excludes `spent_card_amount`.'}
@@ -13690,6 +13722,8 @@ components:
         order_source_id: {type: string, description: 'Your order number, in every event about an order that has one.'}
         refund_amount: {type: integer, description: 'The amount to refund through your payment provider for a return, change, rollback or cancellation, as in its response.'}
         difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund.'}
+        fee: {type: integer, description: 'The amount that was kept from the refund of a return.'}
+        store_credit_amount: {type: integer, description: 'The part of a refund that was paid onto a new gift card. `refund_amount` excludes it.'}
         spent_amount: {type: integer, description: 'The amount already spent from a canceled gift card.'}
         card_number: {type: integer, description: 'The card''s stable sequence number within the order.'}
         channel: {type: string, description: 'The notification channel: `mail`, `page` or `event`.'}
@@ -14889,7 +14923,7 @@ components:
     DayRow:
       description: 'Totals in minor units. A store row without `branch_id`, or a register row without `till_id`, covers unattributed activity. Reversals count where and when they occur.'
       type: object
-      required: [canceled_amount, cards_canceled, cards_sold, currency, discount_amount, discount_back_amount, gift_amount, gift_back_amount, redemptions, rollbacks, sold_amount]
+      required: [canceled_amount, cards_canceled, cards_sold, currency, discount_amount, discount_back_amount, gift_amount, gift_back_amount, goodwill_amount, redemptions, return_fee_amount, rollbacks, sold_amount, store_credit_amount]
       properties:
         branch_id: {type: string}
         branch: {type: string}
@@ -14906,6 +14940,9 @@ components:
         gift_back_amount: {type: integer, format: int64}
         cards_canceled: {type: integer, format: int64, description: 'Sold cards that were returned, removed from their order, or canceled with it.'}
         canceled_amount: {type: integer, format: int64}
+        goodwill_amount: {type: integer, format: int64, description: 'Refunds without a return.'}
+        return_fee_amount: {type: integer, format: int64, description: 'Fees that were kept from returns.'}
+        store_credit_amount: {type: integer, format: int64, description: 'Refunds of either kind that were paid as store credit.'}
     BranchList:
       type: object
       required: [data, data_ref, has_more, object, total]

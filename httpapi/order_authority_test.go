@@ -380,7 +380,12 @@ func TestGiftCardOfAPageNeedsTheItemsOfTheShop(t *testing.T) {
 		}
 		s.wantCards(number, 0)
 
-		s.has(s.admin(put, "/v1/orders/"+number, `{`+items+`}`), jsonFields{"notice": "", "amount": "51000"})
+		want := jsonFields{"notice": "", "amount": "51000"}
+		if number == "amount" { // listing the goods raises no payment
+			want = jsonFields{"amount": "1000"}
+		}
+
+		s.has(s.admin(put, "/v1/orders/"+number, `{`+items+`}`), want)
 		s.wantCards(number, 1)
 	}
 

@@ -409,7 +409,7 @@ func TestWrittenGiftIsNoPayment(t *testing.T) {
 		t.Run("listed by "+field, func(t *testing.T) {
 			s := sellWithGift(t)
 
-			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"`+field+`":"cap","price":1500}]}`, jsonFields{"total_amount": "10000", "items.2.line": "2"})
+			s.post("/v1/orders", `{"source_id":"o","items":[`+wholeCart+`,{"`+field+`":"cap","price":1500}]}`, jsonFields{"total_amount": "10000"})
 			s.refunds(`{"items":[{"line":2}]}`, 0)
 			s.cancels(jsonFields{"refund_amount": "10000"})
 		})
@@ -491,10 +491,10 @@ func TestShopSettlesANewAmountItself(t *testing.T) {
 
 			s.post("/v1/orders", `{"source_id":"o","amount":10000,"items":[`+wholeCart+`]}`, jsonFields{"amount": "10000"})
 		},
-		"and records the return too": func(s recommendedShop) {
+		"and is not refunded again by a return": func(s recommendedShop) {
 			s.pay(true)
-			s.post("/v1/orders", `{"source_id":"o","items":[`+jacketLine+`]}`, jsonFields{"amount": "6000"})
-			s.refunds(returnOfShirts, 4000)
+			s.post("/v1/orders", `{"source_id":"o","items":[`+jacketLine+`]}`, jsonFields{"amount": "6000", "refund_amount": "4000"})
+			s.post("/v1/orders/o/returns", returnOfShirts, jsonFields{"key": wire.KeyInvalidRollbackParams})
 
 			s.cancels(jsonFields{"refund_amount": "6000"})
 			s.wantSums(10000, 10000)

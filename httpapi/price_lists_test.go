@@ -180,17 +180,15 @@ func TestCorrectionSurvivesTheUndoOfItsMistake(t *testing.T) {
 }
 
 func TestUndoNeedsApprovalIfAPriceMayFall(t *testing.T) {
-	for name, files := range map[string][]string{
-		"no catalog price":     {"SKU,Sale price\nRUG,60.00\n", "SKU,Discount %\nRUG,50\n"},
-		"unit beyond multibuy": {"SKU,Sale price\nTEA,6.00\n", "SKU,type,value,quantity\nTEA,bundle_price,15.00,3\n"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := startListShop(t)
-			s.admin(post, "/v1/products", `{"source_id":"RUG"}`)
+	s := startListShop(t)
+	s.admin(post, "/v1/products", `{"source_id":"RUG"}`)
 
-			s.team.has(s.want(403, "ivo", post, undoPath(s.apply(files...)), ""), wire.KeyReleaseRequired)
-		})
-	}
+	withoutCatalogPrice := s.apply("SKU,Sale price\nRUG,60.00\n", "SKU,Discount %\nRUG,50\n")
+	s.team.has(s.want(403, "ivo", post, undoPath(withoutCatalogPrice), ""), wire.KeyReleaseRequired)
+
+	// Units outside the set have the older price already.
+	multibuy := s.apply("SKU,Sale price\nTEA,6.00\n", "SKU,type,value,quantity\nTEA,bundle_price,15.00,3\n")
+	s.want(202, "ivo", post, undoPath(multibuy), "")
 }
 
 func TestRepeatedChangeKeepsThePricesOfTwoLists(t *testing.T) {

@@ -55,6 +55,8 @@ type route struct {
 	takesQuote bool
 	// changes marks public-key writes other than redemptions.
 	changes bool
+	// statesCash marks a route other than POST whose response can have a refund.
+	statesCash bool
 
 	// idName is the first path parameter other than {code}. The router sets it and the fields
 	// below.
@@ -65,9 +67,9 @@ type route struct {
 	staleQuery bool
 }
 
-// keyed reports whether r accepts an Idempotency-Key, as mutating POSTs do.
+// keyed reports whether r accepts an Idempotency-Key, as mutating POSTs and writes that state cash do.
 func (r *route) keyed() bool {
-	return r.method == fasthttp.MethodPost && (r.access == accessChange || r.access == accessAdmin || r.access == accessClient && (r.redeems || r.changes))
+	return r.statesCash || r.method == fasthttp.MethodPost && (r.access == accessChange || r.access == accessAdmin || r.access == accessClient && (r.redeems || r.changes))
 }
 
 // Operations lists the routes in the form "GET /v1/vouchers/{code}". The Voucherify compatibility
@@ -210,7 +212,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/orders/{orderId}/rollbacks", name: "orders.rollbacks", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackOrder, decodesDry: true},
 		{method: get, path: "/v1/orders", name: "orders.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOrders, unmaskedFilter: "source_id"},
 		{method: get, path: "/v1/orders/{orderId}", name: "orders.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Order)},
-		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: updateOrder, decodesDry: true, fast: true},
+		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: updateOrder, statesCash: true, decodesDry: true, fast: true},
 		{method: get, path: "/v1/sold-beyond-limit", name: "beyond_limit.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listBeyondLimit},
 		{method: put, path: "/v1/sold-beyond-limit/{entryId}", name: "beyond_limit.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.UpdateBeyondLimit)},
 

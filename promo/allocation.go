@@ -13,6 +13,9 @@ type allocation struct {
 	discounted []share   // in order of position
 	required   units.Set // met the purchase condition
 	withheld   units.Set // left out only because of a unit limit
+
+	// isSpread marks a step whose refunds follow its sets instead of its lines; see ledger_spread.go.
+	isSpread bool
 }
 
 // share is a span of units that each got the same discount.

@@ -28,6 +28,7 @@ func (s *Step) OnLines(from, to []Item) (Step, bool) {
 		discounted: sharesOf(discounted),
 		required:   layout.move(s.allocation.required...),
 		withheld:   layout.move(s.allocation.withheld...),
+		isSpread:   s.allocation.isSpread,
 	}
 
 	for line := range discounted.Groups(units.SameLine) {

@@ -15,7 +15,7 @@ import (
 //	with allocationBenefit: campaign, terms u64
 //	with allocationUnits:   count, then span and discount per unit; count, then required spans;
 //	                        count, then withheld spans
-//	for a competing promotion with units, further flags u8, unless they are zero
+//	with allocationUnits, further flags u8, unless they are zero
 //
 // An ordinary order-level discount takes one byte. All flags are in use, so a new field goes at the end.
 const (
@@ -33,6 +33,7 @@ const (
 const (
 	allocationRevised  = 1 << iota // needs data format 7
 	allocationConfined             // needs data format 8
+	allocationSpread               // needs data format 9
 )
 
 // AppendAllocation appends what AppendStep leaves out of a step that was priced by unit.
@@ -66,7 +67,8 @@ func AppendAllocation(dst []byte, s *Step) []byte {
 	}
 
 	dst = appendSet(appendSet(dst, a.required), a.withheld)
-	if further := flagOf(use.Revised)*allocationRevised | flagOf(use.Confined)*allocationConfined; further != 0 {
+	further := flagOf(use.Revised)*allocationRevised | flagOf(use.Confined)*allocationConfined | flagOf(a.isSpread)*allocationSpread
+	if further != 0 {
 		dst = append(dst, further)
 	}
 
@@ -124,8 +126,8 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 	if flags&allocationUnits != 0 {
 		s.allocation = allocation{discounted: r.shares(), required: r.set(), withheld: r.set()}
 
-		if use.Competes && r.Len() == 1 {
-			r.furtherFlags(&use)
+		if r.Len() == 1 {
+			s.allocation.isSpread = r.furtherFlags(&use)
 		}
 	}
 
@@ -146,13 +148,20 @@ func (s *Step) decodeAllocation(src []byte, memory *discountInUse) error {
 	return r.err()
 }
 
-func (r *reader) furtherFlags(use *Use) {
+func (r *reader) furtherFlags(use *Use) (isSpread bool) {
+	known := byte(allocationSpread)
+	if use.Competes {
+		known |= allocationRevised | allocationConfined
+	}
+
 	flags := r.U8()
-	if flags == 0 || flags&^(allocationRevised|allocationConfined) != 0 {
+	if flags == 0 || flags&^known != 0 {
 		r.Fail("field of an allocation")
 	}
 
 	use.Revised, use.Confined = flags&allocationRevised != 0, flags&allocationConfined != 0
+
+	return flags&allocationSpread != 0
 }
 
 func (r *reader) shares() (shares []share) {

@@ -22,6 +22,19 @@ func (s *Sale) Held() *owed.Ledger {
 	return s.heldOf(&sold)
 }
 
+// HeldUnits returns the units of each line that are not returned. The steps must match the order.
+func (s *Sale) HeldUnits() []int64 {
+	var sold Result
+	Replay(s.Order, s.Steps, &sold)
+
+	held := make([]int64, len(sold.Lines))
+	for line := range held {
+		held[line] = s.Refunded.Left(&sold, line)
+	}
+
+	return held
+}
+
 func (s *Sale) heldOf(sold *Result) *owed.Ledger {
 	return s.without(s.currentLedger(sold), sold, s.returnedBefore(sold))
 }
@@ -43,6 +56,11 @@ func (s *Sale) recordedLedger(sold *Result, coin int64) *owed.Ledger {
 		return s.Refunded.ledger
 	}
 
+	return s.soldLedger(sold, coin)
+}
+
+// soldLedger returns the ledger that follows from the steps.
+func (s *Sale) soldLedger(sold *Result, coin int64) *owed.Ledger {
 	stack := Stack{steps: s.Steps, result: *sold}
 
 	// Only withheld units need the runs, which cost more to replay than the lines.
@@ -57,6 +75,10 @@ func (s *Sale) recordedLedger(sold *Result, coin int64) *owed.Ledger {
 
 	l := stack.ledger(len(sold.Lines), sold.amountsDue(coin))
 	l.RoundsEachShare = !s.byUnit()
+
+	if s.HasSpreadStep() {
+		s.spreadSets(l)
+	}
 
 	return l
 }
@@ -150,6 +172,10 @@ func (s *Sale) without(l *owed.Ledger, sold *Result, returned *Refund) *owed.Led
 func (s *Sale) books(sold *Result) owed.Books {
 	books := owed.Books{Kinds: s.kinds(), Coin: s.coin()}
 	books.Cash, books.Steps = sold.amountsDue(books.Coin), make([]int64, len(s.Steps))
+
+	if s.HasSpreadStep() {
+		books.Cash = s.soldLedger(sold, books.Coin).Totals(len(sold.Lines)).Cash
+	}
 
 	for i := range s.Steps {
 		books.Steps[i] = s.Steps[i].Taken()

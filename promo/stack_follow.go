@@ -14,7 +14,7 @@ import (
 // that planned names as far as they fit, and otherwise to all units of their line. On a line that
 // isWhole accepts, an amount that is just the planned discount of some units goes to those alone.
 func (s *Stack) follow(step *Step, planned allocation, isWhole func(*Discount, *Item) bool) {
-	step.allocation = allocation{required: planned.required, withheld: planned.withheld}
+	step.allocation = allocation{required: planned.required, withheld: planned.withheld, isSpread: planned.isSpread}
 
 	if step.isOrderLevel() {
 		return

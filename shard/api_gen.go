@@ -692,6 +692,9 @@ const TagSpot = record.TagSpot
 // reported order: see pricing.Result.HasStagedCodes
 const TagStaged = record.TagStaged
 
+// return: see orderstate.Payout
+const TagPayout = record.TagPayout
+
 // child redemption: see promo.AppendStep
 const TagStep = record.TagStep
 

@@ -153,6 +153,10 @@ func (sn *snapshot) redeemedOnOthersOrder(order scope, ids []coupon.ID) (bool, e
 
 // excludeOrder subtracts an order from its customer's sums.
 func (sn *snapshot) excludeOrder(c *Counts, order scope, ids []coupon.ID) error {
+	if err := sn.restoreSpendBack(c, order, ids); err != nil {
+		return err
+	}
+
 	newest, err := sn.newestSale(order)
 	if err != nil {
 		return err

@@ -33,6 +33,7 @@ import (
 //	2a shard scope                        duplicates in a customer's counts
 //	2b shard scope order128               unsettled order on which a customer followed another
 //	2c shard record64 kind8               newest rollback or return of a record
+//	2d shard scope                        what an order's returns have taken off a customer's spend
 //
 // A list is a scope followed by a class byte. Scopes:
 //
@@ -63,6 +64,7 @@ const (
 	keyDuplicates = 0x2a
 	keyShared     = 0x2b
 	keyReversal   = 0x2c
+	keySpendBack  = 0x2d
 
 	partHead  = 0x00
 	partEntry = 0x01
@@ -253,6 +255,10 @@ func appendCode(dst []byte, shard int, campaign uint32, p Place) []byte {
 
 func appendCounts(dst []byte, shard int, s scope) []byte {
 	return append(appendShard(dst, keyCounts, shard), s.bytes()...)
+}
+
+func appendSpendBack(dst []byte, shard int, order scope) []byte {
+	return append(appendShard(dst, keySpendBack, shard), order.bytes()...)
 }
 
 func appendMinute(dst []byte, shard int, s scope, minute uint32) []byte {

@@ -19,7 +19,7 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 		return true, errors.Join(p.rollback(rec), p.returnedCards(rec))
 	case shard.KindOrder:
 		p.family.start(rec)
-		return true, errors.Join(p.emptySelection(rec), p.excess(rec))
+		return true, errors.Join(p.emptySelection(rec), p.excess(rec), p.refunded(rec))
 	case shard.KindOrderRollback:
 		return true, errors.Join(p.endOfEmptySelection(rec), p.returnedCards(rec), p.excess(rec))
 	case shard.KindCreate:
@@ -39,7 +39,7 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindSale:
 		return true, errors.Join(p.sale(rec), p.excess(rec))
 	case shard.KindReturn:
-		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec), p.excess(rec))
+		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec), p.excess(rec), p.refunded(rec))
 	case shard.KindHappening:
 		return true, p.customEvent(rec)
 	case shard.KindMessage:
@@ -231,7 +231,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 	}
 	taken, _, err := p.isSettled(&red)
 	if err == nil && all && !taken {
-		err = p.endRequest(&red)
+		err = errors.Join(p.endRequest(&red), p.setSpendBack(&red, spendBack{}))
 	}
 	if err != nil {
 		return err

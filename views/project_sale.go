@@ -53,6 +53,11 @@ func (p *projector) sale(rec *shard.Record) error {
 			return err
 		}
 	}
+	if stopsCounting := rec.Counted().Settled && rec.Uses == 0; stopsCounting {
+		if err := p.setSpendBack(rec, spendBack{}); err != nil {
+			return err
+		}
+	}
 	if err := p.countSale(rec.Project, before, wasForeign, -1); err != nil {
 		return err
 	}
@@ -96,6 +101,9 @@ func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 
 	for _, id := range requests {
 		customer, err := p.uncount(id)
+		if err == nil && customer != sale.Customer {
+			err = p.moveSpendBack(sale)
+		}
 		if err == nil && !listed[customer] {
 			listed[customer] = true
 			_, err = p.append(customerScope(sale.Project, customer), classElsewhere, entryOf(sale))

@@ -1,6 +1,8 @@
 package views
 
 import (
+	"errors"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -67,7 +69,12 @@ func (p *projector) endOfEmptySelection(rec *shard.Record) error {
 		}
 	}
 
-	if err := p.endRequest(&selection); err != nil {
+	settled, _, err := p.isSettled(&selection)
+	if err == nil && !settled {
+		err = p.setSpendBack(&selection, spendBack{})
+	}
+
+	if err := errors.Join(err, p.endRequest(&selection)); err != nil {
 		return err
 	}
 

@@ -51,6 +51,8 @@ type ItemReader interface {
 	Sold(redemption *shard.Record, parent []byte) promo.Volume
 	// Kept visits the redemptions of a return's sale, with their items after it.
 	Kept(itemReturn *shard.Record, visit func(redemption *shard.Record, kept promo.Volume) error) error
+	// Refunded returns the amounts of a return or an order change.
+	Refunded(*shard.Record) (Refunded, error)
 }
 
 func (p *projector) hasResults(red *shard.Record) bool {

@@ -21,10 +21,12 @@ type Takings struct {
 	Redemptions, Discount, Gift         int64
 	Rollbacks, DiscountBack, GiftBack   int64 // rolled back here, wherever and whenever redeemed
 	CardsSold, Sold, CardsEnded, Unsold int64 // count and value of cards sold and canceled
+	Goodwill, Fees, StoreCredit         int64 // see Refunded
 }
 
-func (t *Takings) list() [10]*int64 {
-	return [...]*int64{&t.Redemptions, &t.Discount, &t.Gift, &t.Rollbacks, &t.DiscountBack, &t.GiftBack, &t.CardsSold, &t.Sold, &t.CardsEnded, &t.Unsold}
+func (t *Takings) list() [13]*int64 {
+	return [...]*int64{&t.Redemptions, &t.Discount, &t.Gift, &t.Rollbacks, &t.DiscountBack, &t.GiftBack, &t.CardsSold, &t.Sold, &t.CardsEnded, &t.Unsold,
+		&t.Goodwill, &t.Fees, &t.StoreCredit}
 }
 
 func (t *Takings) appendTo(dst []byte) []byte {
@@ -108,6 +110,20 @@ func (p *projector) addRollbackTakings(back, red *shard.Record) error {
 	}
 	t.Rollbacks, t.DiscountBack, t.GiftBack = t.Rollbacks+1, t.DiscountBack+off, t.GiftBack+back.Money()
 	return nil
+}
+
+// addPayoutTakings counts the goodwill, fee and store credit of a return from a request.
+func (p *projector) addPayoutTakings(rec, request *shard.Record, refunded Refunded) error {
+	if refunded.Goodwill+refunded.Fee+refunded.StoreCredit == 0 {
+		return nil
+	}
+
+	t, err := p.takingsAt(rec, takingsCurrency(request))
+	if err == nil {
+		t.Goodwill, t.Fees, t.StoreCredit = t.Goodwill+refunded.Goodwill, t.Fees+refunded.Fee, t.StoreCredit+refunded.StoreCredit
+	}
+
+	return err
 }
 
 // soldCards counts the gift cards sold or canceled since the order's previous sale record. known is

@@ -19,6 +19,7 @@ const (
 	flowsMax           = 512 // 2 KB each
 	rollbackMasksMax   = 1 << 10
 	takingsMax         = 8 << 10
+	spendsBackMax      = 8 << 10
 	resultsMax         = 16 << 10
 	repeatedMax        = 16 << 10
 	duplicatesMax      = 16 << 10
@@ -69,6 +70,7 @@ type projector struct {
 	results                cache[Results, *Results]
 	repeated               cache[repeatedOrder, *repeatedOrder]
 	duplicates             cache[duplicates, *duplicates]
+	spendsBack             cache[spendBack, *spendBack]
 	exists                 *existenceFilter
 	nursery                nursery
 	recent                 *recentOrders // nil with several shards, since an order can span them
@@ -102,6 +104,7 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 
 		repeated:   newCache[repeatedOrder](repeatedMax / followers),
 		duplicates: newCache[duplicates](duplicatesMax / followers),
+		spendsBack: newCache[spendBack](spendsBackMax / followers),
 	}
 	p.indexVersion = indexVersion
 	p.heads = newScopeCache[head](p, headsMax/followers)
@@ -111,7 +114,7 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 		p.recent = &recentOrders{size: recentOrdersMax}
 	}
 	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings, &p.results,
-		&p.repeated, &p.duplicates}
+		&p.repeated, &p.duplicates, &p.spendsBack}
 	return p
 }
 

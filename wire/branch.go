@@ -101,6 +101,10 @@ type DayRow struct {
 	GiftAmountBack     int64 `json:"gift_back_amount"`
 	CardsCanceled      int64 `json:"cards_canceled"`
 	CanceledAmount     int64 `json:"canceled_amount"`
+	// Refunds without a return, fees kept from returns, and refunds of either kind that were paid as store credit.
+	GoodwillAmount    int64 `json:"goodwill_amount"`
+	ReturnFeeAmount   int64 `json:"return_fee_amount"`
+	StoreCreditAmount int64 `json:"store_credit_amount"`
 }
 
 type dayMetric struct {
@@ -109,11 +113,12 @@ type dayMetric struct {
 	of      *int64
 }
 
-func (r *DayRow) metrics() [10]dayMetric {
+func (r *DayRow) metrics() [13]dayMetric {
 	return [...]dayMetric{{"Redemptions", false, &r.Redemptions}, {"Discounts", true, &r.DiscountAmount}, {"Paid By Cards", true, &r.GiftAmount},
 		{"Cards Sold", false, &r.CardsSold}, {"Sold For", true, &r.SoldAmount}, {"Rollbacks", false, &r.Rollbacks},
 		{"Discounts Undone", true, &r.DiscountAmountBack}, {"Back On Cards", true, &r.GiftAmountBack},
-		{"Cards Canceled", false, &r.CardsCanceled}, {"Canceled For", true, &r.CanceledAmount}}
+		{"Cards Canceled", false, &r.CardsCanceled}, {"Canceled For", true, &r.CanceledAmount},
+		{"Goodwill Refunds", true, &r.GoodwillAmount}, {"Return Fees", true, &r.ReturnFeeAmount}, {"Store Credit", true, &r.StoreCreditAmount}}
 }
 
 // Add adds the totals of o to r.

@@ -1067,11 +1067,20 @@ func (v *OrderCalculated) append(w *writer) {
 	if v.ReturnedAmount.Set {
 		b = appendOptInt(append(b, `,"returned_amount":`...), v.ReturnedAmount)
 	}
+	if v.ReturnedDiscountAmount.Set {
+		b = appendOptInt(append(b, `,"returned_discount_amount":`...), v.ReturnedDiscountAmount)
+	}
 	if v.PaidAmount.Set {
 		b = appendOptInt(append(b, `,"paid_amount":`...), v.PaidAmount)
 	}
 	if v.RefundedAmount.Set {
 		b = appendOptInt(append(b, `,"refunded_amount":`...), v.RefundedAmount)
+	}
+	if v.Version != "" {
+		b = appendString(append(b, `,"version":`...), v.Version)
+	}
+	if v.DifferenceDue.Set {
+		b = appendOptInt(append(b, `,"difference_due":`...), v.DifferenceDue)
 	}
 	if v.RefundAmount.Set {
 		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
@@ -2125,6 +2134,16 @@ func (v *OrderItemCalculated) append(w *writer) {
 		w.closeList()
 		b = w.buf
 	}
+	if len(v.Shares) > 0 {
+		w.buf = append(b, `,"shares":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Shares {
+			w.comma()
+			v.Shares[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
 	if v.Line.Set {
 		b = appendOptInt(append(b, `,"line":`...), v.Line)
 	}
@@ -2301,6 +2320,12 @@ func (v *EventData) append(w *writer) {
 	}
 	if v.RefundAmount.Set {
 		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)
+	}
+	if v.Fee.Set {
+		b = appendOptInt(append(b, `,"fee":`...), v.Fee)
+	}
+	if v.StoreCreditAmount.Set {
+		b = appendOptInt(append(b, `,"store_credit_amount":`...), v.StoreCreditAmount)
 	}
 	if v.DifferenceDue.Set {
 		b = appendOptInt(append(b, `,"difference_due":`...), v.DifferenceDue)
@@ -2594,6 +2619,19 @@ func (v *Adjustment) append(w *writer) {
 	b, start := w.buf, len(w.buf)
 	b = appendString(append(b, `,"offer":`...), v.Offer)
 	b = appendInt(append(b, `,"quantity":`...), v.Quantity)
+	b = appendInt(append(b, `,"amount":`...), v.Amount)
+	w.buf = closeObject(b, start)
+}
+
+func (v *OfferShare) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendString(append(b, `,"type":`...), v.Type)
+	if v.RedemptionID != "" {
+		b = appendString(append(b, `,"redemption_id":`...), v.RedemptionID)
+	}
+	if v.CampaignID != "" {
+		b = appendString(append(b, `,"campaign_id":`...), v.CampaignID)
+	}
 	b = appendInt(append(b, `,"amount":`...), v.Amount)
 	w.buf = closeObject(b, start)
 }

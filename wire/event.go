@@ -128,41 +128,43 @@ const (
 
 // EventData is the payload of an event. Customers are referenced by ID only.
 type EventData struct {
-	VoucherID     string     `json:"voucher_id,omitempty"`
-	Code          string     `json:"code,omitempty"`
-	CampaignID    string     `json:"campaign_id,omitempty"`
-	TierID        string     `json:"promotion_tier_id,omitempty"` // set instead of voucher_id for a promotion
-	CustomerID    string     `json:"customer_id,omitempty"`
-	SourceID      string     `json:"source_id,omitempty"`  // the current source ID of the created or updated customer
-	MergedIDs     []string   `json:"merged_ids,omitempty"` // the customers merged into this one
-	RedemptionID  string     `json:"redemption_id,omitempty"`
-	RollbackID    string     `json:"rollback_id,omitempty"`
-	PublicationID string     `json:"publication_id,omitempty"`
-	Codes         []string   `json:"codes,omitempty"` // the codes of a multi-code publication
-	OrderID       string     `json:"order_id,omitempty"`
-	JobID         string     `json:"async_action_id,omitempty"`
-	Amount        Opt[int64] `json:"amount,omitzero"`  // the amount, in minor units or points
-	Balance       Opt[int64] `json:"balance,omitzero"` // the card's balance after the change
-	Count         Opt[int64] `json:"count,omitzero"`   // the number of codes
-	Currency      string     `json:"currency,omitempty"`
-	Past          bool       `json:"past,omitempty"`            // whether the order predates migration
-	Event         string     `json:"event,omitempty"`           // the name of a custom event
-	Metadata      Raw        `json:"metadata,omitempty"`        // custom event metadata, or a gift card's delivery details
-	MessageID     string     `json:"message_id,omitempty"`      // the ID of the rejected queue message
-	Command       string     `json:"command,omitempty"`         // the command in the rejected message
-	Error         string     `json:"error,omitempty"`           // the error key, or the reason a gift card failed
-	CardNumber    Opt[int64] `json:"card_number,omitzero"`      // the gift card's sequence number within the order
-	Channel       string     `json:"channel,omitempty"`         // the notification channel
-	PageURL       string     `json:"page_url,omitempty"`        // the URL of the printable gift card
-	StopURL       string     `json:"stop_url,omitempty"`        // the customer's unsubscribe URL
-	EndsAt        Time       `json:"ends_at,omitzero"`          // when the code, balance or points expire
-	Percent       Opt[int64] `json:"percent,omitzero"`          // the budget threshold reached: 50, 80 or 100
-	Limit         Opt[int64] `json:"limit,omitzero"`            // the total budget
-	OrderSourceID string     `json:"order_source_id,omitempty"` // the shop's order number
-	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // the cash to refund
-	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // the amount to charge after an order change; negative for a refund
-	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // the amount already spent from a canceled gift card
-	Measure       string     `json:"measure,omitempty"`         // the budget's measure: redemptions, discount_amount, gift_amount, order_amount, units or customers
+	VoucherID         string     `json:"voucher_id,omitempty"`
+	Code              string     `json:"code,omitempty"`
+	CampaignID        string     `json:"campaign_id,omitempty"`
+	TierID            string     `json:"promotion_tier_id,omitempty"` // set instead of voucher_id for a promotion
+	CustomerID        string     `json:"customer_id,omitempty"`
+	SourceID          string     `json:"source_id,omitempty"`  // the current source ID of the created or updated customer
+	MergedIDs         []string   `json:"merged_ids,omitempty"` // the customers merged into this one
+	RedemptionID      string     `json:"redemption_id,omitempty"`
+	RollbackID        string     `json:"rollback_id,omitempty"`
+	PublicationID     string     `json:"publication_id,omitempty"`
+	Codes             []string   `json:"codes,omitempty"` // the codes of a multi-code publication
+	OrderID           string     `json:"order_id,omitempty"`
+	JobID             string     `json:"async_action_id,omitempty"`
+	Amount            Opt[int64] `json:"amount,omitzero"`  // the amount, in minor units or points
+	Balance           Opt[int64] `json:"balance,omitzero"` // the card's balance after the change
+	Count             Opt[int64] `json:"count,omitzero"`   // the number of codes
+	Currency          string     `json:"currency,omitempty"`
+	Past              bool       `json:"past,omitempty"`               // whether the order predates migration
+	Event             string     `json:"event,omitempty"`              // the name of a custom event
+	Metadata          Raw        `json:"metadata,omitempty"`           // custom event metadata, or a gift card's delivery details
+	MessageID         string     `json:"message_id,omitempty"`         // the ID of the rejected queue message
+	Command           string     `json:"command,omitempty"`            // the command in the rejected message
+	Error             string     `json:"error,omitempty"`              // the error key, or the reason a gift card failed
+	CardNumber        Opt[int64] `json:"card_number,omitzero"`         // the gift card's sequence number within the order
+	Channel           string     `json:"channel,omitempty"`            // the notification channel
+	PageURL           string     `json:"page_url,omitempty"`           // the URL of the printable gift card
+	StopURL           string     `json:"stop_url,omitempty"`           // the customer's unsubscribe URL
+	EndsAt            Time       `json:"ends_at,omitzero"`             // when the code, balance or points expire
+	Percent           Opt[int64] `json:"percent,omitzero"`             // the budget threshold reached: 50, 80 or 100
+	Limit             Opt[int64] `json:"limit,omitzero"`               // the total budget
+	OrderSourceID     string     `json:"order_source_id,omitempty"`    // the shop's order number
+	RefundAmount      Opt[int64] `json:"refund_amount,omitzero"`       // the cash to refund
+	Fee               Opt[int64] `json:"fee,omitzero"`                 // kept from the refund of a return
+	StoreCreditAmount Opt[int64] `json:"store_credit_amount,omitzero"` // the part of a refund that was paid onto a new gift card
+	DifferenceDue     Opt[int64] `json:"difference_due,omitzero"`      // the amount to charge after an order change; negative for a refund
+	SpentAmount       Opt[int64] `json:"spent_amount,omitzero"`        // the amount already spent from a canceled gift card
+	Measure           string     `json:"measure,omitempty"`            // the budget's measure: redemptions, discount_amount, gift_amount, order_amount, units or customers
 	// Debt is the card's debt after the change.
 	Debt       Opt[int64] `json:"debt,omitzero"`
 	DebtChange Opt[int64] `json:"debt_change,omitzero"` // the change in debt; negative for a repayment

@@ -140,6 +140,9 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 		o.Items = append(o.Items, OrderItem{})
 		list.done(o.Items[list.index].decode(r, space))
 	}
+	if o.Items == nil { // a change distinguishes an empty list from an absent one
+		o.Items = []OrderItem{}
+	}
 	return list.err
 }
 

@@ -17,14 +17,19 @@ type OrderCalculated struct {
 	AppliedDiscountAmount      Opt[int64] `json:"applied_discount_amount,omitzero"`
 	ItemsAppliedDiscountAmount Opt[int64] `json:"items_applied_discount_amount,omitzero"`
 	TotalAppliedDiscountAmount int64      `json:"total_applied_discount_amount"`
-	// ReturnedAmount is the value of returned items, set when the order is read directly.
-	// TotalAmount less this is the net amount paid. Scrip extension.
-	ReturnedAmount Opt[int64] `json:"returned_amount,omitzero"`
+	// ReturnedAmount is the part of TotalAmount that was for returned items, set when the order is read directly.
+	// ReturnedDiscountAmount is what was deducted from them; TotalDiscountAmount excludes it. Scrip extension.
+	ReturnedAmount         Opt[int64] `json:"returned_amount,omitzero"`
+	ReturnedDiscountAmount Opt[int64] `json:"returned_discount_amount,omitzero"`
 	// PaidAmount is the cash that the customer has paid, and RefundedAmount the part of it that was
 	// refunded. They are set when a paid order is read directly. Scrip extension.
 	PaidAmount     Opt[int64] `json:"paid_amount,omitzero"`
 	RefundedAmount Opt[int64] `json:"refunded_amount,omitzero"`
-	// RefundAmount is the cash to refund for a cancellation. Only its response has it. Scrip extension.
+	// Version changes with the order's goods and money. It is set when the order is read directly. Scrip extension.
+	Version string `json:"version,omitempty"`
+	// DifferenceDue is as in a change. Only the response to a write that edits a sale has it. Scrip extension.
+	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
+	// RefundAmount is the cash that a cancellation or such a write refunds. Only its response has it. Scrip extension.
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// SpentCardAmount is what RefundAmount excludes, as in Return. Scrip extension.
 	SpentCardAmount Opt[int64] `json:"spent_card_amount,omitzero"`
@@ -82,6 +87,8 @@ type OrderItemCalculated struct {
 	// Adjustments lists the item discounts of OrderCalculated.Offers. With
 	// Options.AutomaticPromotions every line has the list, even if it is empty. Scrip extension.
 	Adjustments []Adjustment `json:"adjustments,omitzero" none:"absent"`
+	// Shares divides the deductions from the kept units. It is set when the order is read directly. Scrip extension.
+	Shares []OfferShare `json:"shares,omitempty"`
 	// Line is the position by which a return names the item; see ReturnItem. Only a stored order has
 	// it, and requests ignore it. Scrip extension.
 	Line Opt[int64] `json:"line,omitzero"`
@@ -107,4 +114,20 @@ func (o *OrderCalculated) appendAmounts(w *writer) {
 	w.optInt("items_applied_discount_amount", o.ItemsAppliedDiscountAmount)
 	w.int("total_applied_discount_amount", o.TotalAppliedDiscountAmount)
 	w.optInt("applied_payment_amount", o.AppliedPaymentAmount)
+}
+
+// Values of OfferShare.Type.
+const (
+	ShareDiscount   = "DISCOUNT"
+	SharePayment    = "PAYMENT"    // by a gift card or points
+	ShareUnredeemed = "UNREDEEMED" // the shop's own discount, or an amount over a limit
+	ShareRefund     = "REFUND"     // refunds without a return
+)
+
+// OfferShare is what one offer or card covers of a line.
+type OfferShare struct {
+	Type         string `json:"type" enum:"DISCOUNT,PAYMENT,UNREDEEMED,REFUND"`
+	RedemptionID string `json:"redemption_id,omitempty"`
+	CampaignID   string `json:"campaign_id,omitempty"`
+	Amount       int64  `json:"amount"`
 }

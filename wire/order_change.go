@@ -9,12 +9,14 @@ type OrderChange struct {
 	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"658"`
 	// DifferenceDue is a precondition: the change is not applied if the computed value differs.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
-	Session       *Session   `json:"session,omitempty"`
-	Reason        string     `json:"reason,omitempty"`
-	TrackingID    string     `json:"tracking_id,omitempty" max:"255"`
-	Metadata      Raw        `json:"metadata,omitempty"`
-	Dry           bool       `json:"dry,omitempty"`  // as in RedeemRequest
-	Sold          bool       `json:"sold,omitempty"` // as in RedeemRequest
+	// OrderVersion is a precondition too: it must be the order's Version.
+	OrderVersion string   `json:"order_version,omitempty" max:"255"`
+	Session      *Session `json:"session,omitempty"`
+	Reason       string   `json:"reason,omitempty"`
+	TrackingID   string   `json:"tracking_id,omitempty" max:"255"`
+	Metadata     Raw      `json:"metadata,omitempty"`
+	Dry          bool     `json:"dry,omitempty"`  // as in RedeemRequest
+	Sold         bool     `json:"sold,omitempty"` // as in RedeemRequest
 
 	Options ChangeOptions `json:"options,omitzero"`
 }

@@ -15,8 +15,20 @@ type ReturnRequest struct {
 	Items []ReturnItem `json:"items,omitempty"`
 	// Rest also refunds the unitemized amount, such as shipping and fees. A line's
 	// ExclusiveTaxAmount is refunded with the line instead.
-	Rest       bool   `json:"rest,omitempty"`
-	Policy     string `json:"policy,omitempty" enum:"KEEP,RECOMPUTE"` // KEEP when absent
+	Rest   bool   `json:"rest,omitempty"`
+	Policy string `json:"policy,omitempty" enum:"KEEP,RECOMPUTE"` // KEEP when absent
+
+	// Amount is a refund without a return, instead of Items and Rest. It lowers later refunds: those of
+	// Line if that is set, and otherwise of all that is kept.
+	Amount Opt[int64] `json:"amount,omitzero"`
+	Line   Opt[int64] `json:"line,omitzero"`
+	// Fee is kept from the cash refund for the returned goods.
+	Fee int64 `json:"fee,omitempty"`
+	// StoreCredit pays the cash refund onto a new gift card.
+	StoreCredit bool `json:"store_credit,omitempty"`
+	// OrderVersion is a precondition: it must be the order's Version.
+	OrderVersion string `json:"order_version,omitempty" max:"255"`
+
 	Reason     string `json:"reason,omitempty"`
 	TrackingID string `json:"tracking_id,omitempty" max:"255"`
 	Metadata   Raw    `json:"metadata,omitempty"`
@@ -51,7 +63,10 @@ type Return struct {
 	RestAmount int64          `json:"rest_amount"`
 	// Redemptions lists the redemptions whose credits were restored or whose discount was reduced.
 	Redemptions []ReturnedUse `json:"redemptions"`
-	// RefundAmount equals Amount. Rollbacks, changes and cancellations have the same field.
+	// Fee and StoreCredit are the parts of Amount that do not go back in cash.
+	Fee         int64        `json:"fee,omitempty"`
+	StoreCredit *StoreCredit `json:"store_credit,omitempty"`
+	// RefundAmount is the rest of Amount. Rollbacks, changes and cancellations have the same field.
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// RefundableAmount is the amount paid and not yet refunded.
 	RefundableAmount int64    `json:"refundable_amount"`
@@ -74,6 +89,13 @@ type Return struct {
 	Debts []Debt `json:"debts,omitempty"`
 	// Notices warn about the request that produced this response. They are not stored.
 	Notices []string `json:"notices,omitempty"`
+}
+
+// StoreCredit is a refund that was paid onto a new gift card. Only the response to the refund names the card.
+type StoreCredit struct {
+	Amount    int64  `json:"amount"`
+	VoucherID string `json:"voucher_id,omitempty"`
+	Code      string `json:"code,omitempty"`
 }
 
 // ReturnedItem is a line that was returned or partly refunded.

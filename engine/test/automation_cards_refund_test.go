@@ -116,12 +116,13 @@ func TestReturnedCardIsVoidedAfterAnotherWasRemoved(t *testing.T) {
 
 	red = w.paidWithCode("written", someTea, ann, cleo)
 	w.writeOrder(bobs("written", "PAID", someTea, cleo))
-	w.comesBack(w.c, red, `{"items":[{"line":2}]}`)
+	w.cardsAre("written", "ENDED 0, DELIVERED 5000")
+	w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
 	w.cardsAre("written", "ENDED 0, ENDED 0")
 
 	red = w.paidWithCode("same", someTea, ann, cleo)
 	w.writeOrder(bobs("same", "PAID", someTea, cleo))
-	w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
+	w.comesBack(w.c, red, `{"items":[{"line":0}]}`)
 	w.cardsAre("same", "ENDED 0, DELIVERED 5000")
 }
 
@@ -292,10 +293,9 @@ func TestReturnedCardIsReversedOnceInDailyTotals(t *testing.T) {
 	f("4 18000 1 5000")
 	w.writeOrder(bobs("17", "PAID", present(2, 5000, ""), present(1, 3000, "")))
 	f("4 18000 1 5000")
-	w.writeOrder(bobs("17", "PAID", present(2, 5000, ""))) // written down before it comes back
-	w.comesBack(w.c, red, `{"items":[{"line":2}]}`)
+	w.writeOrder(bobs("17", "PAID", present(2, 5000, "")))
 	f("4 18000 2 8000")
-	w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
+	w.comesBack(w.c, red, `{"items":[{"line":0}]}`)
 	f("4 18000 3 13000")
 	w.writeOrder(bobs("17", "CANCELED", present(2, 5000, "")))
 	f("4 18000 4 18000")

@@ -418,6 +418,7 @@ func TestAPaidOrderReportsWhatEachLineCost(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS"}}`)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
+	keptShare := map[string]int64{"TEN": 200, "FIVE": 143}
 	for code, want := range map[string]string{"TEN": "3600 400 2700 300 6300", "FIVE": "4000 286 3000 214 6500"} {
 		_, err := w.together(code, `,"order":{"source_id":"`+code+`","items":[`+goodsLine("shirt", 2, 2000)+`,`+goodsLine("clog", 1, 3000)+`]}`, code)
 		w.ok(err)
@@ -440,8 +441,8 @@ func TestAPaidOrderReportsWhatEachLineCost(t *testing.T) {
 		if _, err := w.putOrder(`{"source_id":"` + code + `","items":[` + goodsLine("shirt", 1, 2000) + `,` + goodsLine("clog", 2, 2500) + `]}`); err != nil {
 			t.Fatal(err)
 		}
-		if got := w.order(code); got.Items[0].SubtotalAmount.Value != 2000 { // other lines: only the sum is known
-			t.Errorf("%+v", got.Items[0])
+		if got := w.order(code); got.Items[0].TotalAppliedDiscountAmount.Value != keptShare[code] {
+			t.Errorf("%s: the kept shirt is %+v, want half of the shirts' discount", code, got.Items[0])
 		}
 	}
 }

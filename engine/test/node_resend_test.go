@@ -84,7 +84,7 @@ func (w *world) guideCheckout(number string) string {
 }
 
 // incidental matches what differs between equal orders: IDs, and the time of an update.
-var incidental = regexp.MustCompile(`\b(r|rr|ret|ord|cust)_[0-9a-z]{16}\b|"updated_at":"[^"]*",`)
+var incidental = regexp.MustCompile(`\b(r|rr|ret|ord|cust)_[0-9a-z]{16}\b|"(updated_at|version)":"[^"]*",`)
 
 // jsonOf encodes a result.
 func (w *world) jsonOf(v any, err error) string {

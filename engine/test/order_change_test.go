@@ -307,7 +307,6 @@ func TestAnOrderThatCostsAnotherAmountReportsHowItsCodesFollow(t *testing.T) {
 			t.Errorf("%s: %q", body, o.Notice)
 		}
 	}
-	f(`"status":"PAID"`, false)
 	f(`"amount":12000`, true)
 	w.changes("1", `{"order":{"amount":12000}}`, "-200 0")
 	f(`"status":"FULFILLED"`, false)

@@ -225,6 +225,11 @@ func TestReturnExplainsUnknownAddedItems(t *testing.T) {
 	same(t, "for the cup, once the order was changed", w.comesBack(w.c, sold.ID, cup).Amount, 900)
 }
 
+// returnedGoods is the value of an order's returned goods before deductions.
+func returnedGoods(o *wire.OrderCalculated) int64 {
+	return o.ReturnedAmount.Value + o.ReturnedDiscountAmount.Value
+}
+
 // Without this a budget gets money back that the shop never got, and the order says that more came back than did.
 func TestUnrepaidDiscountStaysUsed(t *testing.T) {
 	w := newWorld(t, 1)
@@ -235,7 +240,7 @@ func TestUnrepaidDiscountStaysUsed(t *testing.T) {
 		f := func(product, policy string, refund, cost, off int64) {
 			t.Helper()
 			back := w.comesBack(w.c, sold.ID, `{"policy":"`+policy+`","items":[{"product_id":"`+product+`"}]}`)
-			if o := w.order(then); back.Amount != refund || o.ReturnedAmount.Value != cost || o.TotalDiscountAmount != off {
+			if o := w.order(then); back.Amount != refund || returnedGoods(o) != cost || o.TotalDiscountAmount != off {
 				t.Errorf("%s by %s: %d back, and the order is %s", product, policy, back.Amount, jsonOf(t, o))
 			}
 		}

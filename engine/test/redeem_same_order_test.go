@@ -148,8 +148,8 @@ func TestAnOrderThatIsPlacedAgainHasNoReturns(t *testing.T) {
 	returned := func(want int64) {
 		t.Helper()
 		o, err := w.orders.Order(t.Context(), w.c, "o-1")
-		if w.ok(err); o.ReturnedAmount.Or(0) != want {
-			t.Errorf("goods for %d came back, want %d", o.ReturnedAmount.Or(0), want)
+		if w.ok(err); returnedGoods(o) != want {
+			t.Errorf("goods for %d came back, want %d", returnedGoods(o), want)
 		}
 	}
 	back(first.ID, 2250)

@@ -77,8 +77,8 @@ var table = []Type{
 		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: redemptionExample("", 1000)},
 	{Name: wire.EventRollbackSucceeded, When: "a redemption was rolled back",
 		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"refund_amount"}), Example: redemptionExample("example", 1000)},
-	{Name: wire.EventGoodsReturned, When: "items were returned. Sent once for the order and once per affected code",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"refund_amount"}), Example: redemptionExample("example", 500)},
+	{Name: wire.EventGoodsReturned, When: "items were returned, or an amount was refunded without a return. Sent once for the order and once per affected code",
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields, []string{"refund_amount", "fee", "store_credit_amount"}), Example: redemptionExample("example", 500)},
 
 	{Name: wire.EventVoucherCreated, When: "a voucher was created", Sometimes: codeFields, Example: code},
 	{Name: wire.EventVoucherUpdated, When: "a voucher was updated", Sometimes: codeFields, Example: code},

@@ -173,6 +173,7 @@ func (r *release) compare(t *testing.T, n *node, q *answers.Exchange, same bool)
 	if !same {
 		return got
 	}
+	got.Answer = []byte(answers.WithReleasedTotals(string(got.Answer)))
 	var places []string
 	for _, place := range got.Diff(q) {
 		if what := q.Method + " " + q.Path + " " + place; !r.excuses(what) {

@@ -14,17 +14,33 @@ import (
 // A refund goes to the card that paid, even if it was lost, and is then forwarded along its
 // replacements. Each step moves the whole balance, so it is idempotent without an action name.
 
-// refundsFollower delivers refunds to cards that were replaced or deleted, or have expired.
+// refundsFollower delivers store credit, and refunds to cards that were replaced or deleted, or have expired.
 func (p *project) refundsFollower() *follower.Follower {
-	return follower.New(p.core, p.cursor(refundsCursor, shard.KindRollback), follower.Consumer{
-		Wants:  func(rec *shard.Record) bool { return rec.Project == p.ordinal && rec.Money() > 0 },
+	return follower.New(p.core, p.cursor(refundsCursor, shard.KindRollback, shard.KindReturn), follower.Consumer{
+		Wants: func(rec *shard.Record) bool {
+			return rec.Project == p.ordinal && (isCardRefund(rec) || paysStoreCredit(rec))
+		},
 		Keys:   p.refundKeys,
-		Handle: p.inLane((*project).deliverRefund),
+		Handle: p.inLane((*project).completeRefund),
 	})
+}
+
+func (p *project) completeRefund(ctx context.Context, rec *shard.Record) error {
+	if isCardRefund(rec) {
+		return p.deliverRefund(ctx, rec)
+	}
+
+	_, err := p.issueStoreCredit(ctx, rec)
+
+	return err
 }
 
 // refundKeys returns the cards that a refund may pass through.
 func (p *project) refundKeys(rollback *shard.Record) (keys []follower.Key, err error) {
+	if !isCardRefund(rollback) {
+		return follower.CustomerKeys(p.core, rollback.Customer), nil
+	}
+
 	at, err := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
 	if err != nil {
 		return nil, err

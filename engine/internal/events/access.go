@@ -58,6 +58,7 @@ func redacted(event *wire.Event) *wire.Event {
 		OrderID: d.OrderID, OrderSourceID: d.OrderSourceID, CardNumber: d.CardNumber,
 		Amount: d.Amount, Balance: d.Balance, Count: d.Count, Currency: d.Currency,
 		RefundAmount: d.RefundAmount, DifferenceDue: d.DifferenceDue, SpentAmount: d.SpentAmount,
+		Fee: d.Fee, StoreCreditAmount: d.StoreCreditAmount,
 		Past: d.Past, Event: d.Event, Command: d.Command, Channel: d.Channel, EndsAt: d.EndsAt,
 		Percent: d.Percent, Limit: d.Limit, Measure: d.Measure,
 	}

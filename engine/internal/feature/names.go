@@ -9,6 +9,8 @@ const (
 	OneCodePerOrder
 	VoucherifyDefaults
 	NewestPriceList
+	Payouts
+	SpreadMultibuys
 
 	count
 )

@@ -37,4 +37,14 @@ var table = [count]Row{
 		Title:  "The first price list of a project that did not have `price_lists: newest`",
 		Before: "The upload returns 503 `unavailable`",
 	},
+	Payouts: {
+		Format: 9,
+		Title:  "Refunds without a return, return fees and refunds as store credit",
+		Before: "They return 503 `unavailable`",
+	},
+	SpreadMultibuys: {
+		Format: 9,
+		Title:  "Refunds that spread a multibuy's discount over its set",
+		Before: "A sale is refunded by the discounts of its lines, also later",
+	},
 }

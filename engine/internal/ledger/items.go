@@ -128,3 +128,13 @@ func sum(amounts []int64) (total int64) {
 
 	return total
 }
+
+// AsAmounts returns lines that each state their amount.
+func AsAmounts(lines []wire.OrderItem) []wire.OrderItem {
+	lines = slices.Clone(lines)
+	for i := range lines {
+		lines[i].Amount = wire.Some(costOfAll(lines[i : i+1]))
+	}
+
+	return lines
+}

@@ -19,6 +19,10 @@ type OverLimit struct {
 // OwnDiscount is the Code of a discount that the shop has written without a code.
 const OwnDiscount = 0
 
+// Goodwill is the Code of the refunds without a return. The customer has paid them and got them back, so they
+// count like a discount after the sale (docs/adr/0103).
+const Goodwill = 1
+
 // Total returns the sum of the shares.
 func (o OverLimit) Total() int64 { return sum(o.Shares) }
 
@@ -116,7 +120,48 @@ func Costs(items []wire.OrderItem, amount int64) (costs []int64) {
 
 // OverLimitOn returns the order's over-limit amounts before returns, on some lines. A code that several
 // requests report counts once.
-func (l *Ledger) OverLimitOn(items []wire.OrderItem) (all OverLimits) {
+func (l *Ledger) OverLimitOn(items []wire.OrderItem) OverLimits {
+	all := l.unredeemedOn(items)
+
+	for i := range l.Requests {
+		request := &l.Requests[i]
+
+		last := l.ReturnOf(request)
+		if last != nil && last.Goodwill != nil && (request.Successor != nil || l.isCurrent(i)) {
+			all = all.plus(OverLimits{{Code: Goodwill, Shares: last.Goodwill}}.Moved(last.Items, items)[0])
+		}
+	}
+
+	return all
+}
+
+// plus adds an amount on the same lines. It may modify all.
+func (all OverLimits) plus(more OverLimit) OverLimits {
+	if !all.Has(more.Code) {
+		return append(all, more)
+	}
+
+	shares := all.Of(more.Code).Shares
+	for line, share := range more.Shares {
+		shares[line] += share
+	}
+
+	return all
+}
+
+// KeptGoodwill returns the refunds without a return that are for goods which the customer keeps.
+func (l *Ledger) KeptGoodwill() int64 {
+	if !l.OverLimitOn(nil).Has(Goodwill) {
+		return 0
+	}
+
+	kept := l.Kept()
+
+	return l.KeptOverLimit(&kept).Of(Goodwill).Total()
+}
+
+// unredeemedOn is OverLimitOn for the amounts that requests and writes state.
+func (l *Ledger) unredeemedOn(items []wire.OrderItem) (all OverLimits) {
 	add := func(amounts OverLimits, lines []wire.OrderItem) {
 		for _, one := range amounts.Moved(lines, items) {
 			if !all.Has(one.Code) {

@@ -13,6 +13,7 @@ type Return struct {
 	At          Moment
 	Redemptions []coupon.ID  // by step
 	Refunded    promo.Refund // including the sale's earlier returns
+	Goodwill    []int64      // of the sale's refunds without a return so far; like OverLimit.Shares, or nil
 	Withheld    int64        // the over-limit part of the cash in all of the order's returns so far
 }
 

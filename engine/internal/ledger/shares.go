@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/promo"
 )
 
 // Share divides what remains of a redemption among the goods that the customer holds. Its amounts add
@@ -23,9 +24,25 @@ type Share struct {
 // A redemption stays on the units for which it was granted, and a partial rollback reduces it evenly.
 // Whatever has no such units is spread over what is left to pay: a request without lines, a card that
 // followed other requests, or the share of a line that the shop has removed.
-func (l *Ledger) Shares() map[coupon.ID]Share {
-	d := newDivision(l)
-	shares := map[coupon.ID]Share{}
+func (l *Ledger) Shares() map[coupon.ID]Share { return newDivision(l, 1).shares() }
+
+// RefundShares is Shares as a return would find them: in whole coins, and with each multibuy spread over its sets.
+func (l *Ledger) RefundShares(coin int64) map[coupon.ID]Share {
+	d := newDivision(l, coin)
+
+	for i := range l.Requests {
+		request := &l.Requests[i]
+
+		if sale := (promo.Sale{Order: request.Order, Steps: request.Steps}); request.IsActive() && sale.HasSpreadStep() {
+			d.spread[&request.Sale] = sale.Held()
+		}
+	}
+
+	return d.shares()
+}
+
+func (d *division) shares() map[coupon.ID]Share {
+	l, shares := d.Ledger, map[coupon.ID]Share{}
 
 	for _, discounts := range [...]bool{true, false} {
 		for i := range l.Requests {
@@ -52,8 +69,10 @@ type division struct {
 	kept   Kept
 	lots   []lot   // the units of each account but the last
 	unpaid []int64 // by account
+	coin   int64
 
 	held     map[*Return]*owed.Ledger
+	spread   map[*Sale]*owed.Ledger
 	accounts map[*Sale][][]holding // by line of the sale
 }
 
@@ -63,8 +82,9 @@ type holding struct {
 	units   int64
 }
 
-func newDivision(l *Ledger) *division {
-	d := &division{Ledger: l, kept: l.Kept(), held: map[*Return]*owed.Ledger{}, accounts: map[*Sale][][]holding{}}
+func newDivision(l *Ledger, coin int64) *division {
+	d := &division{Ledger: l, coin: coin, kept: l.Kept(), held: map[*Return]*owed.Ledger{}, accounts: map[*Sale][][]holding{}}
+	d.spread = map[*Sale]*owed.Ledger{}
 	d.lots = lotsOf(slices.Concat(d.kept.Items, d.kept.ChargedItems()))
 
 	for i := range d.lots {
@@ -151,6 +171,10 @@ func (d *division) granted(index, step int) []int64 {
 	own := &request.Steps[step]
 	lines := slices.Clone(own.Lines)
 
+	if spread := d.spread[&request.Sale]; spread != nil {
+		lines = spread.LinesOf(step, request.positions())
+	}
+
 	for _, free := range own.Units {
 		lines[free.Line] -= free.Cost
 	}
@@ -169,7 +193,7 @@ func (d *division) toAccounts(sale *Sale, lines []int64, unitemized int64) []int
 			units[i] = holdings[i].units
 		}
 
-		for i, amount := range divide(max(at(lines, line), 0), units) {
+		for i, amount := range d.divide(max(at(lines, line), 0), units) {
 			amounts[holdings[i].account] += amount
 		}
 	}
@@ -191,7 +215,7 @@ func (d *division) book(redemption *Redemption, granted []int64) Share {
 	booked := make([]int64, len(d.unpaid))
 
 	spread := func(weights []int64) {
-		for account, amount := range divide(min(left, sum(weights)), weights) {
+		for account, amount := range d.divide(min(left, sum(weights)), weights) {
 			amount = min(amount, d.unpaid[account])
 
 			booked[account] += amount
@@ -211,6 +235,15 @@ func (d *division) book(redemption *Redemption, granted []int64) Share {
 	share.Lines, share.ChargedGifts, share.Unitemized = booked[:items:items], booked[items:last:last], booked[last]+left
 
 	return share
+}
+
+// divide divides in whole coins if the amount allows.
+func (d *division) divide(amount int64, weights []int64) []int64 {
+	if d.coin > 1 {
+		return owed.Divide(amount, weights, d.coin)
+	}
+
+	return divide(amount, weights)
 }
 
 // divide divides an amount in proportion to the weights. The parts add up to it, unless all weights

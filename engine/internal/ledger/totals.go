@@ -63,6 +63,36 @@ func (l *Ledger) Totals() Totals {
 	return t
 }
 
+// Reversed returns the part of Totals.Returned that discounts and cards had covered, as far as they are still active.
+func (l *Ledger) Reversed() int64 {
+	if !l.IsActive() {
+		return 0
+	}
+
+	reversed := l.Withheld()
+
+	for _, last := range l.Returns {
+		for step, amount := range last.Refunded.Steps[:min(len(last.Refunded.Steps), len(last.Redemptions))] {
+			if redemption := l.Redemption(last.Redemptions[step]); redemption != nil && redemption.IsActive() {
+				reversed += amount - l.endedOfOmitted(redemption.ID)
+			}
+		}
+	}
+
+	return max(min(reversed, l.Totals().Net()), 0)
+}
+
+// endedOfOmitted returns the cost of a redemption's omitted gifts that were returned or charged.
+func (l *Ledger) endedOfOmitted(redemption coupon.ID) (cost int64) {
+	for i := range l.Gifts {
+		if gift := &l.Gifts[i]; gift.Redemption == redemption && gift.Placement == Omitted {
+			cost += gift.ReturnedCost + gift.ChargedCost
+		}
+	}
+
+	return cost
+}
+
 // NetBeforeReturns returns the total that the customer was charged, before returns reversed any deduction.
 func (l *Ledger) NetBeforeReturns() int64 {
 	net := l.Totals().Net() - l.Withheld()

@@ -10,55 +10,113 @@ import (
 
 // Version is the goods and amount that an order had at some time.
 type Version struct {
-	Items   []wire.OrderItem
-	Amounts []int64 // each amount by which a shop may state it: in full, or its balance due
+	Items   []wire.OrderItem // without gifts
+	Amounts []int64          // each amount by which a shop may state it: in full, or its balance due
+	Gifts   []Gift           // that a shop may list beside Items
+
+	// ListedGifts are the units that the order itself lists beside Items.
+	ListedGifts []wire.OrderItem
 }
 
-// Versions returns the ways to state the order: as it is listed, as it is kept, and as it was redeemed.
-func (l *Ledger) Versions() []Version {
+// Versions returns the order as its customer keeps it, as it is listed, and as it was redeemed. quoted are the
+// gifts of a late payment, which its record has as ordered units.
+func (l *Ledger) Versions(quoted []Gift) []Version {
 	totals, kept := l.Totals(), l.Kept()
 
 	versions := []Version{
-		{Items: l.Items, Amounts: []int64{l.Amount, totals.Gross, totals.Net(), l.NetBeforeReturns()}},
-		{Items: kept.Items, Amounts: []int64{kept.Amount, totals.Net() - totals.Returned}},
+		l.version(quoted, kept.Items, kept.Amount, totals.Net()-totals.Returned),
+		l.version(quoted, l.Items, l.Amount, totals.Gross, totals.Net(), l.NetBeforeReturns()),
 	}
 
 	if l.IsPriced {
 		sold := &l.Requests[l.Basis]
-		versions = append(versions, Version{Items: sold.Items, Amounts: []int64{sold.Amount()}})
+		versions = append(versions, l.version(quoted, sold.Items, sold.Amount()))
 	}
 
 	return versions
 }
 
-// HasGoods reports whether lines list the version's goods at its prices, in any layout. Lines may omit prices,
-// and have more or fewer IDs.
-func (v Version) HasGoods(items []wire.OrderItem) bool {
-	lacksPrice := func(line wire.OrderItem) bool {
-		item := orderlines.ToItem(&line)
+// version returns a version whose lines cost an amount, and which has other totals.
+func (l *Ledger) version(quoted []Gift, items []wire.OrderItem, amount int64, totals ...int64) Version {
+	isUnlisted := func(gift Gift) bool { return gift.Placement != Listed }
+	listed := append(slices.DeleteFunc(slices.Clone(l.Gifts), isUnlisted), quoted...)
 
-		return !hasPrice(&item)
+	v := Version{Gifts: slices.Concat(l.Gifts, quoted)}
+	v.Items, v.ListedGifts = withoutGifts(items, listed, func(gift *Gift) int64 { return gift.purchased.all })
+	v.Amounts = append(totals, amount, amount-costOfAll(v.ListedGifts), amount+l.OmittedGiftCost(items))
+
+	for _, deducted := range l.Deductions() {
+		v.Amounts = append(v.Amounts, max(amount-deducted, 0))
 	}
 
-	if costOfAll(items) != costOfAll(v.Items) && !slices.ContainsFunc(items, lacksPrice) {
-		return false
+	return v
+}
+
+// withoutGifts splits lines into goods and gifts. A gift is among the units of its product that exceed the
+// purchased ones, preferably on a free line.
+func withoutGifts(lines []wire.OrderItem, gifts []Gift, purchased func(*Gift) int64) (goods, listed []wire.OrderItem) {
+	if len(gifts) == 0 {
+		return lines, nil
 	}
 
-	listed, own := lotsOf(items), lotsOf(v.Items)
-	assign(listed, own, func(int, int, int64) {})
+	goods = slices.Clone(lines)
 
-	for i := range listed {
-		for k := range own {
-			if units := min(listed[i].units, own[k].units); units > 0 && mayBeSame(&listed[i].Item, &own[k].Item) {
-				listed[i].units -= units
-				own[k].units -= units
+	for i := range gifts {
+		product := orderlines.ToItem(gifts[i].Item)
+		surplus := min(unitsLike(&product, goods)-purchased(&gifts[i]), gifts[i].Units)
+
+		for ; surplus > 0; surplus -= listed[len(listed)-1].Quantity.Or(1) {
+			line := lineOfGift(&product, goods)
+			quantity := goods[line].Quantity.Or(1)
+
+			gift, _ := LessUnits(goods[line], max(quantity-surplus, 0))
+			listed = append(listed, gift)
+
+			if rest, remains := LessUnits(goods[line], surplus); remains {
+				goods[line] = rest
+			} else {
+				goods = slices.Delete(goods, line, line+1)
 			}
 		}
 	}
 
-	isUnpaired := func(one lot) bool { return one.units > 0 }
+	return goods, listed
+}
 
-	return !slices.ContainsFunc(listed, isUnpaired) && !slices.ContainsFunc(own, isUnpaired)
+// lineOfGift returns the first free line with units of a product, or else its last.
+func lineOfGift(product *promo.Item, lines []wire.OrderItem) (found int) {
+	for i := range lines {
+		line := orderlines.ToItem(&lines[i])
+		if line.Quantity == 0 || !isLike(&line, product) {
+			continue
+		}
+
+		found = i
+
+		if isFree(&line) {
+			break
+		}
+	}
+
+	return found
+}
+
+func unitsLike(product *promo.Item, lines []wire.OrderItem) (units int64) {
+	for i := range lines {
+		if line := orderlines.ToItem(&lines[i]); isLike(&line, product) {
+			units += line.Quantity
+		}
+	}
+
+	return units
+}
+
+func isLike(line, product *promo.Item) bool {
+	return line.IsSame(product) || mayBeSame(line, product) || renames(line, product)
+}
+
+func isFree(line *promo.Item) bool {
+	return CostOf(line) == 0 && (hasPrice(line) || line.Quantity == 0)
 }
 
 // mayBeSame reports whether two lines share an ID, and differ in none that both have. A shop's order sync and its
@@ -80,6 +138,3 @@ func mayBeSame(a, b *promo.Item) bool {
 
 	return sharesID
 }
-
-// HasAmount reports whether an amount states the version.
-func (v Version) HasAmount(amount int64) bool { return slices.Contains(v.Amounts, amount) }

@@ -208,6 +208,8 @@ func (ly *Loyalty) summarizeState(c *core.Call, o *earningOrder) error {
 		}
 	}
 
+	o.returned = min(o.returned+o.state.KeptGoodwill(), max(o.returned, o.amount))
+
 	// A sale that Scrip continues for a return or a change does not restore the points of an undone order.
 	isActivePurchase := func(request ledger.Request) bool { return request.IsActive() && !request.ContinuesSale }
 

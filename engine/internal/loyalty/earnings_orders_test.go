@@ -66,8 +66,8 @@ func TestPointsFollowTheOrder(t *testing.T) {
 		w.sell("o-1", `,"status":"PAID","metadata":{"a":1}`)
 		w.sell("o-1", `,"status":"FULFILLED"`)
 		w.points(50)
-		w.sell("o-1", `,"amount":9000`) // an order earns when it is paid, and no more later
-		w.points(50)
+		w.sell("o-1", `,"amount":9000`) // an order change
+		w.points(90)
 		w.sell("o-1", `,"amount":2549`) // half of it came back
 		w.points(25)
 		w.sell("o-1", `,"status":"CANCELED"`)

@@ -4,8 +4,7 @@ import (
 	"testing"
 )
 
-// Without it a typing error in an order's amount costs the customer her points for good, or earns more than the order
-// did when it was paid.
+// Without it a typing error in an order's amount costs the customer her points for good.
 func TestPointsAreRestoredWithOrderAmount(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
@@ -17,6 +16,6 @@ func TestPointsAreRestoredWithOrderAmount(t *testing.T) {
 	f("10000", 100)
 	f("4000", 40)
 	f("7000", 70)
-	f("15000", 100)
+	f("15000", 150)
 	f("10000", 100)
 }

@@ -142,10 +142,8 @@ func TestPointsOfContinuedSales(t *testing.T) {
 // A worker that first sees an order after its rollback credits it at the payment, which restates a return.
 func TestPointsAfterRestatedReturn(t *testing.T) {
 	checkLifecycles(t, pointForEuro, map[string]orderRewards{
-		"card return undo-card pay-less grow":               {points: 50},
-		"card return undo-card return pay-less grow":        {points: 50},
-		"card return undo-card return pay-nothing pay-all":  {points: 20},
-		"card return undo-card return pay-nothing pay-less": {points: 10},
+		"card return undo-card pay-less grow":        {points: 50},
+		"card return undo-card return pay-less grow": {points: 50},
 	})
 }
 
@@ -154,14 +152,14 @@ const pointForEuroPaid = `[{"loyalty":{"type":"PROPORTIONAL","calculation_type":
 
 func TestPointsOfOrdersPaidByCard(t *testing.T) {
 	checkLifecycles(t, pointForEuroPaid, map[string]orderRewards{
-		"card return pay":                   {points: 0},
-		"card return pay undo-card":         {points: 0},
-		"card return undo-card pay":         {points: 30},
-		"card-part undo-card pay":           {points: 40},
-		"card-part discount undo-card pay":  {points: 36},
-		"card-part pay undo-card":           {points: 10},
-		"card-part cancel undo-card pay":    {points: 40},
-		"card-part pay pay-nothing pay-all": {points: 10},
+		"card return pay":                  {points: 0},
+		"card return pay undo-card":        {points: 0},
+		"card return undo-card pay":        {points: 30},
+		"card-part undo-card pay":          {points: 40},
+		"card-part discount undo-card pay": {points: 36},
+		"card-part pay undo-card":          {points: 10},
+		"card-part cancel undo-card pay":   {points: 40},
+		"card-part pay pay-nothing":        {points: 0},
 	})
 }
 

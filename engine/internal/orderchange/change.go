@@ -139,6 +139,10 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 		return true, err
 	}
 
+	if err := ch.Order.CheckRevision(ch.call, ch.Request.OrderVersion); err != nil {
+		return true, err
+	}
+
 	if err := ch.compose(); err != nil {
 		return true, err
 	}

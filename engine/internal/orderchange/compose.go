@@ -38,7 +38,7 @@ func (ch *change) compose() error {
 	}
 
 	ch.Held = ch.newHeld(ch.head(ch.Order, stored), current)
-	ch.Held.IsRewritten = imported == nil && !ch.Terms.IsReported && ch.isRewritten(stored)
+	ch.Held.IsRewritten = imported == nil && ch.Written == nil && !ch.Terms.IsReported && ch.isRewritten(stored)
 
 	if err := ch.loadEarlier(stored); err != nil {
 		return err
@@ -191,11 +191,24 @@ func (ch *change) edit(requested *wire.Order) error {
 		}
 	}
 
+	if removesAllGoods(requested, order) {
+		order.Items, ch.unlisted = nil, nil
+	}
+
 	if requested.Amount.Set {
 		order.Amount = requested.Amount
 	}
 
 	return nil
+}
+
+// removesAllGoods reports whether a request lists no items, and has an amount that leaves nothing for the
+// order's own.
+func removesAllGoods(requested, order *wire.Order) bool {
+	isEmptyList := requested.Items != nil && len(requested.Items) == 0
+	charges := max(order.Amount.Value-ledger.OrderAmount(&wire.Order{Items: order.Items}), 0)
+
+	return isEmptyList && requested.Amount.Set && requested.Amount.Value <= charges
 }
 
 func (ch *change) checkEdit(requested *wire.Order) error {

@@ -18,14 +18,18 @@ import (
 // identify derives the request's idempotency key and fingerprint.
 func (ch *change) identify() error {
 	requested := *ch.Request
-	requested.DifferenceDue, requested.Dry = wire.Opt[int64]{}, false
+	requested.DifferenceDue, requested.OrderVersion, requested.Dry = wire.Opt[int64]{}, "", false
 
 	text, err := json.Marshal(&requested)
 	if err != nil {
 		return core.AsWire(ch.call, err)
 	}
 
-	ch.id = ch.core.Identify(ch.call, opChangeOrder, ch.core.FingerprintOf(opChangeOrder, ch.Order.Name, text))
+	return ch.identifyBy(ch.core.FingerprintOf(opChangeOrder, ch.Order.Name, text))
+}
+
+func (ch *change) identifyBy(fingerprint uint64) error {
+	ch.id = ch.core.Identify(ch.call, opChangeOrder, fingerprint)
 
 	key, err := ch.redemption.NewChangeKey(ch.Project, ch.Group, ch.Order.Name, ch.id)
 	ch.key = key

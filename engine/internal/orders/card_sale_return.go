@@ -219,7 +219,7 @@ func excludeSpent(out *wire.Return, spent []int64) {
 	}
 
 	out.Amount -= more
-	out.RefundAmount = wire.Some(out.Amount)
+	out.RefundAmount = wire.Some(max(out.Amount-out.Fee, 0))
 	renderSpent(out, refund.Spent)
 }
 

@@ -66,20 +66,15 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 			return nil, err
 		}
 	}
-	requested, named := *ch, *ch.Req
-	named.Items = svc.domain.WithIDs(p, named.Items)
-	isSuperseded, err := svc.orderState.RepeatsSuperseded(c, p, was, &named)
+	meaning, err := svc.readWrite(c, p, g, ch, was)
 	if err != nil {
 		return nil, err
 	}
-	requested.ListsItems = ch.Req.HasItems() && !isSuperseded
-	if isSuperseded {
-		named = *orderstate.WithoutGoods(&named)
-	}
-	if requested.Req, err = intendedWrite(was, &named); err != nil {
-		return nil, domain.HistoryError(c, err)
-	}
-	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
+
+	requested := *ch
+	requested.ListsItems = ch.Req.HasItems() && !meaning.IsSuperseded
+	requested.Req = orderstate.WithImportDefaults(meaning.Stored, was)
+
 	sale, err := svc.orderState.ComposeSale(c, p, &requested, was)
 	if err == nil {
 		err = svc.orderState.MarkImported(c, ch, was, sale)
@@ -94,6 +89,10 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		return nil, err
 	}
 	outdated := svc.guardOrder(c, p, was, ch.Req, sale)
+	if outdated == nil && meaning.Change != nil {
+		return nil, svc.recordEdit(ctx, c, ch, was, meaning.Change)
+	}
+
 	if outdated != nil {
 		if c.Key == "" {
 			return nil, outdated
@@ -131,25 +130,10 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
 	out, err := svc.FinishOrderWrite(ctx, c, p, g, &reply, was)
-	if err == nil && isSuperseded && !reply.Replayed {
-		out.Notice = domain.JoinSentences(out.Notice, orderstate.SupersededNotice)
+	if err == nil {
+		describeWrite(out, ch.Due, meaning.IsSuperseded && !reply.Replayed)
 	}
 	return out, core.AfterCommit(c, err)
-}
-
-// intendedWrite states a write as the order's records do: with gifts, in full, and before returns.
-func intendedWrite(was *orderstate.ShopOrder, req *wire.OrderPut) (*wire.OrderPut, error) {
-	req, err := was.WithQuotedGifts(req)
-	if err != nil {
-		return nil, err
-	}
-
-	req, err = was.WithFullAmount(req)
-	if err != nil {
-		return req, err
-	}
-
-	return was.WithReturned(req)
 }
 
 // FinishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
@@ -280,6 +264,10 @@ func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.O
 
 	out, err := svc.orderState.RenderOrder(o)
 	if err != nil {
+		return nil, domain.WireError(&c, err)
+	}
+
+	if err := svc.orderState.RenderStatement(o, out); err != nil {
 		return nil, domain.WireError(&c, err)
 	}
 

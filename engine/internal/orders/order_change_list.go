@@ -119,7 +119,7 @@ func (svc *Service) renderReturnEntries(c *core.Call, on *orderstate.RedeemedOn)
 		if err != nil {
 			return nil, err
 		}
-		entry := wire.OrderChanged{Date: shown.Date, RedemptionID: shown.ID, DifferenceDue: -shown.Amount, Reason: string(shown.Reason),
+		entry := wire.OrderChanged{Date: shown.Date, RedemptionID: shown.ID, DifferenceDue: -shown.RefundAmount.Value, Reason: string(shown.Reason),
 			ItemsBefore: linesLeft(sale.PurchasedLines(), done.Sum.Units, back.Units), Items: linesLeft(sale.PurchasedLines(), done.Sum.Units, nil), Object: "order_return"}
 		for _, use := range shown.Redemptions {
 			if use.Gift != nil {

@@ -103,7 +103,15 @@ func TestPaidOrderEqualsItsRetryAndLaterReads(t *testing.T) {
 			paid.PaidAmount, paid.RefundedAmount = wire.Some(c.total), wire.Some[int64](0) // only a read has the sums
 			got = w.json(paid, nil)
 
-			if read := w.json(w.Orders.Order(t.Context(), w.Call, order)); read != got {
+			stored, err := w.Orders.Order(t.Context(), w.Call, order)
+			w.OK(err)
+
+			stored.Version = ""
+			for i := range stored.Items {
+				stored.Items[i].Shares = nil
+			}
+
+			if read := w.json(stored, nil); read != got {
 				t.Errorf("%s: read = %s, want %s", order, read, got)
 			}
 		}

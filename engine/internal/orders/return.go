@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"errors"
+	"fmt"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -84,8 +86,19 @@ func (svc *Service) checkReturn(c *core.Call, req *wire.ReturnRequest) error {
 		return review.Err
 	}
 
-	if len(req.Items) == 0 && !req.Rest {
-		return core.Field(c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
+	if err := mayPayOut(c, req); err != nil {
+		return err
+	}
+
+	if req.Amount.Set {
+		return checkGoodwill(c, req)
+	}
+
+	switch {
+	case len(req.Items) == 0 && !req.Rest:
+		return core.Field(c, wire.KeyInvalidRollbackParams, "items", "must list the returned items. For a refund without a return, send amount instead")
+	case req.Line.Set:
+		return core.Field(c, wire.KeyInvalidRollbackParams, "line", "is only allowed with amount: name a returned line in items")
 	}
 
 	return nil
@@ -118,6 +131,10 @@ func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, se
 	if err := r.cancelReturnedCards(ctx, out); err != nil {
 		return nil, orderstate.ErrCardsPending(c, err)
 	}
+
+	if err := r.issueStoreCredit(ctx, &rec, out); err != nil {
+		return nil, err
+	}
 	return out, nil
 }
 
@@ -133,6 +150,10 @@ func (svc *Service) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {
 		parts = append(parts, []byte(it.SourceID), []byte(it.ProductID), []byte(it.SKUID),
 			binary.LittleEndian.AppendUint64(n, uint64(it.Line.Or(-1))))
 	}
+	if hasPayout(req) {
+		parts = append(parts, fmt.Append(nil, req.Amount.Value, req.Line.Or(-1), req.Fee, req.StoreCredit))
+	}
+
 	return svc.core.FingerprintOf(core.OpReturn, parts...)
 }
 
@@ -160,6 +181,7 @@ type ItemReturn struct {
 
 	payment  *orderstate.Payment // nil if the redemption has no order
 	withheld orderstate.Withheld // set by Command
+	payout   orderstate.Payout   // set by Command
 	spent    []int64             // from the returned gift cards, by line; set by Command
 }
 
@@ -181,11 +203,21 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err := r.Service.orderState.RequireSpent(ctx, r.Call, owed.Sum(r.spent)); err != nil {
 		return shard.Reply{}, err
 	}
+
+	undoAllowance, err := r.preparePayout(ctx)
+	if err != nil {
+		return r.replayOr(err)
+	}
 	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q), children: q.Children}
 	if r.Sold.IsJoined {
 		cmd.flags = shard.FlagWhole
 	}
-	return r.Service.proposeReversal(ctx, r.Call, r.Group, cmd)
+	reply, err := r.Service.proposeReversal(ctx, r.Call, r.Group, cmd)
+	if err == nil && reply.Outcome != coupon.OK || errors.Is(err, errConflict) {
+		undoAllowance()
+	}
+
+	return reply, err
 }
 
 // replayOr replays the key's receipt, if any, in place of an error that the first attempt may have
@@ -227,7 +259,7 @@ func (r *ItemReturn) loadUnits(ctx context.Context, refunded *promo.Refund) ([]i
 
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
-	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved(), r.checkNotCancelled(ctx)); err != nil {
+	if err := cmp.Or(r.checkCaptured(), r.checkNotDissolved(), r.checkNotCancelled(ctx), r.order.CheckRevision(r.Call, r.Req.OrderVersion)); err != nil {
 		return nil, err
 	}
 	s, c := r.Sold, r.Call
@@ -256,6 +288,13 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
+	spent := r.withholdSpent(&back, moved.Spent)
+
+	cash, err := r.payOut(sale, &back)
+	if err != nil {
+		return nil, err
+	}
+
 	sum.Add(&back)
 	q := &shard.Reversal{Parent: s.Parent.ID, Project: c.Caller.Project, Goods: true, Before: before}
 	if q.Details, err = r.requestDetails(); err != nil {
@@ -266,9 +305,9 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
-	q.Details = shard.AppendSpent(q.Details, r.withholdSpent(&back, moved.Spent))
-	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Cash+moved.Spent))
-	q.Details = r.appendRefund(q.Details, &back)
+	q.Details = shard.AppendSpent(q.Details, spent)
+	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Released()))
+	q.Details = r.appendRefund(q.Details, cash)
 	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")
 	}

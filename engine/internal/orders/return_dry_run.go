@@ -36,6 +36,10 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 		if err != nil {
 			return nil, err
 		}
+		if _, err := r.chargeAllowance(ctx); err != nil {
+			return nil, err
+		}
+
 		header := r.Service.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
 		if err := r.Service.core.CheckCommand(c, shard.Since(header)); err != nil {
 			return nil, err

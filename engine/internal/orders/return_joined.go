@@ -111,7 +111,8 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 		if err != nil {
 			return nil, domain.HistoryError(r.Call, err)
 		}
-		if !single.IsReversed() && !shard.HasField(single.Parent.Details, shard.TagKeepsSale) {
+		needsOrder := r.Req.Amount.Set || r.Req.OrderVersion != "" || single.LastReturn != nil
+		if !needsOrder && !single.IsReversed() && !shard.HasField(single.Parent.Details, shard.TagKeepsSale) {
 			return nil, nil
 		}
 	}

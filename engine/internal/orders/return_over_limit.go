@@ -17,7 +17,11 @@ import (
 // It reads the order after sale.Refunded was read, so the shard rejects the result if a concurrent
 // return made them differ.
 func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) error {
-	hasOverLimit := r.order.HasOverLimit() || shard.HasField(r.Sold.Parent.Details, shard.TagOverLimit)
+	if err := r.loadGoodwill(); err != nil {
+		return err
+	}
+
+	hasOverLimit := r.order.HasOverLimit() || shard.HasField(r.Sold.Parent.Details, shard.TagOverLimit) || r.payout.AllGoodwill != nil
 	if r.order == nil || !hasOverLimit {
 		return nil
 	}
@@ -40,37 +44,28 @@ func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) e
 		Remaining: owed.Sum(unpaid.Shares) - owed.Sum(shares),
 		Shares:    shares,
 	}
-	r.withheld.Excess, err = r.excessAfter(order, sale, refund.Units, unpaid.Kept[len(unpaid.Kept)-1])
+	r.restateOverLimit(order, sale, refund.Units, unpaid.Kept[len(unpaid.Kept)-1])
 
-	return err
+	return nil
 }
 
-// excessAfter restates the order's over-limit discounts for the goods that remain after the return of some units.
-func (r *ItemReturn) excessAfter(order *ledger.Ledger, sale *promo.Sale, units []int64, unitemized int64) ([]shard.Excess, error) {
-	all := r.order.Excess()
-	if len(all) == 0 {
-		return nil, nil
-	}
-
-	sold, err := r.Sold.Replay()
-	if err != nil {
-		return nil, err
-	}
-
-	kept := make([]int64, len(sold.Lines))
+// restateOverLimit sets the order's over-limit discounts and goodwill for the goods that remain after the return of
+// some units.
+func (r *ItemReturn) restateOverLimit(order *ledger.Ledger, sale *promo.Sale, units []int64, unitemized int64) {
+	kept := sale.HeldUnits()
 	for line := range kept {
-		kept[line] = sale.Refunded.Left(sold, line) - units[line]
+		kept[line] -= units[line]
 	}
 
 	lines := orderstate.SaleForLedger(r.Sold)
 	remaining := order.OverLimitByCode(r.withheld.Remaining, slices.Concat(lines.Items, lines.AddedItems), kept, unitemized)
 
-	for i := range all {
-		now := remaining.Of(all[i].Code)
-		all[i] = all[i].Lowered(now.Total(), now.UnitsAmong(kept))
+	for _, stated := range r.order.Excess() {
+		now := remaining.Of(stated.Code)
+		r.withheld.Excess = append(r.withheld.Excess, stated.Lowered(now.Total(), now.UnitsAmong(kept)))
 	}
 
-	return all, nil
+	r.payout.KeptGoodwill = remaining.Of(ledger.Goodwill).Total()
 }
 
 // unpaidOf places the remaining over-limit amounts on a sale, from which some units are being returned.
@@ -100,14 +95,9 @@ func (r *ItemReturn) unpaidOf(order *ledger.Ledger, sale *promo.Sale, units []in
 		unpaid.Cash = min(unpaid.Cash, r.payment.Cash())
 	}
 
-	held := make([]int64, len(sold.Lines))
-	for line := range held {
-		held[line] = sale.Refunded.Left(sold, line)
-	}
-
 	lines := orderstate.SaleForLedger(r.Sold)
 	amount := min(order.RemainingOverLimit(), unpaid.Cash)
-	unpaid.Shares = order.OverLimitShares(amount, slices.Concat(lines.Items, lines.AddedItems), held, unpaid.Held)
+	unpaid.Shares = order.OverLimitShares(amount, slices.Concat(lines.Items, lines.AddedItems), sale.HeldUnits(), unpaid.Held)
 
 	return unpaid, nil
 }

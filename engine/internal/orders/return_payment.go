@@ -71,17 +71,6 @@ func (r *ItemReturn) appendPayment(details []byte, refund int64) []byte {
 	return r.payment.Less(refund).Append(details)
 }
 
-// appendRefund records the cash that the customer gets for the returned goods.
-func (r *ItemReturn) appendRefund(details []byte, shares *promo.Refund) []byte {
-	if !r.Sold.HasOrder {
-		return details
-	}
-
-	refund := lessWithheld(*shares, r.withheld)
-
-	return shard.AppendRefund(details, r.Sold.Parent.OrderName(), refund.Total())
-}
-
 // checkNotCancelled rejects a return whose refund a cancellation has already stated, although its rollbacks
 // are pending or it kept the codes.
 func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {

@@ -59,6 +59,11 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
 		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
 	}
+	out.Fee, out.RefundAmount.Value = r.Payout.Fee, out.Amount-r.Payout.Fee-r.Payout.StoreCredit
+	if r.Payout.StoreCredit > 0 {
+		out.StoreCredit = &wire.StoreCredit{Amount: r.Payout.StoreCredit}
+	}
+
 	renderSpent(out, rec.Spent())
 	out.BranchID, out.TillID = domain.LocationIDs(svc.core.Catalog.View(), rec.Spot())
 	if r.Policy == promo.Recompute {
@@ -94,16 +99,26 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) (out wire
 	return out, err
 }
 
-// ReadReturn decodes a return's cumulative totals and its own refund, the difference from the
-// previous one, less what it withheld.
+// ReadReturn decodes a return's cumulative totals and its own refund: the difference from the
+// previous one, less what it withheld, or else its goodwill.
 func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotals, back promo.Refund, err error) {
-	if r, err = orderstate.DecodeReturn(rec); err != nil || r.Before == 0 {
-		return r, lessWithheld(r.Sum, r.Withheld), err
-	}
-	var earlier shard.Record
-	if ok, err := domain.Record(g, r.Before, &earlier); !ok {
+	if r, err = orderstate.DecodeReturn(rec); err != nil {
 		return r, back, err
 	}
-	last, err := orderstate.DecodeReturn(&earlier)
-	return r, lessWithheld(r.Sum.Since(&last.Sum), r.Withheld), err
+
+	var last orderstate.ReturnTotals
+
+	if r.Before != 0 {
+		var earlier shard.Record
+		if ok, err := domain.Record(g, r.Before, &earlier); !ok {
+			return r, back, err
+		}
+
+		last, err = orderstate.DecodeReturn(&earlier)
+	}
+
+	back = lessWithheld(r.Sum.Since(&last.Sum), r.Withheld)
+	back.Add(&promo.Refund{Lines: r.Payout.Goodwill})
+
+	return r, back, err
 }

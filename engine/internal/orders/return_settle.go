@@ -42,7 +42,7 @@ func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlem
 	kept.Spent = owed.Sum(r.spent)
 	movements := settlement.Settle(order, kept)
 
-	left := movements.Cash + movements.Spent
+	left := movements.Released()
 	for line := range shares.Lines {
 		shares.Lines[line] = min(shares.Lines[line], left)
 		left -= shares.Lines[line]

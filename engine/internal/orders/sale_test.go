@@ -115,7 +115,7 @@ func TestRefundIsEvaluatedAgainAfterAConcurrentOne(t *testing.T) {
 
 	for order, other := range map[string]func(order string){
 		"return":  func(order string) { w.wantRefund(order, 4500) },
-		"write":   func(order string) { w.PutOrder(`{"source_id":"` + order + `","amount":5000}`) },
+		"write":   func(order string) { w.PutOrder(`{"source_id":"` + order + `","status":"FULFILLED"}`) },
 		"nothing": func(string) {},
 	} {
 		redemption := w.Redeem("TEN", `,"order":{"source_id":"`+order+`",`+twoHats+`}`)

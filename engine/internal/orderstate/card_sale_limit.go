@@ -65,9 +65,24 @@ func (svc *Service) ChargeSalesLimit(ctx context.Context, c *core.Call, p *catal
 		return err // a closed register cannot sell
 	}
 
-	name := svc.saleFingerprint(ch, was)
 	sale := cardHold{Session: ch.Session, Order: svc.orderMark(was.Name), Amount: ch.sells}
 
+	return svc.chargeSale(ctx, c, p, svc.saleFingerprint(ch, was), sale, dry)
+}
+
+// ChargeStoreCredit is ChargeSalesLimit for a key that pays a refund as store credit. name identifies the refund.
+func (svc *Service) ChargeStoreCredit(ctx context.Context, c *core.Call, p *catalog.Project, name uint64, amount int64, dry bool) error {
+	switch {
+	case sellsFreely(c):
+		return nil
+	case p.CardSalesADay == 0:
+		return core.Field(c, wire.KeyForbidden, "store_credit", "needs the scope balances or the project setting card_sales_a_day")
+	}
+
+	return svc.chargeSale(ctx, c, p, name, cardHold{Amount: amount}, dry)
+}
+
+func (svc *Service) chargeSale(ctx context.Context, c *core.Call, p *catalog.Project, name uint64, sale cardHold, dry bool) error {
 	return svc.editSales(ctx, c, p, func(sales *sellerSales) (isChanged bool, err error) {
 		if slices.Contains(sales.Last, name) {
 			return false, nil
@@ -77,7 +92,7 @@ func (svc *Service) ChargeSalesLimit(ctx context.Context, c *core.Call, p *catal
 			return false, err
 		}
 
-		sales.Sum += ch.sells
+		sales.Sum += sale.Amount
 		sales.Last = append(sales.Last[max(0, len(sales.Last)+1-recentSalesMax):], name)
 
 		return !dry, nil

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/owed"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -114,6 +115,47 @@ func (r *itemReader) readKept(rec *shard.Record) (*render.StoredOrder, []promo.V
 	}
 
 	return sold, kept, r.addOmittedGifts(sold, kept)
+}
+
+// Refunded satisfies views.ItemReader.
+func (r *itemReader) Refunded(rec *shard.Record) (views.Refunded, error) {
+	refunded, err := r.readRefunded(rec)
+	if isUndecodable(err) {
+		r.logUndecodable(rec, err)
+
+		return views.Refunded{}, nil
+	}
+
+	return refunded, err
+}
+
+func (r *itemReader) readRefunded(rec *shard.Record) (out views.Refunded, err error) {
+	if rec.Kind != shard.KindReturn {
+		unpaid, err := overLimitOf(rec)
+
+		return views.Refunded{Value: rec.Summed(unpaid.Of(ledger.Goodwill).Total())}, err
+	}
+
+	if !shard.HasField(rec.Details, shard.TagReturn) {
+		return out, nil
+	}
+
+	sold, err := SaleOfReturn(r.group, rec)
+	if err != nil || sold == nil || !sold.HasOrder {
+		return out, err
+	}
+
+	totals, err := DecodeReturn(rec)
+	if err != nil {
+		return out, err
+	}
+
+	last, payout := ledger.Return{Sale: SaleForLedger(sold), Refunded: totals.Sum}, totals.Payout
+
+	return views.Refunded{
+		Value:    sold.Parent.Summed(min(last.Value()+payout.KeptGoodwill, last.Amount())),
+		Goodwill: owed.Sum(payout.Goodwill), Fee: payout.Fee, StoreCredit: payout.StoreCredit,
+	}, nil
 }
 
 // addOmittedGifts applies ledger.WithOmittedGifts to the kept items of each step.

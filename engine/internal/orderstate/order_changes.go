@@ -196,3 +196,21 @@ func (svc *Service) BeforeChange(c *core.Call, p *catalog.Project, o *ShopOrder,
 
 	return before, domain.WireError(c, svc.markDraft(p, before))
 }
+
+// CheckRevision rejects a request that names an order's version, unless that is still current.
+func (o *ShopOrder) CheckRevision(c *core.Call, named string) error {
+	if named == "" {
+		return nil
+	}
+
+	l, err := o.Ledger()
+	if err != nil {
+		return domain.HistoryError(c, err)
+	}
+
+	if named != l.Revision() {
+		return core.Field(c, wire.KeyOutdatedCopy, "order_version", "is outdated, so nothing was changed. Read the order again")
+	}
+
+	return nil
+}

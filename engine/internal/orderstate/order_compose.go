@@ -30,8 +30,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		}
 	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
-	// everything was returned
-	if ch.RedeemsAgain && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) {
+	if leavesNoGoods := ch.RedeemsAgain && len(ch.Req.Items) == 0; leavesNoGoods {
 		now.Items = nil
 	}
 	redeemed, err := was.IsRedeemed()
@@ -223,6 +222,9 @@ type OrderWrite struct {
 	// OverLimit has the amounts of an offline sale that redeemed nothing, on ReportedItems.
 	OverLimit     ledger.OverLimits
 	ReportedItems []wire.OrderItem
+
+	// Due is set once the write's edit of a sale is recorded as a change.
+	Due *AmountsDue
 
 	// Memory holds the lines of the order and of the response, unless it is nil.
 	Memory *render.OrderMemory

@@ -152,12 +152,19 @@ func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder, l *ledge
 	return joined, nil
 }
 
+// coinOf returns the smallest payable amount of an order's currency, which may be empty.
+func coinOf(code string) int64 {
+	if currency, err := coupon.ParseCurrency(code); err == nil {
+		return currency.Coin()
+	}
+
+	return 1
+}
+
 // payLast applies card payments after a sale's steps, in whole coins. It returns false if too little
 // is left to pay.
 func payLast(s *render.StoredOrder, cards []render.PaidUse) bool {
-	if currency, err := coupon.ParseCurrency(s.Head.Currency); err == nil {
-		s.Order.Coin = currency.Coin()
-	}
+	s.Order.Coin = coinOf(s.Head.Currency)
 
 	var stack promo.Stack
 	stack.Start(&s.Order)

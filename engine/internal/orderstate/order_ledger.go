@@ -200,6 +200,7 @@ func (c cutoff) readReturn(g *core.ShardGroup, sold *render.StoredOrder) (*ledge
 	}
 
 	decoded := &ledger.Return{Sale: SaleForLedger(sold), At: ledger.MomentOf(&last.Record), Refunded: last.Totals.Sum, Withheld: last.Totals.Withheld.Total}
+	decoded.Goodwill = last.Totals.Payout.AllGoodwill
 	for i := range sold.Children {
 		decoded.Redemptions = append(decoded.Redemptions, sold.Children[i].ID)
 	}

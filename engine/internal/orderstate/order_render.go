@@ -26,9 +26,7 @@ func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		return nil, err
 	}
 
-	if l.ReturnedCost() > 0 {
-		out.ReturnedAmount = wire.Some(l.Totals().Returned)
-	}
+	renderReturned(l, out)
 
 	for i := range min(len(l.Lines), len(out.Items)) {
 		if position := l.Lines[i].Position(); position != ledger.None {
@@ -42,6 +40,19 @@ func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 	svc.renderRequests(o, l, out)
 
 	return out, svc.renderIdentity(o, out)
+}
+
+// renderReturned states an order's returns. Its total stays that of the sale: two shirts at 50.00 with 10% off
+// have a total of 90.00, of which 45.00 are returned with one of them.
+func renderReturned(l *ledger.Ledger, out *wire.OrderCalculated) {
+	if l.ReturnedCost() == 0 {
+		return
+	}
+
+	reversed := l.Reversed()
+
+	out.TotalAmount -= reversed
+	out.ReturnedAmount, out.ReturnedDiscountAmount = wire.Some(l.Totals().Returned-reversed), wire.Some(reversed)
 }
 
 // ledgerWithPositions returns a ledger whose positions are those of the order's next return. That
@@ -85,9 +96,7 @@ func (svc *Service) RenderSummary(o *ShopOrder) (*wire.OrderCalculated, error) {
 	}
 
 	out := o.renderTotals(l)
-	if l.ReturnedCost() > 0 {
-		out.ReturnedAmount = wire.Some(l.Totals().Returned)
-	}
+	renderReturned(l, &out)
 
 	return &out, svc.renderIdentity(o, &out)
 }

@@ -36,16 +36,17 @@ func (svc *Service) RenderCash(c *core.Call, p *catalog.Project, o *ShopOrder, o
 		sum.add(RefundOf(write).Value, write)
 	}
 
-	out.PaidAmount, out.RefundedAmount = wire.Some(held.Value+sum.refunded+sum.spent), wire.Some(sum.refunded)
+	out.PaidAmount, out.RefundedAmount = wire.Some(held.Value+sum.refunded+sum.kept), wire.Some(sum.refunded)
 
 	return nil
 }
 
-// refundSum totals the cash that has left an order: its refunds, and what they excluded as spent.
-type refundSum struct{ refunded, spent int64 }
+// refundSum totals the cash that has left an order: its refunds, and what the shop has kept of them as fees, store
+// credit or spent from sold cards.
+type refundSum struct{ refunded, kept int64 }
 
 func (s *refundSum) add(refunded int64, rec *shard.Record) {
-	s.refunded, s.spent = s.refunded+refunded, s.spent+rec.Spent()
+	s.refunded, s.kept = s.refunded+refunded, s.kept+rec.Spent()
 }
 
 // addRequests adds the refunds of an order's returns, changes and rollbacks.
@@ -82,7 +83,9 @@ func (s *refundSum) addReturns(on *RedeemedOn) error {
 
 	err := EachReturnOf(on.Group, &on.Rec, func(r *StoredReturn) bool {
 		booked = max(booked, r.Totals.Sum.Total()) // cumulative
-		s.add(-owed.Sum(r.Totals.Withheld.Shares), &r.Record)
+		payout := r.Totals.Payout
+		s.add(owed.Sum(payout.Goodwill)-owed.Sum(r.Totals.Withheld.Shares)-payout.Fee-payout.StoreCredit, &r.Record)
+		s.kept += payout.Fee + payout.StoreCredit
 
 		return true
 	})

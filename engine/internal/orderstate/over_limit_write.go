@@ -11,7 +11,8 @@ import (
 )
 
 // A shop whose report redeemed nothing may keep the order up to date with writes, instead of returns and changes.
-// The discount_amount of such a write replaces the reported discounts.
+// The discount_amount of such a write replaces the reported discounts: until payment in the write's own record,
+// and afterwards in a change.
 
 // appendWrittenOverLimit adds the over-limit amounts of the previous write and those of a new one, which
 // has the given lines. An order change restates them in its own record.
@@ -28,7 +29,8 @@ func (o *ShopOrder) appendWrittenOverLimit(details []byte, write *OrderWrite, sa
 			return nil, err
 		}
 
-		if restated, isNew := o.restateDiscounts(l, sale, items); isNew {
+		goods := &wire.Order{Items: items, Amount: wire.Some(sale.Amount)}
+		if restated, isNew := o.restateDiscounts(l, goods, sale.Discount); isNew && len(l.Returns) == 0 && !l.HasRollbacks() {
 			details = appendLoweredExcess(details, o.Excess(), restated, items)
 
 			return appendRestated(AppendOverLimit(details, restated), len(o.Redemptions)), nil
@@ -49,29 +51,29 @@ func (o *ShopOrder) appendWrittenOverLimit(details []byte, write *OrderWrite, sa
 	return AppendOverLimit(details, slices.Concat(earlier, write.OverLimit.Moved(write.ReportedItems, items))), nil
 }
 
-// hasOnlyEmptyReports reports whether all of the order's requests are reports that redeemed nothing.
 func (o *ShopOrder) hasOnlyEmptyReports() bool {
-	for i := range o.Redemptions {
-		rec := &o.Redemptions[i].Rec
+	isOther := func(on RedeemedOn) bool { return !isEmptyReport(&on.Rec) }
 
-		isReport := shard.HasField(rec.Details, shard.TagKeepsSale) || shard.HasField(rec.Details, shard.TagOverLimit)
-		if !rec.IsEmptySelection() || !isReport || IsChange(rec) || shard.HasField(rec.Details, shard.TagOpened) {
-			return false
-		}
-	}
-
-	return len(o.Redemptions) > 0
+	return len(o.Redemptions) > 0 && !slices.ContainsFunc(o.Redemptions, isOther)
 }
 
-// restateDiscounts returns the over-limit amounts on the lines of a write, with its discount in place of the
+// isEmptyReport reports whether a request is a report of the shop's own amounts that redeemed nothing. A late
+// payment has those of its quote, which the shop need not know.
+func isEmptyReport(rec *shard.Record) bool {
+	isReport := shard.HasField(rec.Details, shard.TagKeepsSale) || shard.HasField(rec.Details, shard.TagOverLimit)
+	isOfScrip := shard.HasField(rec.Details, shard.TagOpened) || shard.HasField(rec.Details, shard.TagQuoted)
+
+	return rec.IsEmptySelection() && isReport && !isOfScrip && !IsChange(rec)
+}
+
+// restateDiscounts returns the over-limit amounts on the goods of a write, with its discount in place of the
 // reported ones. The excess of a card stays. isNew is false if the write has the discount that the order has already,
-// with or without that excess, or if Scrip has settled a refund.
-func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, sale *shard.Sale, items []wire.OrderItem) (all ledger.OverLimits, isNew bool) {
+// with or without that excess.
+func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, goods *wire.Order, discount int64) (all ledger.OverLimits, isNew bool) {
 	var discounts, cards ledger.OverLimits
 
 	stated := o.Excess()
-
-	for _, one := range l.OverLimitOn(items) {
+	for _, one := range l.OverLimitOn(goods.Items) {
 		if one.Code == ledger.OwnDiscount || slices.ContainsFunc(stated, func(e shard.Excess) bool { return e.Code == one.Code }) {
 			discounts = append(discounts, one)
 		} else {
@@ -79,13 +81,12 @@ func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, sale *shard.Sale, items [
 		}
 	}
 
-	isKnown := sale.Discount == discounts.Total() || sale.Discount == discounts.Total()+cards.Total()
-	if isKnown || len(l.Returns) > 0 || l.HasRollbacks() {
-		return nil, false
+	discount = min(discount, goods.Amount.Value)
+	if isKnown := discount == discounts.Total() || discount == discounts.Total()+cards.Total(); isKnown {
+		return append(discounts, cards...), false
 	}
 
-	room, totals := ledger.Costs(items, sale.Amount), make([]int64, len(discounts))
-
+	room, totals := ledger.Costs(goods.Items, goods.Amount.Value), make([]int64, len(discounts))
 	for i := range discounts {
 		totals[i] = discounts[i].Total()
 	}
@@ -94,7 +95,7 @@ func (o *ShopOrder) restateDiscounts(l *ledger.Ledger, sale *shard.Sale, items [
 		discounts, totals = ledger.OverLimits{{Code: ledger.OwnDiscount, Shares: slices.Clone(room)}}, []int64{1}
 	}
 
-	for i, amount := range owed.Divide(sale.Discount, totals, 1) {
+	for i, amount := range owed.Divide(discount, totals, 1) {
 		discounts[i].Shares = owed.Fit(amount, discounts[i].Shares, room, 1)
 
 		for line, share := range discounts[i].Shares {

@@ -45,7 +45,9 @@ type ReturnTotals struct {
 	Before uint64
 	Sum    promo.Refund
 
-	Withheld Withheld // decoded from a field of its own; Append omits it
+	// These are decoded from fields of their own, and Append omits them.
+	Withheld Withheld
+	Payout   Payout
 }
 
 func (r *ReturnTotals) Append(details []byte) []byte {
@@ -79,7 +81,11 @@ func DecodeReturn(rec *shard.Record) (r ReturnTotals, err error) {
 	if r.Sum, _, err = promo.DecodeRefund(b[1+n:]); err != nil {
 		return r, err
 	}
-	r.Withheld, err = withheldOf(rec)
+	if r.Withheld, err = withheldOf(rec); err != nil {
+		return r, err
+	}
+
+	r.Payout, err = PayoutOf(rec)
 	return r, err
 }
 

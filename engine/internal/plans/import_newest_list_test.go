@@ -210,7 +210,7 @@ func TestRowCoversOnlyWhileItsConditionsHold(t *testing.T) {
 	s.wantTotal("MUG", 600) // 1.20 are left, which would be 20% of that
 
 	s.wantTotal("TEA TEA", 600)
-	s.wantTotal("TEA TEA TEA", 1000)
+	s.wantTotal("TEA TEA TEA", 900) // three for two would cost more than the page shows
 	s.wantTotal("MINT", 300)
 }
 

@@ -183,7 +183,10 @@ func (ps *pass) applyTerms(p *Verdict, addStep func(*limiter, *Verdict, *promo.D
 }
 
 func addNamedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
-	d = withSharingRules(u.cart.in, p, d)
+	d, hasUnits := restrictNamed(u.cart.in, p, withSharingRules(u.cart.in, p, d))
+	if !hasUnits {
+		return coupon.NoEffect
+	}
 
 	return u.cart.Stack.Discount(u.limitUnits(p, d))
 }

@@ -28,6 +28,9 @@ type Change struct {
 	ListsCodes    bool // the request names the order's codes anew
 	IgnoresLimits bool // only the terms count, whatever the state of the offers is now
 
+	// Written is set if an order write has made the change.
+	Written *WrittenChange
+
 	// ItemOffers has the codes in Held.OverLimit that are known to discount certain products.
 	ItemOffers []uint64
 }

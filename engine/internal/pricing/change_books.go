@@ -139,6 +139,10 @@ func compareWithBooks(cart *Cart) (*HeldOrder, owed.Change) {
 		current.Scope = owed.Mixed
 	}
 
+	if rep.Written != nil {
+		current.Scope = owed.Unchanged
+	}
+
 	if current.Scope == owed.Unchanged || rep.Held.IsRewritten {
 		return rep.Held, current
 	}

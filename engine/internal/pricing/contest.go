@@ -48,12 +48,12 @@ func (c Contest) Select(promotions []*Offer) []selection.Pick {
 
 	for _, row := range rows {
 		offer := &offers[row.position]
-		offer.Discount = confine(offer.Discount, unitsOn(&r.Cart, row.overruled))
+		offer.Discount = row.restrict(offer.Discount)
 	}
 
 	for i, p := range promotions {
 		if offerterms.IsRegularPrice(p.Campaign, p.Discount) {
-			offers[i].Discount = confine(offers[i].Discount, r.Cart.Stack.Runs().Set())
+			offers[i].Discount = ruling{overruled: r.Cart.Stack.Runs().Set()}.restrict(offers[i].Discount)
 		}
 	}
 

@@ -30,6 +30,7 @@ type Input struct {
 	Earlier *Earlier      // what other requests have redeemed on the order; may be nil
 	Change  *Change       // nil unless the request changes a redeemed order
 	Sales   []AppliedSale // precede the offers, which do not include them
+	Rulings Rulings       // for named rows of price lists
 
 	// Quote is that of the request's session, or nil. If a report does not match it, Requote may supply
 	// a new quote of the reported order.

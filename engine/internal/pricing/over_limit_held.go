@@ -14,32 +14,58 @@ import (
 // items passes only to another variant of their product.
 
 // retainedOverLimit returns the amounts that a change takes over, on its own lines. A reported change
-// lists all of its amounts, so it takes over none.
+// lists all of its amounts, so it takes over only goodwill.
 func retainedOverLimit(cart *Cart, applied []*Verdict) (all ledger.OverLimits) {
-	hasOverLimit := cart.in.Change != nil && len(cart.in.Change.Held.OverLimit) > 0
-	if !hasOverLimit || cart.in.isReport() || cart.Outcome != coupon.OK {
+	change := cart.in.Change
+	if change == nil || cart.Outcome != coupon.OK {
 		return nil
 	}
 
-	held := cart.in.Change.Held
-	exchange := exchangeSince(cart, held)
-	chargedGifts := make([]int64, len(held.items)-len(held.Items))
+	if change.Written != nil && change.Written.OverLimit.Set {
+		return slices.Clone(change.Written.OverLimit.Value)
+	}
 
-	for _, one := range held.OverLimit {
-		before := slices.Insert(slices.Clone(one.Shares), len(held.Items), chargedGifts...)
-
-		replacements := exchange.added
-		if slices.Contains(cart.in.Change.ItemOffers, one.Code) {
-			replacements = exchange.addedVariants(held.items, before, cart.Order.Items)
+	for _, one := range change.Held.OverLimit {
+		if cart.in.isReport() && one.Code != ledger.Goodwill {
+			continue
 		}
 
-		shares := exchange.carry(before, replacements)
-		amount := max(owed.Sum(shares)-growthOfCode(applied, one.Code), 0)
-
+		shares := carryOverLimit(cart, one.Code)
+		amount := max(min(owed.Sum(shares), one.Total())-growthOfCode(applied, one.Code), 0)
 		all = append(all, ledger.OverLimit{Code: one.Code, Shares: owed.Divide(amount, shares, 1)})
 	}
 
 	return all
+}
+
+// carryOverLimit moves a code's amount to the new lines, from the state of the order that keeps most of it. A unit
+// that an earlier change added to a line thus takes no share along.
+func carryOverLimit(cart *Cart, code uint64) (most []int64) {
+	change := cart.in.Change
+
+	for _, held := range append([]*HeldOrder{change.Held}, change.Earlier...) {
+		if !held.OverLimit.Has(code) {
+			break
+		}
+
+		exchange, chargedGifts := exchangeSince(cart, held), make([]int64, len(held.items)-len(held.Items))
+		before := slices.Insert(slices.Clone(held.OverLimit.Of(code).Shares), len(held.Items), chargedGifts...)
+
+		replacements := exchange.added
+
+		switch {
+		case held != change.Held: // later additions have replaced nothing
+			replacements = make([]int64, len(replacements))
+		case slices.Contains(change.ItemOffers, code):
+			replacements = exchange.addedVariants(held.items, before, cart.Order.Items)
+		}
+
+		if shares := exchange.carry(before, replacements); most == nil || owed.Sum(shares) > owed.Sum(most) {
+			most = shares
+		}
+	}
+
+	return most
 }
 
 // heldOverLimit returns the amount that a code had before the change.

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/promo"
 )
 
-// Before selection, one price list keeps the others off the lines that they share (docs/adr/0083). A product of
+// Before selection, one price list keeps the others off the units that they share (docs/adr/0083). A product of
 // 10.00 with an older row of 30% off, and a newer sale price of 8.00, costs 8.00.
 
 // listedRow is a row of a price list that shares a line with a row of another list.
@@ -24,8 +24,33 @@ type listedRow struct {
 	discount *promo.Discount
 	budget   int64
 
-	overruled []int // those of its lines on which it must not apply, ascending
+	// isNew marks a row that a changed order does not have, and that can therefore take only the added units.
+	isNew bool
+
+	ruling
 }
+
+// ruling has the units of its lines on which a row must not apply.
+type ruling struct {
+	overruled units.Set // a newer list sets their price, or the row does not hold
+
+	// inSets are in a newer list's multibuy, or outside the row's own. They depend on the quantities, so a change
+	// decides them anew.
+	inSets units.Set
+
+	isOverruled bool // no other unit is left
+}
+
+// restrict keeps a discount off those units.
+func (r ruling) restrict(d *promo.Discount) *promo.Discount {
+	use := d.Use()
+	use.Excluded = units.Union(use.Excluded, r.overruled, r.inSets)
+	use.Confined = use.Confined || len(r.overruled) > 0
+
+	return d.WithUse(use)
+}
+
+func (r ruling) isEmpty() bool { return len(r.overruled)+len(r.inSets) == 0 }
 
 func isListed(p *Offer) bool {
 	return p.Campaign != nil && offerterms.IsPriceRow(p.Campaign) && p.TierDocument != nil && p.Discount != nil
@@ -82,64 +107,119 @@ func contestedRows(cart *Cart, bids *promo.Bids, count int, tier func(int) *Offe
 	return rows
 }
 
-// overrule gives each line of the contested rows to the newest list that covers it.
+// coverage is the units that some lists have taken from the older ones.
+type coverage struct{ byUnit, bySets units.Set }
+
+func (c *coverage) add(row *listedRow, covered units.Set) {
+	if row.discount.IsPerUnit() {
+		c.byUnit = units.Union(c.byUnit, covered)
+	} else {
+		c.bySets = units.Union(c.bySets, covered)
+	}
+}
+
+// overrule gives each unit of the contested rows to the newest list that covers it.
 func overrule(cart *Cart, rows []listedRow) {
-	// The list that covers each line, for sales and for other rows. A row that excludes sale items yields to a sale.
-	lines := len(cart.Stack.Result().Lines)
-	ofSales, ofOthers := make([]offerterms.ListRank, lines), make([]offerterms.ListRank, lines)
+	// What the newer lists cover, for other rows and for sales. A row that excludes sale items yields to a sale.
+	var newer, sofar [2]coverage
 
 	for i := range rows {
-		row, owners := &rows[i], ofOthers
-		if row.isSale {
-			owners = ofSales
+		row := &rows[i]
+		if i > 0 && row.rank != rows[i-1].rank {
+			newer = sofar
 		}
 
-		open := slices.DeleteFunc(slices.Clone(row.lines), func(line int) bool { return owners[line] > row.rank })
-		covered := row.cover(cart, open)
+		taken := newer[0]
+		if row.isSale {
+			taken = newer[1]
+		}
+
+		all := cart.Stack.Runs().In(unitsOn(cart, row.lines))
+		open := all.NotIn(taken.byUnit)
+		covered := row.cover(cart, open.NotIn(taken.bySets), rows[i+1:])
 
 		// A row that does not hold on its own must not apply on top of an older one either.
-		row.overruled = slices.DeleteFunc(slices.Clone(row.lines), func(line int) bool {
-			_, isCovered := slices.BinarySearch(covered, line)
-			return isCovered
-		})
+		row.isOverruled = len(covered) == 0
+		row.overruled, row.inSets = all.NotIn(covered).Set(), nil
 
-		for _, line := range covered {
-			ofOthers[line] = max(ofOthers[line], row.rank)
+		if row.discount == nil {
+			continue
+		}
 
-			if !row.discount.ExcludeSaleItems {
-				ofSales[line] = max(ofSales[line], row.rank)
-			}
+		if row.discount.IsPerUnit() {
+			open = open.In(taken.bySets)
+		}
+
+		row.inSets = open.NotIn(covered).Set()
+		row.overruled = all.NotIn(units.Union(covered, row.inSets)).Set()
+
+		sofar[0].add(row, covered)
+
+		if !row.discount.ExcludeSaleItems {
+			sofar[1].add(row, covered)
 		}
 	}
 }
 
-// cover returns those of some lines for which the row's conditions and budget hold. A price above the regular one
-// covers them too, but a multibuy only if the cart has a set.
-func (row *listedRow) cover(cart *Cart, lines []int) []int {
+// cover returns those of some units for which the row's conditions and budget hold. A price above the regular one
+// covers them too. A multibuy covers only its sets, and only if they cost no more than at the older sale prices.
+func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) units.Set {
 	if row.discount == nil {
 		return nil
 	}
 
 	isPerUnit := row.discount.IsPerUnit()
 	if isPerUnit && row.budget == coupon.AmountMax {
-		return lines
+		return open.Set()
 	}
 
 	if cart.in.Purpose == ForProductPage { // each line is a cart of its own
-		return slices.DeleteFunc(lines, func(line int) bool { return !isPerUnit || row.claim(cart, line).Saving > row.budget })
+		exceedsBudget := func(line units.Span) bool {
+			return !isPerUnit || row.claim(cart, open.In(units.Set{line})).Saving > row.budget
+		}
+
+		return slices.DeleteFunc(open.Set(), exceedsBudget)
 	}
 
-	if claim := row.claim(cart, lines...); claim.Saving > row.budget || !isPerUnit && !claim.HasEffect() {
+	if change := cart.cartChange(); row.isNew && !isPerUnit && change.Held.IsPaid() {
+		open = open.In(change.lastUnits(change.added))
+	}
+
+	switch claim := row.claim(cart, open); {
+	case claim.Saving > row.budget:
 		return nil
+	case isPerUnit:
+		return open.Set()
+	case claim.Saving < row.savingOfSales(cart, open.In(claim.Units), older):
+		return nil
+	default:
+		return claim.Units
 	}
-
-	return lines
 }
 
-// claim returns what the row takes off some lines at their list prices.
-func (row *listedRow) claim(cart *Cart, lines ...int) promo.Claim {
-	pool := cart.Stack.Runs().In(unitsOn(cart, lines))
-	claim, _ := cart.Stack.BidWith(row.discount, promo.Use{Competes: true}).Claim(pool) // a decline saves nothing
+// savingOfSales returns what the sales of older lists take off some units, as their product pages show.
+func (row *listedRow) savingOfSales(cart *Cart, set units.Runs, older []listedRow) (saving int64) {
+	for i := 0; i < len(older) && len(set) > 0; i++ {
+		sale := &older[i]
+		if sale.rank == row.rank || sale.discount == nil || !sale.discount.IsPerUnit() {
+			continue
+		}
+
+		covered := unitsOn(cart, sale.lines)
+		if own := set.In(covered); sale.isSale && len(own) > 0 {
+			saving += sale.claim(cart, own).Saving
+		}
+
+		set = set.NotIn(covered)
+	}
+
+	return saving
+}
+
+// claim returns what the row takes off some units at their list prices.
+func (row *listedRow) claim(cart *Cart, pool units.Runs) promo.Claim {
+	claim, _ := cart.Stack.BidWith(row.discount, promo.Use{Competes: true}).Claim(slices.Clone(pool)) // a decline saves nothing
+	claim.Units = slices.Clone(claim.Units)
 
 	return claim
 }
@@ -152,12 +232,4 @@ func unitsOn(cart *Cart, lines []int) (set units.Set) {
 	}
 
 	return set
-}
-
-// confine keeps a discount off some units.
-func confine(d *promo.Discount, overruled units.Set) *promo.Discount {
-	use := d.Use()
-	use.Excluded, use.Confined = units.Union(use.Excluded, overruled), true
-
-	return d.WithUse(use)
 }

@@ -21,8 +21,7 @@ type TierSelection struct {
 	unreserved    bool  // the request's session does not hold it
 	lacksGifts    bool  // all of its gifts are unavailable
 
-	overruled   units.Set // the units that another price list has
-	isOverruled bool      // those are all that it matches
+	ruling // of the price lists
 
 	fallbacks  []*promo.Discount // of a held promotion, for when its limits do not fund the offer; best first
 	unheld     units.Set         // the old units of a changed order that it did not discount; see holding
@@ -32,6 +31,21 @@ type TierSelection struct {
 // screenTiers checks each automatic tier on its own, and returns them oldest first. It also returns the
 // sales that the named codes start from.
 func (r *Result) screenTiers() (tiers []*Verdict, sales []AppliedSale) {
+	tiers = r.rankedTiers()
+
+	if slices.ContainsFunc(tiers, (*Verdict).isSale) {
+		return tiers, r.screenWithSales(tiers)
+	}
+
+	s := newScreener(r)
+	s.screen(tiers)
+	s.restrictToChange(tiers)
+
+	return tiers, nil
+}
+
+// rankedTiers returns the automatic tiers, oldest first, with the precedence of price lists.
+func (r *Result) rankedTiers() (tiers []*Verdict) {
 	r.restart()
 
 	tiers = r.Promotions()
@@ -47,15 +61,7 @@ func (r *Result) screenTiers() (tiers []*Verdict, sales []AppliedSale) {
 
 	r.rankPriceLists(tiers)
 
-	if slices.ContainsFunc(tiers, (*Verdict).isSale) {
-		return tiers, r.screenWithSales(tiers)
-	}
-
-	s := newScreener(r)
-	s.screen(tiers)
-	s.restrictToChange(tiers)
-
-	return tiers, nil
+	return tiers
 }
 
 // restart discards the sequence and its steps.

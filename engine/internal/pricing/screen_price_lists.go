@@ -26,8 +26,7 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 
 	for i := range rows {
 		row, p := &rows[i], tiers[rows[i].position]
-		p.Selection.overruled = unitsOn(&r.Cart, row.overruled)
-		p.Selection.isOverruled = len(row.overruled) == len(row.lines)
+		p.Selection.ruling = row.ruling
 
 		// A changed order keeps the prices of its sale.
 		if change := r.Cart.cartChange(); p.Held != nil {
@@ -40,7 +39,7 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 // screened again in its turn.
 func (s screener) screenRow(row *listedRow, p, trial *Verdict) {
 	switch {
-	case p.Held != nil && p.IsRunning():
+	case p.Held != nil && (p.IsRunning() || !p.Discount.IsPerUnit()):
 		row.discount, row.budget = p.Discount, coupon.AmountMax
 	case p.Held == nil && p.IsAutomaticTier():
 		trial.reset()
@@ -51,6 +50,7 @@ func (s screener) screenRow(row *listedRow, p, trial *Verdict) {
 
 		if !trial.Check.Refuses {
 			row.discount, row.budget = trial.Selection.offer.Discount, trial.budgetLeft()
+			row.isNew = s.cart.in.Change.isAsSold()
 		}
 	}
 }
@@ -70,8 +70,8 @@ func applyPrecedence(in *Input, p *Verdict) {
 		state.offer.Discount, state.Lost = nil, wire.LostNoEffect
 	case isNew && state.isOverruled:
 		state.offer.Discount, state.Lost = nil, wire.LostOutbid
-	case len(state.overruled) > 0:
-		state.offer.Discount = confine(state.offer.Discount, state.overruled)
+	case !state.isEmpty():
+		state.offer.Discount = state.restrict(state.offer.Discount)
 	}
 }
 

@@ -57,6 +57,9 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	}
 
 	grants := owed.Reprice(change)
+	if r.Input.Change.Written != nil {
+		grants = carriedGrants(&r.Cart, change.Offers)
+	}
 
 	fundGrants(r, accounts, grants, priced)
 

@@ -49,7 +49,7 @@ func TestSalesPrecedeOtherOffers(t *testing.T) {
 		{"never free", "", "", 0, "10*lace@1", "lace", 10, 1, 1},
 		{"minimum after a return", amountOffOrder(1000), "", 10000, "2*shoe@10000", "shoe", 13000, 6500, 6000},
 		{"item promotion", percentOffItems(10, "shoe"), "", 0, "2*shoe@10000", "shoe", 12600, 6300, 6300},
-		{"cheapest at sale prices", cheapestFreeOf(2), "", 0, "1*shoe@10000 1*coat@8000", "coat", 8000, 8000, 1000},
+		{"cheapest at sale prices", cheapestFreeOf(2), "", 0, "1*shoe@10000 1*coat@8000", "coat", 8000, 4267, 1000},
 		{"excluding bundle", exceptSaleItems(threeForTwo), "", 0, "1*shoe@10000 2*cap@2000", "cap", 11000, 2000, 2000},
 		{"excluding buy", exceptSaleItems(cheapestFreeOf(2)), "", 0, "1*shoe@10000 2*cap@2000", "cap", 9000, 1000, 0},
 		{"excluding gift", exceptSaleItems(bagWith("shoe")), "", 0, "1*shoe@10000", "shoe", 7000, 7000, 7000},

@@ -154,6 +154,9 @@ func (co *checkout) evaluateInput(ctx context.Context) error {
 	if err := co.loadPooledPoints(ctx); err != nil {
 		return err
 	}
+	if err := co.rulePriceLists(); err != nil {
+		return err
+	}
 	if err := co.price(ctx); err != nil {
 		return err
 	}

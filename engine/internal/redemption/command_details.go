@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -132,10 +133,22 @@ func (b *commandBuilder) withTier(details []byte, p *pricing.Verdict) []byte {
 	return render.AppendTierName(details, p.Tier.Name)
 }
 
+// spreadsSets reports whether the request's multibuys are refunded by their sets. A shop that reports its own
+// amounts refunds by them too.
+func (b *commandBuilder) spreadsSets() bool {
+	hasOwnAmounts := b.req.Past || b.req.Sold && b.late == nil
+
+	return !hasOwnAmounts && b.Service.core.Features().Has(feature.SpreadMultibuys)
+}
+
 // withAllocation stores the allocation of a discount that was priced by unit.
 func (b *commandBuilder) withAllocation(details []byte, step *promo.Step) []byte {
 	if !step.ByUnit || step.Discount == nil {
 		return details
+	}
+
+	if step.PicksUnits() && b.spreadsSets() {
+		step = step.Spread()
 	}
 
 	b.scratch.allocation = promo.AppendAllocation(b.scratch.allocation[:0], step)

@@ -178,7 +178,7 @@ func TestEmptySelectionRollsBackOnce(t *testing.T) {
 
 		placedAgain := o.sell(7000, selectingForAnn, orderOf("o", "1*shoe@7000"))
 		o.takeBack(7000, placedAgain, "shoe", wire.PolicyKeep)
-		o.wantHistory(1, 7000, 0)
+		o.wantHistory(1, 0, 0)
 	})
 }
 

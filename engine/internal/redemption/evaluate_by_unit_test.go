@@ -50,7 +50,7 @@ func TestLaterRequestFindsTheAllocationOnOtherLines(t *testing.T) {
 	s.sell(30000, withCodes(s.offer(cheapestFreeOf(2))), orderOf("o", "2*a@10000 1*b@20000"))
 	sale := s.sell(26000, withCodes(s.offer(salePriceOn(6000, "a"))), orderOf("o", "1*b@20000 1*a@10000 1*a@10000"))
 
-	s.takeBack(20000, sale, "b", wire.PolicyKeep)
+	s.takeBack(13333, sale, "b", wire.PolicyKeep) // it earned the free unit, and has two thirds of that discount
 }
 
 func TestReturnsReadTheAllocation(t *testing.T) {

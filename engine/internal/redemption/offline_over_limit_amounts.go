@@ -77,7 +77,11 @@ func (in *requestState) readPriorOverLimit(order *orderstate.ShopOrder) (remaini
 		prior.IsSale, err = order.HasMember(ledger.Redemption.IsActive)
 	}
 
-	if err != nil || !order.HasOverLimit() {
+	if err != nil {
+		return 0, err
+	}
+
+	if hasAny, err := order.HasUnpaidAmounts(); !hasAny || err != nil {
 		return 0, err
 	}
 

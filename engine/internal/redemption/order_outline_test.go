@@ -22,7 +22,8 @@ func TestOutlineHasTheTotalsOfTheLedger(t *testing.T) {
 		"return":                  {percentOffItems(30, "shoe"), "KEEP shoe", true},
 		"return without an offer": {percentOffItems(30, "boot"), "KEEP cap", true},
 		"change":                  {percentOffItems(30, "shoe"), "select 2*shoe@10000", true},
-		"rewritten":               {percentOffItems(30, "shoe"), `{"source_id":"o","amount":2000,"items":[]}`, false},
+		"rewritten":               {percentOffItems(30, "shoe"), `{"source_id":"o","amount":2000,"items":[]}`, true},
+		"written again":           {percentOffItems(30, "shoe"), `{"source_id":"o","amount":12000}`, false},
 	} {
 		inTermsShop(t, name, func(s termsShop) {
 			s.Product(`{"source_id":"mug","price":4000}`)

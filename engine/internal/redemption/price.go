@@ -56,6 +56,7 @@ func (ld *loader) fillInput(in *pricing.Input) {
 
 	in.Offers, in.Candidates = ld.pricingOffers(), ld.automatic.candidates
 	in.Earlier, in.Sales, in.Quote = &ld.paid.Earlier, ld.sales, ld.fixedPrice
+	in.Rulings = ld.rulings
 
 	in.Partial, in.IsStacked, in.IsReconciled = ld.partial || ld.isRemainder, ld.isStacked(), ld.reconciled() != nil
 	in.NearMisses, in.UnavailableGifts = ld.req.Options.NearMisses, ld.req.Options.UnavailableGifts

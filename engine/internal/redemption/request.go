@@ -53,7 +53,8 @@ type requestState struct {
 
 	isEmptyReport bool // see setEmptyReport
 
-	sales []pricing.AppliedSale // precede the codes, which do not include them
+	sales   []pricing.AppliedSale // precede the codes, which do not include them
+	rulings pricing.Rulings       // see rulePriceLists
 
 	speculation speculation
 	workspace   pricing.Workspace

@@ -136,7 +136,7 @@ func TestRepricing(t *testing.T) {
 		{"returned gift", gift, "2*a@3000", "KEEP mug; change 3*a@3000; RECOMPUTE a; RECOMPUTE a", "0 3000 -3000 -3000"},
 		{"more of another size", oneSize, "1*a-m@6000", "change 5*a-l@6000", "24000"},
 		{"another size, then more", oneSize, "2*a-m@6000", "change 1*a-l@6000; change 2*a-l@6000; change 3*a-l@6000", "-3000 3000 6000"},
-		{"free unit earns no other", secondFree, "1*a@6000 1*b@5900", "KEEP a; change 1*b@5900 1*c@5800", "-6000 5800"},
+		{"free unit earns no other", secondFree, "1*a@6000 1*b@5900", "KEEP a; change 1*b@5900 1*c@5800", "-3025 2925"},
 		{"unit limit", flash, "4*a@1000", "RECOMPUTE a; KEEP a; RECOMPUTE a", "-1000 -1000 -500"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -74,7 +74,7 @@ func TestDefectiveOffersAreRejected(t *testing.T) {
 		{rule, `"rules":{` + between + `}`, "rules"},
 		{objectEndpoint(w, w.Campaigns.UpdateValidationRule, someRule.(*wire.ValidationRule).ID), `"rules":{` + between + `}`, "rules"},
 		{refund, returnOne + `,"amount":100`, "amount"},
-		{refund, returnOne + `,"fee":100,"dry":true`, "fee"},
+		{refund, returnOne + `,"handling_fee":100,"dry":true`, "handling_fee"},
 		{refund, returnOne + `,"restocking_fee":100`, "restocking_fee"},
 		{refund, returnOne + `,"restocking_fee":0`, ""},
 	} {

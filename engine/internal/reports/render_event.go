@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -167,11 +168,9 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 	case changed:
 		d.DifferenceDue = wire.Some(due.Difference)
 	case rec.Kind == shard.KindReturn:
-		_, returned, err := orders.ReadReturn(g, rec)
-		if err != nil {
+		if err := moneyOfReturn(g, rec, d); err != nil {
 			return err
 		}
-		d.RefundAmount = wire.Some(returned.Total())
 		fallthrough
 	case rec.Kind == shard.KindOrderRollback, rec.Kind == shard.KindRollback:
 		of = new(shard.Record)
@@ -181,6 +180,21 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 	}
 	d.OrderSourceID = cmp.Or(d.OrderSourceID, string(shard.DetailOf(of.Details, shard.TagOrderSource)))
 	return nil
+}
+
+// moneyOfReturn divides a return's refund into cash, a fee and store credit.
+func moneyOfReturn(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
+	_, returned, err := orders.ReadReturn(g, rec)
+	if err != nil {
+		return err
+	}
+
+	payout, err := orderstate.PayoutOf(rec)
+
+	d.Fee, d.StoreCreditAmount = render.OptionalPayment(payout.Fee), render.OptionalPayment(payout.StoreCredit)
+	d.RefundAmount = wire.Some(returned.Total() - payout.Fee - payout.StoreCredit)
+
+	return err
 }
 
 // amountOfEvent returns rec's amount in its currency. For a loyalty card that is always points.

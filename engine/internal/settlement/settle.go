@@ -33,6 +33,11 @@ type Kept struct {
 	// for it: a card for 50.00 that has paid 30.00 refunds 20.00.
 	Spent int64
 
+	// Fee is kept from the cash refund, as far as there is one.
+	Fee int64
+	// AsStoreCredit pays the rest of that refund onto a gift card.
+	AsStoreCredit bool
+
 	// MayCharge lets a payer owe more than it has paid. Only an order change sets it.
 	MayCharge bool
 }
@@ -44,7 +49,13 @@ type Movements struct {
 
 	// Spent is the cash that the shop keeps or charges for Kept.Spent. It no longer belongs to the order.
 	Spent int64
+
+	// Fee and StoreCredit are cash that the shop keeps as well.
+	Fee, StoreCredit int64
 }
+
+// Released returns the cash that no longer belongs to the order, whether or not it goes back.
+func (m Movements) Released() int64 { return m.Cash + m.Spent + m.Fee + m.StoreCredit }
 
 // Settle returns the movements that bring an order to the price of the kept goods. No payer gets back
 // more than it holds.
@@ -60,6 +71,13 @@ func Settle(order Order, kept Kept) Movements {
 
 	movements := Movements{Cash: move(order.Cash, max(kept.Cash, 0)+kept.Spent), Uses: make([]int64, len(order.Uses))}
 	movements.Spent = move(order.Cash, kept.Cash) - movements.Cash
+
+	movements.Fee = min(kept.Fee, max(movements.Cash, 0))
+	movements.Cash -= movements.Fee
+
+	if kept.AsStoreCredit && movements.Cash > 0 {
+		movements.Cash, movements.StoreCredit = 0, movements.Cash
+	}
 
 	for i, use := range order.Uses {
 		var price int64

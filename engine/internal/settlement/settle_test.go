@@ -17,16 +17,16 @@ func TestSettle(t *testing.T) {
 		kept  Kept
 		want  Movements
 	}{
-		"nothing is kept":                 {paid, Kept{}, Movements{4500, []int64{1000, 4500}, 0}},
-		"a return":                        {paid, paid.Without(1800, []int64{400, 1800}), Movements{1800, []int64{400, 1800}, 0}},
-		"a return within the advance":     {credited, credited.Without(1800, []int64{400, 1800}), Movements{1800, []int64{400, 0}, 0}},
-		"a return beyond the advance":     {credited, credited.Without(2700, []int64{600, 2700}), Movements{2700, []int64{600, 700}, 0}},
-		"shares above what was paid":      {paid, paid.Without(9000, []int64{2000, 9000}), Movements{4500, []int64{1000, 4500}, 0}},
-		"only a change charges":           {paid, Kept{Cash: 5000, Uses: []int64{1000, 5000}}, Movements{0, []int64{0, 0}, 0}},
-		"a change charges cash and cards": {paid, Kept{Cash: 5000, Uses: []int64{0, 5000}, MayCharge: true}, Movements{-500, []int64{1000, -500}, 0}},
-		"a sold card was partly spent":    {paid, Kept{Spent: 3000}, Movements{1500, []int64{1000, 4500}, 3000}},
-		"more was spent than is refunded": {paid, Kept{Cash: 3500, Spent: 3000}, Movements{0, []int64{1000, 4500}, 1000}},
-		"a change charges what was spent": {paid, Kept{Cash: 3500, Spent: 3000, MayCharge: true}, Movements{-2000, []int64{1000, 4500}, 3000}},
+		"nothing is kept":                 {paid, Kept{}, Movements{Cash: 4500, Uses: []int64{1000, 4500}}},
+		"a return":                        {paid, paid.Without(1800, []int64{400, 1800}), Movements{Cash: 1800, Uses: []int64{400, 1800}}},
+		"a return within the advance":     {credited, credited.Without(1800, []int64{400, 1800}), Movements{Cash: 1800, Uses: []int64{400, 0}}},
+		"a return beyond the advance":     {credited, credited.Without(2700, []int64{600, 2700}), Movements{Cash: 2700, Uses: []int64{600, 700}}},
+		"shares above what was paid":      {paid, paid.Without(9000, []int64{2000, 9000}), Movements{Cash: 4500, Uses: []int64{1000, 4500}}},
+		"only a change charges":           {paid, Kept{Cash: 5000, Uses: []int64{1000, 5000}}, Movements{Cash: 0, Uses: []int64{0, 0}}},
+		"a change charges cash and cards": {paid, Kept{Cash: 5000, Uses: []int64{0, 5000}, MayCharge: true}, Movements{Cash: -500, Uses: []int64{1000, -500}}},
+		"a sold card was partly spent":    {paid, Kept{Spent: 3000}, Movements{Cash: 1500, Uses: []int64{1000, 4500}, Spent: 3000}},
+		"more was spent than is refunded": {paid, Kept{Cash: 3500, Spent: 3000}, Movements{Cash: 0, Uses: []int64{1000, 4500}, Spent: 1000}},
+		"a change charges what was spent": {paid, Kept{Cash: 3500, Spent: 3000, MayCharge: true}, Movements{Cash: -2000, Uses: []int64{1000, 4500}, Spent: 3000}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -128,6 +128,10 @@ func (t *till) markPaid(balance int) {
 func (t *till) cancel() {
 	t.cancelled = true
 	clear(t.holds)
+
+	if !t.paid {
+		t.uncaptured = 0 // released before any payment
+	}
 }
 
 // refund books a return.

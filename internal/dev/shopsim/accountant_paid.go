@@ -34,9 +34,13 @@ type paidOrder struct {
 
 	secondRequest string // the ID of a card's redemption in a request of its own, if any
 
+	hadCard       bool // a gift card or points have paid a part
+	isOnlyWritten bool // without a redemption, return or change; such an order follows the shop's latest edit
+
 	mayLackGifts bool // a discount was rolled back, and took any gifts with it
 
 	paid, refunded int // cash
+	retained       int // of that cash, as fees and for store credit
 	requests       int
 }
 
@@ -59,7 +63,8 @@ func (a *Accountant) CheckPaidOrders() {
 		o.checkStored()
 
 		for range o.between(0, paidOrderStepsMax) {
-			pick(o.dice, o.returnUnits, o.change, o.change, o.resend, o.resend, o.rollBackCode, o.rollBackCode, o.advanceToCard, o.advanceToCard)()
+			pick(o.dice, o.returnUnits, o.change, o.change, o.resend, o.resend, o.rollBackCode, o.rollBackCode, o.advanceToCard, o.advanceToCard,
+				o.returnUnits, o.giveGoodwill, o.giveGoodwill, o.editByWrite)()
 			o.checkStored()
 		}
 
@@ -144,7 +149,7 @@ func (o *paidOrder) payInSecondRequest(card redeemable) {
 // record stores the order without a redemption, sometimes with a discount of the shop's own.
 func (o *paidOrder) record() {
 	sold := o.versions[0]
-	o.paid = sold["amount"].(int)
+	o.paid, o.isOnlyWritten = sold["amount"].(int), true
 
 	if o.chance(30) {
 		discount := o.between(1, o.paid/2)
@@ -180,6 +185,7 @@ func (o *paidOrder) addUses(x *exchange) {
 			isGiftCard: m.Gift.Amount > 0,
 		})
 		o.campaigns = append(o.campaigns, m.code())
+		o.hadCard = o.hadCard || m.credits() > 0
 	}
 }
 
@@ -188,9 +194,9 @@ func (o *paidOrder) recordRefund(x *exchange) int {
 	amount := o.refundAmount(x)
 
 	o.refunded += amount
-	o.evidence.atMost(refundsWithinPayments, "refunded cash", o.refunded, o.paid)
+	o.evidence.atMost(refundsWithinPayments, "refunded cash", o.refunded, o.paid-o.retained)
 
-	if x.Kind != kindCancel && o.chance(20) {
+	if o.chance(20) {
 		retry := o.try(x.Kind, x.Request)
 		o.evidence.equal(retriesReplay, "refund_amount of the retry", o.refundAmount(retry), amount)
 	}
@@ -224,5 +230,5 @@ func (o *paidOrder) recordCredits(x *exchange) {
 	}
 }
 
-// cash returns what the shop still holds.
-func (o *paidOrder) cash() int { return o.paid - o.refunded }
+// cash returns what the shop still holds for the kept goods.
+func (o *paidOrder) cash() int { return o.paid - o.refunded - o.retained }

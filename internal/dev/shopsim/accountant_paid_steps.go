@@ -36,7 +36,7 @@ func (o *paidOrder) returnUnits() {
 	quantity := o.between(1, most)
 	o.cart.lines[i].quantity -= quantity
 
-	o.recordReturn(o.send(kindReturn, o.returnOf(object{"items": []object{{"line": i, "quantity": quantity}}})))
+	o.recordReturn(o.send(kindReturn, o.withPayout(object{"items": []object{{"line": i, "quantity": quantity}}})))
 }
 
 func (o *paidOrder) returnOf(body object) Request {
@@ -46,8 +46,11 @@ func (o *paidOrder) returnOf(body object) Request {
 }
 
 func (o *paidOrder) recordReturn(x *exchange) {
+	o.isOnlyWritten = false
 	o.recordCredits(x)
-	o.evidence.equal(refundsAgree, "refund_amount", o.recordRefund(x), x.reply.Amount)
+
+	retained := o.recordPayout(x)
+	o.evidence.equal(refundsAgree, "refund_amount", o.recordRefund(x), x.reply.Amount-retained)
 	o.evidence.equal(refundsAgree, "refundable_amount", x.reply.Refundable, o.cash())
 }
 
@@ -61,15 +64,7 @@ func (o *paidOrder) previewReturn(line int) *exchange {
 
 // change removes, exchanges or adds goods.
 func (o *paidOrder) change() {
-	kept := o.cart.lines
-	o.cart.lines = slices.DeleteFunc(slices.Clone(kept), func(l line) bool { return l.quantity == 0 })
-
-	if o.chance(70) {
-		o.cart.amendLine(o.keptLine())
-	} else {
-		o.cart.addLine()
-	}
-
+	kept := o.amendCart()
 	version := o.cart.cart()
 
 	x := o.attempt(kindChange, post(o.cart.path()+"/changes", object{"order": version}))
@@ -80,13 +75,32 @@ func (o *paidOrder) change() {
 		return
 	}
 
-	o.versions = append(o.versions, version)
+	o.isOnlyWritten = false
 	o.recordUses(x)
+	o.recordChange(x, version, x.reply.Order.Total)
+}
+
+// amendCart edits the kept goods, and returns the lines from before.
+func (o *paidOrder) amendCart() []line {
+	kept := o.cart.lines
+	o.cart.lines = slices.DeleteFunc(slices.Clone(kept), func(l line) bool { return l.quantity == 0 })
+
+	if o.chance(70) {
+		o.cart.amendLine(o.keptLine())
+	} else {
+		o.cart.addLine()
+	}
+
+	return kept
+}
+
+func (o *paidOrder) recordChange(x *exchange, version object, total int) {
+	o.versions = append(o.versions, version)
 
 	due := x.reply.DifferenceDue
 	o.paid += max(due, 0)
 	o.evidence.equal(refundsAgree, "refund_amount", o.recordRefund(x), max(-due, 0))
-	o.evidence.equal(changesSettle, "total_amount", x.reply.Order.Total, o.cash())
+	o.evidence.equal(changesSettle, "total_amount", total, o.cash())
 }
 
 // resend writes any version of the order again, as a delayed synchronization does.
@@ -102,9 +116,15 @@ func (o *paidOrder) resend() {
 
 	wantReturn, wantChange := preview()
 
+	if o.isOnlyWritten { // an earlier version would undo an edit, unless it brings a new status
+		o.send(kindPay, put(o.cart.path(), object{"status": "PAID"}))
+	}
+
 	o.send(kindRecord, pick(o.dice,
 		post("/v1/orders", o.written(version, "FULFILLED")),
 		put(o.cart.path(), o.written(version, "FULFILLED")),
+		put(o.cart.path(), o.written(o.respell(version), "FULFILLED")),
+		put(o.cart.path(), o.written(o.respell(version), "FULFILLED")),
 		put(o.cart.path(), object{"amount": version["amount"], "status": "FULFILLED"})))
 
 	gotReturn, gotChange := preview()

@@ -24,6 +24,9 @@ type twinSale struct {
 
 	addsTax    bool // the report includes tax in the amounts of its lines
 	losesQuote bool // the reservation ends before the report
+
+	// hasSpreadSets means that the redeemed sale refunds a multibuy by its sets. A report keeps the shop's own lines.
+	hasSpreadSets bool
 }
 
 // CheckReportedSales requires that reporting a quote and redeeming it leave equal books. It adds a
@@ -213,8 +216,13 @@ func (t *twinSale) readRefunds(books saleBooks, sale *exchange) {
 	path := "/v1/orders/" + sale.sent.Customer.ID // the order is named like its customer
 	t.fetch(put(path, object{"status": "PAID"}), nil)
 
+	policies := []string{"KEEP", "RECOMPUTE"}
+	if t.checkShares(path, sale); t.hasSpreadSets {
+		policies = policies[1:]
+	}
+
 	for line := range t.cart.lines {
-		for _, policy := range []string{"KEEP", "RECOMPUTE"} {
+		for _, policy := range policies {
 			body := object{"dry": true, "policy": policy, "items": []object{{"line": line, "quantity": 1}}}
 			preview := t.try(kindReturn, post("/v1/redemptions/"+sale.firstID()+"/returns", body))
 			books[fmt.Sprint(policy, " of line ", line)] = preview.refund().String()
@@ -234,6 +242,35 @@ func (t *twinSale) readRefunds(books saleBooks, sale *exchange) {
 
 		preview := t.try(kindChange, post(path+"/changes", object{"dry": true, "order": object{"items": kept}}))
 		books[fmt.Sprint("change of line ", line)] = preview.refund().String()
+	}
+}
+
+// checkShares requires that each line refunds what the stored order states, and sets hasSpreadSets.
+func (t *twinSale) checkShares(path string, sale *exchange) {
+	var stored struct {
+		Items []struct {
+			Amount, Quantity int
+			Shares           []struct{ Amount int }
+		}
+	}
+	t.fetch(get(path), &stored)
+
+	for line, item := range stored.Items {
+		covered := 0
+		for _, share := range item.Shares {
+			covered += share.Amount
+		}
+
+		body := object{"dry": true, "items": []object{{"line": line, "quantity": item.Quantity}}}
+		preview := t.send(kindReturn, post(path+"/returns", body))
+		t.evidence.equal(sharesAreRefunds, fmt.Sprint("the refund of line ", line), preview.reply.Amount, item.Amount-covered)
+
+		onReceipt := sale.reply.Order.Items[line].Deducted
+		if isReport := strings.HasSuffix(path, "-reported"); isReport {
+			t.evidence.equal(reportIsRedemption, fmt.Sprint("the shares of line ", line), covered, onReceipt)
+		}
+
+		t.hasSpreadSets = t.hasSpreadSets || covered != onReceipt
 	}
 }
 

@@ -83,9 +83,15 @@ type reply struct {
 	CancellationRefund int `json:"cancellation_refund_amount"`
 
 	// A return.
-	Amount     int
-	Refundable int `json:"refundable_amount"`
-	Items      []struct{ Line, Quantity int }
+	Amount      int
+	Refundable  int `json:"refundable_amount"`
+	Items       []struct{ Line, Quantity int }
+	Rest        int `json:"rest_amount"`
+	Fee         int
+	StoreCredit struct {
+		Amount int
+		Code   string
+	} `json:"store_credit"`
 
 	// An order change.
 	DifferenceDue int `json:"difference_due"`

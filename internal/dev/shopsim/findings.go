@@ -43,6 +43,8 @@ const (
 	resentOrderIsInert    invariant = "writing an order again alters no refund"
 	advanceCountsOnce     invariant = "a card's rollback by amount is an advance on its returns"
 	soldCardsAddUp        invariant = "a sold card is either refunded or spent"
+	payoutsAddUp          invariant = "goodwill, fees and store credit add up with the cash"
+	sharesAreRefunds      invariant = "a line refunds its price less its stated shares"
 
 	unchangedIsFree   invariant = "an unchanged order moves nothing"
 	sizeIsFree        invariant = "another size moves nothing"
@@ -58,6 +60,7 @@ var invariants = []invariant{
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
 	addedAtPagePrice, saleCountsOnce, lateIsQuoted, lateIsRecordedOnce,
 	paidIsRefundable, refundsWithinPayments, refundsAgree, resentOrderIsInert, advanceCountsOnce, soldCardsAddUp,
+	payoutsAddUp, sharesAreRefunds,
 	unchangedIsFree, sizeIsFree, undoRestores, recomputeIsChange, recomputeIsRefund, endedIsCapped,
 }
 

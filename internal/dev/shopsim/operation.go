@@ -148,6 +148,7 @@ const (
 	kindCopiedLines  Kind = "copied lines"
 	kindUnusableCard Kind = "unusable card"
 	kindSpentCard    Kind = "spent card"
+	kindPayout       Kind = "payout"
 )
 
 // object is a JSON object under construction.

@@ -56,6 +56,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, spentCard(d, fmt.Sprint("spent-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, payouts(fmt.Sprint("payout-", start)))
+	}
+
 	return w
 }
 

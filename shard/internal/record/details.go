@@ -87,6 +87,8 @@ const (
 	TagLinesOf   Tag = 104 // sale without TagItems: see Record.LinesOf
 	TagStaged    Tag = 105 // reported order: see pricing.Result.HasStagedCodes
 
+	TagPayout Tag = 106 // return: see orderstate.Payout
+
 	TagProvisional Tag = 110 // order or single redemption: no write inherits its TagOrderStatus
 	TagCopiedTexts Tag = 111 // order, single redemption or sale: metadata encrypted with the key of another customer
 	TagShared      Tag = 112 // pending points or their activation: the entry holds the points of several orders

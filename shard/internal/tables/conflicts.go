@@ -97,6 +97,8 @@ func changesOrderHistory(r *record.Record) bool {
 		return true
 	case record.KindOrder, record.KindOrderRollback:
 		return r.IsEmptySelection() || r.EndsEmptySelection()
+	case record.KindReturn:
+		return record.HasField(r.Details, record.TagPayout) // nodes of format 8 must decide alike
 	case record.KindCustomer:
 		return record.HasField(r.Details, record.TagMerged) // a merge adds order history
 	}

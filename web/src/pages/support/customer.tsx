@@ -48,7 +48,7 @@ export function Customer() {
       </PageHead>
       <dl className="figs">
         <div><dt>{t.desk.ordersCount}</dt><dd>{f.count(o?.total_count)}{may('redemptions') && <Uncounted customer={c.id} counted={o?.total_count ?? 0} />}</dd></div>
-        <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{may('redemptions') && <WithReturns customer={c.id} />}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
+        <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
         <div><dt>{t.desk.lastOrder}</dt><dd>{f.day(o?.last_order_date) || '–'}</dd></div>
         <div><dt>{t.redemptions}</dt><dd>{f.count(c.summary?.redemptions.total_succeeded)}</dd></div>
       </dl>
@@ -136,12 +136,6 @@ function Uncounted({ customer, counted }: { customer: string; counted: number })
   const f = useFormat()
   const total = exactTotal(useOrders(customer).data) ?? 0
   return total > counted && <small>{t.desk.uncounted(f.count(total))}</small>
-}
-
-/** Returns do not reduce an order's original amount. */
-function WithReturns({ customer }: { customer: string }) {
-  const { t } = useText()
-  return useOrders(customer).data?.orders.some((o) => o.returned_amount) && <small>{t.desk.beforeReturns}</small>
 }
 
 function Orders({ customer }: { customer: string }) {

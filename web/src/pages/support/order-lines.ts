@@ -45,6 +45,9 @@ export function extraCharges({ amount, items = [] }: Order) {
 /** Returns the amount payable for the retained items. */
 export const toPay = (o: Order) => (o.status === 'CANCELED' ? 0 : o.total_amount - (o.returned_amount ?? 0))
 
+/** Returns the value of the returned items, before their discounts and card payments. */
+export const returnedGoods = (o: Order): number => (o.returned_amount ?? 0) + (o.returned_discount_amount ?? 0)
+
 /** Reports whether the order is paid, and its payment is not known to be refunded in full. */
 export function holdsPayment({ status, paid_amount: paid, refunded_amount: refunded = 0 }: Order): boolean {
   const isPaid = status === 'PAID' || status === 'FULFILLED'

@@ -11,7 +11,7 @@ import { Choice } from '../offers/fields'
 import '../offers/offers.css'
 import { discountsOf } from './line-discounts'
 import { LineDiscounts } from './order-items'
-import { hasUnitemizedCharges, nameOf, priceOf, retainedQuantity, returnedLine, wholeNumber } from './order-lines'
+import { hasUnitemizedCharges, nameOf, priceOf, retainedQuantity, returnedGoods, returnedLine, wholeNumber } from './order-lines'
 import { ReasonInput } from './reason-input'
 import { RefundBreakdown } from './refund-breakdown'
 
@@ -29,7 +29,7 @@ export function ReturnItems({ order, redemptions, offered }: Props & { offered: 
   const { t } = useText()
   const [opened, dialog] = useDisclosure(false)
   const hasItemsLeft = order.items?.some((line) => retainedQuantity(line) > 0)
-  const hasChargesLeft = (order.returned_amount ?? 0) < order.amount
+  const hasChargesLeft = returnedGoods(order) < order.amount
 
   return (
     <>

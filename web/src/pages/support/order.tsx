@@ -13,7 +13,7 @@ import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
 import { OrderChanges } from './order-changes'
 import { OrderItems } from './order-items'
-import { holdsPayment, toPay } from './order-lines'
+import { holdsPayment, returnedGoods, toPay } from './order-lines'
 import { ReturnItems } from './order-return'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
@@ -104,20 +104,21 @@ function Sums({ order: o, used, changed }: { changed: boolean; order: components
   const f = useFormat()
   const took = (stand: boolean) => used.reduce((sum, r) => sum + ((r.status === 'SUCCEEDED') === stand ? (r.order?.total_applied_discount_amount ?? 0) : 0), 0)
   const back = Math.max(0, took(true) - o.total_discount_amount)
-  const undone = changed || o.returned_amount || o.status === 'CANCELED' ? 0 : took(false)
+  const returned = returnedGoods(o)
+  const undone = changed || returned > 0 || o.status === 'CANCELED' ? 0 : took(false)
   const wasPaid = undone > 0 && (o.status === 'PAID' || o.status === 'FULFILLED')
   return (
     <Section title={t.desk.sum}>
       <dl className="sums">
         <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
         <div><dt>{t.desk.deductions}</dt><dd>{f.money(-(o.total_discount_amount + back + undone), o.currency)}</dd></div>
-        {back > 0 && <div><dt>{o.returned_amount ? t.desk.offWhatCameBack : t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
+        {back > 0 && <div><dt>{returned > 0 ? t.desk.offWhatCameBack : t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
         {undone > 0 && <div><dt>{t.trace.rolledBack}</dt><dd>+{f.money(undone, o.currency)}</dd></div>}
-        {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
+        {returned > 0 && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-returned, o.currency)}</dd></div>}
         <div className="total"><dt>{wasPaid ? t.trace.afterRollback : (t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid)}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
       </dl>
       {wasPaid && o.paid_amount === undefined && <p className="sub pad">{t.trace.notWhatWasPaid}</p>}
-      {back > 0 && !o.returned_amount && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
+      {back > 0 && returned === 0 && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
     </Section>
   )
 }

@@ -10,7 +10,7 @@ import { useLocationName } from '../branches/limit-scope'
 import { useDeclineReason } from '../offers/decline-reason'
 import { DeclinedOffer } from './declined-offer'
 import { useCodeDescription, useOrderName, useReason } from './names'
-import { toPay } from './order-lines'
+import { returnedGoods, toPay } from './order-lines'
 import { CodeName, CustomerLink, OrderNumber } from './parts'
 
 type Schemas = components['schemas']
@@ -29,7 +29,7 @@ export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][
         <tr key={o.id}>
           <td className="a1"><Link to="/orders/$id" params={{ id: o.id ?? '' }} className="row">{nameOf(o)}</Link>{who && <span className="sub">{who(o)}</span>}</td>
           <td className="nowrap a3">{f.time(o.created_at)}</td>
-          <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}{(Boolean(o.returned_amount) || isEmptied(o)) && <span className="sub">{toPay(o) === 0 && !o.total_discount_amount ? t.desk.allCameBack : t.desk.cameBack}</span>}</td>
+          <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}{(returnedGoods(o) > 0 || isEmptied(o)) && <span className="sub">{toPay(o) === 0 && !o.total_discount_amount ? t.desk.allCameBack : t.desk.cameBack}</span>}</td>
           <td className="num a2">{f.money(toPay(o), o.currency)}</td>
         </tr>
       ))}

@@ -60,7 +60,7 @@ export const rarely: Record<string, string> = {
   'exceeds the maximum order count': 'übersteigt die maximale Anzahl an Bestellungen',
   'exceeds the maximum order amount': 'übersteigt den maximalen Bestellwert',
   'exceeds the pending points': 'übersteigt die ausstehenden Punkte',
-  'must list the returned items': 'muss die zurückgegebenen Artikel enthalten',
+  'must list the returned items. For a refund without a return, send amount instead': 'muss die zurückgegebenen Artikel enthalten. Für eine Erstattung ohne Retoure senden Sie stattdessen amount',
   'must have a customer': 'muss einen Kunden haben',
 
   // People, keys and webhooks.
