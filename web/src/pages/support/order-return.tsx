@@ -11,7 +11,15 @@ import { Choice } from '../offers/fields'
 import '../offers/offers.css'
 import { discountsOf } from './line-discounts'
 import { LineDiscounts } from './order-items'
-import { hasUnitemizedCharges, nameOf, priceOf, retainedQuantity, returnedGoods, returnedLine, wholeNumber } from './order-lines'
+import {
+  hasUnitemizedCharges,
+  nameOf,
+  priceOf,
+  retainedQuantity,
+  returnedGoods,
+  returnedLine,
+  wholeNumber,
+} from './order-lines'
 import { ReasonInput } from './reason-input'
 import { RefundBreakdown } from './refund-breakdown'
 
