@@ -80,7 +80,7 @@ run: build ## build and serve a demo on HTTP_ADDR (127.0.0.1:8080) with its data
 	bin/scrip serve --demo --data ./data --http-addr $(HTTP_ADDR)
 
 .PHONY: storefront
-storefront: build ## run the example storefront on PORT (3000) with a temporary Scrip; needs Node.js 20
+storefront: build ## run the example storefront on PORT (3000) with a temporary Scrip; needs Node.js 26
 	@node examples/storefront/main.mjs
 
 .PHONY: run-events

@@ -1,5 +1,5 @@
 # Generated from packaging/chart by make manifest. Edit your own copy, or use the chart.
-# First create the image and the secrets scrip-nodes, scrip-key and scrip-backup; see docs/operations/upgrades.md.
+# First create the image and the secrets scrip-nodes, scrip-key and scrip-backup; see docs/operations/install.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -271,7 +271,7 @@ spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: scrip-peak}
   minReplicas: 1
   maxReplicas: 6 # each needs a certificate
-  metrics: # docs/operations/upgrades.md has a better one, which needs an adapter
+  metrics: # docs/operations/install.md has a better one, which needs an adapter
     - type: Resource
       resource:
         name: cpu

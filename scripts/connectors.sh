@@ -53,7 +53,7 @@ link_readme() (
 	tar --owner=0 --group=0 --numeric-owner --no-recursion -czf "$2" -C "$work" -T "$work/files"
 )
 
-# pack NAME...: defaults to all. Medusa comes last because it needs the newest Node.js.
+# pack NAME...: defaults to all.
 pack() {
 	[ $# -gt 0 ] || set -- php node vendure medusa
 	mkdir -p ../dist

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the pinned linters and Helm into bin/lint.
+# Installs Helm and the pinned linters into bin/lint. lint.sh builds the one for Go.
 set -euo pipefail
+cd "$(dirname "$0")/.."
 
-"$(dirname "$0")/conda-deps.sh" lint 'golangci-lint shellcheck actionlint helm' \
-	golangci-lint=2.12.2 shellcheck=0.11.0 actionlint=1.7.12 kubernetes-helm=4.2.0
+scripts/conda-deps.sh lint 'shellcheck actionlint helm' shellcheck=0.11.0 actionlint=1.7.12 kubernetes-helm=4.2.0

@@ -48,6 +48,9 @@ golangci() (
 )
 
 lint_go() {
+	# It reads only the Go versions up to the one that built it.
+	GOBIN=$PWD/bin/lint/bin go install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
+
 	if [ "$(uname)" = Linux ]; then
 		share_go_cache
 	fi

@@ -27,7 +27,7 @@ jobs:
           cache: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 22 # for the Medusa plugin
+          node-version: 26
           check-latest: true
       - uses: mamba-org/setup-micromamba@v2
 

@@ -24,7 +24,7 @@ jobs:
           go-version-file: go.mod
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
 
       - if: github.event_name != 'schedule'
         run: make test test-race-core
@@ -35,7 +35,7 @@ jobs:
   nightly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
-    container: node:20-bookworm # they install Debian packages as root
+    container: node:26-bookworm # they install Debian packages as root
     timeout-minutes: 120
     strategy:
       fail-fast: false

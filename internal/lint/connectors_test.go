@@ -39,7 +39,7 @@ func TestScriptOfConnectors(t *testing.T) {
 	}
 	write("bin/node", "#!/bin/sh\necho v22.9.0\n")
 	write("bin/npm", "#!/bin/sh\nexit 1\n")
-	if out, err := run("bash scripts/connectors.sh pack medusa"); err == nil || !strings.Contains(out, "needs Node.js 22.22 or later, and this is 22.9.0") {
+	if out, err := run("bash scripts/connectors.sh pack medusa"); err == nil || !strings.Contains(out, "needs Node.js 26 or later, and this is 22.9.0") {
 		t.Errorf("packing with an old Node.js: %v: %s", err, out)
 	}
 }

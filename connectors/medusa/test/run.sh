@@ -13,17 +13,8 @@ echo '{"telemetry": {"enabled": false}}' >"$XDG_CONFIG_HOME/medusa/config.json"
 quietly=(--ignore-scripts --no-audit --no-fund --loglevel=error)
 
 fail() { echo "test-medusa: $1" >&2 && exit 1; }
-node_fits() { node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a * 1000 + b >= 22022 ? 0 : 1)' 2>/dev/null; }
 sum() { cat "$@" | sha256sum; }
 
-if ! node_fits; then
-	PATH=$work/node/bin:$PATH
-	if ! node_fits; then
-		command -v micromamba >/dev/null || fail "Medusa needs Node.js 22.22 or later: install it, or micromamba, which fetches it"
-		micromamba create -q -y -p "$work/node" -c conda-forge 'nodejs>=22.22,<23'
-		hash -r
-	fi
-fi
 compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || fail "Medusa needs PostgreSQL: run scripts/system-deps.sh, or apt-get install postgresql"
 command -v chromium >/dev/null || fail "the admin page tests need a browser: run scripts/browser-deps.sh, or apt-get install chromium"
 

@@ -12,7 +12,7 @@ import { seed } from './seed'
 const currency = fc.constantFrom('EUR', 'JPY', 'KWD', 'CLF')
 const amount = fc.oneof(fc.nat(20), fc.nat(1e6), fc.integer({ min: 0, max: 1e14 }))
 const small = fc.oneof(fc.nat(20), fc.nat(1e6))
-const check = <T>(property: fc.IProperty<T>) => fc.assert(property, { numRuns: 2000, seed })
+const check = <T>(property: fc.Property<T>) => fc.assert(property, { numRuns: 2000, seed })
 
 test('an amount is the same after the way to units and back', () => {
   check(fc.property(amount, currency, fc.boolean(), (minor, code, negative) => {

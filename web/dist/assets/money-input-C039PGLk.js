@@ -1,1 +1,0 @@
-import{ha as e}from"./index-86-xYyys.js";import{ft as t,lt as n,st as r}from"./labels-CEb-Kfyi.js";import{n as i}from"./typing-Dht52Zee.js";var a=t(n(),1),o=r();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

@@ -1,1 +1,0 @@
-import{ca as e}from"./index-86-xYyys.js";import{J as t,at as n}from"./labels-CEb-Kfyi.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

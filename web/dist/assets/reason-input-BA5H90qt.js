@@ -1,1 +1,0 @@
-import{Ei as e,ha as t}from"./index-86-xYyys.js";import{st as n}from"./labels-CEb-Kfyi.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};
