@@ -49,7 +49,7 @@ func TestAuditRecordsActorAndChanges(t *testing.T) {
 		m.inVersion(2, Header{Actor: mia}, b)
 		r, got := m.last(), []string{}
 		for _, c := range r.Changes {
-			got = append(got, fmt.Sprintf("%s %s %s", c.Field, c.Before, c.After))
+			got = append(got, fmt.Sprintf("%s %s %s", c.Field, []byte(c.Before), []byte(c.After)))
 		}
 		if r.Kind != kind || r.By != "mia@shop.example" || strings.Join(got, "; ") != strings.Join(want, "; ") {
 			t.Errorf("%s by %s: %q", r.Kind, r.By, got)

@@ -9002,6 +9002,7 @@ components:
         tracking_id: {type: string, maxLength: 255, description: 'Your own reference for the request or visitor.'}
         metadata: {type: object, description: 'Your own key-value data.'}
         dry: {type: boolean, description: 'Returns the result without applying it.'}
+        goodwill_amount: {type: integer, minimum: 0, description: 'With `sold`: how much of the order''s refunds without a return remains, at most their current sum. If absent, each leaves the order with its goods.'}
         sold: {type: boolean, description: 'Reports a change that the shop has already made. As in a redemption, each redeemable states the amount it now grants.'}
         options: {$ref: '#/components/schemas/ChangeOptions'}
     OrderList:

@@ -191,7 +191,7 @@ func (p *pair) views() {
 			info, ok := s.Campaign(ordinal)
 			n := ca.sums
 			want := CampaignInfo{Campaign: ca.Campaign, Fence: ca.fence, Codes: n.codes, Redeemed: n.redeemed, RolledBack: n.rolledBack, Applied: n.applied, AppliedBack: n.appliedBack,
-				Credits: n.credits, CreditsBack: n.creditsBack, CreditsIn: n.creditsIn, CreditsOut: n.creditsOut, ReservedUses: 0, ReservedApplied: 0, ReservedCredits: 0, HeldUses: 0, HeldApplied: 0, HeldCredits: 0}
+				Credits: n.credits, CreditsBack: n.creditsBack, CreditsIn: n.creditsIn, CreditsOut: n.creditsOut, ReservedUses: 0, ReservedApplied: 0, ReservedCredits: 0}
 			for m, reserved := range map[Measure]*int64{MeasureUses: &want.ReservedUses, MeasureDiscount: &want.ReservedApplied, MeasureCredits: &want.ReservedCredits} {
 				*reserved = p.m.reservedUnder(modelMeter{campaign: ordinal, measure: m}, coupon.Hash{})
 			}

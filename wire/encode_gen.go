@@ -619,7 +619,6 @@ func (v *Voucher) append(w *writer) {
 		b = appendString(append(b, `,"additional_info":`...), v.AdditionalInfo)
 	}
 	b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
-	b = appendBool(append(b, `,"is_referral_code":`...), v.IsReferralCode)
 	if v.HolderID != "" {
 		b = appendString(append(b, `,"holder_id":`...), v.HolderID)
 	}
@@ -631,6 +630,7 @@ func (v *Voucher) append(w *writer) {
 	if v.ReferrerID != "" {
 		b = appendString(append(b, `,"referrer_id":`...), v.ReferrerID)
 	}
+	b = appendBool(append(b, `,"is_referral_code":`...), v.IsReferralCode)
 	if v.HolderOnly {
 		b = appendBool(append(b, `,"holder_only":`...), v.HolderOnly)
 	}
@@ -1067,8 +1067,8 @@ func (v *OrderCalculated) append(w *writer) {
 	if v.ReturnedAmount.Set {
 		b = appendOptInt(append(b, `,"returned_amount":`...), v.ReturnedAmount)
 	}
-	if v.ReturnedDiscountAmount.Set {
-		b = appendOptInt(append(b, `,"returned_discount_amount":`...), v.ReturnedDiscountAmount)
+	if v.ReturnedDiscountAmount != 0 {
+		b = appendInt(append(b, `,"returned_discount_amount":`...), v.ReturnedDiscountAmount)
 	}
 	if v.PaidAmount.Set {
 		b = appendOptInt(append(b, `,"paid_amount":`...), v.PaidAmount)
@@ -1079,8 +1079,8 @@ func (v *OrderCalculated) append(w *writer) {
 	if v.Version != "" {
 		b = appendString(append(b, `,"version":`...), v.Version)
 	}
-	if v.DifferenceDue.Set {
-		b = appendOptInt(append(b, `,"difference_due":`...), v.DifferenceDue)
+	if v.DifferenceDue != nil {
+		b = appendInt(append(b, `,"difference_due":`...), *v.DifferenceDue)
 	}
 	if v.RefundAmount.Set {
 		b = appendOptInt(append(b, `,"refund_amount":`...), v.RefundAmount)

@@ -20,7 +20,7 @@ type OrderCalculated struct {
 	// ReturnedAmount is the part of TotalAmount that was for returned items, set when the order is read directly.
 	// ReturnedDiscountAmount is what was deducted from them; TotalDiscountAmount excludes it. Scrip extension.
 	ReturnedAmount         Opt[int64] `json:"returned_amount,omitzero"`
-	ReturnedDiscountAmount Opt[int64] `json:"returned_discount_amount,omitzero"`
+	ReturnedDiscountAmount int64      `json:"returned_discount_amount,omitempty"`
 	// PaidAmount is the cash that the customer has paid, and RefundedAmount the part of it that was
 	// refunded. They are set when a paid order is read directly. Scrip extension.
 	PaidAmount     Opt[int64] `json:"paid_amount,omitzero"`
@@ -28,7 +28,7 @@ type OrderCalculated struct {
 	// Version changes with the order's goods and money. It is set when the order is read directly. Scrip extension.
 	Version string `json:"version,omitempty"`
 	// DifferenceDue is as in a change. Only the response to a write that edits a sale has it. Scrip extension.
-	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
+	DifferenceDue *int64 `json:"difference_due,omitempty" signed:"true"`
 	// RefundAmount is the cash that a cancellation or such a write refunds. Only its response has it. Scrip extension.
 	RefundAmount Opt[int64] `json:"refund_amount,omitzero"`
 	// SpentCardAmount is what RefundAmount excludes, as in Return. Scrip extension.

@@ -9,6 +9,8 @@ type OrderChange struct {
 	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"658"`
 	// DifferenceDue is a precondition: the change is not applied if the computed value differs.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
+	// GoodwillAmount restates the order's refunds without a return in a change with Sold. It can only lower them.
+	GoodwillAmount Opt[int64] `json:"goodwill_amount,omitzero"`
 	// OrderVersion is a precondition too: it must be the order's Version.
 	OrderVersion string   `json:"order_version,omitempty" max:"255"`
 	Session      *Session `json:"session,omitempty"`

@@ -28,12 +28,12 @@ type Voucher struct {
 	Active         bool   `json:"active"`
 	AdditionalInfo string `json:"additional_info,omitempty"`
 	Metadata       Raw    `json:"metadata"`
-	IsReferralCode bool   `json:"is_referral_code"`
 	HolderID       string `json:"holder_id,omitempty"`
 	// Holder identifies the owner portably across servers. It is set in voucher responses. Scrip
 	// extension.
-	Holder     *Person `json:"holder,omitempty"`
-	ReferrerID string  `json:"referrer_id,omitempty"` // owner of a referral code
+	Holder         *Person `json:"holder,omitempty"`
+	ReferrerID     string  `json:"referrer_id,omitempty"` // owner of a referral code
+	IsReferralCode bool    `json:"is_referral_code"`
 	// HolderOnly restricts redemption to the owner; an unassigned code cannot be redeemed. Scrip
 	// extension.
 	HolderOnly bool `json:"holder_only,omitempty"`

@@ -1,6 +1,7 @@
 package test
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -61,7 +62,7 @@ func TestResentOrderMovesNoMoney(t *testing.T) {
 				w.ok(err)
 
 				stored := w.order("1")
-				same(t, "a change by the write "+name, written.DifferenceDue.Set, false)
+				same(t, "a change by the write "+name, written.DifferenceDue != nil, false)
 				same(t, "cash after the write "+name, stored.PaidAmount.Value-stored.RefundedAmount.Value, before.left)
 			}
 
@@ -82,7 +83,7 @@ func TestWriteWithOtherGoodsIsAChange(t *testing.T) {
 		for range 2 { // with a retry
 			written, err := write(key, body)
 			w.ok(err)
-			same(t, "difference_due and refund_amount of "+key, fmt.Sprint(written.DifferenceDue.Value, written.RefundAmount.Value), want)
+			same(t, "difference_due and refund_amount of "+key, fmt.Sprint(*cmp.Or(written.DifferenceDue, new(int64)), written.RefundAmount.Value), want)
 		}
 	}
 
@@ -113,6 +114,23 @@ func TestOnlyAnEditRestoresAWrittenVersion(t *testing.T) {
 		stored := w.order("1")
 		same(t, "cash after "+step.status+" with "+step.goods, stored.PaidAmount.Value-stored.RefundedAmount.Value, step.cash)
 	}
+}
+
+func TestReportedCodeReplacesAWrittenDiscount(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("LATE", `{"discount":{"type":"AMOUNT","amount_off":700}}`)
+
+	order := `"source_id":"1",` + itemsField(kettleLine)
+	w.shop().PutOrder(`{` + order + `,"status":"PAID"}`)
+	w.shop().PutOrder(`{` + order + `,"discount_amount":700}`)
+
+	report := `{"sold":true,"redeemables":[{"object":"voucher","id":"LATE","given":{"amount":700}}],"order":{` + order + `}}`
+	w.ok(w.Redeem(t.Context(), w.c, bootstraptest.Decode[wire.RedeemRequest](t, report), new(wire.RedeemResponse)))
+
+	same(t, "total_amount", w.order("1").TotalAmount, 6300)
+	w.wantCashBack(`{"dry":true,"items":[{"line":0}]}`, 6300)
+	w.wantCancellation(6300)
+	same(t, "refunded_amount", w.order("1").RefundedAmount.Value, 7000)
 }
 
 func TestEqualGoodsOfAMultibuyRefundEqually(t *testing.T) {

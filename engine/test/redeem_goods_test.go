@@ -227,7 +227,7 @@ func TestReturnExplainsUnknownAddedItems(t *testing.T) {
 
 // returnedGoods is the value of an order's returned goods before deductions.
 func returnedGoods(o *wire.OrderCalculated) int64 {
-	return o.ReturnedAmount.Value + o.ReturnedDiscountAmount.Value
+	return o.ReturnedAmount.Value + o.ReturnedDiscountAmount
 }
 
 // Without this a budget gets money back that the shop never got, and the order says that more came back than did.

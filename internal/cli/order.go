@@ -28,7 +28,7 @@ func (c *orderCmd) Run(a *app) error {
 		t.field("Customer", string(o.CustomerID))
 		t.field("Created", o.CreatedAt)
 		t.field("Amount", money(o.Amount, o.Currency))
-		t.field("Discount", money(o.TotalDiscountAmount+o.ReturnedDiscountAmount.Or(0), o.Currency))
+		t.field("Discount", money(o.TotalDiscountAmount+o.ReturnedDiscountAmount, o.Currency))
 		returned, some := o.ReturnedAmount.Get()
 		if some {
 			t.field("Returned", money(returned, o.Currency))

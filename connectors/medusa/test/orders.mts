@@ -145,6 +145,16 @@ export function orders(): void {
     assert.deepEqual([await balance(money), await outstanding(id)], [0, 0])
   })
 
+  it('a refund that is not outstanding is recorded without a return', async () => {
+    const id = await bought({ POT: 1, MUG: 1 }, await code(tenPercent))
+    await refund(id, 300)
+    assert.equal((await agreed(id, true)).refunded_amount, 300)
+
+    await ship(id)
+    await returnGoods(id, { MUG: 1 })
+    await agreed(id, true)
+  })
+
   it('an order is placed, edited and returned, and all events are lost', async () => {
     const [name, money] = [await code(tenPercent), await card(1000)]
     const cart = await (await Cart.of({ POT: 2 })).type(name, money)

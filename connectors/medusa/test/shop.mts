@@ -204,12 +204,13 @@ export async function figures(id: string): Promise<{ shop: object; scrip: object
   const written = await scrip.api('GET', `orders/${read.display_id}`)
   const credits = (ofCards: boolean) => read.credit_lines
     .filter((line: Json) => (line.reference === 'scrip_gift_card') === ofCards).reduce((sum: number, line: Json) => sum + line.amount, 0)
+  const goodwill = read.status === 'canceled' ? 0 : cents(credits(false))
   const off = [...read.items, ...read.shipping_methods].map((charge: Json) => {
     const own = (charge.adjustments ?? []).filter((one: Json) => one.code === 'OWN').reduce((sum: number, one: Json) => sum + one.amount, 0)
     return cents((charge.is_tax_inclusive ? charge.discount_total : charge.discount_subtotal) - own)
   })
   return {
-    shop: { currency: read.currency_code.toUpperCase(), money: cents(read.total + credits(false)), off: off.reduce((a, b) => a + b) + cents(credits(true)) },
+    shop: { currency: read.currency_code.toUpperCase(), money: cents(read.total + credits(false)) - goodwill, off: off.reduce((a, b) => a + b) + cents(credits(true)) + goodwill },
     scrip: { currency: written.currency ?? 'EUR', money: written.total_amount - (written.returned_amount ?? 0), off: written.total_discount_amount ?? 0 },
     written,
   }

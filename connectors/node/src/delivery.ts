@@ -107,7 +107,7 @@ export class Delivery {
     if (needsIdempotencyKey(step)) {
       const order = await this.fetchOrder()
       if (!succeeded(order) && !refused(order)) return this.wait(order)
-      before = sumsOf(order)
+      before = sumsOf(order, step)
     }
     this.note = { ...this.note, pending: { ...step, since: this.scrip.now(), before } }
     await this.save({})
@@ -119,7 +119,7 @@ export class Delivery {
       // The idempotency key may have expired. The order's totals show whether the request was applied.
       const order = await this.fetchOrder()
       if (!succeeded(order) && !refused(order)) return this.wait(order)
-      if (sumsOf(order) !== pending.before) {
+      if (sumsOf(order, pending) !== pending.before) {
         this.note = noted(this.note, pending.effect, {})
         return undefined
       }
@@ -131,7 +131,7 @@ export class Delivery {
   private async send({ request, effect }: Step, first: boolean): Promise<Outcome | undefined> {
     const response = await this.scrip.send(request, this.timeout())
     // A cancellation or a user in Scrip may already have rolled it back.
-    const rolledBack = response.body.key === 'already_rolled_back' && ['roll back', 'refund', 'return'].includes(effect.kind)
+    const rolledBack = response.body.key === 'already_rolled_back' && ['roll back', 'refund', 'return', 'goodwill'].includes(effect.kind)
     if (succeeded(response) || rolledBack) {
       this.note = noted(this.note, effect, response.body)
       if ('cards' in effect) await this.reportBeyondLimit(response.body, effect.cards)
@@ -202,6 +202,7 @@ const verbs = {
   'refund': 'refund a gift card',
   'roll back': 'roll back a redemption',
   'return': 'record a return',
+  'goodwill': 'record a refund without a return',
   'write': 'record the order',
   'cancel': 'cancel the order',
   'release': 'release a reservation',
@@ -209,9 +210,11 @@ const verbs = {
 
 /** These steps rely on their idempotency key. The others are naturally idempotent. */
 function needsIdempotencyKey({ effect }: Step): boolean {
-  return effect.kind === 'refund' || effect.kind === 'return'
+  return ['refund', 'return', 'goodwill'].includes(effect.kind)
 }
 
-function sumsOf({ body }: ApiResponse): string {
+function sumsOf({ body }: ApiResponse, { effect }: Step): string {
+  if (effect.kind === 'goodwill') return String(body.refunded_amount ?? 0)
+
   return `${Number(body.total_discount_amount ?? 0)}/${Number(body.returned_amount ?? 0)}`
 }

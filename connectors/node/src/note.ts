@@ -23,6 +23,8 @@ export interface Note {
   cards: Taken[]
   /** A card was refunded, but Scrip still deducts what it had paid beyond its balance. */
   excessRefunded?: boolean
+  /** The refunds without a return. Once it is set, only order changes report edits and returns, since they can restate it. */
+  goodwill?: Minor
   /** Reservations that were redeemed or released. */
   sessions: string[]
   /** Messages that staff have not dismissed: sales beyond a limit, and the order's warnings. */
@@ -70,10 +72,12 @@ export type Effect =
     kind: 'redeem' | 'change'; basket: Basket; given?: string; codes: Reported[]; cards: Reported[]; session?: string; named: boolean
     /** The note's `written` if Scrip confirms that the request paid the order. */
     writtenIfPaid?: string
+    goodwill?: Minor
   }
   | { kind: 'refund'; code: string; left: Minor }
   | { kind: 'roll back'; redemption: string }
   | { kind: 'return'; returned: Record<string, number>; restReturned: boolean }
+  | { kind: 'goodwill'; total: Minor; basket?: Basket }
   | { kind: 'write'; digest: string; named: boolean }
   | { kind: 'cancel' }
   | { kind: 'release'; session: string }
@@ -103,10 +107,15 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
     case 'roll back': {
       const stays = (taken: Taken) => taken.redemption !== effect.redemption
       const codes = note.codes.filter(stays)
-      return { ...withRefund(note, note.cards.filter(stays)), codes, given: codes.length < note.codes.length ? undefined : note.given }
+      // An order that loses its last redemption shows its goodwill again after a change. No order has this digest.
+      const basket = note.goodwill && note.basket ? { ...note.basket, digest: '' } : note.basket
+
+      return { ...withRefund(note, note.cards.filter(stays)), basket, codes, given: codes.length < note.codes.length ? undefined : note.given }
     }
     case 'return':
       return { ...note, basket: note.basket && { ...note.basket, returned: effect.returned, restReturned: effect.restReturned, hasReturns: true } }
+    case 'goodwill':
+      return { ...note, goodwill: effect.total, basket: effect.basket ?? note.basket }
     case 'write':
       return { ...note, written: effect.digest, named: note.named || effect.named }
     case 'cancel':
@@ -143,7 +152,7 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
     return `${what} was sold beyond its limit: ${entry.message ?? entry.key}`
   })
   // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
-  const done = redemptions.length > 0
+  const done = redemptions.length > 0 || effect.goodwill !== undefined
   const written = done && body.paid === true ? effect.writtenIfPaid : undefined
   return {
     ...note,
@@ -151,6 +160,7 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
     basket: done ? effect.basket : note.basket,
     named: note.named || (done && effect.named),
     given: effect.given ?? note.given,
+    goodwill: effect.goodwill ?? note.goodwill,
     codes: merged(note.codes, effect.codes),
     cards: merged(note.cards, effect.cards),
     excessRefunded: effect.kind === 'change' ? undefined : note.excessRefunded,

@@ -100,6 +100,7 @@ export function checkFigures(order: Order): void {
   }
   const any = Number.MAX_SAFE_INTEGER
   within(order.total, any, 'the total')
+  within(order.goodwill ?? 0, any, 'the goodwill')
   within(sum(order.discounts.map((d) => d.shipping)), order.shipping ?? 0, 'the discount on shipping')
   for (const line of order.lines.filter((l) => l.quantity !== 0)) {
     within(line.amount, any, `the amount of line ${line.id}`)

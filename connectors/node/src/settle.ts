@@ -90,10 +90,11 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
   yield* refunds(cards, note)
   if (!note.basket?.hasReturns) yield* leaving(order, note).map((code) => rollBack(code, note))
   // A redemption does not change the lines of an order that is paid.
-  if (note.written !== undefined && !hasRedemptions(note)) yield* write(order, note, policy)
+  if (note.written !== undefined && !needsReports(note)) yield* write(order, note, policy)
   yield* redemptions(order, placed, cards, note)
-  if (order.status !== 'open' && (note.written === undefined || hasRedemptions(note))) yield* write(order, note, policy)
+  if (order.status !== 'open' && (note.written === undefined || needsReports(note))) yield* write(order, note, policy)
   yield* returns(order, note)
+  if (!isPast(order, note, policy)) yield* goodwill(order, note)
   // No redemption ends the session of an order without codes, but a timed-out validation may have reserved one.
   const unredeemed = order.status !== 'open' && order.discounts.length === 0 && !isPast(order, note, policy)
   yield* releases([unredeemed ? order.cartId : undefined, ...(order.cards ?? []).map((card) => card.session)], note)
@@ -141,6 +142,7 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
   const given = codes.length > 0 ? digest(JSON.stringify(sold.given)) : ''
   const more = cards.filter((card) => card.amount > (withCode(note.cards, card.code)?.said ?? 0))
   const amount = sale.amount + overpaid(order, sale)
+  const keptGoodwill = note.goodwill && Math.min(note.goodwill, goodwillOf(order))
 
   const report = (kind: 'redeem' | 'change', discounts: Sale['given'], payments: readonly Reported[], key: string | undefined): Step => {
     const redeemables = [
@@ -148,19 +150,22 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
       ...payments.map((card) => voucher(card.code, { gift: { credits: card.amount } })),
     ]
     const body = { sold: true, redeemables, session: session(key), order: { ...orderBody(order, sale), amount } }
+    const restated = kind === 'change' ? keptGoodwill : undefined
     const customer = kind === 'redeem' ? customerOf(order.customer) : undefined
     const request = kind === 'redeem' ? post('/v1/redemptions', { ...body, customer, created_at: order.placedAt })
-      : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body, note)
+      : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, { ...body, goodwill_amount: restated }, note)
     const reported = (list: readonly Reported[]) => list.map((entry) => ({ code: entry.code, promotion: entry.promotion, amount: entry.amount }))
     const reportsCodes = discounts.length > 0 || (kind === 'change' && note.codes.length > 0)
-    return { request, effect: { kind, basket, given: reportsCodes ? given : undefined, codes: reported(discounts), cards: reported(payments), session: key, named: customer !== undefined } }
+    const effect = { kind, basket, given: reportsCodes ? given : undefined, codes: reported(discounts), cards: reported(payments), session: key }
+
+    return { request, effect: { ...effect, named: customer !== undefined, goodwill: restated } }
   }
 
   const topUp = more.find((card) => withCode(note.cards, card.code)?.redemption)
   const hasCodes = live(note.codes).length > 0
   const paying = paymentsOf(cards, note, topUp)
   const amountsDiffer = topUp || (note.codes.length > 0 && given !== note.given) || hasStaleExcess(order, paying, note)
-  if (hasRedemptions(note) && (needsChange(order, note, cards.length > 0) || amountsDiffer)) {
+  if (needsReports(note) && (needsChange(order, note, cards.length > 0) || amountsDiffer || keptGoodwill !== note.goodwill)) {
     // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code discounts
     // nothing.
     const idle = leaving(order, note).map(({ code, promotion }) => ({ code, promotion, amount: 0, items: sale.items.map(() => 0) }))
@@ -198,7 +203,7 @@ function hasStaleExcess(order: Order, payments: readonly Reported[], note: Note)
   return lostCode || cardDiffers || note.excessRefunded === true
 }
 
-/** A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid or rounding matters. */
+/** A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid, after goodwill, or if rounding matters. */
 function needsChange(order: Order, note: Note, withCards: boolean): boolean {
   const [basket, known] = [basketOf(order), note.basket]
   // After a return, Scrip's order still has all sold items, but a card must pay only for the remaining ones.
@@ -206,7 +211,7 @@ function needsChange(order: Order, note: Note, withCards: boolean): boolean {
   if (order.lines.some((line) => (line.returned ?? 0) > (known.returned[line.id] ?? 0) && needsRounding(order, line))) return true
   const ids = [...Object.keys(basket.returned), ...Object.keys(known.returned)]
   const grown = ids.map((id) => (basket.returned[id] ?? 0) - (known.returned[id] ?? 0)).concat(Number(basket.restReturned) - Number(known.restReturned))
-  return grown.some((by) => by < 0 || (by > 0 && withCards))
+  return grown.some((by) => by < 0 || (by > 0 && (withCards || note.goodwill !== undefined)))
 }
 
 function* returns(order: Order, note: Note): Generator<Step> {
@@ -231,12 +236,32 @@ function* returns(order: Order, note: Note): Generator<Step> {
   yield { request, refunds, effect: { kind: 'return', returned: basket.returned, restReturned: basket.restReturned } }
 }
 
+function* goodwill(order: Order, note: Note): Generator<Step> {
+  const total = goodwillOf(order)
+  const amount = total - (note.goodwill ?? 0)
+  if (amount <= 0) return
+
+  const request = post(`/v1/orders/${encodeURIComponent(order.id)}/returns`, { amount, reason: 'Refunded in the shop' }, note)
+
+  yield { request, effect: { kind: 'goodwill', total, basket: needsReports(note) ? undefined : basketOf(order) } }
+}
+
+/** The goodwill of a paid order, up to what the kept goods have cost in cash. */
+function goodwillOf(order: Order): Minor {
+  if (order.status !== 'paid' && order.status !== 'fulfilled') return 0
+
+  const sale = saleOf(order)
+  const cash = sale.amount - sum([...sale.given, ...cardsOf(order)].map(({ amount }) => amount))
+
+  return Math.max(Math.min(order.goodwill ?? 0, cash), 0)
+}
+
 function* write(order: Order, note: Note, policy: Policy): Generator<Step> {
   const { customer, ...all } = plainOrder(order, isPast(order, note, policy))
   // The redemptions have already recorded the lines and amounts, unless they had to overstate the total.
   const sale = saleOf(order)
   const corrects = hasRedemptions(note) && overpaid(order, sale) > 0
-  const body = hasRedemptions(note) ? { ...statusBody(order), ...corrects ? orderBody(order, sale) : {} } : all
+  const body = needsReports(note) ? { ...statusBody(order), ...corrects ? orderBody(order, sale) : {} } : all
   // Each change overstates the total again and assigns new redemption IDs.
   const written = digest(JSON.stringify(body) + (corrects ? live([...note.codes, ...note.cards]).map((taken) => taken.redemption).join() : ''))
   if (written === note.written) return
@@ -305,6 +330,11 @@ function isPast(order: Order, note: Note, { historyBefore = -Infinity }: Policy)
 /** Removed codes are rolled back. If a change removed one, redeeming it again would replay the first response. */
 function leaving(order: Order, note: Note): (Taken & { redemption: string })[] {
   return live(note.codes).filter(({ code }) => !withCode(order.discounts, code))
+}
+
+/** Whether edits are reported as order changes. Otherwise the whole order is written. */
+function needsReports(note: Note): boolean {
+  return hasRedemptions(note) || note.goodwill !== undefined
 }
 
 function hasRedemptions(note: Note): boolean {

@@ -218,6 +218,11 @@ export interface Order extends Basket {
   cards?: CardPayment[]
   /** Shipping and fees were refunded. */
   restReturned?: boolean
+  /**
+   * The cash refunded so far without a return. It does not reduce `total`. Lower it if a refund turns out to be for returned
+   * items.
+   */
+  goodwill?: Minor
   /** Messages for staff. Each is logged once, and stays in the row's `problem` until `Outbox.retry` dismisses it. */
   warnings?: string[]
 }

@@ -7,6 +7,7 @@ import * as fc from 'fast-check'
 import { describe, MemoryStore, type Order, Outbox, type Row, Scrip, totals } from '../src'
 import { httpTransport } from '../src/http'
 import { portion, sum } from '../src/money'
+import { saleOf } from '../src/sale'
 import { patientMs, Server } from './server'
 import { seed } from './seed'
 
@@ -14,7 +15,7 @@ const cardAmount = 1_000_000
 const runs = Number(process.env.SCRIP_CRASH_POINTS ?? 200)
 
 const event = fc.record({
-  kind: fc.constantFrom('pay', 'pay', 'card', 'card', 'refund', 'add', 'remove', 'code', 'return', 'return', 'rest', 'ship', 'cancel'),
+  kind: fc.constantFrom('pay', 'pay', 'card', 'card', 'refund', 'add', 'remove', 'code', 'return', 'return', 'rest', 'ship', 'cancel', 'goodwill', 'goodwill'),
   n: fc.nat(4999),
   /** The shop dies at this write or request of the drain that follows. 0: there is no drain. */
   diesAt: fc.nat(14),
@@ -64,6 +65,10 @@ function happen(order: Order, { kind, n }: Event): void {
   }
   if (kind === 'refund' && card) card.refunded = Math.min(card.amount, (card.refunded ?? 0) + n)
   if (kind === 'return' && placed) line.returned = Math.min(line.quantity, (line.returned ?? 0) + 1 + n % 2)
+  if (kind === 'goodwill' && placed) {
+    const cash = saleOf(order).amount - sum([...saleOf(order).given, ...cards].map(({ amount }) => amount))
+    Object.assign(order, { status: 'paid', goodwill: Math.max(Math.min(n, cash), 0) })
+  }
   if (kind === 'rest' && placed) order.restReturned = true
   if (kind === 'add') lines.push({ id: `${n % 2 ? 'z' : '0'}${n}-${order.total}`, productId: n % 3 ? 'cup' : 'pot', quantity: 1 + n % 3, amount: 600 + n, tax: n % 50 })
   if (kind === 'remove' && lines.length > 1 && !line.returned) {
@@ -131,10 +136,11 @@ async function compare(server: Server, order: Order): Promise<void> {
   const kept = sum(order.lines.map((l) => portion(l.amount + (l.tax ?? 0) - (off.lines[l.id] ?? 0), l.quantity - (l.returned ?? 0), l.quantity)))
   const total = kept + (order.restReturned ? 0 : 490 + 104 - off.shipping)
   const onLines = sum(order.lines.map((l) => portion(off.lines[l.id] ?? 0, l.quantity - (l.returned ?? 0), l.quantity)))
+  const goodwill = order.status === 'placed' ? 0 : order.goodwill ?? 0
   const codes = onLines + (order.restReturned ? 0 : off.shipping)
   assert.deepEqual(
     { toPay: Number(there.total_amount) - Number(there.returned_amount ?? 0), off: there.total_discount_amount ?? 0 },
-    { toPay: Math.max(0, total - paidByCards(order)), off: codes + Math.min(total, paidByCards(order)) },
+    { toPay: Math.max(0, total - paidByCards(order) - goodwill), off: codes + Math.min(total, paidByCards(order) + goodwill) },
     JSON.stringify(there),
   )
 }

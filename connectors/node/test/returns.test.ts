@@ -46,3 +46,27 @@ test('keepCodesOfCancelled keeps a code used, although Scrip rolls back the canc
   } = await settle({ ...order, status: 'cancelled' })
   assert.deepEqual([status, refunded, discount], ['CANCELED', 9000, 1000])
 })
+
+for (const codes of [[], ['TEN']]) {
+  test(`goodwill is recorded once, and lowered if its goods come back: ${codes.length} codes`, async (t) => {
+    const { server, scrip, settle } = await openShop(t)
+    await server.api('/v1/vouchers/TEN', { discount: { type: 'AMOUNT', amount_off: 1000 } })
+
+    const shoes = { id: '1', productId: 'shoe', quantity: 2, amount: 10_000 }
+    const cart = { id: 'cart', currency: 'USD', lines: [shoes], codes }
+    const order = { ...paidOrder('17', cart, await scrip.quote(cart)), cartId: cart.id }
+    const half = order.total / 2
+
+    for (const [goodwill, returned, refunded] of [
+      [300, 0, 300],
+      [300, 0, 300],
+      [300 + half, 0, 300 + half],
+      [300, 1, 300 + half],
+      [300, 2, order.total],
+    ]) {
+      const stored = await settle({ ...order, goodwill, lines: [{ ...shoes, returned }] })
+
+      assert.deepEqual([stored.paid_amount, stored.refunded_amount], [order.total, refunded])
+    }
+  })
+}

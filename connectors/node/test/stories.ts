@@ -124,7 +124,7 @@ const read = new Set([
   'redeemables', 'inapplicable_redeemables', 'skipped_redeemables', 'redemptions', 'beyond_limit', 'id', 'status', 'order', 'items', 'result',
   'discount', 'type', 'unit_type', 'units', 'gift', 'credits', 'balance', 'amount', 'error', 'details', 'key', 'message', 'shopper_message', 'outcome',
   'field', 'voucher', 'code', 'product_id', 'sku_id', 'source_id', 'product', 'sku', 'discount_quantity', 'total_applied_discount_amount',
-  'total_discount_amount', 'returned_amount', 'session', 'ttl', 'ttl_unit', 'line', 'paid',
+  'total_discount_amount', 'returned_amount', 'returned_discount_amount', 'session', 'ttl', 'ttl_unit', 'line', 'paid',
   'offers', 'offer', 'object', 'level', 'adjustments', 'quantity', 'applied_payment_amount',
 ])
 

@@ -29,6 +29,7 @@ final class Delivery
     private const VERBS = [
         'redeem' => 'redeem', 'change' => 'change the order', 'refund' => 'refund a gift card', 'roll back' => 'roll back a redemption',
         'return' => 'record a return', 'write' => 'record the order', 'cancel' => 'cancel the order', 'release' => 'release a reservation',
+        'goodwill' => 'record a refund without a return',
     ];
 
     private Note $note;
@@ -119,7 +120,7 @@ final class Delivery
 
     private function begin(array $step): ?string
     {
-        $sums = self::countsTwice($step) ? $this->sums() : null;
+        $sums = self::countsTwice($step) ? $this->sums($step) : null;
         if ($sums instanceof Answer) {
             return $this->wait($sums);
         }
@@ -132,7 +133,7 @@ final class Delivery
         $pending = $this->note->pending;
         if ($pending !== null && self::countsTwice($pending) && ($this->scrip->now)() - $pending['since'] > self::KEY_MILLIS_MAX) {
             // The idempotency key may have expired. The order's totals show whether the request was applied.
-            $sums = $this->sums();
+            $sums = $this->sums($pending);
             if ($sums instanceof Answer) {
                 return $this->wait($sums);
             }
@@ -150,7 +151,7 @@ final class Delivery
         $kind = $step['effect']['kind'];
         $response = $this->scrip->transport->send($step['request'], self::REQUEST_MILLIS_MAX);
         // A cancellation or a user in Scrip may already have rolled it back.
-        $rolledBack = ($response->body['key'] ?? null) === 'already_rolled_back' && in_array($kind, ['roll back', 'refund', 'return'], true);
+        $rolledBack = ($response->body['key'] ?? null) === 'already_rolled_back' && in_array($kind, ['roll back', 'refund', 'return', 'goodwill'], true);
         if ($response->succeeded() || $rolledBack) {
             $reported = $this->note->beyond;
             $this->note->done($step['effect'], $response->body);
@@ -177,14 +178,17 @@ final class Delivery
     /** These steps rely on their idempotency key. The others are naturally idempotent. */
     private static function countsTwice(array $step): bool
     {
-        return in_array($step['effect']['kind'], ['refund', 'return'], true);
+        return in_array($step['effect']['kind'], ['refund', 'return', 'goodwill'], true);
     }
 
     /** Returns the order's discount and refund totals in Scrip, or the failed response. */
-    private function sums(): string|Answer
+    private function sums(array $step): string|Answer
     {
         $order = $this->scrip->transport->send(['method' => 'GET', 'path' => '/v1/orders/' . rawurlencode($this->note->orderId)], self::REQUEST_MILLIS_MAX);
-        return $order->succeeded() || $order->refused() ? ($order->body['total_discount_amount'] ?? 0) . '/' . ($order->body['returned_amount'] ?? 0) : $order;
+        $fields = $step['effect']['kind'] === 'goodwill' ? ['refunded_amount'] : ['total_discount_amount', 'returned_amount'];
+        $sums = array_map(static fn (string $field): int => $order->body[$field] ?? 0, $fields);
+
+        return $order->succeeded() || $order->refused() ? implode('/', $sums) : $order;
     }
 
     private function wait(Answer $response): string

@@ -17,7 +17,7 @@ final class Input
     /** Field types. "?" marks an optional field, and "[]" a list. */
     private const BASKET = ['id' => 'name', 'currency' => 'currency', 'lines' => 'line[]', 'shipping' => '?count', 'customer' => '?customer', 'metadata' => '?map'];
     private const CART = ['orderId' => '?name', 'paying' => '?flag', 'placed' => '?flag', 'automaticPromotions' => '?flag', 'unavailableGifts' => '?name[]'];
-    private const ORDER = ['total' => 'count', 'cards' => '?payment[]', 'discounts' => '?discount[]', 'restReturned' => '?flag'];
+    private const ORDER = ['total' => 'count', 'cards' => '?payment[]', 'discounts' => '?discount[]', 'restReturned' => '?flag', 'goodwill' => '?count'];
     private const ANY_ORDER = ['id' => 'name', 'status' => 'status', 'cartId' => '?name', 'placedAt' => '?text', 'cards' => '?map[]', 'discounts' => '?map'];
     private const PARTS = [
         'line' => [

@@ -27,6 +27,7 @@ final class Note
     /** @var list<array{code: string, said: int, amount: int, redemption: ?string}> */
     public array $cards = [];
     public bool $excessRefunded = false;
+    public ?int $goodwill = null;
     /** @var list<string> */
     public array $sessions = [];
     /** @var list<string> */
@@ -61,6 +62,12 @@ final class Note
         return self::live([...$this->codes, ...$this->cards]) !== [];
     }
 
+    /** Whether edits are reported as order changes. Otherwise the whole order is written. */
+    public function needsReports(): bool
+    {
+        return $this->hasRedemptions() || $this->goodwill !== null;
+    }
+
     /** Records a completed step. Throws if the response does not match it. */
     public function done(array $effect, array $body): void
     {
@@ -69,6 +76,7 @@ final class Note
             'refund' => $this->refunded($effect['code'], $effect['left']),
             'roll back' => $this->rolledBack($effect['redemption']),
             'return' => $this->basket = ['returned' => $effect['returned'], 'restReturned' => $effect['restReturned'], 'hasReturns' => true] + $this->basket,
+            'goodwill' => [$this->goodwill, $this->basket] = [$effect['total'], $effect['basket']],
             'write' => $this->written = $effect['digest'],
             'cancel' => $this->cancelled = true,
             'release' => $this->sessions[] = $effect['session'],
@@ -91,6 +99,11 @@ final class Note
         $this->given = $codes === $this->codes ? $this->given : '';
         $this->codes = $codes;
         $this->lowerCards(array_values(array_filter($this->cards, $stays)));
+
+        // An order that loses its last redemption shows its goodwill again after a change. No order has this digest.
+        if ($this->goodwill > 0) {
+            $this->basket['digest'] = '';
+        }
     }
 
     private function lowerCards(array $cards): void
@@ -117,7 +130,8 @@ final class Note
             $this->beyond = array_values(array_unique([...$this->beyond, "$what was sold beyond its limit: {$entry['message']}"]));
         }
         // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
-        if ($redemptions !== []) {
+        if ($redemptions !== [] || isset($effect['goodwill'])) {
+            $this->goodwill = $effect['goodwill'] ?? $this->goodwill;
             $this->basket = $effect['basket'];
             $this->named = $this->named || $effect['named'];
             $this->sessions = array_values(array_unique(array_filter([...$this->sessions, $effect['session']])));

@@ -12,11 +12,12 @@ namespace Scrip\Connector;
 final class Redemptions
 {
     public readonly Sale $sale;
+    public readonly Goodwill $goodwill;
+    public readonly array $basket;
     private readonly Steps $steps;
     /** @var list<array{code: string, amount: int, session: ?string}> the net amount due from each card */
     private readonly array $cards;
     private readonly int $amount;
-    private readonly array $basket;
     /** The digest of the discounts. */
     private readonly string $given;
 
@@ -25,8 +26,10 @@ final class Redemptions
         $this->steps = new Steps($note);
         $this->sale = Sale::kept($order);
         $this->cards = self::cardsOf($order);
+        $cash = $this->sale->amount - $this->sale->discount() - array_sum(array_column($this->cards, 'amount'));
+        $this->goodwill = new Goodwill($order, $cash, $note);
         // Items may be returned before the card is refunded. A card cannot pay more than the total, so the redemption overstates it.
-        $over = max(0, $this->sale->discount() + array_sum(array_column($this->cards, 'amount')) - $this->sale->amount);
+        $over = max(0, -$cash);
         // Scrip ignores a recorded amount that equals the total after discounts.
         $this->amount = $this->sale->amount + ($over > 0 && $over === $this->sale->discount() ? $over + 1 : $over);
         $sold = Sale::sold($order);
@@ -62,7 +65,8 @@ final class Redemptions
         $more = array_filter($this->cards, static fn (array $card): bool => $card['amount'] > ($taken($card)['said'] ?? 0));
         $topUp = current(array_filter($more, static fn (array $card): bool => isset($taken($card)['redemption']))) ?: null;
         $codesDiffer = $this->note->codes !== [] && $this->given !== $this->note->given;
-        if ($this->note->hasRedemptions() && ($this->needsChange($this->cards !== []) || $topUp || $codesDiffer || $this->hasStaleExcess())) {
+        $amountsDiffer = in_array(true, [$topUp !== null, $codesDiffer, $this->hasStaleExcess(), $this->goodwill->isLowered()], true);
+        if ($this->note->needsReports() && ($this->needsChange($this->cards !== []) || $amountsDiffer)) {
             yield $this->change($codes, $topUp);
             return;
         }
@@ -168,17 +172,18 @@ final class Redemptions
             'order' => ['amount' => $this->amount] + $this->orderBody(),
         ];
         $customer = $kind === 'redeem' ? Wire::customer($this->order) : null;
+        $goodwill = $kind === 'change' ? $this->goodwill->kept() : null;
         $request = $kind === 'redeem'
             ? Wire::post('/v1/redemptions', $body + ['customer' => $customer, 'created_at' => $this->order['placedAt'] ?? null])
-            : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body);
+            : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body + ['goodwill_amount' => $goodwill]);
         $reportsCodes = $discounts !== [] || ($kind === 'change' && $this->note->codes !== []);
         $effect = ['kind' => $kind, 'basket' => $this->basket, 'given' => $reportsCodes ? $this->given : null, 'named' => $customer !== null];
-        return ['request' => $request, 'effect' => $effect + ['codes' => $discounts, 'cards' => $payments, 'session' => $session]];
+        return ['request' => $request, 'effect' => $effect + ['codes' => $discounts, 'cards' => $payments, 'session' => $session, 'goodwill' => $goodwill]];
     }
 
     /**
-     * A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid or rounding
-     * matters.
+     * A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid, after
+     * goodwill, or if rounding matters.
      */
     private function needsChange(bool $withCards): bool
     {
@@ -191,7 +196,8 @@ final class Redemptions
         }
         $grown = array_map($this->newlyReturned(...), array_keys($this->basket['returned'] + $known['returned']));
         $grown[] = (int) $this->basket['restReturned'] - (int) $known['restReturned'];
-        return min($grown) < 0 || ($withCards && max($grown) > 0);
+        $allowsReturns = !$withCards && $this->note->goodwill === null;
+        return min($grown) < 0 || (!$allowsReturns && max($grown) > 0);
     }
 
     /** @return array<int, int> the shop's refunds for discounted lines that are only partly returned, by item index */

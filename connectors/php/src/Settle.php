@@ -97,7 +97,7 @@ final class Settle
             yield from $steps->rollBacks($redemptions->leaving());
         }
         // A redemption does not change the lines of an order that is paid.
-        $writeFirst = $note->written !== null && !$note->hasRedemptions();
+        $writeFirst = $note->written !== null && !$note->needsReports();
         if ($writeFirst) {
             yield from $this->write($order, $redemptions, $note);
         }
@@ -106,6 +106,7 @@ final class Settle
             yield from $this->write($order, $redemptions, $note);
         }
         yield from $redemptions->returns();
+        yield from $this->past($order, $note) === [] ? $redemptions->goodwill->refunds($redemptions->basket) : [];
         // No redemption ends the session of an order without codes, but a timed-out validation may have reserved one.
         $unredeemed = $order['status'] !== 'open' && $order['discounts'] === [] && $this->past($order, $note) === [];
         yield from $steps->releases([$unredeemed ? $order['cartId'] ?? null : null, ...array_column($order['cards'] ?? [], 'session')]);
@@ -142,7 +143,7 @@ final class Settle
     {
         // The redemptions have already recorded the lines and amounts, unless they had to overstate the total.
         $body = self::statusBody($order, $note)
-            + ($note->hasRedemptions() ? [] : $redemptions->orderBody() + ['discount_amount' => $redemptions->sale->discount()] + $this->past($order, $note));
+            + ($note->needsReports() ? [] : $redemptions->orderBody() + ['discount_amount' => $redemptions->sale->discount()] + $this->past($order, $note));
         $digest = Wire::digest($body);
         if ($redemptions->overstatesTotal()) {
             $body += $redemptions->orderBody();

@@ -46,7 +46,29 @@ $keptCode = static function (Server $server): void {
     Check::same([$stored['status'], $stored['refunded_amount'], $stored['total_discount_amount']], ['CANCELED', 9000, 1000]);
 };
 
+$goodwill = static fn (array $codes) => static function (Server $server) use ($codes): void {
+    $server->api('/v1/vouchers/TEN', ['discount' => ['type' => 'AMOUNT', 'amount_off' => 1000]]);
+
+    $shop = new Player(time() * 1000, static fn (array $request) => $server->shop->send($request, Server::PATIENT_MILLIS));
+    $basket = ['currency' => 'USD', 'lines' => [['id' => '1', 'productId' => 'shoe', 'quantity' => 2, 'amount' => 10_000]]];
+    $quote = $shop->play(['quote' => ['id' => 'cart', 'codes' => $codes] + $basket]);
+
+    $total = 10_000 - 1000 * count($codes);
+    $order = ['id' => '17', 'cartId' => 'cart', 'status' => 'paid', 'total' => $total, 'discounts' => $quote['discounts']] + $basket;
+    $withShoe = 300 + intdiv($total, 2);
+
+    foreach ([[300, 0, 300], [300, 0, 300], [$withShoe, 0, $withShoe], [300, 1, $withShoe], [300, 2, $total]] as [$amount, $returned, $refunded]) {
+        $order['lines'][0]['returned'] = $returned;
+        $shop->play(['settle' => ['goodwill' => $amount] + $order]);
+
+        $stored = $server->api('/v1/orders/17');
+        Check::same([$stored['paid_amount'], $stored['refunded_amount']], [$total, $refunded], "$amount with $returned returned");
+    }
+};
+
 return [
+    'goodwill is recorded once, and lowered if its goods come back: no code' => Server::around($goodwill([])),
+    'goodwill is recorded once, and lowered if its goods come back: a code' => Server::around($goodwill(['TEN'])),
     "each return of a partly discounted line takes the shop's average" => Server::around($partlyDiscounted),
     'keepCodesOfCancelled keeps a code used, although Scrip rolls back the cancellation' => Server::around($keptCode),
 ];

@@ -1,5 +1,4 @@
-// Reads orders, changes and history for the library. As in Vendure, only cancellation removes items from an order; a refund just
-// moves money.
+// Reads orders, changes and history for the library. As in Vendure, only cancellation removes items from an order.
 import { Injectable } from '@nestjs/common'
 import { HistoryEntryType, OrderType } from '@vendure/common/lib/generated-types'
 import { Customer, type ID, Order, OrderCalculator, type OrderHistoryEntry, Product, TransactionalConnection } from '@vendure/core'
@@ -8,6 +7,7 @@ import { Baskets, customerOf, skuOf, sum } from './basket'
 import type * as library from './connector'
 import { withQuotedCatalog } from './connector/catalog'
 import { cardsOf } from './gift-cards'
+import { goodwillOf } from './goodwill'
 import { ScripStore } from './store'
 
 const PAGE = 100
@@ -52,13 +52,17 @@ export class ShopReader implements library.Shop, library.History {
     const status = statusOf(order)
     if (status === 'cancelled') await this.uncancel(order)
     const basket = withQuotedCatalog(this.baskets.read(order, state), state?.quote)
-    const cards = cardsOf(order.payments, state).map(({ payment, card }) => {
+    const held = cardsOf(order.payments, state)
+    const cards = held.map(({ payment, card }) => {
       // A refund with a destination, such as store credit, does not return to the card.
       const refunds = payment.refunds.filter((refund) => refund.state === 'Settled' && !refund.destination)
       return { ...card, refunded: this.baskets.toScrip(sum(refunds.map((refund) => refund.total)), order.currencyCode) }
     })
     const lines = basket.lines.map((line) => ({ ...line, tax: this.taxOf(order, line) }))
-    return { ...this.sold(order), ...basket, status, lines, cards, cartId: order.code, discounts: this.baskets.discounts(order, state), warnings: state?.warnings }
+    const goodwill = this.baskets.toScrip(goodwillOf(order, held.map(({ payment }) => payment)), order.currencyCode)
+    const discounts = this.baskets.discounts(order, state)
+
+    return { ...this.sold(order), ...basket, status, lines, cards, goodwill, cartId: order.code, discounts, warnings: state?.warnings }
   }
 
   async changedSince(since: Date, cursor?: string): Promise<library.Page<string>> {
@@ -129,7 +133,7 @@ export class ShopReader implements library.Shop, library.History {
     return this.connection.rawConnection.getRepository(Order).find({
       where: { ...WHOLE, ...where },
       relations: {
-        lines: { productVariant: { translations: true } }, shippingLines: true, surcharges: true, customer: true, fulfillments: true, payments: { refunds: true },
+        lines: { productVariant: { translations: true } }, shippingLines: true, surcharges: true, customer: true, fulfillments: true, payments: { refunds: { lines: true } },
       },
       relationLoadStrategy: 'join',
       loadEagerRelations: false,

@@ -117,6 +117,23 @@ export function orders() {
     assert.equal(await merchant.uses('RETURNED'), 1)
   })
 
+  it('a refund without items is goodwill, until items are cancelled for it', async () => {
+    const order = await orderWith({ POT: 2 })
+    const pot = order.lines[0].proratedUnitPriceWithTax
+    const cash = async () => {
+      const { total_amount: total, refunded_amount: refunded } = await merchant.order(order)
+
+      return [total, refunded]
+    }
+
+    await staff.refund(order.payments[0], 300)
+    assert.deepEqual(await cash(), [order.totalWithTax - 300, 300])
+
+    await staff.refund(order.payments[0], pot)
+    await staff.cancel(order, unitsOf(order, 'POT', 1))
+    assert.deepEqual(await cash(), [order.totalWithTax - 300 - pot, 300 + pot])
+  })
+
   it('an edit after a return restores a fixed amount in full, unless the order is repriced as sold', async () => {
     await merchant.code('ANEW', TEN_EUROS)
     const order = await orderWith({ POT: 2, LAMP: 1 }, 'ANEW')

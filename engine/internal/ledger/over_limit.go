@@ -16,7 +16,8 @@ type OverLimit struct {
 	Shares []int64 // by line, followed by the unitemized amount
 }
 
-// OwnDiscount is the Code of a discount that the shop has written without a code.
+// OwnDiscount is the Code of a discount that the shop has written without a code. A request with an amount of 0
+// ends it.
 const OwnDiscount = 0
 
 // Goodwill is the Code of the refunds without a return. The customer has paid them and got them back, so they
@@ -164,7 +165,10 @@ func (l *Ledger) KeptGoodwill() int64 {
 func (l *Ledger) unredeemedOn(items []wire.OrderItem) (all OverLimits) {
 	add := func(amounts OverLimits, lines []wire.OrderItem) {
 		for _, one := range amounts.Moved(lines, items) {
-			if !all.Has(one.Code) {
+			switch {
+			case one.Code == OwnDiscount && one.Total() == 0:
+				all = slices.DeleteFunc(all, func(earlier OverLimit) bool { return earlier.Code == OwnDiscount })
+			case !all.Has(one.Code):
 				all = append(all, one)
 			}
 		}

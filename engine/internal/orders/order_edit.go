@@ -71,7 +71,7 @@ func (svc *Service) recordEdit(ctx context.Context, c *core.Call, write *orderst
 func describeWrite(out *wire.OrderCalculated, due *orderstate.AmountsDue, isSuperseded bool) {
 	switch {
 	case due != nil:
-		out.DifferenceDue, out.RefundAmount = wire.Some(due.Difference), due.Refund
+		out.DifferenceDue, out.RefundAmount = &due.Difference, due.Refund
 		out.SpentCardAmount = orderstate.SpentAmount(due.Spent)
 	case isSuperseded:
 		out.Notice = domain.JoinSentences(out.Notice, orderstate.SupersededNotice)

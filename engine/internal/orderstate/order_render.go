@@ -52,7 +52,7 @@ func renderReturned(l *ledger.Ledger, out *wire.OrderCalculated) {
 	reversed := l.Reversed()
 
 	out.TotalAmount -= reversed
-	out.ReturnedAmount, out.ReturnedDiscountAmount = wire.Some(l.Totals().Returned-reversed), wire.Some(reversed)
+	out.ReturnedAmount, out.ReturnedDiscountAmount = wire.Some(l.Totals().Returned-reversed), reversed
 }
 
 // ledgerWithPositions returns a ledger whose positions are those of the order's next return. That

@@ -74,8 +74,11 @@ func (svc *Service) MeaningOf(c *core.Call, p *catalog.Project, o *ShopOrder, re
 		return WriteMeaning{}, err
 	}
 
-	if isCorrection, err := r.correctsOverstatement(); isCorrection || err != nil {
-		return WriteMeaning{Stored: withGoods(req, nil, r.written.Amount.Value)}, err
+	switch isCorrection, err := r.correctsOverstatement(); {
+	case err != nil:
+		return WriteMeaning{}, err
+	case isCorrection:
+		return r.asEdit()
 	}
 
 	return r.meaning()
@@ -153,7 +156,8 @@ func (r *writeReading) withOwnAmount() *wire.OrderPut {
 }
 
 // correctsOverstatement reports whether a write has the true amount of an order that cards have paid in full. A shop
-// overstates that in a change, to keep a card's payment until it refunds the card.
+// overstates that in a change, to keep a card's payment until it refunds the card. The connectors may add one
+// more minor unit.
 func (r *writeReading) correctsOverstatement() (bool, error) {
 	statesPrice := len(r.written.Items) > 0 && r.written.Amount.Value >= ledger.OrderAmount(&wire.Order{Items: r.written.Items})
 	if !statesPrice || len(r.versions.superseded) == 0 || !r.leavesCardsOverpaid(r.written, r.ledger.Amount) {
@@ -161,8 +165,11 @@ func (r *writeReading) correctsOverstatement() (bool, error) {
 	}
 
 	cash, isSale, err := r.cashOfSale()
+	if !isSale {
+		cash = r.ledger.Totals().Net()
+	}
 
-	return isSale && cash == 0, err
+	return cash <= 1, err
 }
 
 // asRestatedDiscount returns the meaning of a write with the order's goods and the shop's own discount.

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/units"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Change is a redeemed order that a request changes.
@@ -27,6 +28,9 @@ type Change struct {
 	IsReport      bool // the shop has made the change, and names its offers
 	ListsCodes    bool // the request names the order's codes anew
 	IgnoresLimits bool // only the terms count, whatever the state of the offers is now
+
+	// Goodwill is what remains of the refunds without a return, if the shop has reported it.
+	Goodwill wire.Opt[int64]
 
 	// Written is set if an order write has made the change.
 	Written *WrittenChange

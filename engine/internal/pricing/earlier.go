@@ -58,6 +58,9 @@ type PriorOverLimit struct {
 	Amounts  ledger.OverLimits // without lines
 	Redeemed []int             // indexes of the reported codes that are active on the order
 	IsSale   bool              // the order has an active redemption or empty selection
+
+	// EndsOwnDiscount means that the request reports the discounts which the shop has written as its own.
+	EndsOwnDiscount bool
 }
 
 // affectsResult reports whether the result depends on earlier requests.

@@ -32,6 +32,15 @@ func retainedOverLimit(cart *Cart, applied []*Verdict) (all ledger.OverLimits) {
 
 		shares := carryOverLimit(cart, one.Code)
 		amount := max(min(owed.Sum(shares), one.Total())-growthOfCode(applied, one.Code), 0)
+
+		if one.Code == ledger.Goodwill && change.Goodwill.Set {
+			amount = change.Goodwill.Value
+
+			if isGone := owed.Sum(shares) == 0; isGone {
+				shares = payable(cart)
+			}
+		}
+
 		all = append(all, ledger.OverLimit{Code: one.Code, Shares: owed.Divide(amount, shares, 1)})
 	}
 

@@ -27,10 +27,10 @@ func (r *Result) Deducts(amount int64) bool {
 }
 
 // OwnDiscount returns Earlier.OwnDiscount as the request's record stores it: spread over what the
-// request's discounts leave of each line.
+// request's discounts leave of each line. An amount of 0 ends that of an earlier request.
 func (r *Result) OwnDiscount() ledger.OverLimits {
 	amount := r.Input.Earlier.OwnDiscount
-	if amount == 0 {
+	if amount == 0 && !r.Input.Earlier.OverLimit.EndsOwnDiscount {
 		return nil
 	}
 

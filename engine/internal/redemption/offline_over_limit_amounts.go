@@ -2,6 +2,7 @@ package redemption
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -92,7 +93,23 @@ func (in *requestState) readPriorOverLimit(order *orderstate.ShopOrder) (remaini
 
 	prior.Amounts = l.OverLimitOn(nil)
 
+	own := prior.Amounts.Of(ledger.OwnDiscount).Total()
+	if prior.EndsOwnDiscount = own > 0 && in.reportsWrittenDiscounts(l); prior.EndsOwnDiscount {
+		return l.RemainingOverLimit() - own, nil
+	}
+
 	return l.RemainingOverLimit(), nil
+}
+
+// reportsWrittenDiscounts reports whether a request is the first to name the discounts of a sale.
+func (in *requestState) reportsWrittenDiscounts(l *ledger.Ledger) bool {
+	hasDiscount := func(request ledger.Request) bool {
+		return len(request.Steps) > 0 && slices.ContainsFunc(request.Redemptions, func(r ledger.Redemption) bool { return r.IsDiscount && r.IsActive() })
+	}
+
+	isReport := in.req.Sold && in.late == nil && in.replaces == nil && statesDiscounts(in.req)
+
+	return isReport && len(l.Returns) == 0 && !slices.ContainsFunc(l.Requests, hasDiscount)
 }
 
 // loadOverLimitState identifies the codes among the order's over-limit amounts and entries.

@@ -43,10 +43,14 @@ func (co *checkout) isBesideOffers(own int64) bool {
 	case co.late != nil:
 		return earlierDeduction(co.late.quote) == own
 	case co.req.Sold: // the order may have been written with some of the reported discounts
-		return !slices.ContainsFunc(co.req.Redeemables, func(r wire.Redeemable) bool { return r.Given != nil })
+		return !statesDiscounts(co.req)
 	}
 
 	return !co.result.Deducts(own)
+}
+
+func statesDiscounts(req *wire.RedeemRequest) bool {
+	return slices.ContainsFunc(req.Redeemables, func(r wire.Redeemable) bool { return r.Given != nil })
 }
 
 // priceAfterOwnDiscount prices the request again if its stored order has an own discount.

@@ -99,8 +99,6 @@ type CampaignInfo struct {
 	CreditsIn, CreditsOut int64
 	// Reserved by sessions: uses, discounts and credits.
 	ReservedUses, ReservedApplied, ReservedCredits int64
-	// Deprecated: Use ReservedUses, ReservedApplied and ReservedCredits.
-	HeldUses, HeldApplied, HeldCredits int64
 }
 
 // Info returns a campaign with its counters, apart from the reserved amounts.
@@ -122,5 +120,4 @@ func (t *Campaigns) Info(ordinal uint32) (CampaignInfo, bool) {
 // SetReserved completes the result of Campaigns.Info.
 func SetReserved(info *CampaignInfo, uses, applied, credits int64) {
 	info.ReservedUses, info.ReservedApplied, info.ReservedCredits = uses, applied, credits
-	info.HeldUses, info.HeldApplied, info.HeldCredits = uses, applied, credits
 }

@@ -33,6 +33,5 @@ func TestCampaignInfoKeepsItsDeprecatedFields(t *testing.T) {
 
 	equal(t, "info", info, CampaignInfo{
 		ReservedUses: 1, ReservedApplied: 2, ReservedCredits: 3,
-		HeldUses: 1, HeldApplied: 2, HeldCredits: 3,
 	})
 }

@@ -7,7 +7,7 @@ import { portion } from '../connector/money'
 import type { Held } from '../modules/scrip/tables'
 import { basketOf, count, discountsIn, giftCodeOf, type Item, left, lineOf, minor, payable, type Priced, pricedFields, sum, without } from './basket'
 import type { CreditLine } from './cart'
-import { cardLines } from './cart-cards'
+import { cardLines, cardReference } from './cart-cards'
 import { find, scripOf } from './plugin'
 
 export interface ShopOrder extends Priced {
@@ -15,14 +15,15 @@ export interface ShopOrder extends Priced {
   status: string
   created_at: string | Date
   total: BigNumberInput
-  summary: { paid_total: BigNumberInput; pending_difference: BigNumberInput }
+  summary: { paid_total: BigNumberInput; refunded_total: BigNumberInput; pending_difference: BigNumberInput }
   credit_lines: CreditLine[]
-  cart?: { id: string } | null
+  cart?: { id: string; credit_lines?: CreditLine[] } | null
   promotions?: ({ code: string; metadata?: Record<string, unknown> | null } | null)[]
 }
 
 export const orderFields = [
-  ...pricedFields, 'display_id', 'status', 'created_at', 'total', 'summary', 'items.detail.*', 'credit_lines.*', 'cart.id', 'promotions.code', 'promotions.metadata',
+  ...pricedFields, 'display_id', 'status', 'created_at', 'total', 'summary', 'items.detail.*', 'credit_lines.*', 'cart.id', 'cart.credit_lines.*',
+  'promotions.code', 'promotions.metadata',
 ]
 
 export const nothingHeld: Held = { codes: [], cards: [] }
@@ -65,6 +66,7 @@ export function orderOf(number: string, order: ShopOrder, held: Held): Order {
     discounts: discountsIn(order, held),
     total: totalOf(order),
     cards: cardsOf(order, held),
+    goodwill: goodwillOf(order),
   }, held.quote)
 }
 
@@ -93,6 +95,15 @@ function cardsOf(order: ShopOrder, held: Held): CardPayment[] {
     const amount = minor(MathBN.sum(0, ...amounts.filter((one) => one.gt(0))), order.currency_code)
     return [{ ...payment, amount, refunded: amount - Math.max(minor(MathBN.sum(...amounts), order.currency_code), 0) }]
   })
+}
+
+/** Medusa adds a credit line for the part of a refund that the order did not owe. Other plugins add theirs to the cart. */
+function goodwillOf(order: ShopOrder): Minor {
+  const inMinor = (amount: BigNumberInput): Minor => minor(amount, order.currency_code)
+  const credited = (lines: CreditLine[] = []): Minor => (
+    sum(lines.filter(({ reference }) => reference !== cardReference).map(({ amount }) => inMinor(amount))))
+
+  return Math.max(Math.min(credited(order.credit_lines) - credited(order.cart?.credit_lines), inMinor(order.summary.refunded_total)), 0)
 }
 
 function statusOf(order: ShopOrder): Order['status'] {

@@ -16,7 +16,15 @@ export async function withStatus(order) {
     EXISTS (SELECT 1 FROM shipping_line WHERE "orderId" = $1 AND adjustments LIKE '%CANCEL_ORDER%') AS "shippingCancelled"`, [order.id])
   const cameBack = order.fulfillments.length > 0 && !shippingCancelled
   const statuses = { PaymentAuthorized: 'CREATED', Shipped: 'FULFILLED', Delivered: 'FULFILLED', Cancelled: cameBack ? 'FULFILLED' : 'CANCELED' }
-  return { ...order, net, status: statuses[order.state] ?? 'PAID' }
+  const refunds = await world.database.sql(`SELECT r.total, p.method = 'gift-card' AS "toCard",
+    EXISTS (SELECT 1 FROM order_line_reference WHERE "refundId" = r.id) AS "forItems"
+    FROM refund r JOIN payment p ON p.id = r."paymentId" WHERE p."orderId" = $1 AND p.state = 'Settled' AND r.state = 'Settled'`, [order.id])
+  const refunded = (counts) => sum(refunds.filter(counts).map(({ total }) => total))
+  const paid = sum(order.payments.filter(({ state }) => state === 'Settled').map(({ amount }) => amount))
+  const owed = paid - order.totalWithTax - refunded(({ forItems }) => forItems)
+  const goodwill = Math.max(refunded(({ forItems, toCard }) => !forItems && !toCard) - Math.max(owed, 0), 0)
+
+  return { ...order, net, goodwill, status: statuses[order.state] ?? 'PAID' }
 }
 
 /** `order` is one of `withStatus`. */
@@ -33,12 +41,13 @@ export async function assertEqual(order, story = '') {
   const total = inScrip(Math.max(order.totalWithTax, 0))
   const cards = Math.min(paidBy(cardsOf(order)), total)
   const units = (lines) => lines.reduce((all, [sku, quantity]) => (sku && quantity ? { ...all, [sku]: (all[sku] ?? 0) + quantity } : all), {})
+  const goodwill = Math.min(inScrip(order.goodwill), total - cards)
   const payment = known.applied_payment_amount ?? 0
   const figures = {
     amount: [known.amount, total + codes],
-    codes: [(known.total_discount_amount ?? 0) - payment, codes],
+    codes: [(known.total_discount_amount ?? 0) - payment, codes + goodwill],
     cards: [payment, cards],
-    rest: [known.total_amount, total - cards],
+    rest: [known.total_amount, total - cards - goodwill],
     units: [units(known.items.map((item) => [item.sku?.source_id ?? item.sku_id, item.quantity])), units(order.lines.map((line) => [line.productVariant.sku, line.quantity]))],
   }
   for (const [name, [there, here]] of Object.entries(figures)) assert.deepEqual(there, here, `${name}: ${JSON.stringify({ there, here })} ${both}`)
