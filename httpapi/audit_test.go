@@ -90,7 +90,7 @@ func TestTheAuditLogIsReadable(t *testing.T) {
 			object, _, _ := strings.Cut(entry.Event, ".")
 			seen[object] = true
 			for _, c := range entry.Changes {
-				line := fmt.Sprintf("%s %s %s: %s -> %s %s", entry.Event, entry.ResourceName, c.Field, c.Before, c.After, c.Currency)
+				line := fmt.Sprintf("%s %s %s: %s -> %s %s", entry.Event, entry.ResourceName, c.Field, []byte(c.Before), []byte(c.After), c.Currency)
 				lines.WriteString(line + "\n")
 				for _, value := range []json.RawMessage{c.Before, c.After} {
 					if reason := unreadable(c.Field, value, c.Currency); reason != "" {

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
 var upgradeNodes = []string{"n1", "n2", "n3"}
@@ -91,6 +93,10 @@ func TestSystemUpgrade(t *testing.T) {
 	u.startOlder(rollingDefaults)
 	if out := u.run("scrip cluster status --data n2"); !strings.Contains(out, olderVersion) {
 		t.Fatalf("the cluster does not run the previous release, %s:\n%s", olderVersion, out)
+	}
+
+	if _, err := u.client("n1").UpdateProject(t.Context(), &wire.ProjectUpdate{PriceLists: wire.Some(wire.PriceListsNewest)}); err != nil {
+		t.Fatal(err)
 	}
 
 	u.shop = startUpgradeShop(u.shift)

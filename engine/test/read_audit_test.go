@@ -41,7 +41,7 @@ func TestCardIssuanceIsAudited(t *testing.T) {
 		for _, a := range list.Data {
 			line := a.By + " " + a.Event
 			for _, c := range a.Changes {
-				line += fmt.Sprintf(" %s=%s%s", c.Field, c.After, c.Currency)
+				line += fmt.Sprintf(" %s=%s%s", c.Field, []byte(c.After), c.Currency)
 			}
 			lines = append(lines, line)
 		}

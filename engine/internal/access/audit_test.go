@@ -116,7 +116,7 @@ func TestAuditEntriesShowSubjectAndReason(t *testing.T) {
 		w.OK(err)
 		got := list.Data[0].ResourceName
 		for _, c := range list.Data[0].Changes {
-			got += fmt.Sprintf(" %s=%s", c.Field, c.After)
+			got += fmt.Sprintf(" %s=%s", c.Field, []byte(c.After))
 		}
 		if got != want {
 			t.Errorf("%s: %s, want %s", event, got, want)

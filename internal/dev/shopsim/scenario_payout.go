@@ -16,7 +16,9 @@ func payouts(name string) scenario {
 		{expecting(put(order, cart), fields{"total_amount": "1400"})},
 		{expecting(post("/v1/orders", object{"source_id": name, "status": "CANCELED"}), fields{"refund_amount": "700"})},
 	}
+
 	audit := expecting(get(order), fields{"paid_amount": "1800", "refunded_amount": "1100"})
+	audit.Kind = kindRead
 
 	return scenario{name: name, kind: kindPayout, parts: parts, audit: []Operation{audit}}
 }
