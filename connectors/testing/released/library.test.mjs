@@ -14,7 +14,7 @@ import { sellSaleTiers } from './sale-tiers.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const require = createRequire(join(root, 'connectors/node/package.json'))
-const ts = require('typescript')
+const tsc = join(root, 'connectors/node/node_modules/.bin/tsc')
 process.env.SCRIP_PROGRAM ??= join(root, 'bin/scrip')
 
 process.env.SCRIP_TEST_DEFAULTS = '2027-01' // the release's test server would pass a removed value
@@ -37,13 +37,16 @@ function compile(dir) {
     .split('\n')
 
   for (const file of files) {
-    const output = join(dir, file.replace('connectors/node/', 'connectors/node/build/').replace(/\.ts$/, '.js'))
-    mkdirSync(dirname(output), { recursive: true })
-    writeFileSync(
-      output,
-      ts.transpile(git('show', `${commit}:${file}`), { module: 'commonjs', target: 'es2022', esModuleInterop: true }),
-    )
+    mkdirSync(dirname(join(dir, file)), { recursive: true })
+    writeFileSync(join(dir, file), git('show', `${commit}:${file}`))
   }
+
+  const sources = files.filter((file) => file.endsWith('.ts'))
+  const output = ['--rootDir', 'connectors/node', '--outDir', 'connectors/node/build']
+  execFileSync(tsc, ['--noCheck', '--module', 'node20', '--target', 'es2022', ...output, ...sources], {
+    cwd: dir,
+    stdio: 'inherit',
+  })
 
   return {
     library: require(join(dir, 'connectors/node/build/src')),

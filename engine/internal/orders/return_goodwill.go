@@ -2,6 +2,7 @@ package orders
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -68,7 +69,10 @@ func (r *ItemReturn) addGoodwill(sale *promo.Sale) error {
 			"To refund a gift card that paid, use POST /v1/redemptions/{id}/rollback with an amount", left))
 	}
 
-	r.payout.Goodwill = owed.Fit(amount, room, room, unpaid.Coin)
+	// Tax and other charges take only what the goods cannot.
+	onGoods := append(slices.Clone(room[:len(room)-1]), 0)
+
+	r.payout.Goodwill = owed.Fit(amount, onGoods, room, unpaid.Coin)
 	r.payout.KeptGoodwill += amount
 
 	r.withheld.Total = order.Withheld() + r.extendGoodwill(sale) - amount
