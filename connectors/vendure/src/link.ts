@@ -5,11 +5,11 @@ import { LOG, OPTIONS, type ScripPluginOptions } from './options'
 import { ScripStore } from './store'
 
 /** The minor versions whose internal methods have been tested. */
-const KNOWN_VERSIONS = ['3.7', '3.8']
+const KNOWN_VERSIONS = ['3.7', '3.8', '3.9']
 
 export function whyNotFor(version: string): string | undefined {
   if (KNOWN_VERSIONS.some((known) => version.startsWith(`${known}.`))) return undefined
-  return `This plugin supports Vendure ${KNOWN_VERSIONS.join(' and ')}, but the shop runs ${version}. Install a newer plugin.`
+  return `This plugin supports Vendure ${new Intl.ListFormat('en-GB').format(KNOWN_VERSIONS)}, but the shop runs ${version}. Install a newer plugin.`
 }
 
 /** The process's Scrip client, and whether the plugin is enabled. */
