@@ -29,7 +29,12 @@ type Order struct {
 	DiscountAmount Opt[int64]  `json:"discount_amount,omitzero"`
 	Items          []OrderItem `json:"items,omitempty"`
 	Metadata       Raw         `json:"metadata,omitempty"`
+
+	hasEmptyItems bool
 }
+
+// ListsNoItems reports whether the order was decoded with an empty list of items, rather than without one.
+func (o *Order) ListsNoItems() bool { return o.hasEmptyItems }
 
 // OrderItem is a line of the cart. Price is for one unit, Amount for the line.
 type OrderItem struct {
@@ -140,9 +145,7 @@ func (o *Order) decodeItems(r *reader, space *[]byte) *FieldError {
 		o.Items = append(o.Items, OrderItem{})
 		list.done(o.Items[list.index].decode(r, space))
 	}
-	if o.Items == nil { // a change distinguishes an empty list from an absent one
-		o.Items = []OrderItem{}
-	}
+	o.hasEmptyItems = len(o.Items) == 0
 	return list.err
 }
 

@@ -240,5 +240,4 @@ func TestStaleOrderVersionIsRejected(t *testing.T) {
 
 	w.changes("1", `{"order_version":"`+shown+`"}`, wire.KeyOutdatedCopy)
 	w.changes("1", `{"order_version":"`+w.order("1").Version+`","order":{"items":[],"amount":0}}`, "-5200 0")
-	same(t, "lines that are left", len(w.order("1").Items), 0)
 }

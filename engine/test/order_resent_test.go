@@ -40,6 +40,7 @@ func TestResentOrderMovesNoMoney(t *testing.T) {
 		"with a free gift":       itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 0)),
 		"with a priced gift":     itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 600)),
 		"gift and charged total": itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 600)) + `,"amount":9200`,
+		"with an empty list":     itemsField(),
 		"only the amount":        `"amount":9200`,
 		"without a discount":     itemsField(kettleLine, cupsLine) + `,"discount_amount":0`,
 	}
@@ -67,6 +68,73 @@ func TestResentOrderMovesNoMoney(t *testing.T) {
 			}
 
 			w.wantCancellation(before.left)
+		})
+	}
+}
+
+func TestResentOrderKeepsTheLinesBesideItsGift(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Product(`{"source_id":"shoes","price":5000}`)
+	w.shop().Create("PAIR", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"shoes","effect":"ADD_NEW_ITEMS"}}`)
+
+	small := `{"product_id":"shoes","sku_id":"shoes-s","price":5000,"quantity":3}`
+	sold := itemsField(goodsLine("shoes", 1, 5000), small)
+
+	_, err := w.tryStack("", "PAIR", `,"order":{"source_id":"1","status":"PAID",`+sold+`}`)
+	w.ok(err)
+	w.changes("1", `{"order":{`+itemsField(small)+`}}`, "-5000 0")
+	w.wantCashBack(`{"items":[{"line":0,"quantity":2}]}`, 10000)
+
+	_, err = w.changeOrder("1", `{"status":"FULFILLED","amount":20000,`+sold+`}`)
+	w.ok(err)
+	w.wantCancellation(5000)
+}
+
+func TestNetAmountsAfterAReturnMoveNoMoney(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.shop().Create("CARD", `{"gift":{"amount":2500}}`)
+
+	jacket := goodsLine("jacket", 1, 6000)
+	sold := itemsField(jacket, goodsLine("shirt", 2, 2000))
+
+	_, err := w.tryStack("", "TEN CARD", `,"order":{"source_id":"1","status":"PAID",`+sold+`}`)
+	w.ok(err)
+	w.wantCashBack(`{"items":[{"line":1}],"fee":500}`, 800)
+
+	for _, goods := range []string{
+		itemsField(goodsLine("jacket", 1, 5400), goodsLine("shirt", 2, 1800)),
+		sold + `,"amount":9000`,
+		sold + `,"amount":6500`,
+		itemsField(jacket, goodsLine("shirt", 1, 2000)) + `,"amount":5700`,
+	} {
+		written, err := w.changeOrder("1", `{`+goods+`}`)
+		w.ok(err)
+		same(t, "a change by "+goods, written.DifferenceDue != nil, false)
+	}
+
+	_, err = w.changeOrder("1", `{`+itemsField(jacket, goodsLine("shirt", 2, 1950))+`}`)
+	w.wants(err, wire.KeyOutdatedCopy)
+	w.wantCancellation(5200)
+}
+
+func TestChangeToNoGoodsKeepsOnlyTheShipping(t *testing.T) {
+	t.Parallel()
+
+	for _, goods := range []string{
+		`"items":[],"amount":500`,
+		`"items":[{"product_id":"kettle","price":7000,"quantity":1,"returned_quantity":1}]`,
+	} {
+		t.Run(goods, func(t *testing.T) {
+			w := newWorld(t, 1)
+			w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+
+			sale, err := w.tryStack("", "TEN", `,"order":{"source_id":"1","status":"PAID","amount":7500,`+itemsField(kettleLine)+`}`)
+			w.ok(err)
+
+			w.changes("1", `{"order":{`+goods+`}}`, fmt.Sprint(500-sale.Order.TotalAmount, " 0"))
+			same(t, "lines that are left", len(w.order("1").Items), 0)
+			w.wantCancellation(500)
 		})
 	}
 }
@@ -104,10 +172,12 @@ func TestOnlyAnEditRestoresAWrittenVersion(t *testing.T) {
 		status, goods string
 		cash          int64
 	}{
-		{"PAID", itemsField(kettleLine, cupsLine), 9200},
 		{"PAID", itemsField(kettleLine), 7000},
 		{"PAID", itemsField(kettleLine, cupsLine), 9200},
 		{"FULFILLED", itemsField(kettleLine), 9200},
+		{"FULFILLED", itemsField(kettleLine), 7000},
+		{"FULFILLED", itemsField(kettleLine, cupsLine), 7000},
+		{"FULFILLED", itemsField(), 7000},
 	} {
 		w.shop().PutOrder(`{"source_id":"1","status":"` + step.status + `",` + step.goods + `}`)
 
@@ -158,6 +228,10 @@ func TestEqualGoodsOfAMultibuyRefundEqually(t *testing.T) {
 			for line, want := range tt.refunds {
 				w.wantCashBack(`{"dry":true,"items":[{"line":`+line+`}]}`, want)
 			}
+
+			written, err := w.changeOrder("1", `{`+itemsField(shirt)+`}`)
+			w.ok(err)
+			same(t, "refund_amount of a write", written.RefundAmount.Value, tt.refunds["0"])
 		})
 	}
 }

@@ -78,7 +78,7 @@ export type Effect =
   | { kind: 'roll back'; redemption: string }
   | { kind: 'return'; returned: Record<string, number>; restReturned: boolean }
   | { kind: 'goodwill'; total: Minor; basket?: Basket }
-  | { kind: 'write'; digest: string; named: boolean }
+  | { kind: 'write'; digest: string; named: boolean; paid?: { amount: Minor; basket: Basket } }
   | { kind: 'cancel' }
   | { kind: 'release'; session: string }
 
@@ -117,12 +117,17 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
     case 'goodwill':
       return { ...note, goodwill: effect.total, basket: effect.basket ?? note.basket }
     case 'write':
-      return { ...note, written: effect.digest, named: note.named || effect.named }
+      return { ...note, written: effect.digest, named: note.named || effect.named, ...afterIgnoredWrite(effect, body) }
     case 'cancel':
       return { ...note, cancelled: true }
     case 'release':
       return { ...note, sessions: [...note.sessions, effect.session] }
   }
+}
+
+/** Scrip takes a write that restores removed goods for a duplicate. Order changes then report this edit and all later ones. */
+function afterIgnoredWrite({ paid }: Effect & { kind: 'write' }, body: Body): Partial<Note> {
+  return paid && Number(body.amount) < paid.amount ? { goodwill: 0, basket: { ...paid.basket, digest: '' } } : {}
 }
 
 function withRefund(note: Note, cards: Taken[]): Note {

@@ -248,7 +248,7 @@ function* goodwill(order: Order, note: Note): Generator<Step> {
 
 /** The goodwill of a paid order, up to what the kept goods have cost in cash. */
 function goodwillOf(order: Order): Minor {
-  if (order.status !== 'paid' && order.status !== 'fulfilled') return 0
+  if (!isPaid(order)) return 0
 
   const sale = saleOf(order)
   const cash = sale.amount - sum([...sale.given, ...cardsOf(order)].map(({ amount }) => amount))
@@ -266,7 +266,10 @@ function* write(order: Order, note: Note, policy: Policy): Generator<Step> {
   const written = digest(JSON.stringify(body) + (corrects ? live([...note.codes, ...note.cards]).map((taken) => taken.redemption).join() : ''))
   if (written === note.written) return
   const request = post('/v1/orders', { ...body, customer: note.named ? undefined : customer })
-  yield { request, effect: { kind: 'write', digest: written, named: customer !== undefined } }
+  const isPaidEdit = !needsReports(note) && note.written !== undefined && isPaid(order)
+  const paid = isPaidEdit ? { amount: sale.amount, basket: basketOf(order) } : undefined
+
+  yield { request, effect: { kind: 'write', digest: written, named: customer !== undefined, paid } }
 }
 
 function* releases(keys: readonly (string | undefined)[], note: Note): Generator<Step> {
@@ -321,6 +324,10 @@ function statusBody(order: Order): object {
 
 function orderBody(order: Order, sale: Sale): object {
   return { source_id: order.id, currency: order.currency.toUpperCase(), amount: sale.amount, items: sale.items, metadata: order.metadata }
+}
+
+function isPaid({ status }: Order): boolean {
+  return status === 'paid' || status === 'fulfilled'
 }
 
 function isPast(order: Order, note: Note, { historyBefore = -Infinity }: Policy): boolean {

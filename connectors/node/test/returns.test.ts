@@ -70,3 +70,14 @@ for (const codes of [[], ['TEN']]) {
     }
   })
 }
+
+test('an order without codes follows edits that undo each other', async (t) => {
+  const { settle } = await openShop(t)
+
+  for (const quantity of [2, 1, 2, 1, 3, 2]) {
+    const lines = [{ id: '1', productId: 'shoe', quantity, amount: quantity * 5000 }]
+    const stored = await settle(paidOrder('17', { currency: 'USD', lines }, { discounts: [] }))
+
+    assert.equal(Number(stored.paid_amount) - Number(stored.refunded_amount), quantity * 5000)
+  }
+})

@@ -77,13 +77,24 @@ final class Note
             'roll back' => $this->rolledBack($effect['redemption']),
             'return' => $this->basket = ['returned' => $effect['returned'], 'restReturned' => $effect['restReturned'], 'hasReturns' => true] + $this->basket,
             'goodwill' => [$this->goodwill, $this->basket] = [$effect['total'], $effect['basket']],
-            'write' => $this->written = $effect['digest'],
+            'write' => $this->wrote($effect, $body),
             'cancel' => $this->cancelled = true,
             'release' => $this->sessions[] = $effect['session'],
         };
         $this->named = $this->named || ($effect['kind'] === 'write' && $effect['named']);
         $this->steps++;
         $this->pending = null;
+    }
+
+    private function wrote(array $effect, array $body): void
+    {
+        $this->written = $effect['digest'];
+
+        // Scrip takes a write that restores removed goods for a duplicate. Order changes then report this edit and all later ones.
+        if (isset($effect['paid'], $body['amount']) && $body['amount'] < $effect['paid']['amount']) {
+            $this->goodwill = 0;
+            $this->basket = ['digest' => ''] + $effect['paid']['basket'];
+        }
     }
 
     private function refunded(string $code, int $left): void

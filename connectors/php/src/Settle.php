@@ -153,8 +153,17 @@ final class Settle
         $customer = Wire::customer($order);
         if ($digest !== $note->written) {
             $request = Wire::post('/v1/orders', $body + ['customer' => $note->named ? null : $customer]);
-            yield ['request' => $request, 'effect' => ['kind' => 'write', 'digest' => $digest, 'named' => $customer !== null]];
+            $effect = ['kind' => 'write', 'digest' => $digest, 'named' => $customer !== null];
+            yield ['request' => $request, 'effect' => $effect + ['paid' => self::paidEdit($order, $redemptions, $note)]];
         }
+    }
+
+    /** Returns what a write must leave in Scrip if it edits a paid order, or null. */
+    private static function paidEdit(array $order, Redemptions $redemptions, Note $note): ?array
+    {
+        $isPaidEdit = !$note->needsReports() && $note->written !== null && in_array($order['status'], ['paid', 'fulfilled'], true);
+
+        return $isPaidEdit ? ['amount' => $redemptions->sale->amount, 'basket' => $redemptions->basket] : null;
     }
 
     private static function statusBody(array $order, Note $note): array

@@ -66,7 +66,20 @@ $goodwill = static fn (array $codes) => static function (Server $server) use ($c
     }
 };
 
+$undoneEdits = static function (Server $server): void {
+    $shop = new Player(time() * 1000, static fn (array $request) => $server->shop->send($request, Server::PATIENT_MILLIS));
+
+    foreach ([2, 1, 2, 1, 3, 2] as $quantity) {
+        $lines = [['id' => '1', 'productId' => 'shoe', 'quantity' => $quantity, 'amount' => $quantity * 5000]];
+        $shop->play(['settle' => ['id' => '17', 'status' => 'paid', 'currency' => 'USD', 'total' => $quantity * 5000, 'lines' => $lines]]);
+
+        $stored = $server->api('/v1/orders/17');
+        Check::same($stored['paid_amount'] - $stored['refunded_amount'], $quantity * 5000, "$quantity shoes");
+    }
+};
+
 return [
+    'an order without codes follows edits that undo each other' => Server::around($undoneEdits),
     'goodwill is recorded once, and lowered if its goods come back: no code' => Server::around($goodwill([])),
     'goodwill is recorded once, and lowered if its goods come back: a code' => Server::around($goodwill(['TEN'])),
     "each return of a partly discounted line takes the shop's average" => Server::around($partlyDiscounted),

@@ -5,7 +5,7 @@ import {
   type ID, Logger, type Order, OrderService, OrderStateTransitionError, type RequestContext, TransactionalConnection, UserInputError,
 } from '@vendure/core'
 import { CouponRemovedDuringCheckoutError, PaymentDeclinedError } from '@vendure/core/dist/common/error/generated-graphql-shop-errors'
-import { around, within } from './around'
+import { around, step, within } from './around'
 import { Baskets, codesOf, promotionsOf } from './basket'
 import { type Discount, type Refusal, totals } from './connector'
 import type { CartState } from './entities'
@@ -42,7 +42,7 @@ export class Checkout {
 
   install(): void {
     around(this.orders, 'transitionToState', (original, ctx, id, to) => {
-      if (to !== 'ArrangingPayment' && to !== 'AddingItems') return original(ctx, id, to)
+      if (to !== 'ArrangingPayment' && to !== 'AddingItems') return this.transitionWithCodes(original, ctx, id, to)
       return this.connection.withTransaction(ctx, (inner) => this.transition(original, inner, id, to))
     })
     around(this.orders, 'addPaymentToOrder', (original, ...args) => this.pay(original, ...args))
@@ -94,6 +94,16 @@ export class Checkout {
       if (!problem) return original(ctx, id, to)
       return new OrderStateTransitionError({ fromState: order.state, toState: to, transitionError: problem })
     })
+  }
+
+  /** Vendure 3.9 validates the codes of an order that is placed without a payment. Scrip's were reserved on the way to payment. */
+  private async transitionWithCodes(original: OrderService['transitionToState'], ...[ctx, id, to]: Parameters<typeof original>): ReturnType<typeof original> {
+    const order = step().vouched ? undefined : await this.pricing.load(ctx, id)
+    if (order?.state !== 'ArrangingPayment') return original(ctx, id, to)
+
+    const state = await this.store.cart(ctx, order)
+
+    return within({ vouched: state?.codes }, () => original(ctx, id, to))
   }
 
   private async pay(original: OrderService['addPaymentToOrder'], ...[ctx, id, input]: Parameters<typeof original>): ReturnType<typeof original> {

@@ -30,10 +30,31 @@ func (l *Ledger) Versions(quoted []Gift) []Version {
 
 	if l.IsPriced {
 		sold := &l.Requests[l.Basis]
-		versions = append(versions, l.version(quoted, sold.Items, sold.Amount()))
+		versions = append(versions, l.version(quoted, sold.Items, sold.Amount(), l.balancesAsSold(sold.Amount())...))
 	}
 
 	return versions
+}
+
+// balancesAsSold returns what the discounts left of an amount before any refund, and what the cards left of that.
+func (l *Ledger) balancesAsSold(amount int64) []int64 {
+	var discounts, cards int64
+
+	for i := range l.Requests {
+		if !l.Requests[i].PricesOrder() {
+			continue
+		}
+
+		for _, redemption := range l.Requests[i].Redemptions {
+			if taken := max(redemption.Deduction-l.FreeCost(redemption.ID), 0); redemption.IsDiscount && !redemption.IsPayment {
+				discounts += taken
+			} else {
+				cards += taken
+			}
+		}
+	}
+
+	return []int64{max(amount-discounts, 0), max(amount-discounts-cards, 0)}
 }
 
 // version returns a version whose lines cost an amount, and which has other totals.
@@ -83,18 +104,31 @@ func withoutGifts(lines []wire.OrderItem, gifts []Gift, purchased func(*Gift) in
 	return goods, listed
 }
 
-// lineOfGift returns the first free line with units of a product, or else its last.
+// lineOfGift returns the line that most likely has a gift: a free one, else one with its IDs and price. Of equally
+// likely ones it returns the last.
 func lineOfGift(product *promo.Item, lines []wire.OrderItem) (found int) {
+	best := 0
+
 	for i := range lines {
 		line := orderlines.ToItem(&lines[i])
 		if line.Quantity == 0 || !isLike(&line, product) {
 			continue
 		}
 
-		found = i
-
 		if isFree(&line) {
-			break
+			return i
+		}
+
+		likeness := 0
+
+		for _, matches := range [...]bool{line.IsAtPriceOf(product), line.SKUID == product.SKUID} {
+			if matches {
+				likeness++
+			}
+		}
+
+		if likeness >= best {
+			found, best = i, likeness
 		}
 	}
 

@@ -180,6 +180,11 @@ func (c Copy) Reflects(earlier, current Version) bool {
 		}
 
 		before, now, written := unitsAt(&product, earlier.Items), unitsAt(&product, current.Items), unitsAt(&product, c.Items)
+		isRemoved := unitsLike(&product, current.Items) < unitsLike(&product, earlier.Items)
+		if isRemoved && unitsLike(&product, c.Items) > unitsLike(&product, current.Items) && written == 0 { // at another price
+			return false
+		}
+
 		if now < before && written > now || now > before && unitsLike(&product, c.Items) <= before && written < now {
 			return false
 		}

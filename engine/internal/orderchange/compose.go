@@ -199,16 +199,21 @@ func (ch *change) edit(requested *wire.Order) error {
 		order.Amount = requested.Amount
 	}
 
+	// An order without lines is discounted as a whole, but only the charges are left of this one.
+	hasOnlyCharges := len(ch.Held.Items) > 0 && len(order.Items) == 0 && order.Amount.Value > 0
+	if hasOnlyCharges && !ch.IsReport && ch.Written == nil {
+		ch.Written = new(pricing.WrittenChange)
+	}
+
 	return nil
 }
 
 // removesAllGoods reports whether a request lists no items, and has an amount that leaves nothing for the
 // order's own.
 func removesAllGoods(requested, order *wire.Order) bool {
-	isEmptyList := requested.Items != nil && len(requested.Items) == 0
 	charges := max(order.Amount.Value-ledger.OrderAmount(&wire.Order{Items: order.Items}), 0)
 
-	return isEmptyList && requested.Amount.Set && requested.Amount.Value <= charges
+	return requested.ListsNoItems() && requested.Amount.Set && requested.Amount.Value <= charges
 }
 
 func (ch *change) checkEdit(requested *wire.Order) error {

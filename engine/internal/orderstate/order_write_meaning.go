@@ -64,8 +64,14 @@ type writeReading struct {
 
 // MeaningOf compares a write with an order.
 func (svc *Service) MeaningOf(c *core.Call, p *catalog.Project, o *ShopOrder, req *wire.OrderPut) (WriteMeaning, error) {
-	statesMoney := len(req.Items) > 0 || req.Amount.Set || req.DiscountAmount.Set
-	if isDraft := len(o.Redemptions) == 0 && !o.IsPaid(); isDraft || !statesMoney {
+	if isDraft := len(o.Redemptions) == 0 && !o.IsPaid(); isDraft {
+		return WriteMeaning{Stored: req}, nil
+	}
+
+	switch statesMoney := len(req.Items) > 0 || req.Amount.Set || req.DiscountAmount.Set; {
+	case !statesMoney && req.HasItems(): // an empty list is often just how a serializer writes none
+		return WriteMeaning{Stored: withoutGoods(req)}, nil
+	case !statesMoney:
 		return WriteMeaning{Stored: req}, nil
 	}
 
@@ -87,10 +93,10 @@ func (svc *Service) MeaningOf(c *core.Call, p *catalog.Project, o *ShopOrder, re
 func (r *writeReading) meaning() (WriteMeaning, error) {
 	o, req := r.order, r.request
 
-	// A shop can undo its own edit of an order that only its writes have edited. A write that brings a new
-	// status is its order sync, whose copy may be older.
-	isOwnOrder := o.isKeptByWrites(r.ledger) && len(r.versions.unknownToShop) == 0
-	if isOwnOrder && r.keepsStatus() || r.hasEnded {
+	hasRefunds := len(r.versions.unknownToShop) > 0 || r.ledger.OverLimitOn(nil).Has(ledger.Goodwill)
+	isOwnOrder := o.isKeptByWrites(r.ledger) && !hasRefunds
+
+	if isOwnOrder && r.mayUndoEdit() || r.hasEnded {
 		r.versions.superseded = nil
 	}
 
@@ -119,11 +125,32 @@ func (r *writeReading) load() (err error) {
 		return err
 	}
 
+	if err := r.addCashAmounts(); err != nil {
+		return err
+	}
+
 	r.hasEnded = r.order.Sale != nil && r.order.Sale.IsCancelled()
 
 	if !r.hasEnded && !r.ledger.IsActive() && !endsWithoutCodes(r.ledger) {
 		r.pending, err = r.pendingSale(r.call, r.project, r.order)
 		r.hasEnded = r.pending == nil
+	}
+
+	return err
+}
+
+// addCashAmounts lets a write state an order with returns by what the shop has collected, or still holds with its fees.
+func (r *writeReading) addCashAmounts() error {
+	if len(r.ledger.Returns) == 0 {
+		return nil
+	}
+
+	var cash wire.OrderCalculated
+
+	err := r.RenderCash(r.call, r.project, r.order, &cash)
+	if paid, isKnown := cash.PaidAmount.Get(); isKnown {
+		kept := &r.versions.current[0]
+		kept.Amounts = append(kept.Amounts, paid, paid-cash.RefundedAmount.Value)
 	}
 
 	return err
@@ -287,8 +314,12 @@ func (r *writeReading) restateDiscount(change *WrittenChange) (isNew bool, err e
 
 func (r *writeReading) currency() string { return cmp.Or(r.head().Currency, r.project.Currency) }
 
-func (r *writeReading) keepsStatus() bool {
-	return r.request.Status == "" || r.request.Status == r.head().Status
+// mayUndoEdit reports whether a write can restore an earlier version of an order that only writes have edited. One
+// that brings a new status is an order sync, and one that raises the amount could invent a payment.
+func (r *writeReading) mayUndoEdit() bool {
+	keepsStatus := r.request.Status == "" || r.request.Status == r.head().Status
+
+	return keepsStatus && ledger.OrderAmount(&wire.Order{Items: r.written.Items, Amount: r.written.Amount}) <= r.ledger.Amount
 }
 
 func (r *writeReading) head() wire.OrderCalculated {

@@ -32,7 +32,7 @@ type Change struct {
 	// Goodwill is what remains of the refunds without a return, if the shop has reported it.
 	Goodwill wire.Opt[int64]
 
-	// Written is set if an order write has made the change.
+	// Written is set if an order write has made the change, or if it leaves no goods to price.
 	Written *WrittenChange
 
 	// ItemOffers has the codes in Held.OverLimit that are known to discount certain products.

@@ -23,6 +23,9 @@ type redemptionGrant struct {
 // grantsOf returns the discounts of the order, now or before one of its changes.
 func (c *Change) grantsOf(held *HeldOrder) (grants []redemptionGrant) {
 	shares := held.Ledger.Shares()
+	if c.Written != nil { // like a return, it evaluates no multibuy again
+		shares = held.Ledger.RefundShares(1)
+	}
 
 	for _, request := range c.History {
 		for i := range request.Children {

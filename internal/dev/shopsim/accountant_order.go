@@ -334,6 +334,10 @@ func (b *orderBook) recordRollback(x *exchange) {
 			b.till.withdraw(u.request, b.balance())
 		}
 	}
+
+	if isUnplaced := !b.till.paid && len(b.activeUses()) == 0; isUnplaced {
+		b.superseded = nil // a write may place any version anew
+	}
 }
 
 // repeatsCancellation reports whether a rollback lists only what a cancellation has rolled back.

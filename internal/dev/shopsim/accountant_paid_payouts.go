@@ -29,13 +29,21 @@ func (o *paidOrder) giveGoodwill() {
 	x := o.send(kindReturn, post(path, body))
 	o.recordReturn(x)
 	o.evidence.equal(payoutsAddUp, "amount", x.reply.Amount, amount)
-	o.evidence.equal(payoutsAddUp, "redemptions that goodwill refunds", len(x.reply.Redemptions), 0)
+
+	for _, m := range x.reply.Redemptions {
+		o.evidence.equal(payoutsAddUp, "what goodwill refunds to "+m.offer(), m.Discount+m.credits(), 0)
+	}
 
 	after := o.previewLine(line).reply.Amount
 	o.evidence.atMost(payoutsAddUp, "the line's refund", after, before.reply.Amount)
 
-	// Cash and cards divide each refund in the proportion that is left of them.
-	if namesLine && !o.hadCard {
+	// Cash and cards divide each refund in the proportion that is left of them, a line's gifts share its amounts, and
+	// so does the tax of all lines if the shop has discounted it.
+	_, hasOwnDiscount := o.versions[0]["discount_amount"]
+	hasGifts := line < len(o.gifts) && o.gifts[line] > 0
+	isShared := o.hadCard || hasGifts || hasOwnDiscount && o.cart.uses(featureTax)
+
+	if namesLine && !isShared {
 		o.evidence.equal(payoutsAddUp, "the line's refund", after, before.reply.Amount-amount)
 	}
 }
