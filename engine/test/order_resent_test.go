@@ -41,6 +41,7 @@ func TestResentOrderMovesNoMoney(t *testing.T) {
 		"with a priced gift":     itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 600)),
 		"gift and charged total": itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 600)) + `,"amount":9200`,
 		"with an empty list":     itemsField(),
+		"with zero values":       itemsField() + `,"amount":0`,
 		"only the amount":        `"amount":9200`,
 		"without a discount":     itemsField(kettleLine, cupsLine) + `,"discount_amount":0`,
 	}
@@ -107,6 +108,7 @@ func TestNetAmountsAfterAReturnMoveNoMoney(t *testing.T) {
 		sold + `,"amount":9000`,
 		sold + `,"amount":6500`,
 		itemsField(jacket, goodsLine("shirt", 1, 2000)) + `,"amount":5700`,
+		itemsField(jacket, goodsLine("shirt", 1, 2000)) + `,"amount":7700`,
 	} {
 		written, err := w.changeOrder("1", `{`+goods+`}`)
 		w.ok(err)

@@ -139,7 +139,8 @@ func (r *writeReading) load() (err error) {
 	return err
 }
 
-// addCashAmounts lets a write state an order with returns by what the shop has collected, or still holds with its fees.
+// addCashAmounts lets a write state an order with returns by what the shop has collected, or still holds with its
+// fees, with or without the cards' payments.
 func (r *writeReading) addCashAmounts() error {
 	if len(r.ledger.Returns) == 0 {
 		return nil
@@ -149,15 +150,17 @@ func (r *writeReading) addCashAmounts() error {
 
 	err := r.RenderCash(r.call, r.project, r.order, &cash)
 	if paid, isKnown := cash.PaidAmount.Get(); isKnown {
-		kept := &r.versions.current[0]
-		kept.Amounts = append(kept.Amounts, paid, paid-cash.RefundedAmount.Value)
+		kept, held := &r.versions.current[0], paid-cash.RefundedAmount.Value
+		kept.Amounts = append(kept.Amounts, paid, held, held+r.ledger.Totals().Paid)
 	}
 
 	return err
 }
 
 func (r *writeReading) compare() ledger.Match {
-	if len(r.written.Items) == 0 && !r.written.Amount.Set {
+	// A paid order's balance is 0, and so is an amount that a serializer writes for none.
+	isSettled := r.written.Amount.Value == 0 && r.order.IsPaid() && !r.order.IsPast()
+	if len(r.written.Items) == 0 && (!r.written.Amount.Set || isSettled) {
 		return ledger.Current
 	}
 
