@@ -115,3 +115,24 @@ func TestPropertySplittingLinesKeepsTheTotal(t *testing.T) {
 		}
 	})
 }
+
+func TestPurchaseOmitsAUnitThatADiscountMadeFree(t *testing.T) {
+	t.Parallel()
+
+	giveaway := effect(percent(coupon.PercentMax, 0), ApplyToItems)
+	giveaway.AggregatedQuantityLimit = 1
+
+	var s Stack
+	s.Start(&Order{Items: []Item{priced("cap", 3, 1000)}})
+
+	if outcome := s.Discount(&giveaway); outcome != coupon.OK {
+		t.Fatalf("outcome = %v, want OK", outcome)
+	}
+
+	var goods Goods
+	s.purchaseByUnit(&goods, nil)
+
+	if got := goods.Items[0]; got.Quantity != 2 || got.Amount != 2000 {
+		t.Errorf("purchase = %d units for %d, want 2 for 2000", got.Quantity, got.Amount)
+	}
+}

@@ -61,6 +61,8 @@ func TestOrderCancelledBeforeMigrationRefundsNothing(t *testing.T) {
 		_, err := w.putOrder(`{"source_id":"` + order.number + `","amount":5000,"status":"CANCELED"` + order.cancelled + `}`)
 		w.ok(err)
 	}
+	_, err := w.putOrder(`{"source_id":"then","status":"CANCELED"}`) // an order sync does not know that it is past
+	w.ok(err)
 	left := func() int64 { return w.shop().Voucher("CARD").Gift.Balance.Value }
 	await.Until(t, "what is cancelled now to be given back", func() bool { return left()%1000 == 100 })
 	if left() != 3100 {

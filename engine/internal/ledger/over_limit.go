@@ -150,6 +150,20 @@ func (all OverLimits) plus(more OverLimit) OverLimits {
 	return all
 }
 
+// followedBy adds the amounts of a later request, unless their code has one. It may modify all.
+func (all OverLimits) followedBy(later OverLimits) OverLimits {
+	for _, one := range later {
+		switch {
+		case one.Code == OwnDiscount && one.Total() == 0:
+			all = slices.DeleteFunc(all, func(earlier OverLimit) bool { return earlier.Code == OwnDiscount })
+		case !all.Has(one.Code):
+			all = append(all, one)
+		}
+	}
+
+	return all
+}
+
 // KeptGoodwill returns the refunds without a return that are for goods which the customer keeps.
 func (l *Ledger) KeptGoodwill() int64 {
 	if !l.OverLimitOn(nil).Has(Goodwill) {
@@ -163,16 +177,7 @@ func (l *Ledger) KeptGoodwill() int64 {
 
 // unredeemedOn is OverLimitOn for the amounts that requests and writes state.
 func (l *Ledger) unredeemedOn(items []wire.OrderItem) (all OverLimits) {
-	add := func(amounts OverLimits, lines []wire.OrderItem) {
-		for _, one := range amounts.Moved(lines, items) {
-			switch {
-			case one.Code == OwnDiscount && one.Total() == 0:
-				all = slices.DeleteFunc(all, func(earlier OverLimit) bool { return earlier.Code == OwnDiscount })
-			case !all.Has(one.Code):
-				all = append(all, one)
-			}
-		}
-	}
+	add := func(amounts OverLimits, lines []wire.OrderItem) { all = all.followedBy(amounts.Moved(lines, items)) }
 
 	for i := range l.Requests {
 		request := &l.Requests[i]
