@@ -109,7 +109,9 @@ func fillWithLongest(v reflect.Value, textBytes int) {
 		}
 	default:
 		for i := range v.NumField() {
-			fillWithLongest(v.Field(i), textBytes)
+			if v.Type().Field(i).IsExported() { // the others are not encoded
+				fillWithLongest(v.Field(i), textBytes)
+			}
 		}
 	}
 }

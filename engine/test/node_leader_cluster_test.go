@@ -102,7 +102,9 @@ func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
 	}
 	c.switchOffUnfenced(a, camp.ID)
 	var out wire.ValidationResponse
-	b.ok(b.redemption.Validate(c.ctx, b.c, bootstraptest.Request(t, "OLD", ""), &out))
+	ctx, err := b.core.BeginRequest(c.ctx, &b.c) // so that only the evaluation itself raises the fence
+	b.ok(err)
+	b.ok(b.redemption.Validate(ctx, b.c, bootstraptest.Request(t, "OLD", ""), &out))
 	if out.Valid {
 		t.Fatal("the switch is not seen: the test has lost its subject")
 	}

@@ -41,7 +41,6 @@ func TestResentOrderMovesNoMoney(t *testing.T) {
 		"with a priced gift":     itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 600)),
 		"gift and charged total": itemsField(kettleLine, cupsLine, goodsLine("tray", 1, 600)) + `,"amount":9200`,
 		"with an empty list":     itemsField(),
-		"with zero values":       itemsField() + `,"amount":0`,
 		"only the amount":        `"amount":9200`,
 		"without a discount":     itemsField(kettleLine, cupsLine) + `,"discount_amount":0`,
 	}

@@ -158,9 +158,7 @@ func (r *writeReading) addCashAmounts() error {
 }
 
 func (r *writeReading) compare() ledger.Match {
-	// A paid order's balance is 0, and so is an amount that a serializer writes for none.
-	isSettled := r.written.Amount.Value == 0 && r.order.IsPaid() && !r.order.IsPast()
-	if len(r.written.Items) == 0 && (!r.written.Amount.Set || isSettled) {
+	if len(r.written.Items) == 0 && !r.written.Amount.Set {
 		return ledger.Current
 	}
 

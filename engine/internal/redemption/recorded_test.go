@@ -117,6 +117,7 @@ func TestVariantsOfFormat6StayApart(t *testing.T) {
 
 	s, ids := recordedShop(t, "format6-variants")
 
+	s.wantDue(0, orderOf("o", "1*small@1000 1*medium@1000 1*cap@3000"), `"dry":true`) // the free cap
 	s.wantDue(0, orderOf("o", lines))
 	s.takeBack(1000, saleWithID(ids["sale"]), "medium", wire.PolicyRecompute)
 	s.sell(4000, withCodes(ids["code"]), orderOf("later", lines))

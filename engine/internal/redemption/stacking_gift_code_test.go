@@ -62,5 +62,6 @@ func TestChangeKeepsTheSequenceOfReportedCodes(t *testing.T) {
 	s.sell(12500, reportOf(quote.Order), cart, payingSession)
 	s.PutOrder(`{"source_id":"o","status":"PAID"}`)
 
+	s.wantDue(-1000, orderOf("o", "2*coat@6000 1*cap@1000"), `"dry":true`)
 	s.wantDue(-6000, orderOf("o", "1*coat@6000 2*cap@1000"))
 }
