@@ -62,8 +62,9 @@ func echo(sale Operation) Operation {
 func deferredReferral() []Operation {
 	const id = "reopened"
 
+	// This code's owner is never erased. Without an owner, no pause would hold back the friend's credit.
 	sale := object{
-		"redeemables": []object{voucher(referralCode).entry},
+		"redeemables": []object{voucher(barrierReferral).entry},
 		"customer":    object{"source_id": "hal"},
 		"order":       object{"source_id": id, "amount": 4000},
 	}
@@ -77,7 +78,7 @@ func deferredReferral() []Operation {
 		// The first pause keeps the referral worker from issuing the reward before the cancellation.
 		{Kind: kindEdit, Request: disable},
 		{Kind: kindRedeem, Request: post("/v1/redemptions", sale)},
-		{Kind: kindCancel, Request: put("/v1/orders/"+id, object{"status": "CANCELED"})},
+		{Kind: kindCancel, Request: put("/v1/orders/"+id, object{"status": "CANCELED", "keep_codes": true})},
 		{Kind: kindEdit, Request: enable, Barriers: []Barrier{referrals}},
 
 		{Kind: kindEdit, Request: disable},
