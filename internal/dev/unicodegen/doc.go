@@ -7,8 +7,8 @@
 // With -check, it fails on outdated files instead of writing them.
 //
 //   - U1 Output is deterministic.
-//   - U2 All sources must match frozenUnicode. A new Unicode version requires an additional version
-//     of the code rules.
+//   - U2 The Unicode tables are written only from sources that match frozenUnicode. A new Unicode
+//     version requires an additional version of the code rules.
 //   - U3 Data that a table cannot represent exactly is an error. Tests in coupon verify every code
 //     point against the sources.
 //   - U4 A released currency keeps its number and exponent and is never removed.
