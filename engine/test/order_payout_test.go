@@ -189,7 +189,7 @@ func TestRefundsLowerACustomersSpend(t *testing.T) {
 
 	wantSpend := func(want int64) {
 		t.Helper()
-		w.settle()
+		w.ok(w.customers.AwaitViews(t.Context()))
 
 		customer, err := w.Customer(t.Context(), w.c, "ann")
 		w.ok(err)
