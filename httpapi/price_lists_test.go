@@ -211,18 +211,20 @@ func TestRepeatedChangeKeepsThePricesOfTwoLists(t *testing.T) {
 	}
 }
 
-func TestOverruledRowStaysOffItsUnitsAfterAnUndo(t *testing.T) {
+func TestOverruledRowStaysOffItsUnitsAfterItsEnd(t *testing.T) {
 	const tea, mug, hat = `{"source_id":"TEA"}`, `{"source_id":"MUG"}`, `{"source_id":"CAP"}`
 
 	s := startListShop(t)
-	newer := s.apply("Products,Discount %\n*,50\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01\nMUG,,")
+	s.apply("Products,Discount %\n*,50\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01\nMUG,,")
 
 	s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
-		"order":{"source_id":"o","status":"PAID","items":[`+hat+","+tea+","+mug+`]}}`, jsonFields{"order.total_amount": "2300"})
-	s.approve(s.asks("ivo", post, undoPath(newer), ""))
+		"order":{"source_id":"o","status":"PAID","items":[`+mug+","+tea+","+hat+`]}}`, jsonFields{"order.total_amount": "2300"})
+	s.want(202, "ivo", post, "/v1/promotion-plans/bulk/matching", `{"action":"end","all":true}`)
 
-	s.changes(tea+","+mug, -500)
-	s.changes(tea+`,{"source_id":"MUG","quantity":2}`, 500)
+	s.refunds(`{"dry":true,"policy":"RECOMPUTE","items":[{"source_id":"MUG"}]}`, 1000)
+	s.refunds(`{"dry":true,"policy":"RECOMPUTE","items":[{"source_id":"CAP"}]}`, 500)
+	s.changes(mug+","+tea+`,{"source_id":"MUG"}`, 500)
+	s.changes(mug+","+tea, -1000)
 }
 
 func TestOverruledRowStaysOffItsUnitsAfterTheSale(t *testing.T) {
