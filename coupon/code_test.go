@@ -232,7 +232,7 @@ func checkNormalised(t *testing.T, raw string) {
 				t.Fatalf("Parse(%+q) keeps white space: %+q", raw, form)
 			}
 		}
-		if sourcesAreSame() && !norm.NFC.IsNormalString(code.Issued) && !strings.Contains(norm.NFC.String(code.Issued), "\u034f") {
+		if !norm.NFC.IsNormalString(code.Issued) && !strings.Contains(norm.NFC.String(code.Issued), "\u034f") {
 			t.Fatalf("Parse(%+q) = %+q, which is not NFC", raw, code.Issued)
 		}
 	}
@@ -265,7 +265,7 @@ func randomASCII(random *rand.Rand) string {
 func TestFoldingIgnoresCase(t *testing.T) {
 	for point := rune(0); point <= unicode.MaxRune; point++ {
 		other := unicode.SimpleFold(point)
-		if other == point || !sourcesAreSame() {
+		if other == point || !isInTables(point) || !isInTables(other) {
 			continue
 		}
 		a, errA := folding.Parse(string(point))

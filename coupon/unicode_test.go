@@ -15,12 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
-// sourcesAreSame reports whether this Go and its libraries have the edition that
-// the tables were made from. With a later Go they do not; the digest below holds
-// the tables then.
-func sourcesAreSame() bool {
-	return unicode.Version == UnicodeVersion && norm.Version == UnicodeVersion && cases.UnicodeVersion == UnicodeVersion
-}
+// isInTables reports whether the frozen edition has assigned a code point. Later editions keep the
+// normalization and folding of those.
+func isInTables(point rune) bool { return refusalOf(point) != CodeUnassigned }
 
 // C1: without this a new Go, or a slip of the generator, could change what codes
 // hash to. A new edition of Unicode is a new version of the rules beside this.
@@ -36,13 +33,9 @@ func TestTablesAreFrozen(t *testing.T) {
 
 // Without this the copy could differ from its source in a single code point.
 func TestTablesMatchTheirSources(t *testing.T) {
-	if !sourcesAreSame() {
-		t.Logf("this Go has Unicode %s; the tables of %s are held by their digest", unicode.Version, UnicodeVersion)
-		return
-	}
 	fold := cases.Fold()
 	for point := rune(0); point <= unicode.MaxRune; point++ {
-		if !utf8.ValidRune(point) {
+		if !utf8.ValidRune(point) || !isInTables(point) {
 			continue
 		}
 		if got, want := isWhiteSpace(point), unicode.Is(unicode.White_Space, point); got != want {
@@ -139,9 +132,6 @@ func randomText(random *rand.Rand) string {
 // Without this single code points could be right and sequences wrong.
 func TestNFCOfSequences(t *testing.T) {
 	random := suite.Rand(t)
-	if !sourcesAreSame() {
-		return // the golden file holds sequences for every Go
-	}
 	for range 20_000 {
 		text := randomText(random)
 		if got, want := string(nfc([]rune(text))), norm.NFC.String(text); got != want {

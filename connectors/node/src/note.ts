@@ -23,7 +23,10 @@ export interface Note {
   cards: Taken[]
   /** A card was refunded, but Scrip still deducts what it had paid beyond its balance. */
   excessRefunded?: boolean
-  /** The refunds without a return. Once it is set, only order changes report edits and returns, since they can restate it. */
+  /**
+   * The refunds without a return, as Scrip has them. Once it is set, only order changes report edits and returns, since they can
+   * restate it. An ignored write sets it to 0 for that effect.
+   */
   goodwill?: Minor
   /** Reservations that were redeemed or released. */
   sessions: string[]

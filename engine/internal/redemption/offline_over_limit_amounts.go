@@ -94,7 +94,9 @@ func (in *requestState) readPriorOverLimit(order *orderstate.ShopOrder) (remaini
 	prior.Amounts = l.OverLimitOn(nil)
 
 	own := prior.Amounts.Of(ledger.OwnDiscount).Total()
-	if prior.EndsOwnDiscount = own > 0 && in.reportsWrittenDiscounts(l); prior.EndsOwnDiscount {
+	prior.EndsOwnDiscount = own > 0 && in.reportsWrittenDiscounts(l)
+
+	if prior.EndsOwnDiscount {
 		return l.RemainingOverLimit() - own, nil
 	}
 

@@ -9,7 +9,7 @@
 //   - U1 Output is deterministic.
 //   - U2 The Unicode tables are written only from sources that match frozenUnicode. A new Unicode
 //     version requires an additional version of the code rules.
-//   - U3 Data that a table cannot represent exactly is an error. Tests in coupon verify every code
-//     point against the sources.
+//   - U3 Data that a table cannot represent exactly is an error. Tests in coupon verify every assigned
+//     code point against the sources.
 //   - U4 A released currency keeps its number and exponent and is never removed.
 package main
