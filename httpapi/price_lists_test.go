@@ -251,3 +251,17 @@ func TestOverruledRowStaysOffItsUnitsAfterTheSale(t *testing.T) {
 		})
 	}
 }
+
+func TestOverruledRowStaysOffItsUnitsAfterARollback(t *testing.T) {
+	const tea, hat = `{"source_id":"TEA"}`, `{"source_id":"CAP"}`
+
+	s := startListShop(t)
+	s.apply("Products,Discount %\n*,50\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01")
+
+	sale := s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
+		"order":{"source_id":"o","status":"PAID","items":[`+tea+","+hat+`]}}`, jsonFields{"order.total_amount": "1300"})
+	s.post("/v1/redemptions/"+sale["redemptions.0.id"]+"/rollback", `{}`, jsonFields{"result": "SUCCESS"})
+
+	s.changes(tea+","+hat, 200)
+	s.changes(tea, -500)
+}

@@ -15,16 +15,20 @@ type OrderPut struct {
 	// KeepCodes makes a cancellation leave the order's codes and promotions used. Cards and cash are
 	// refunded regardless. Scrip extension.
 	KeepCodes Opt[bool] `json:"keep_codes,omitzero"`
+	// OrderVersion is a precondition: it must be the order's Version. Scrip extension.
+	OrderVersion string `json:"order_version,omitempty"`
 
 	hasItems, hasCodes bool
 	space              []byte
 	ignored            []IgnoredField
 }
 
+const orderVersionBytesMax = 255
+
 // orderPutFields extends orderFields.
 var orderPutFields = fieldNames{"id", "source_id", "status", "currency", "amount",
 	"initial_amount", "discount_amount", "items", "metadata", "customer", "updated_at", "created_at", "customer_id", "past", "redeemables",
-	"keep_codes"}
+	"keep_codes", "order_version"}
 
 // Decode reads a body. The error is a *FieldError.
 func (o *OrderPut) Decode(body []byte) error {
@@ -64,6 +68,8 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 			o.hasCodes = true
 		case len(orderFields) + 6:
 			f.done(r.optBool(&o.KeepCodes))
+		case len(orderFields) + 7:
+			f.done(r.text(&o.OrderVersion, orderVersionBytesMax))
 		case 7:
 			o.hasItems = true
 			fallthrough
@@ -122,6 +128,7 @@ func (o *OrderPut) AppendJSON(dst []byte) []byte {
 	w.optTime("created_at", o.CreatedAt.Or(0))
 	w.optBool("past", o.Past)
 	w.optBool("keep_codes", o.KeepCodes)
+	w.optStr("order_version", o.OrderVersion)
 	w.close()
 	return w.buf
 }

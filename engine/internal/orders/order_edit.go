@@ -25,6 +25,10 @@ func (svc *Service) readWrite(c *core.Call, p *catalog.Project, g *core.ShardGro
 		return meaning, err
 	}
 
+	if outdated := order.CheckRevision(c, write.Req.OrderVersion); outdated != nil {
+		meaning.Change, meaning.Rejection = nil, outdated
+	}
+
 	if write.Due == nil {
 		if write.Due, err = svc.changes.DueOfWrite(c, p, order, write.ID); err != nil {
 			return meaning, err

@@ -72,11 +72,21 @@ type lateReservation struct {
 func (h *paymentHistory) applyReservations(p *Payment, after, until ledger.Moment) {
 	for _, r := range h.reservations {
 		inPeriod := r.at.Compare(after) > 0 && (until == ledger.Moment{} || r.at.Compare(until) < 0)
-		precedesAll := len(h.requests) > 0 && r.at.Compare(h.requests[0].At()) < 0 && h.isCurrent(h.requests[0])
-		continues := slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.wasActiveAt(r.at) && h.isCurrent(s) })
 
-		if inPeriod && (precedesAll || continues) {
+		if inPeriod && h.isOfCurrentSale(r.at) {
 			p.reserve(r.held)
 		}
 	}
+}
+
+// isOfCurrentSale reports whether a moment belongs to the order as it is placed now. One at which no request was
+// active belongs to the next.
+func (h *paymentHistory) isOfCurrentSale(at ledger.Moment) bool {
+	if h.wasRedeemedAt(at) {
+		return slices.ContainsFunc(h.requests, func(s *OrderRequest) bool { return s.wasActiveAt(at) && h.isCurrent(s) })
+	}
+
+	next := slices.IndexFunc(h.requests, func(s *OrderRequest) bool { return at.Compare(s.At()) < 0 })
+
+	return next >= 0 && h.isCurrent(h.requests[next])
 }

@@ -30,10 +30,10 @@ func admitNew(cart *Cart, tiers []*Verdict, change *cartChange) {
 			continue
 		}
 
-		switch isNewCampaign := change.TierOf(p.Look.View.Campaign, p.soldCode()) == nil; {
-		case isNewCampaign && followsAddedCode(cart.in, p):
-		case isNewCampaign && addsGoods:
-			change.admit(p)
+		switch held := change.TierOf(p.Look.View.Campaign, p.soldCode()); {
+		case held == nil && followsAddedCode(cart.in, p):
+		case addsGoods && (held == nil || p.isSale()):
+			change.admit(cart, p)
 		default:
 			p.Selection.offer.Discount = nil
 		}
@@ -49,11 +49,11 @@ func lapse(p *Verdict) {
 }
 
 // admit limits one new tier.
-func (c *cartChange) admit(p *Verdict) {
+func (c *cartChange) admit(cart *Cart, p *Verdict) {
 	offer := &p.Selection.offer
 
 	switch {
-	case c.hasInOtherStage(p):
+	case c.stacksWithOwnCampaign(cart, p):
 		offer.Discount = nil
 	case p.stage() == promo.StageItems:
 		use := offer.Discount.Use()
@@ -64,11 +64,22 @@ func (c *cartChange) admit(p *Verdict) {
 	}
 }
 
-// hasInOtherStage reports whether the order got p's campaign before its sale flag changed. The two tiers
-// would stack.
-func (c *cartChange) hasInOtherStage(p *Verdict) bool {
-	return slices.ContainsFunc(c.Offers, func(w HeldOffer) bool {
-		return w.Record.Campaign == p.Look.View.Campaign && w.Discount.IsSale() != p.isSale()
+// stacksWithOwnCampaign reports whether the order got p's campaign before its sale flag changed, with a tier that
+// would apply on top of p. A sale for other goods is admitted, because their pages show its price.
+func (c *cartChange) stacksWithOwnCampaign(cart *Cart, p *Verdict) bool {
+	return slices.ContainsFunc(c.Offers, func(held HeldOffer) bool {
+		if held.Record.Campaign != p.Look.View.Campaign || held.Discount.IsSale() == p.isSale() {
+			return false
+		}
+
+		if !p.isSale() || held.Discount == nil || held.Discount.Stage() != promo.StageItems {
+			return true
+		}
+
+		competes := promo.Use{Competes: true}
+		lines := cart.Stack.BidWith(p.Selection.offer.Discount, competes).Lines()
+
+		return slices.ContainsFunc(lines, cart.Stack.BidWith(held.Discount, competes).Involves)
 	})
 }
 

@@ -96,7 +96,7 @@ func (h heldPricer) retainedLimits(p *Verdict) (limits limitState) {
 		take.Limit = p.Limits[i].Ceiling()
 
 		// As sold, a full budget declines nothing that the order has already.
-		if h.change.isAsSold() && p.isRetained() && !h.exceedsHeld(p, take.Measure) {
+		if h.change.isAsSold() && p.isRetained() && !h.needsRoom(p, take.Measure) {
 			take.Limit = CountOnly
 		}
 
@@ -106,13 +106,14 @@ func (h heldPricer) retainedLimits(p *Verdict) (limits limitState) {
 	return limits
 }
 
-// exceedsHeld reports whether the change raises what a limit counts.
-func (h heldPricer) exceedsHeld(p *Verdict, measure shard.Measure) bool {
-	if measure == shard.MeasureOrder {
-		return h.cart.Order.Amount > max(p.Held.Record.Order, h.change.Held.Order().Amount.Value)
+// needsRoom reports whether a limit must have room for the change, which raises what it counts. The shop has
+// already charged for a written order, so its amount only counts.
+func (h heldPricer) needsRoom(p *Verdict, measure shard.Measure) bool {
+	if measure != shard.MeasureOrder {
+		return !p.takesNoMore()
 	}
 
-	return !p.takesNoMore()
+	return h.change.Written == nil && h.cart.Order.Amount > max(p.Held.Record.Order, h.change.Held.Order().Amount.Value)
 }
 
 // examineGrowth checks whether the code could be redeemed for its new amount now.

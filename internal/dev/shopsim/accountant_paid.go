@@ -34,7 +34,7 @@ type paidOrder struct {
 
 	secondRequest string // the ID of a card's redemption in a request of its own, if any
 
-	hadCard       bool // a gift card or points have paid a part
+	hasAdvance    bool // a part of a card's payment was rolled back
 	isOnlyWritten bool // without a redemption, return or change; such an order follows the shop's latest edit
 
 	mayLackGifts bool // a discount was rolled back, and took any gifts with it
@@ -185,7 +185,6 @@ func (o *paidOrder) addUses(x *exchange) {
 			isGiftCard: m.Gift.Amount > 0,
 		})
 		o.campaigns = append(o.campaigns, m.code())
-		o.hadCard = o.hadCard || m.credits() > 0
 	}
 }
 

@@ -34,18 +34,31 @@ func (o *paidOrder) giveGoodwill() {
 		o.evidence.equal(payoutsAddUp, "what goodwill refunds to "+m.offer(), m.Discount+m.credits(), 0)
 	}
 
-	after := o.previewLine(line).reply.Amount
-	o.evidence.atMost(payoutsAddUp, "the line's refund", after, before.reply.Amount)
+	after := o.previewLine(line)
+	o.evidence.atMost(payoutsAddUp, "the line's refund", after.reply.Amount, before.reply.Amount)
 
-	// Cash and cards divide each refund in the proportion that is left of them, a line's gifts share its amounts, and
-	// so does the tax of all lines if the shop has discounted it.
+	// A line's gifts share its amounts, and so does the tax of all lines if the shop has discounted it. An advance
+	// hides the card's part of a refund.
 	_, hasOwnDiscount := o.versions[0]["discount_amount"]
 	hasGifts := line < len(o.gifts) && o.gifts[line] > 0
-	isShared := o.hadCard || hasGifts || hasOwnDiscount && o.cart.uses(featureTax)
+	isShared := o.hasAdvance || hasGifts || hasOwnDiscount && o.cart.uses(featureTax)
 
 	if namesLine && !isShared {
-		o.evidence.equal(payoutsAddUp, "the line's refund", after, before.reply.Amount-amount)
+		o.evidence.equal(payoutsAddUp, "the line's refund, with cards", o.refundedValue(after), o.refundedValue(before)-amount)
 	}
+}
+
+// refundedValue returns what a return gives back in cash, on cards and in points.
+func (o *paidOrder) refundedValue(x *exchange) int {
+	value := x.reply.Amount
+
+	for _, m := range x.reply.Redemptions {
+		if m.credits() > 0 {
+			value += m.Discount + m.Gift.Amount
+		}
+	}
+
+	return value
 }
 
 // previewLine returns all purchased units of a line in a dry run.

@@ -191,6 +191,7 @@ func (o *paidOrder) advanceToCard() {
 
 	before := o.previewReturn(line)
 	o.sendCodeRollback(kindRollBackCode, post("/v1/redemptions/"+card.id+"/rollback", object{"amount": advance}))
+	o.hasAdvance = true
 	after := o.previewReturn(line)
 
 	o.evidence.require(paidIsRefundable, before.succeeded() && after.succeeded(), "a preview failed")

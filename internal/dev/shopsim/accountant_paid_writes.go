@@ -74,8 +74,7 @@ func (o *paidOrder) editByWrite() {
 	}
 
 	err := json.Unmarshal(x.body, &stored)
-	isDeclined := x.reply.Key == "outdated_copy" || x.reply.Key == "budget_exceeded" // as a change can be
-	o.evidence.require(paidIsRefundable, err == nil && (x.succeeded() || isDeclined), "the write failed (%v)", err)
+	o.evidence.require(paidIsRefundable, err == nil && (x.succeeded() || x.reply.Key == "outdated_copy"), "the write failed (%v)", err)
 
 	if stored.Due == nil { // it repeats a version, or misses one
 		o.cart.lines = kept

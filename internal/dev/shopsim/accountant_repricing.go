@@ -232,7 +232,9 @@ func (a *Accountant) watchChange(book *orderBook) (check func()) {
 		p.isAutomatic = change.sent.Options.Automatic
 
 		undone := p.dryChange(items)
-		if undone.reply.Key == "budget_exceeded" && p.gainedOrderBudget(preview, change) {
+
+		lacksBudget := undone.reply.Key == "budget_exceeded" && (p.gainedOrderBudget(preview, change) || p.lostToFullPeriod(undone, preview))
+		if lacksBudget {
 			return
 		}
 
