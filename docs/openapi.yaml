@@ -8987,6 +8987,7 @@ components:
             customer: {$ref: '#/components/schemas/CustomerRequest'}
             updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
             created_at: {type: string, format: date-time, description: 'With `past`, when the order was placed. A value equal to the stored one marks the request as a retrieved copy. Other values are ignored.'}
+            order_version: {type: string, maxLength: 255, description: 'The `version` of the order that you have read. If the order has changed since, the request fails with `outdated_copy`. *Scrip extension.*'}
             keep_codes: {type: boolean, description: 'With the status `CANCELED`, leaves the order''s codes and promotions used. Cards, points and cash are refunded regardless. *Scrip extension.*'}
             past: {type: boolean, description: 'Marks a pre-migration order, which counts toward the customer''s history but earns nothing. Can only be set at creation. *Scrip extension.*'}
     OrderChange:
@@ -9002,7 +9003,7 @@ components:
         tracking_id: {type: string, maxLength: 255, description: 'Your own reference for the request or visitor.'}
         metadata: {type: object, description: 'Your own key-value data.'}
         dry: {type: boolean, description: 'Returns the result without applying it.'}
-        goodwill_amount: {type: integer, minimum: 0, description: 'With `sold`: how much of the order''s refunds without a return remains, at most their current sum. If absent, each leaves the order with its goods.'}
+        goodwill_reduction: {type: integer, minimum: 0, description: 'With `sold`: the order keeps its refunds without a return, less this amount. If absent, each leaves the order with its goods.'}
         sold: {type: boolean, description: 'Reports a change that the shop has already made. As in a redemption, each redeemable states the amount it now grants.'}
         options: {$ref: '#/components/schemas/ChangeOptions'}
     OrderList:

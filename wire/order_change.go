@@ -9,8 +9,9 @@ type OrderChange struct {
 	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"658"`
 	// DifferenceDue is a precondition: the change is not applied if the computed value differs.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero" signed:"true"`
-	// GoodwillAmount restates the order's refunds without a return in a change with Sold. It can only lower them.
-	GoodwillAmount Opt[int64] `json:"goodwill_amount,omitzero"`
+	// GoodwillReduction keeps the order's refunds without a return, less this amount, even if their goods leave the
+	// order. It needs Sold.
+	GoodwillReduction Opt[int64] `json:"goodwill_reduction,omitzero"`
 	// OrderVersion is a precondition too: it must be the order's Version.
 	OrderVersion string   `json:"order_version,omitempty" max:"255"`
 	Session      *Session `json:"session,omitempty"`

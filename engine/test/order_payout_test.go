@@ -69,20 +69,20 @@ func TestGoodwillWithoutALineCoversTheKeptGoods(t *testing.T) {
 	w.wantCashBack(`{"items":[{"product_id":"jacket"}]}`, 3300)
 }
 
-func TestReportedChangeRestatesGoodwill(t *testing.T) {
+func TestReportedChangeLowersGoodwill(t *testing.T) {
 	withoutCaps := `{"sold":true,"order":{"items":[` + goodsLine("jacket", 1, 5500) + `]},
 		"redeemables":[{"object":"voucher","id":"FIFTH","given":{"amount":1100}}]`
 
 	t.Parallel()
 
-	for field, want := range map[string]int64{``: 0, `,"goodwill_amount":0`: 0, `,"goodwill_amount":1000`: -1000, `,"goodwill_amount":1600`: -1600} {
+	for field, want := range map[string]int64{
+		``: 0, `,"goodwill_reduction":1601`: 0, `,"goodwill_reduction":1600`: 0, `,"goodwill_reduction":600`: -1000, `,"goodwill_reduction":0`: -1600,
+	} {
 		t.Run(field, func(t *testing.T) {
 			w := newJacketShop(t)
 			w.wantCashBack(`{"amount":1600,"line":1}`, 1600)
 
-			_, err := w.reorder("", "1", withoutCaps+`,"goodwill_amount":1601}`)
-			w.wants(err, wire.KeyInvalidPayload)
-			w.changes("1", `{"goodwill_amount":0}`, wire.KeyInvalidPayload)
+			w.changes("1", `{"goodwill_reduction":0}`, wire.KeyInvalidPayload)
 
 			changed, err := w.reorder("", "1", withoutCaps+field+`}`)
 			w.ok(err)

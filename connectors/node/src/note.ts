@@ -23,11 +23,10 @@ export interface Note {
   cards: Taken[]
   /** A card was refunded, but Scrip still deducts what it had paid beyond its balance. */
   excessRefunded?: boolean
-  /**
-   * The refunds without a return, as Scrip has them. Once it is set, only order changes report edits and returns, since they can
-   * restate it. An ignored write sets it to 0 for that effect.
-   */
+  /** The shop's refunds without a return that Scrip has recorded. Scrip may also have some by its own users. */
   goodwill?: Minor
+  /** Only order changes report edits and returns. They can lower goodwill, and restore goods that a write has removed. */
+  usesChanges?: boolean
   /** Reservations that were redeemed or released. */
   sessions: string[]
   /** Messages that staff have not dismissed: sales beyond a limit, and the order's warnings. */
@@ -118,7 +117,7 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
     case 'return':
       return { ...note, basket: note.basket && { ...note.basket, returned: effect.returned, restReturned: effect.restReturned, hasReturns: true } }
     case 'goodwill':
-      return { ...note, goodwill: effect.total, basket: effect.basket ?? note.basket }
+      return { ...note, goodwill: effect.total, usesChanges: true, basket: effect.basket ?? note.basket }
     case 'write':
       return { ...note, written: effect.digest, named: note.named || effect.named, ...afterIgnoredWrite(effect, body) }
     case 'cancel':
@@ -130,7 +129,7 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
 
 /** Scrip takes a write that restores removed goods for a duplicate. Order changes then report this edit and all later ones. */
 function afterIgnoredWrite({ paid }: Effect & { kind: 'write' }, body: Body): Partial<Note> {
-  return paid && Number(body.amount) < paid.amount ? { goodwill: 0, basket: { ...paid.basket, digest: '' } } : {}
+  return paid && Number(body.amount) < paid.amount ? { usesChanges: true, basket: { ...paid.basket, digest: '' } } : {}
 }
 
 function withRefund(note: Note, cards: Taken[]): Note {
@@ -160,7 +159,7 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
     return `${what} was sold beyond its limit: ${entry.message ?? entry.key}`
   })
   // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
-  const done = redemptions.length > 0 || effect.goodwill !== undefined
+  const done = redemptions.length > 0 || (effect.kind === 'change' && note.usesChanges === true)
   const written = done && body.paid === true ? effect.writtenIfPaid : undefined
   return {
     ...note,

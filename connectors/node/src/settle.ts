@@ -143,6 +143,7 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
   const more = cards.filter((card) => card.amount > (withCode(note.cards, card.code)?.said ?? 0))
   const amount = sale.amount + overpaid(order, sale)
   const keptGoodwill = note.goodwill && Math.min(note.goodwill, goodwillOf(order))
+  const goodwillReduction = note.goodwill ? note.goodwill - (keptGoodwill ?? 0) : undefined
 
   const report = (kind: 'redeem' | 'change', discounts: Sale['given'], payments: readonly Reported[], key: string | undefined): Step => {
     const redeemables = [
@@ -150,15 +151,14 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
       ...payments.map((card) => voucher(card.code, { gift: { credits: card.amount } })),
     ]
     const body = { sold: true, redeemables, session: session(key), order: { ...orderBody(order, sale), amount } }
-    const restated = kind === 'change' ? keptGoodwill : undefined
     const customer = kind === 'redeem' ? customerOf(order.customer) : undefined
     const request = kind === 'redeem' ? post('/v1/redemptions', { ...body, customer, created_at: order.placedAt })
-      : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, { ...body, goodwill_amount: restated }, note)
+      : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, { ...body, goodwill_reduction: goodwillReduction }, note)
     const reported = (list: readonly Reported[]) => list.map((entry) => ({ code: entry.code, promotion: entry.promotion, amount: entry.amount }))
     const reportsCodes = discounts.length > 0 || (kind === 'change' && note.codes.length > 0)
     const effect = { kind, basket, given: reportsCodes ? given : undefined, codes: reported(discounts), cards: reported(payments), session: key }
 
-    return { request, effect: { ...effect, named: customer !== undefined, goodwill: restated } }
+    return { request, effect: { ...effect, named: customer !== undefined, goodwill: kind === 'change' ? keptGoodwill : undefined } }
   }
 
   const topUp = more.find((card) => withCode(note.cards, card.code)?.redemption)
@@ -211,7 +211,7 @@ function needsChange(order: Order, note: Note, withCards: boolean): boolean {
   if (order.lines.some((line) => (line.returned ?? 0) > (known.returned[line.id] ?? 0) && needsRounding(order, line))) return true
   const ids = [...Object.keys(basket.returned), ...Object.keys(known.returned)]
   const grown = ids.map((id) => (basket.returned[id] ?? 0) - (known.returned[id] ?? 0)).concat(Number(basket.restReturned) - Number(known.restReturned))
-  return grown.some((by) => by < 0 || (by > 0 && (withCards || note.goodwill !== undefined)))
+  return grown.some((by) => by < 0 || (by > 0 && (withCards || note.usesChanges === true)))
 }
 
 function* returns(order: Order, note: Note): Generator<Step> {
@@ -341,7 +341,7 @@ function leaving(order: Order, note: Note): (Taken & { redemption: string })[] {
 
 /** Whether edits are reported as order changes. Otherwise the whole order is written. */
 function needsReports(note: Note): boolean {
-  return hasRedemptions(note) || note.goodwill !== undefined
+  return hasRedemptions(note) || note.usesChanges === true
 }
 
 function hasRedemptions(note: Note): boolean {

@@ -71,6 +71,20 @@ for (const codes of [[], ['TEN']]) {
   })
 }
 
+test("a change keeps the goodwill that Scrip's own users have given", async (t) => {
+  const { server, settle } = await openShop(t)
+
+  const shoes = { id: '1', productId: 'shoe', quantity: 2, amount: 10_000 }
+  const order = { ...paidOrder('17', { currency: 'USD', lines: [shoes] }, { discounts: [] }), goodwill: 300 }
+
+  await settle(order)
+  await server.api('/v1/orders/17/returns', { amount: 200 })
+
+  const stored = await settle({ ...order, lines: [{ ...shoes, returned: 1 }] })
+
+  assert.deepEqual([stored.paid_amount, stored.refunded_amount], [10_000, 5500])
+})
+
 test('an order without codes follows edits that undo each other', async (t) => {
   const { settle } = await openShop(t)
 

@@ -21,10 +21,16 @@ final class Goodwill
         $this->total = $isPaid ? max(min($order['goodwill'] ?? 0, $cash), 0) : 0;
     }
 
-    /** Returns the sum for an order change, or null if Scrip has never recorded any. */
-    public function kept(): ?int
+    /** Returns the recorded sum after an order change. */
+    public function kept(): int
     {
-        return $this->note->goodwill === null ? null : min($this->note->goodwill, $this->total);
+        return min($this->note->goodwill, $this->total);
+    }
+
+    /** Returns how far an order change lowers the recorded sum, or null if there is none. */
+    public function reduction(): ?int
+    {
+        return $this->note->goodwill > 0 ? $this->note->goodwill - $this->kept() : null;
     }
 
     public function isLowered(): bool
@@ -35,7 +41,7 @@ final class Goodwill
     /** @param array $basket the order's current one, which Scrip has if the order is only written */
     public function refunds(array $basket): iterable
     {
-        $amount = $this->total - ($this->note->goodwill ?? 0);
+        $amount = $this->total - $this->note->goodwill;
         if ($amount <= 0) {
             return;
         }

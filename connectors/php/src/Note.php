@@ -27,7 +27,8 @@ final class Note
     /** @var list<array{code: string, said: int, amount: int, redemption: ?string}> */
     public array $cards = [];
     public bool $excessRefunded = false;
-    public ?int $goodwill = null;
+    public int $goodwill = 0;
+    public bool $usesChanges = false;
     /** @var list<string> */
     public array $sessions = [];
     /** @var list<string> */
@@ -65,7 +66,7 @@ final class Note
     /** Whether edits are reported as order changes. Otherwise the whole order is written. */
     public function needsReports(): bool
     {
-        return $this->hasRedemptions() || $this->goodwill !== null;
+        return $this->hasRedemptions() || $this->usesChanges;
     }
 
     /** Records a completed step. Throws if the response does not match it. */
@@ -76,7 +77,7 @@ final class Note
             'refund' => $this->refunded($effect['code'], $effect['left']),
             'roll back' => $this->rolledBack($effect['redemption']),
             'return' => $this->basket = ['returned' => $effect['returned'], 'restReturned' => $effect['restReturned'], 'hasReturns' => true] + $this->basket,
-            'goodwill' => [$this->goodwill, $this->basket] = [$effect['total'], $effect['basket']],
+            'goodwill' => [$this->goodwill, $this->basket, $this->usesChanges] = [$effect['total'], $effect['basket'], true],
             'write' => $this->wrote($effect, $body),
             'cancel' => $this->cancelled = true,
             'release' => $this->sessions[] = $effect['session'],
@@ -92,7 +93,7 @@ final class Note
 
         // Scrip takes a write that restores removed goods for a duplicate. Order changes then report this edit and all later ones.
         if (isset($effect['paid'], $body['amount']) && $body['amount'] < $effect['paid']['amount']) {
-            $this->goodwill = 0;
+            $this->usesChanges = true;
             $this->basket = ['digest' => ''] + $effect['paid']['basket'];
         }
     }
@@ -141,7 +142,7 @@ final class Note
             $this->beyond = array_values(array_unique([...$this->beyond, "$what was sold beyond its limit: {$entry['message']}"]));
         }
         // If everything was over the limit, Scrip has no sale to change and has not used the reservation.
-        if ($redemptions !== [] || isset($effect['goodwill'])) {
+        if ($redemptions !== [] || ($effect['kind'] === 'change' && $this->usesChanges)) {
             $this->goodwill = $effect['goodwill'] ?? $this->goodwill;
             $this->basket = $effect['basket'];
             $this->named = $this->named || $effect['named'];

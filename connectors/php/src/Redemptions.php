@@ -175,7 +175,7 @@ final class Redemptions
         $goodwill = $kind === 'change' ? $this->goodwill->kept() : null;
         $request = $kind === 'redeem'
             ? Wire::post('/v1/redemptions', $body + ['customer' => $customer, 'created_at' => $this->order['placedAt'] ?? null])
-            : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body + ['goodwill_amount' => $goodwill]);
+            : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body + ['goodwill_reduction' => $this->goodwill->reduction()]);
         $reportsCodes = $discounts !== [] || ($kind === 'change' && $this->note->codes !== []);
         $effect = ['kind' => $kind, 'basket' => $this->basket, 'given' => $reportsCodes ? $this->given : null, 'named' => $customer !== null];
         return ['request' => $request, 'effect' => $effect + ['codes' => $discounts, 'cards' => $payments, 'session' => $session, 'goodwill' => $goodwill]];
@@ -196,7 +196,7 @@ final class Redemptions
         }
         $grown = array_map($this->newlyReturned(...), array_keys($this->basket['returned'] + $known['returned']));
         $grown[] = (int) $this->basket['restReturned'] - (int) $known['restReturned'];
-        $allowsReturns = !$withCards && $this->note->goodwill === null;
+        $allowsReturns = !$withCards && !$this->note->usesChanges;
         return min($grown) < 0 || (!$allowsReturns && max($grown) > 0);
     }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
@@ -49,6 +48,10 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 
 	if err := svc.redemption.CheckOfflineChange(&c, req); err != nil {
 		return err
+	}
+
+	if req.GoodwillReduction.Set && !req.Sold {
+		return core.Field(&c, wire.KeyInvalidPayload, "goodwill_reduction", "is only allowed with sold")
 	}
 
 	for range domain.AttemptsMax {
@@ -148,10 +151,6 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 		return true, err
 	}
 
-	if err := ch.checkGoodwill(); err != nil {
-		return true, err
-	}
-
 	priced, err := ch.price(ctx, ch.target)
 	if err != nil {
 		return true, err
@@ -190,18 +189,6 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 	}
 
 	return true, nil
-}
-
-// checkGoodwill rejects a restatement that would refund more, which only a return may do.
-func (ch *change) checkGoodwill() error {
-	switch held := ch.Held.OverLimit.Of(ledger.Goodwill).Total(); {
-	case ch.Goodwill.Set && !ch.IsReport:
-		return core.Field(ch.call, wire.KeyInvalidPayload, "goodwill_amount", "is only allowed with sold")
-	case ch.Goodwill.Value > held:
-		return core.Field(ch.call, wire.KeyInvalidPayload, "goodwill_amount", fmt.Sprintf("must not exceed %d, the order's refunds without a return", held))
-	}
-
-	return nil
 }
 
 // accept checks the priced order against the request's difference_due and the caller's limits.

@@ -48,7 +48,7 @@ func (svc *Service) loadReplaced(c *core.Call, p *catalog.Project, order *orders
 	}
 
 	rep.Terms, rep.IsReport, rep.ListsCodes = terms, req.Sold, req.Redeemables.Set
-	rep.Goodwill = req.GoodwillAmount
+	rep.GoodwillReduction = req.GoodwillReduction
 	for i := range rep.Offers {
 		rep.Offers[i].Terms = terms.Of(&rep.Offers[i].Record)
 	}

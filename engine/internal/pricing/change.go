@@ -29,8 +29,9 @@ type Change struct {
 	ListsCodes    bool // the request names the order's codes anew
 	IgnoresLimits bool // only the terms count, whatever the state of the offers is now
 
-	// Goodwill is what remains of the refunds without a return, if the shop has reported it.
-	Goodwill wire.Opt[int64]
+	// GoodwillReduction is set if the shop reports how far the refunds without a return fall. Otherwise they follow
+	// their goods.
+	GoodwillReduction wire.Opt[int64]
 
 	// Written is set if an order write has made the change, or if it leaves no goods to price.
 	Written *WrittenChange

@@ -33,8 +33,8 @@ func retainedOverLimit(cart *Cart, applied []*Verdict) (all ledger.OverLimits) {
 		shares := carryOverLimit(cart, one.Code)
 		amount := max(min(owed.Sum(shares), one.Total())-growthOfCode(applied, one.Code), 0)
 
-		if one.Code == ledger.Goodwill && change.Goodwill.Set {
-			amount = change.Goodwill.Value
+		if one.Code == ledger.Goodwill && change.GoodwillReduction.Set {
+			amount = max(one.Total()-change.GoodwillReduction.Value, 0)
 
 			if isGone := owed.Sum(shares) == 0; isGone {
 				shares = payable(cart)
