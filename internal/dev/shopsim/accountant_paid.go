@@ -34,7 +34,7 @@ type paidOrder struct {
 
 	secondRequest string // the ID of a card's redemption in a request of its own, if any
 
-	hasAdvance    bool // a part of a card's payment was rolled back
+	hasAdvance    bool // a card's payment was rolled back, fully or in part
 	isOnlyWritten bool // without a redemption, return or change; such an order follows the shop's latest edit
 
 	mayLackGifts bool // a discount was rolled back, and took any gifts with it

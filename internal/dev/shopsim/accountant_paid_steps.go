@@ -164,15 +164,16 @@ func (o *paidOrder) rollBackCode() {
 		kind, route = kindRollBack, "/rollbacks"
 	}
 
-	o.sendCodeRollback(kind, post("/v1/redemptions/"+u.id+route, object{}))
+	o.sendCodeRollback(kind, post("/v1/redemptions/"+u.id+route, object{}), u.isCard)
 	o.evidence.equal(fullReversal, "credits left on "+u.code, u.credits, 0)
 
 	u.active = false
 	o.mayLackGifts = o.mayLackGifts || !u.isCard
 }
 
-func (o *paidOrder) sendCodeRollback(kind Kind, r Request) {
+func (o *paidOrder) sendCodeRollback(kind Kind, r Request, isOfCard bool) {
 	x := o.send(kind, r)
+	o.hasAdvance = o.hasAdvance || isOfCard
 
 	o.recordCredits(x)
 	o.evidence.equal(refundsAgree, "refund_amount of a code's rollback", o.recordRefund(x), 0)
@@ -190,8 +191,7 @@ func (o *paidOrder) advanceToCard() {
 	advance := o.between(1, pick(o.dice, card.credits-1, min(card.credits-1, 500)))
 
 	before := o.previewReturn(line)
-	o.sendCodeRollback(kindRollBackCode, post("/v1/redemptions/"+card.id+"/rollback", object{"amount": advance}))
-	o.hasAdvance = true
+	o.sendCodeRollback(kindRollBackCode, post("/v1/redemptions/"+card.id+"/rollback", object{"amount": advance}), true)
 	after := o.previewReturn(line)
 
 	o.evidence.require(paidIsRefundable, before.succeeded() && after.succeeded(), "a preview failed")
