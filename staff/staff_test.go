@@ -97,8 +97,35 @@ func TestAuthenticatorCodes(t *testing.T) {
 	f(1111111109, "081804")
 	f(1234567890, "005924")
 	f(20000000000, "353130")
-	if uri := AuthenticatorURI("ABC", "My shop", "ann@shop.example"); uri != "otpauth://totp/My%20shop:ann@shop.example?issuer=My%20shop&secret=ABC" {
-		t.Error(uri)
+}
+
+func TestNewAuthenticator(t *testing.T) {
+	t.Parallel()
+
+	secret, uri, err := NewAuthenticator("My shop", "ann@shop.example")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	want := "otpauth://totp/My%20shop:ann@shop.example?algorithm=SHA1&digits=6&issuer=My%20shop&period=30&secret=" + secret
+	if uri != want || len(secret) != 32 {
+		t.Errorf("URI = %s, want %s with a secret of 160 bits", uri, want)
+	}
+
+	const now = 1_800_000_000_000
+	if _, ok := AuthenticatorStep(secret, AuthenticatorCode(secret, now), now, 0); !ok {
+		t.Error("the current code of a new secret is rejected")
+	}
+}
+
+func TestAuthenticatorRejectsEmptyKey(t *testing.T) {
+	t.Parallel()
+
+	const now = 1_800_000_000_000
+	for _, secret := range []string{"", " ", "\n"} {
+		if _, ok := AuthenticatorStep(secret, AuthenticatorCode("", now), now, 0); ok {
+			t.Errorf("the secret %q accepts a code", secret)
+		}
 	}
 }
 

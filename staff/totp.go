@@ -1,68 +1,65 @@
 package staff
 
 import (
-	"crypto/hmac"
 	"crypto/rand"
-	"crypto/sha1" //nolint:gosec // authenticator apps know no other (RFC 6238)
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/base32"
-	"encoding/binary"
 	"encoding/hex"
 	"fmt"
-	"net/url"
 	"strings"
+
+	"github.com/pquerna/otp/hotp"
+	"github.com/pquerna/otp/totp"
 )
 
 // TOTP parameters: six digits and 30-second steps, which every authenticator app supports.
 const (
-	stepMillis  = 30_000
-	secretBytes = 20
-	codeDigits  = 6
-	codeModulus = 1_000_000
-	skewSteps   = 1 // in each direction, for clock skew and slow typing
+	stepMillis = 30_000
+	skewSteps  = 1 // in each direction, for clock skew and slow typing
 	// BackupCodes is the number of single-use backup codes per member.
 	BackupCodes = 10
 )
 
 func base32Plain() *base32.Encoding { return base32.StdEncoding.WithPadding(base32.NoPadding) }
 
-// NewAuthenticatorSecret generates a TOTP secret.
-func NewAuthenticatorSecret() string {
-	var b [secretBytes]byte
-	rand.Read(b[:]) // never fails
-	return base32Plain().EncodeToString(b[:])
-}
+// NewAuthenticator generates a TOTP secret, and the otpauth URI for its enrollment QR code.
+func NewAuthenticator(issuer, account string) (secret, uri string, err error) {
+	key, err := totp.Generate(totp.GenerateOpts{Issuer: issuer, AccountName: account})
+	if err != nil {
+		return "", "", fmt.Errorf("generate an authenticator secret: %w", err)
+	}
 
-// AuthenticatorURI returns the otpauth URI for an enrollment QR code.
-func AuthenticatorURI(secret, issuer, account string) string {
-	q := url.Values{"secret": {secret}, "issuer": {issuer}}
-	return "otpauth://totp/" + url.PathEscape(issuer+":"+account) + "?" + strings.ReplaceAll(q.Encode(), "+", "%20")
+	return key.Secret(), key.URL(), nil
 }
 
 // AuthenticatorStep verifies a TOTP code and returns its time step, which must be current and later
-// than last (ST3).
+// than last (ST3). It validates each step as HOTP, because package totp does not report which one
+// matched.
 func AuthenticatorStep(secret, code string, now, last int64) (step int64, ok bool) {
-	key, err := base32Plain().DecodeString(secret)
-	code = strings.Map(dropSpaces, code)
-	if err != nil || len(key) == 0 || len(code) != codeDigits {
+	// The library would accept an empty key, whose codes anyone can compute.
+	if key, err := base32Plain().DecodeString(secret); err != nil || len(key) == 0 {
 		return 0, false
 	}
+
+	code = strings.Map(dropSpaces, code)
 	for s := now/stepMillis - skewSteps; s <= now/stepMillis+skewSteps; s++ {
-		if subtle.ConstantTimeCompare([]byte(hotp(key, s)), []byte(code)) == 1 && s > last {
+		if hotp.Validate(code, uint64(s), secret) && s > last {
 			step, ok = s, true
 		}
 	}
+
 	return step, ok
 }
 
-// AuthenticatorCode returns the TOTP code at now.
+// AuthenticatorCode returns the TOTP code at now, or "" if the secret is not base32.
 func AuthenticatorCode(secret string, now int64) string {
-	key, err := base32Plain().DecodeString(secret)
+	code, err := hotp.GenerateCode(secret, uint64(now/stepMillis))
 	if err != nil {
 		return ""
 	}
-	return hotp(key, now/stepMillis)
+
+	return code
 }
 
 // dropSpaces drops the spaces that apps show between digits.
@@ -71,15 +68,6 @@ func dropSpaces(r rune) rune {
 		return -1
 	}
 	return r
-}
-
-// hotp computes HOTP (RFC 4226, section 5.3).
-func hotp(key []byte, step int64) string {
-	m := hmac.New(sha1.New, key)
-	m.Write(binary.BigEndian.AppendUint64(nil, uint64(step)))
-	sum := m.Sum(nil)
-	at := sum[len(sum)-1] & 0xf
-	return fmt.Sprintf("%0*d", codeDigits, binary.BigEndian.Uint32(sum[at:])&0x7fffffff%codeModulus)
 }
 
 // NewBackupCodes generates backup codes and the hashes to store.

@@ -70,8 +70,13 @@ func (p *Service) BeginSecondFactor(ctx context.Context, c core.Call, req *wire.
 		})
 		return nil, err
 	}
-	secret := staff.NewAuthenticatorSecret()
-	return &wire.StaffFactor{Secret: secret, URI: staff.AuthenticatorURI(secret, authenticatorIssuer, d.Key), Object: "staff_second_factor"}, nil
+
+	secret, uri, err := staff.NewAuthenticator(authenticatorIssuer, d.Key)
+	if err != nil {
+		return nil, err
+	}
+
+	return &wire.StaffFactor{Secret: secret, URI: uri, Object: "staff_second_factor"}, nil
 }
 
 // ConfirmSecondFactor enables the second factor and returns the backup codes, which are shown only
