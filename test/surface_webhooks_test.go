@@ -7,10 +7,10 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"time"
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,8 +54,12 @@ func tellWebhooks(s *surface) {
 	got := <-came
 	var event wire.Event
 	var seconds int64
-	if json.Unmarshal(got.body, &event) != nil || json.Unmarshal([]byte(got.stamp), &seconds) != nil || event.Data.Code != "HEARD-1" ||
-		got.signature != webhooks.Sign(hook.Secret, got.id, seconds, got.body) {
+	s.ok(json.Unmarshal([]byte(got.stamp), &seconds))
+	signer, err := standardwebhooks.NewWebhook(hook.Secret)
+	s.ok(err)
+	signature, err := signer.Sign(got.id, time.Unix(seconds, 0), got.body)
+	s.ok(err)
+	if json.Unmarshal(got.body, &event) != nil || event.Data.Code != "HEARD-1" || got.signature != signature {
 		s.Errorf("%+v came: %s", got, got.body)
 	}
 

@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -167,17 +168,22 @@ func (s *Sender) send(ctx context.Context, m *Message, secret string, former []s
 	if err != nil {
 		return 0, err
 	}
-	seconds := m.At.Unix()
-	signatures := Sign(secret, m.ID, seconds, m.Body)
-	for _, old := range former {
-		signatures += " " + Sign(old, m.ID, seconds, m.Body)
+
+	var signatures []string
+	for _, key := range append([]string{secret}, former...) {
+		signature, err := sign(key, m.ID, m.At, m.Body)
+		if err != nil {
+			return 0, err
+		}
+		signatures = append(signatures, signature)
 	}
+
 	req.Header = http.Header{
 		"Content-Type":           {"application/json"},
 		"User-Agent":             {"Scrip"},
 		"Webhook-Id":             {m.ID},
-		"Webhook-Timestamp":      {strconv.FormatInt(seconds, 10)},
-		"Webhook-Signature":      {signatures},
+		"Webhook-Timestamp":      {strconv.FormatInt(m.At.Unix(), 10)},
+		"Webhook-Signature":      {strings.Join(signatures, " ")},
 		"X-Voucherify-Signature": {signVoucherify(secret, m.Body)},
 	}
 	resp, err := s.clientFor(m, req.URL.Scheme).Do(req)

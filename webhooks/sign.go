@@ -8,8 +8,10 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
-	"strconv"
-	"strings"
+	"fmt"
+	"time"
+
+	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,17 +55,19 @@ func Body(event any) ([]byte, error) {
 	return out, nil
 }
 
-// Sign returns the Standard Webhooks signature of the ID, timestamp and body. The timestamp
+// sign returns the Standard Webhooks signature of the ID, timestamp and body. The timestamp
 // prevents replay.
-func Sign(secret, id string, seconds int64, body []byte) string {
-	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix))
+func sign(secret, id string, at time.Time, body []byte) (string, error) {
+	signer, err := standardwebhooks.NewWebhook(secret)
 	if err != nil {
-		key = []byte(secret)
+		// scrip webhook listen accepts any text as a secret. If it is not base64, it is the key.
+		signer, err = standardwebhooks.NewWebhookRaw([]byte(secret))
 	}
-	m := hmac.New(sha256.New, key)
-	m.Write([]byte(id + "." + strconv.FormatInt(seconds, 10) + "."))
-	m.Write(body)
-	return "v1," + base64.StdEncoding.EncodeToString(m.Sum(nil))
+	if err != nil {
+		return "", fmt.Errorf("sign the event: %w", err)
+	}
+
+	return signer.Sign(id, at, body)
 }
 
 // signVoucherify returns the Voucherify signature, which covers only the body.

@@ -115,7 +115,7 @@ func TestSend(t *testing.T) {
 		t.Fatal(n, err)
 	}
 	for name, want := range map[string]string{"Webhook-Id": "ev_1", "Webhook-Timestamp": "1800000000", "Content-Type": "application/json",
-		"Webhook-Signature": Sign(m.Secret, "ev_1", 1_800_000_000, m.Body), "X-Voucherify-Signature": signVoucherify(m.Secret, m.Body)} {
+		"Webhook-Signature": signatureKnown, "X-Voucherify-Signature": signVoucherify(m.Secret, m.Body)} {
 		if got.Header.Get(name) != want {
 			t.Errorf("%s is %q, want %q", name, got.Header.Get(name), want)
 		}
@@ -169,7 +169,8 @@ func TestSendDuringSecretRotation(t *testing.T) {
 	alone := func(secret string) func(http.Header, []byte) bool {
 		return func(head http.Header, body []byte) bool {
 			seconds, _ := strconv.ParseInt(head.Get("Webhook-Timestamp"), 10, 64)
-			return head.Get("Webhook-Signature") == Sign(secret, head.Get("Webhook-Id"), seconds, body)
+			want, err := of(secret).Sign(head.Get("Webhook-Id"), time.Unix(seconds, 0), body)
+			return err == nil && head.Get("Webhook-Signature") == want
 		}
 	}
 	f("the new secret, and one signature", alone(after), 2)
@@ -251,8 +252,10 @@ func TestRetryAfter(t *testing.T) {
 
 // Without it a change of how we sign breaks every receiver. The values are computed with openssl.
 func TestSignatures(t *testing.T) {
-	if got := Sign("whsec_c2VjcmV0", "ev_1", 1_800_000_000, []byte(`{"id":"ev_1"}`)); got != signatureKnown {
-		t.Error(got)
+	for secret, want := range map[string]string{"whsec_c2VjcmV0": signatureKnown, "not base64": "v1,AMbSM7f0AeetvLPWwxT2Onb+W6ZDfniLsBOtpvZzGrU="} {
+		if got, err := sign(secret, "ev_1", time.Unix(1_800_000_000, 0), []byte(`{"id":"ev_1"}`)); err != nil || got != want {
+			t.Errorf("signature with %q = %s, %v, want %s", secret, got, err, want)
+		}
 	}
 	if got := signVoucherify("whsec_c2VjcmV0", []byte(`{"id":"ev_1"}`)); got != plainKnown {
 		t.Error(got)
