@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/agnivade/levenshtein"
 	"github.com/go-faster/jx"
 )
 
@@ -53,7 +54,7 @@ func (f IgnoredField) nearest() string {
 	got, meant := foldName(f.name), foldName(nearest)
 
 	// A loose match can suggest a field with another meaning, such as "past" for "paid".
-	if strings.HasPrefix(meant, got) || editDistance(got, meant) <= len(meant)/3 {
+	if strings.HasPrefix(meant, got) || levenshtein.ComputeDistance(got, meant) <= len(meant)/3 {
 		return nearest
 	}
 

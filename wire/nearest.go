@@ -1,6 +1,10 @@
 package wire
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/agnivade/levenshtein"
+)
 
 // unknownValue returns an enum error that suggests the nearest value, if any.
 func unknownValue(got string, values []string) *FieldError {
@@ -29,7 +33,7 @@ func Nearest(got string, values []string) string {
 		}
 	}
 	for _, v := range values {
-		if d := editDistance(fold(got), fold(v)); d < bestDistance && d <= len(v)/2 {
+		if d := levenshtein.ComputeDistance(fold(got), fold(v)); d < bestDistance && d <= len(v)/2 {
 			best, bestDistance = v, d
 		}
 	}
@@ -45,7 +49,7 @@ func isTypo(got, known string) bool {
 	if got == known || len(known) < 5 || len(got) > 2*len(known) {
 		return false
 	}
-	d := editDistance(got, known)
+	d := levenshtein.ComputeDistance(got, known)
 	return d <= max(1, len(known)/5) || d == 2 && isTransposition(got, known)
 }
 
@@ -60,26 +64,4 @@ func isTransposition(a, b string) bool {
 
 func fold(s string) string {
 	return strings.NewReplacer("-", "_", " ", "_").Replace(strings.ToUpper(s))
-}
-
-// editDistance counts insertions, deletions and replacements of bytes between a
-// and b (Levenshtein), row by row.
-func editDistance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		diagonal := row[0]
-		row[0] = i
-		for j := 1; j <= len(b); j++ {
-			cost := diagonal
-			if a[i-1] != b[j-1] {
-				cost++
-			}
-			diagonal = row[j]
-			row[j] = min(cost, row[j]+1, row[j-1]+1)
-		}
-	}
-	return row[len(b)]
 }
