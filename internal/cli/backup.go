@@ -7,8 +7,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/server"
 )
 
 type backupCmds struct {
@@ -43,7 +44,7 @@ func showBackup(t *table, info *engine.BackupInfo) {
 	if info.Erasures > 0 {
 		t.field("Erasures", fmt.Sprintf("%d on the list, which is required to restore an older backup", info.Erasures))
 	}
-	t.field("Size", server.FormatBytes(uint64(max(info.Bytes, 0))))
+	t.field("Size", humanize.IBytes(uint64(max(info.Bytes, 0))))
 	t.blank()
 	t.row("GROUP", "INDEX", "TIME")
 	for _, g := range info.Groups {

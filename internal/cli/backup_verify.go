@@ -9,6 +9,8 @@ import (
 	"runtime/debug"
 	"time"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
@@ -90,7 +92,7 @@ func (v *verifiedBackup) text(t *table) {
 	} else {
 		t.field("Restores", "everything up to "+v.Until.String())
 	}
-	t.field("Read", server.FormatBytes(uint64(max(v.Bytes, 0))))
+	t.field("Read", humanize.IBytes(uint64(max(v.Bytes, 0))))
 	if r := v.Restored; r != nil {
 		t.field("Restored", fmt.Sprintf("to %s in %.0f s: %d codes, %d campaigns, %d records", r.At, r.Seconds, r.Codes, r.Campaigns, r.Records))
 	}

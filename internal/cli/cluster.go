@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
@@ -224,7 +226,7 @@ func leftToCopy(n *engine.ClusterNode) string {
 		return ""
 	}
 
-	return server.FormatBytes(uint64(n.MissingBytes)) + " of the archive left to copy"
+	return humanize.IBytes(uint64(n.MissingBytes)) + " of the archive left to copy"
 }
 
 func showCluster(t *table, s *engine.ClusterStatus) {
@@ -235,7 +237,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 	t.blank()
 	t.row("NODE", "STATE", "READY", "VERSION", "DISK FREE", "ADDRESS", "")
 	for _, n := range s.Nodes {
-		reasons, free := strings.Join(n.Reasons, "; "), server.FormatBytes(n.DiskFreeBytes)
+		reasons, free := strings.Join(n.Reasons, "; "), humanize.IBytes(n.DiskFreeBytes)
 		if !n.Reached {
 			free = "" // unknown
 		}
@@ -308,9 +310,9 @@ func canFinalize(s *engine.ClusterStatus) bool {
 }
 
 func copyText(c *engine.ClusterCopy) string {
-	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, server.FormatBytes(uint64(c.SentBytes)))
+	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, humanize.IBytes(uint64(c.SentBytes)))
 	if c.Bytes > 0 {
-		text += " of " + server.FormatBytes(uint64(c.Bytes))
+		text += " of " + humanize.IBytes(uint64(c.Bytes))
 	}
 	return text
 }

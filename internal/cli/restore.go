@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
@@ -106,11 +108,11 @@ func (c *restoreCmd) checkDiskSpace(a *app, free, takes uint64) error {
 func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 	needs := ""
 	if takes > 0 {
-		needs = fmt.Sprintf(", of which the restored data needs %s", server.FormatBytes(takes))
+		needs = fmt.Sprintf(", of which the restored data needs %s", humanize.IBytes(takes))
 	}
 	missing := server.ByteSize((takes+uint64(c.DiskLow)-free)>>20+1) << 20
 	return fmt.Errorf("the disk of %s has %s free%s: below %s (--disk-low), this command and the server reject writes. Free %s, use a larger disk, or lower --disk-low for both",
-		c.Data, server.FormatBytes(free), needs, c.DiskLow, missing)
+		c.Data, humanize.IBytes(free), needs, c.DiskLow, missing)
 }
 
 // restore restores the directory and, unless rows is nil, reconciles it before it can be started.
@@ -197,7 +199,7 @@ func describeOnDemand(info *engine.BackupInfo) string {
 		return "complete; this backup has nothing that can be read on demand"
 	}
 
-	text := server.FormatBytes(uint64(info.OnDemandBytes)) + " stay in the backup; keep it readable until scrip status shows that nothing is left to copy"
+	text := humanize.IBytes(uint64(info.OnDemandBytes)) + " stay in the backup; keep it readable until scrip status shows that nothing is left to copy"
 	if info.ViewsBytes == 0 || info.ViewsError != "" {
 		text += ". Without views, the first start reads all of it before it sells to customers"
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
@@ -52,7 +54,7 @@ func showStatus(t *table, s *engine.Status) {
 	if s.Backup != nil {
 		showBackupStatus(t, s.Backup)
 	}
-	t.field("Disk free", server.FormatBytes(s.DiskFreeBytes)+" on this node including the reserve file; writes stop below "+server.ByteSize(s.DiskLowBytes).String())
+	t.field("Disk free", humanize.IBytes(s.DiskFreeBytes)+" on this node including the reserve file; writes stop below "+server.ByteSize(s.DiskLowBytes).String())
 	t.field("Campaigns", s.Campaigns)
 	t.field("Jobs", s.ActiveJobs)
 	if len(s.ReservedCodes) > 0 {
@@ -61,18 +63,18 @@ func showStatus(t *table, s *engine.Status) {
 	t.blank()
 	t.row("GROUP", "STATE", "TERM", "COMMITTED", "APPLIED", "QUEUE", "LOG", "IMAGE")
 	for _, g := range s.Groups {
-		t.row(g.Name, g.State, g.Term, g.CommitIndex, g.Applied, g.Queue, server.FormatBytes(uint64(max(g.LogBytes, 0))), g.ImageIndex)
+		t.row(g.Name, g.State, g.Term, g.CommitIndex, g.Applied, g.Queue, humanize.IBytes(uint64(max(g.LogBytes, 0))), g.ImageIndex)
 	}
 	t.blank()
 	t.row("SHARD", "CODES", "RECORDS", "MEMORY", "BUDGET", "LIVE CODES", "RETIRED CODES")
 	for _, shard := range s.Shards {
-		t.row(shard.Name, shard.Codes, shard.Records, server.FormatBytes(uint64(max(shard.LogicalBytes, 0))), server.FormatBytes(uint64(max(shard.BudgetBytes, 0))),
+		t.row(shard.Name, shard.Codes, shard.Records, humanize.IBytes(uint64(max(shard.LogicalBytes, 0))), humanize.IBytes(uint64(max(shard.BudgetBytes, 0))),
 			shard.Codes-shard.RetiredCodes, shard.RetiredCodes)
 	}
 }
 
 func showArchiveStatus(t *table, a *engine.ArchiveStatus) {
-	size := func(bytes int64) string { return server.FormatBytes(uint64(max(bytes, 0))) }
+	size := func(bytes int64) string { return humanize.IBytes(uint64(max(bytes, 0))) }
 
 	total := a.LocalBytes + a.LocationBytes + a.PeerBytes + a.MissingBytes
 	if total == 0 && a.Location == "" {
