@@ -78,7 +78,8 @@ func (c *Client) BacktestCSV(ctx context.Context, id string, w io.Writer) error 
 // returns an *Error. progress, if not nil, receives the percentage.
 func (c *Client) WaitBacktest(ctx context.Context, id string, progress func(percent int64)) (*wire.Backtest, error) {
 	const pollMax = 200 * time.Millisecond // most backtests take a few seconds
-	for pause := jobPollMin; ; pause = min(nextPollInterval(pause), pollMax) {
+	intervals := pollIntervals(pollMax)
+	for {
 		b, err := c.Backtest(ctx, id)
 		if err == nil && progress != nil {
 			progress(b.Progress)
@@ -94,7 +95,7 @@ func (c *Client) WaitBacktest(ctx context.Context, id string, progress func(perc
 		case b.Status == wire.BacktestCancelled:
 			return b, fmt.Errorf("backtest %s was cancelled", id)
 		}
-		if err := sleep(ctx, pause); err != nil {
+		if err := sleep(ctx, intervals.NextBackOff()); err != nil {
 			return nil, fmt.Errorf("wait for backtest %s: %w", id, err)
 		}
 	}

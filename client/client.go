@@ -35,7 +35,6 @@ type Client struct {
 	userAgent string
 	retry     Retry
 	http      *http.Client
-	jitter    func(n int64) int64 // in [0, n), for the jitter
 }
 
 // New returns a Client without connecting.
@@ -54,7 +53,7 @@ func New(cfg Config) (*Client, error) {
 	retry := cfg.Retry.withDefaults()
 	c := &Client{
 		bases: bases, appID: cfg.AppID, appToken: cfg.AppToken, userAgent: cfg.UserAgent,
-		retry: retry, http: cfg.HTTP, jitter: jitter,
+		retry: retry, http: cfg.HTTP,
 	}
 	if c.userAgent == "" {
 		c.userAgent = "scrip-go"

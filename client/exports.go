@@ -42,7 +42,8 @@ func (c *Client) DeleteExport(ctx context.Context, id string) error {
 
 // WaitExport polls until an export finishes or ctx is done, tolerating server restarts.
 func (c *Client) WaitExport(ctx context.Context, id string) (*wire.Export, error) {
-	for pause := jobPollMin; ; pause = nextPollInterval(pause) {
+	intervals := pollIntervals(jobPollMax)
+	for {
 		x, err := c.Export(ctx, id)
 		switch {
 		case err != nil && (!IsUnavailable(err) || ctx.Err() != nil):
@@ -52,7 +53,7 @@ func (c *Client) WaitExport(ctx context.Context, id string) (*wire.Export, error
 		case err == nil && x.Status == wire.ExportError:
 			return x, fmt.Errorf("export %s failed: %s", id, x.Reason)
 		}
-		if err := sleep(ctx, pause); err != nil {
+		if err := sleep(ctx, intervals.NextBackOff()); err != nil {
 			return nil, fmt.Errorf("wait for export %s: %w", id, err)
 		}
 	}

@@ -52,7 +52,8 @@ func (c *Client) AsyncActions(ctx context.Context, p Page) (*wire.List[wire.Asyn
 // it receives each polled state. A failed job is returned with a *JobFailedError. Rejected rows
 // appear in Result and are not an error.
 func (c *Client) Wait(ctx context.Context, id string, seen func(*wire.AsyncAction)) (*wire.AsyncAction, error) {
-	for pause := jobPollMin; ; pause = nextPollInterval(pause) {
+	intervals := pollIntervals(jobPollMax)
+	for {
 		action, err := c.AsyncAction(ctx, id)
 		if err != nil && (!IsUnavailable(err) || ctx.Err() != nil) {
 			return nil, err
@@ -68,7 +69,7 @@ func (c *Client) Wait(ctx context.Context, id string, seen func(*wire.AsyncActio
 				return action, &JobFailedError{action}
 			}
 		}
-		if err := sleep(ctx, pause); err != nil {
+		if err := sleep(ctx, intervals.NextBackOff()); err != nil {
 			return nil, fmt.Errorf("wait for job %s: %w", id, err)
 		}
 	}

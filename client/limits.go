@@ -1,6 +1,10 @@
 package client
 
-import "time"
+import (
+	"time"
+
+	"github.com/cenkalti/backoff/v7"
+)
 
 // Fixed limits (P10). See also Retry.
 const (
@@ -36,5 +40,7 @@ const (
 	jobPollMax = 2 * time.Second
 )
 
-// nextPollInterval grows slowly, keeping the added latency small relative to the job.
-func nextPollInterval(pause time.Duration) time.Duration { return min(pause*9/8, jobPollMax) }
+// pollIntervals grow slowly, keeping the added latency small relative to the job.
+func pollIntervals(longest time.Duration) *backoff.ExponentialBackOff {
+	return &backoff.ExponentialBackOff{InitialInterval: jobPollMin, Multiplier: 1.125, MaxInterval: longest}
+}

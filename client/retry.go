@@ -5,9 +5,10 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	mathrand "math/rand/v2"
 	"strings"
 	"time"
+
+	"github.com/cenkalti/backoff/v7"
 
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
@@ -157,11 +158,16 @@ func (c *Client) attemptsMax() int {
 // backoff returns a delay with full jitter that doubles with each pass over the nodes. See
 // "Exponential Backoff And Jitter", AWS Architecture Blog, 2015.
 func (c *Client) backoff(attempt int) time.Duration {
-	mean := c.retry.WaitMax
-	if doublings := (attempt - 1) / len(c.bases); doublings < 32 {
-		mean = min(mean, c.retry.WaitMin<<doublings)
+	const doublingsMax = 63 // takes any interval to WaitMax
+
+	delays := backoff.ExponentialBackOff{
+		InitialInterval: c.retry.WaitMin, Multiplier: 2, MaxInterval: c.retry.WaitMax, RandomizationFactor: 1,
 	}
-	return time.Duration(c.jitter(int64(2*mean) + 1))
+	for range min((attempt-1)/len(c.bases), doublingsMax) {
+		delays.NextBackOff()
+	}
+
+	return delays.NextBackOff()
 }
 
 func sleep(ctx context.Context, d time.Duration) error {
@@ -174,9 +180,6 @@ func sleep(ctx context.Context, d time.Duration) error {
 		return nil
 	}
 }
-
-// jitter need not be cryptographically secure.
-func jitter(n int64) int64 { return mathrand.Int64N(n) }
 
 // NewKey returns a random idempotency key of at least 128 bits.
 func NewKey() string { return rand.Text() }

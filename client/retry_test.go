@@ -153,17 +153,19 @@ func TestRetryAfterAndBounds(t *testing.T) {
 // Without this clients that failed together come back together, or a wait grows
 // past its bound after enough attempts to overflow it.
 func TestBackoff(t *testing.T) {
-	highest, lowest := func(n int64) int64 { return n - 1 }, func(int64) int64 { return 0 }
 	c := &Client{retry: DefaultRetry(), bases: make([]string, 1)}
 	f := func(attempt int, want time.Duration) {
 		t.Helper()
-		c.jitter = highest
-		if got := c.backoff(attempt); got != want {
-			t.Errorf("longest wait after attempt %d: %v, want %v", attempt, got, want)
+
+		// The chance that 5,000 waits all miss a hundredth of the range is below 10^-21.
+		shortest, longest := want, time.Duration(0)
+		for range 5000 {
+			wait := c.backoff(attempt)
+			shortest, longest = min(shortest, wait), max(longest, wait)
 		}
-		c.jitter = lowest
-		if got := c.backoff(attempt); got != 0 {
-			t.Errorf("shortest wait after attempt %d: %v, want none", attempt, got)
+
+		if shortest < 0 || shortest > want/100 || longest > want || longest < want-want/100 {
+			t.Errorf("waits after attempt %d range from %v to %v, want 0 to %v", attempt, shortest, longest, want)
 		}
 	}
 	f(1, 100*time.Millisecond)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -16,7 +17,9 @@ import (
 
 func (r *Runner) executeWithDiskRetry(ctx context.Context, job *catalog.Job) (*jobRun, error) {
 	defer r.waits.Delete(job.ID)
-	for wait := r.backoffMin; ; {
+
+	delays := backoff.ExponentialBackOff{InitialInterval: r.backoffMin, Multiplier: 2, MaxInterval: diskBackoffMax}
+	for {
 		w := &jobRun{r: r, job: job, total: job.Total, halted: make(chan struct{})}
 		err := w.execute(ctx)
 		if w.rejects != nil {
@@ -31,10 +34,9 @@ func (r *Runner) executeWithDiskRetry(ctx context.Context, job *catalog.Job) (*j
 			r.cfg.Logger.Warn("jobs: waiting for disk space", "job", job.ID, "error", err, "tried_since_last_line", left)
 		}
 		for resume := false; !resume; resume = w.isCancelled() || r.hasDiskSpace() {
-			if err := pause(ctx, wait); err != nil {
+			if err := pause(ctx, delays.NextBackOff()); err != nil {
 				return w, err
 			}
-			wait = min(2*wait, diskBackoffMax)
 		}
 		if now := r.cfg.Host.Job(job.Ordinal); now != nil {
 			job = now

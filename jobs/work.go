@@ -8,6 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/messages"
@@ -244,31 +246,38 @@ func (r *Runner) Waits(job string) string {
 
 // retry calls do with backoff until it succeeds, fails the job or ctx is done (J6).
 func (w *jobRun) retry(ctx context.Context, operation string, do func() error) error {
-	waits := false
-	for wait := w.r.backoffMin; ; wait = min(2*wait, backoffMax) {
+	attempt := func() (struct{}, error) {
 		err := do()
-		var final *failure
-		if err == nil || errors.As(err, &final) {
-			if waits {
-				w.r.waits.Delete(w.job.ID)
-			}
-			return err
+		if _, isFinal := errors.AsType[*failure](err); isFinal {
+			err = backoff.Permanent(err)
 		}
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
+
+		return struct{}{}, err
+	}
+
+	isWaiting := false
+	report := func(err error, delay time.Duration) {
 		w.r.met.retries.Inc()
-		if wait == backoffMax {
+		if delay == backoffMax {
 			w.r.waits.Store(w.job.ID, err.Error())
-			waits = true
+			isWaiting = true
 		}
 		if left, due := w.r.logLimiter.Due(w.job.ID+operation, time.Now()); due {
 			w.r.cfg.Logger.Warn("jobs: retrying", "job", w.job.ID, "what", operation, "error", err, "tried_since_last_line", left)
 		}
-		if err := pause(ctx, wait); err != nil {
-			return err
-		}
 	}
+
+	delays := &backoff.ExponentialBackOff{InitialInterval: w.r.backoffMin, Multiplier: 2, MaxInterval: backoffMax}
+	_, err := backoff.Retry(ctx, attempt, backoff.WithBackOff(delays), backoff.WithMaxElapsedTime(0), backoff.WithNotify(report))
+	if err != nil && !errors.Is(err, backoff.ErrPermanent) {
+		return ctx.Err()
+	}
+
+	if isWaiting {
+		w.r.waits.Delete(w.job.ID)
+	}
+
+	return backoff.LastError(err)
 }
 
 func pause(ctx context.Context, d time.Duration) error {

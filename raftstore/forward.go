@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	retry "github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/internal/tracing"
 )
 
@@ -151,7 +153,7 @@ func (f *forwarder[R]) numberLocked(b *batch[R]) {
 // sendUntilResolved resends a batch to the leader until its outcome is known.
 func (f *forwarder[R]) sendUntilResolved(b *batch[R], t *submission) {
 	defer f.p.notifiers.end()
-	pause := leaderPollInterval
+	delays := outcomePollDelays()
 	for first := true; ; first = false {
 		response, err := f.sendTraced(t)
 		var h forwardResponse
@@ -170,10 +172,9 @@ func (f *forwarder[R]) sendUntilResolved(b *batch[R], t *submission) {
 		default:
 			f.pollLeader(t.resolved)
 		}
-		if !sleep(t.resolved, pause) {
+		if !sleep(t.resolved, delays.NextBackOff()) {
 			return
 		}
-		pause = min(2*pause, outcomePollMax)
 	}
 }
 
@@ -194,9 +195,14 @@ func (f *forwarder[R]) pollLeader(done <-chan struct{}) {
 // awaitOutcome polls for the outcome of a batch that was in flight when leadership was lost.
 func (f *forwarder[R]) awaitOutcome(t *submission) {
 	defer f.p.notifiers.end()
-	for pause := leaderPollInterval; sleep(t.resolved, pause); pause = min(2*pause, outcomePollMax) {
+	delays := outcomePollDelays()
+	for sleep(t.resolved, delays.NextBackOff()) {
 		f.pollLeader(t.resolved)
 	}
+}
+
+func outcomePollDelays() retry.ExponentialBackOff {
+	return retry.ExponentialBackOff{InitialInterval: leaderPollInterval, Multiplier: 2, MaxInterval: outcomePollMax}
 }
 
 // sleep waits for d. It returns false if the channel is closed first.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync/atomic"
 	"time"
+
+	"github.com/cenkalti/backoff/v7"
 )
 
 // Bounds of the backoff after a failed read of the journal.
@@ -26,8 +28,8 @@ type stall struct {
 	seq      atomic.Uint64 // the record that cannot be projected, or 0
 	failures atomic.Uint64 // since Open
 
-	backoff time.Duration
-	isDue   bool // the backoff has yet to elapse
+	delays backoff.ExponentialBackOff
+	isDue  bool // the backoff has yet to elapse
 }
 
 // Stalled reports whether indexing has stopped because a journal record cannot be read. The views
@@ -52,10 +54,9 @@ func (f *follower) fail(err error) (retry bool) {
 	f.journal = journalReader{src: f.src} // it may have buffered the faulty bytes
 
 	if hasAdvanced := f.stall.seq.Swap(seq) < seq; hasAdvanced {
-		f.stall.backoff = 0
+		f.stall.delays = backoff.ExponentialBackOff{InitialInterval: readBackoffMin, Multiplier: 2, MaxInterval: readBackoffMax}
 	}
 	f.stall.failures.Add(1)
-	f.stall.backoff = min(max(2*f.stall.backoff, readBackoffMin), readBackoffMax)
 	f.stall.isDue = true
 
 	f.serveDuringStall(seq)
@@ -90,7 +91,7 @@ func (f *follower) backOff() {
 	f.stall.isDue = false
 
 	select {
-	case <-time.After(f.stall.backoff):
+	case <-time.After(f.stall.delays.NextBackOff()):
 	case <-f.v.running.Done():
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/minio/minio-go/v7"
 )
 
@@ -49,12 +50,15 @@ type download struct {
 	response *response // nil between connections
 	offset   int64     // bytes returned so far
 	retries  int       // since offset last advanced
-	err      error     // returned by all further reads
+	delays   backoff.ExponentialBackOff
+	err      error // returned by all further reads
 }
 
 // startDownload waits for the first response, so that a missing object is reported at once.
 func (b *bucket) startDownload(ctx context.Context, name string) (io.ReadCloser, error) {
 	d := &download{ctx: ctx, bucket: b, name: name}
+	d.delays = backoff.ExponentialBackOff{InitialInterval: b.retry.backoffMin, Multiplier: 2, MaxInterval: b.retry.backoffMax}
+
 	if err := d.connect(); err != nil {
 		return nil, b.wrapError("read", name, err)
 	}
@@ -73,6 +77,7 @@ func (d *download) Read(p []byte) (int, error) {
 		if n > 0 || err == nil {
 			d.offset += int64(n)
 			d.retries = 0
+			d.delays.Reset()
 
 			return n, nil
 		}
@@ -135,16 +140,14 @@ func (d *download) backOff(cause error) error {
 		return err
 	}
 
-	policy := d.bucket.retry
-	if d.retries == policy.retriesMax {
+	if d.retries == d.bucket.retry.retriesMax {
 		return fmt.Errorf("no progress after %d retries: %v", d.retries, cause) // not wrapped (O4)
 	}
 
-	delay := min(policy.backoffMin<<d.retries, policy.backoffMax)
 	d.retries++
 
 	select {
-	case <-time.After(delay):
+	case <-time.After(d.delays.NextBackOff()):
 		return nil
 	case <-d.ctx.Done():
 		return d.ctx.Err()

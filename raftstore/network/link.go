@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/cenkalti/backoff/v7"
 )
 
 // link is the connection to one peer (N3), dialed by either side. One goroutine owns and writes it,
@@ -32,8 +34,8 @@ type link struct {
 
 	// Owned by run.
 	current     *conn
-	incarnation uint64 // last seen
-	failures    int
+	incarnation uint64                     // last seen
+	delays      backoff.ExponentialBackOff // between failed dials
 	buf         []byte
 }
 
@@ -79,6 +81,7 @@ func (t *TCP) linkLocked(node string) (*link, error) {
 	_, keep := t.cfg.Peers[node]
 	ctx, cancel := context.WithCancel(t.ctx)
 	l := &link{t: t, ctx: ctx, cancel: cancel, node: node, persistent: keep, out: make(chan Frame, queueFramesMax), offered: make(chan *conn), broken: make(chan *conn)}
+	l.delays = backoff.ExponentialBackOff{InitialInterval: retryMin, Multiplier: 2, MaxInterval: retryMax}
 	t.links[node] = l
 	t.loops.Go(l.run)
 	return l, nil
@@ -183,7 +186,8 @@ func (l *link) adopt(c *conn) {
 	if l.incarnation != 0 && l.incarnation != c.incarnation {
 		l.t.receiver.Lost(l.node, true, ErrBroken)
 	}
-	l.current, l.incarnation, l.failures = c, c.incarnation, 0
+	l.current, l.incarnation = c, c.incarnation
+	l.delays.Reset()
 	l.connectedIncarnation.Store(c.incarnation)
 	l.down.Store(0)
 	l.reason.Store(nil)
@@ -230,8 +234,7 @@ func (l *link) connect() bool {
 		return false
 	}
 	l.reason.Store(&err)
-	l.down.Store(time.Now().Add(min(retryMin<<min(l.failures, 10), retryMax)).UnixNano())
-	l.failures++
+	l.down.Store(time.Now().Add(l.delays.NextBackOff()).UnixNano())
 	l.t.warn("no connection to a node", l.node, err)
 	l.t.receiver.Lost(l.node, errors.Is(err, syscall.ECONNREFUSED), err)
 	return false

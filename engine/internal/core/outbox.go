@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -32,11 +34,14 @@ type Email struct {
 
 // SendBackoff returns the backoff after the given number of attempts.
 func SendBackoff(attempts int) time.Duration {
-	backoff := sendBackoffMin
-	for ; attempts > 1 && backoff < sendBackoffMax; attempts-- {
-		backoff *= 3
+	delays := backoff.ExponentialBackOff{InitialInterval: sendBackoffMin, Multiplier: 3, MaxInterval: sendBackoffMax}
+
+	delay := delays.NextBackOff()
+	for ; attempts > 1 && delay < sendBackoffMax; attempts-- {
+		delay = delays.NextBackOff()
 	}
-	return min(backoff, sendBackoffMax)
+
+	return delay
 }
 
 // SendError truncates and sanitizes a remote error for storage.

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -115,21 +116,28 @@ func (n *Node) ReadArchiveAtStartup(g *core.ShardGroup, read func() error) error
 // repairBeforeStart keeps a cluster member trying until it is stopped, as it waits for a leader. Its
 // peers may start later, or need its intact segments.
 func (n *Node) repairBeforeStart(g *core.ShardGroup, repair func() error) error {
-	for pause := PollInterval; ; pause = min(2*pause, startupRepairPauseMax) {
+	attempt := func() (struct{}, error) {
 		err := repair()
 		if !errors.Is(err, history.ErrDamaged) || len(n.Others()) == 0 {
-			return err
+			err = backoff.Permanent(err)
 		}
 
+		return struct{}{}, err
+	}
+
+	report := func(err error, _ time.Duration) {
 		n.ReportWaiting("other nodes: none has supplied the damaged part of the archive of " + g.Name() + ". The log names the repair command")
 		n.Log.Error("the archive is not repaired yet; retrying", "shard", g.Index, "error", err)
-
-		select {
-		case <-n.Running.Done():
-			return errors.Join(err, n.Running.Err())
-		case <-time.After(pause):
-		}
 	}
+
+	delays := &backoff.ExponentialBackOff{InitialInterval: PollInterval, Multiplier: 2, MaxInterval: startupRepairPauseMax}
+	_, err := backoff.Retry(n.Running, attempt, backoff.WithBackOff(delays), backoff.WithMaxElapsedTime(0), backoff.WithNotify(report))
+
+	if stopped := backoff.AsRetryError(err); stopped != nil && !errors.Is(err, backoff.ErrPermanent) {
+		return errors.Join(stopped.LastErr, n.Running.Err())
+	}
+
+	return backoff.LastError(err)
 }
 
 // withArchiveRemedy adds instructions to an error that reports damage.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/history"
 )
@@ -27,15 +29,20 @@ const (
 )
 
 func (r *remoteArchive) runPlacement(ctx context.Context) {
-	var pause time.Duration
+	delays := backoff.ExponentialBackOff{InitialInterval: placementInterval, Multiplier: 2, MaxInterval: placementPauseMax}
 
 	for ctx.Err() == nil {
 		err := r.node.PlaceArchive(ctx)
+		if err == nil {
+			delays.Reset()
+		}
+
+		var pause time.Duration
 		changed := r.changed
 
 		switch {
 		case err != nil:
-			pause, changed = min(max(2*pause, placementInterval), placementPauseMax), nil
+			pause, changed = delays.NextBackOff(), nil
 			r.logFailure(ctx, err)
 		case r.node.Settings.Archive.limitBytes() > 0:
 			pause = placementInterval

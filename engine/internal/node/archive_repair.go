@@ -6,6 +6,8 @@ import (
 	"io"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/history"
 )
 
@@ -18,7 +20,9 @@ const (
 // runArchiveRepairs verifies segments that failed a read, and retries failed repairs.
 func (n *Node) runArchiveRepairs(ctx context.Context) {
 	var retry <-chan time.Time
-	for pause := repairPauseMin; ; {
+	delays := backoff.ExponentialBackOff{InitialInterval: repairPauseMin, Multiplier: 2, MaxInterval: repairPauseMax}
+
+	for {
 		var due []archiveSegment
 		select {
 		case <-ctx.Done():
@@ -27,7 +31,7 @@ func (n *Node) runArchiveRepairs(ctx context.Context) {
 			due = n.archiveHealth.takeSuspects()
 		case <-retry:
 			due = n.archiveHealth.damagedSegments()
-			retry, pause = nil, min(2*pause, repairPauseMax)
+			retry = nil
 		}
 
 		for _, s := range due {
@@ -37,9 +41,10 @@ func (n *Node) runArchiveRepairs(ctx context.Context) {
 		}
 
 		if len(n.archiveHealth.damagedSegments()) == 0 {
-			retry, pause = nil, repairPauseMin
+			retry = nil
+			delays.Reset()
 		} else if retry == nil {
-			retry = time.After(pause)
+			retry = time.After(delays.NextBackOff())
 		}
 	}
 }

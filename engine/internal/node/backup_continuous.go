@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/backups"
@@ -94,6 +95,8 @@ func (n *Node) RunContinuousBackup(ctx context.Context) {
 		}
 		n.BackupState.end()
 	}()
+
+	delays := backoff.ExponentialBackOff{InitialInterval: 2 * backupEvery, Multiplier: 2, MaxInterval: backupBackoffMax}
 	for pause := time.Duration(0); ; {
 		select {
 		case <-ctx.Done():
@@ -102,10 +105,11 @@ func (n *Node) RunContinuousBackup(ctx context.Context) {
 		}
 		var err error
 		if k, err = n.BackupRound(ctx, k); err == nil {
+			delays.Reset()
 			if pause = backupEvery; k.Begins() {
 				pause = backupInitialInterval
 			}
-		} else if pause = min(2*max(pause, backupEvery), backupBackoffMax); ctx.Err() != nil {
+		} else if pause = delays.NextBackOff(); ctx.Err() != nil {
 			return
 		}
 		n.ReportBackup(k, err)

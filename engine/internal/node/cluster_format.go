@@ -20,7 +20,7 @@ func (n *Node) AwaitFormat(ctx context.Context, g core.RaftGroup, format uint32)
 		return g.RaiseVersion(ctx, format)
 	}
 
-	remind := reminder{at: time.Now().Add(reminderDelay)}
+	remind := newReminder()
 
 	for {
 		err := n.requestFormat(ctx, g, format)

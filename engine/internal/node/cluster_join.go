@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
@@ -50,16 +52,22 @@ const (
 
 // reminder spaces repeated warnings with exponential backoff.
 type reminder struct {
-	at    time.Time
-	pause time.Duration
+	at     time.Time
+	pauses backoff.ExponentialBackOff
+}
+
+func newReminder() *reminder {
+	return &reminder{
+		at:     time.Now().Add(reminderDelay),
+		pauses: backoff.ExponentialBackOff{InitialInterval: reminderIntervalMin, Multiplier: 2, MaxInterval: reminderIntervalMax},
+	}
 }
 
 func (r *reminder) due(now time.Time) bool {
 	if now.Before(r.at) {
 		return false
 	}
-	r.pause = min(max(2*r.pause, reminderIntervalMin), reminderIntervalMax)
-	r.at = now.Add(r.pause)
+	r.at = now.Add(r.pauses.NextBackOff())
 	return true
 }
 
@@ -96,7 +104,7 @@ type discoveryResult struct {
 // bootstrap, and only once all others confirm that they are new. That prevents a second cluster
 // even if the first node loses its disk.
 func (n *Nodes) joinOrBootstrap(ctx context.Context) (cluster string, joins bool, err error) {
-	remind := reminder{at: time.Now().Add(reminderDelay)}
+	remind := newReminder()
 	for {
 		f, err := n.discover(ctx)
 		switch {

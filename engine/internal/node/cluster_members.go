@@ -110,7 +110,7 @@ func (n *Nodes) recordJoinRequest(node string, listed []MemberRecord) {
 // records completed membership changes.
 func (n *Nodes) follow(ctx context.Context) {
 	self := n.node.selfRecord()
-	var retry backoff
+	retry := newRetrySchedule()
 	left := false                    // already logged
 	silent := map[string]time.Time{} // see evictUnreachable
 	n.repeat(ctx, func() {
@@ -247,7 +247,7 @@ func (n *Nodes) converge(ctx context.Context, g core.RaftGroup) {
 // convergeNode keeps one node's membership in g in line with its record.
 func (n *Nodes) convergeNode(ctx context.Context, g core.RaftGroup, o MemberRecord) {
 	defer n.recordError(g.Status().Name, o, nil) // the next leader reports its own errors
-	var retry backoff
+	retry := newRetrySchedule()
 	n.repeat(ctx, func() {
 		if !retry.due() {
 			return

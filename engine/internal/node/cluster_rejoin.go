@@ -15,7 +15,7 @@ import (
 // maintainMembership requests membership, with this node's current address, until it is granted. It then
 // watches for removal.
 func (n *Nodes) maintainMembership(ctx context.Context) {
-	remind, rejected := reminder{at: time.Now().Add(reminderDelay)}, false
+	remind, rejected := newReminder(), false
 	leader := ""
 	for {
 		response, hasPeers, err := n.requestMembership(ctx, leader)

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cenkalti/backoff/v7"
+
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -148,20 +150,26 @@ const (
 	backoffMax = 15 * time.Second
 )
 
-// backoff implements exponential backoff. Each rejected attempt is a log entry that triggers another,
+// retrySchedule spaces failed attempts. Each rejected attempt is a log entry that triggers another,
 // so without it there would be hundreds per second.
-type backoff struct {
-	delay time.Duration
-	next  time.Time
+type retrySchedule struct {
+	delays backoff.ExponentialBackOff
+	delay  time.Duration // after the last attempt
+	next   time.Time
 }
 
-func (b *backoff) due() bool { return !time.Now().Before(b.next) }
+func newRetrySchedule() *retrySchedule {
+	return &retrySchedule{delays: backoff.ExponentialBackOff{InitialInterval: backoffMin, Multiplier: 2, MaxInterval: backoffMax}}
+}
 
-func (b *backoff) record(err error) {
+func (s *retrySchedule) due() bool { return !time.Now().Before(s.next) }
+
+func (s *retrySchedule) record(err error) {
 	if err == nil {
-		*b = backoff{}
+		*s = *newRetrySchedule()
 		return
 	}
-	b.delay = min(max(2*b.delay, backoffMin), backoffMax)
-	b.next = time.Now().Add(b.delay)
+
+	s.delay = s.delays.NextBackOff()
+	s.next = time.Now().Add(s.delay)
 }

@@ -10,7 +10,7 @@ import (
 // Without it: what is refused in the background fills the log hundreds of times a second.
 func TestRetryBackoff(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var r backoff
+		r := newRetrySchedule()
 		tries := 0
 		for began := time.Now(); time.Since(began) < time.Minute; time.Sleep(time.Millisecond) { // sleep: of the clock that the test has to itself
 			if r.due() {
