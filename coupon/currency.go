@@ -41,14 +41,6 @@ func ParseCurrency(text string) (Currency, error) {
 	return Currency(currencyTable[i].numeric), nil
 }
 
-// CurrencyFromNumeric accepts a stored numeric code, zero included.
-//
-// Deprecated: convert the number, Currency(numeric); String is empty for one that is unknown.
-func CurrencyFromNumeric(numeric uint16) (Currency, bool) {
-	_, known := currencyByNumeric(numeric)
-	return Currency(numeric), known || numeric == 0
-}
-
 // Numeric is the code of ISO 4217 as a number; zero for none.
 func (c Currency) Numeric() uint16 { return uint16(c) }
 

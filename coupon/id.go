@@ -157,15 +157,6 @@ func (s *Secret) ParseCatalogID(prefix, text string) (uint64, bool) {
 	return uint64(id.Slot)<<48 | id.Seq, ok
 }
 
-// AppendRandomID appends 80 random bits in the form of an ID, for objects that are never looked up.
-// ParseID accepts about one in a million.
-//
-// Deprecated: Scrip makes no such ids any more.
-func AppendRandomID(dst []byte, prefix string, random [10]byte) []byte {
-	top := binary.BigEndian.Uint16(random[:2])
-	return appendBase32(append(dst, prefix...), top, binary.BigEndian.Uint64(random[2:]))
-}
-
 // idCheck16 returns the keyed check of an ID.
 func (s *Secret) idCheck16(prefix string, top uint16, seq uint64) uint16 {
 	var stack [10 + 2*idPrefixBytes]byte

@@ -1,6 +1,7 @@
 package coupon
 
 import (
+	"encoding/binary"
 	"math/bits"
 	"slices"
 	"strings"
@@ -82,7 +83,8 @@ func TestForgedIDs(t *testing.T) {
 			b[i] = byte(random.Uint32())
 		}
 		b[0] = idVersion<<4 | b[0]&0x0f
-		if _, ok := secret.ParseID(PrefixRedemption, string(AppendRandomID(nil, PrefixRedemption, b))); ok {
+		forged := appendBase32([]byte(PrefixRedemption), binary.BigEndian.Uint16(b[:2]), binary.BigEndian.Uint64(b[2:]))
+		if _, ok := secret.ParseID(PrefixRedemption, string(forged)); ok {
 			passed++
 		}
 	}

@@ -21,14 +21,6 @@ func CheckAmount(amount int64) error {
 	return nil
 }
 
-// AddAmounts returns a + b and whether the operands and sum are valid amounts.
-//
-// Deprecated: use AddExact and CheckAmount.
-func AddAmounts(a, b int64) (int64, bool) {
-	sum, fits := AddExact(a, b)
-	return sum, fits && a >= 0 && b >= 0 && sum <= AmountMax
-}
-
 // MulAmount returns price × quantity and whether it is a valid amount with non-negative operands.
 func MulAmount(price, quantity int64) (int64, bool) {
 	product, fits := MulExact(price, quantity)
@@ -67,21 +59,6 @@ type Percent int32
 
 // PercentMax is 100%.
 const PercentMax Percent = 100 * 100
-
-// ParsePercent reads a JSON number from 0 to 100 with at most two decimals that
-// are not zero.
-//
-// Deprecated: use ParseDecimal with two decimals.
-func ParsePercent(text []byte) (Percent, error) {
-	hundredths, err := ParseDecimal(text, 2)
-	if err != nil {
-		return 0, err
-	}
-	if hundredths < 0 || hundredths > int64(PercentMax) {
-		return 0, ErrNumberRange
-	}
-	return Percent(hundredths), nil
-}
 
 // Of returns that part of an amount, rounded half up. The amount must pass
 // CheckAmount; the result then does too for a percentage up to PercentMax.

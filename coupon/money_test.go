@@ -40,12 +40,8 @@ func TestExactArithmetic(t *testing.T) {
 			}
 			sum, ok := AddExact(a, b)
 			f("AddExact", a, b, sum, ok, new(big.Int).Add(bigA, bigB), (*big.Int).IsInt64)
-			difference, ok := SubExact(a, b)
-			f("SubExact", a, b, difference, ok, new(big.Int).Sub(bigA, bigB), (*big.Int).IsInt64)
 			product, ok := MulExact(a, b)
 			f("MulExact", a, b, product, ok, new(big.Int).Mul(bigA, bigB), (*big.Int).IsInt64)
-			sum, ok = AddAmounts(a, b)
-			f("AddAmounts", a, b, sum, ok, new(big.Int).Add(bigA, bigB), amounts)
 			product, ok = MulAmount(a, b)
 			f("MulAmount", a, b, product, ok, new(big.Int).Mul(bigA, bigB), amounts)
 		}
@@ -128,8 +124,8 @@ func TestParseCurrency(t *testing.T) {
 		if err != nil || c.String() != code || c.Numeric() != numeric || c.Exponent() != exponent {
 			t.Errorf("ParseCurrency(%q) = %s %d %d, %v", text, c, c.Numeric(), c.Exponent(), err)
 		}
-		if back, ok := CurrencyFromNumeric(numeric); !ok || back != c {
-			t.Errorf("CurrencyFromNumeric(%d) = %v, %v", numeric, back, ok)
+		if back := Currency(numeric); back != c {
+			t.Errorf("Currency(%d) = %v, want %v", numeric, back, c)
 		}
 	}
 	f("USD", "USD", 840, 2)
@@ -142,10 +138,10 @@ func TestParseCurrency(t *testing.T) {
 			t.Errorf("ParseCurrency(%q) = %v, %v", text, c, err)
 		}
 	}
-	if c, ok := CurrencyFromNumeric(0); !ok || c != NoCurrency || c.String() != "" || c.Exponent() != 0 {
+	if c := Currency(0); c != NoCurrency || c.String() != "" || c.Exponent() != 0 {
 		t.Error("zero is not the absence of a currency")
 	}
-	if _, ok := CurrencyFromNumeric(1); ok {
+	if Currency(1).String() != "" {
 		t.Error("a number that is no currency is accepted")
 	}
 }

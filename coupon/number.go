@@ -141,14 +141,6 @@ func AddExact(a, b int64) (int64, bool) {
 	return sum, (sum > a) == (b > 0)
 }
 
-// SubExact returns a − b and whether it fits.
-//
-// Deprecated: Scrip has no use for it any more.
-func SubExact(a, b int64) (int64, bool) {
-	difference := a - b
-	return difference, (difference < a) == (b > 0)
-}
-
 // MulExact returns a × b and whether it fits.
 func MulExact(a, b int64) (int64, bool) {
 	if a == 0 || b == 0 {

@@ -51,12 +51,13 @@ func TestParseInt(t *testing.T) {
 	}
 }
 
-func TestParsePercent(t *testing.T) {
+func TestPercentText(t *testing.T) {
 	f := func(text string, want Percent, wantErr error, wantText string) {
 		t.Helper()
-		got, err := ParsePercent([]byte(text))
+		hundredths, err := ParseDecimal([]byte(text), 2)
+		got := Percent(hundredths)
 		if got != want || !errors.Is(err, wantErr) {
-			t.Errorf("ParsePercent(%q) = %d, %v, want %d, %v", text, got, err, want, wantErr)
+			t.Errorf("ParseDecimal(%q, 2) = %d, %v, want %d, %v", text, got, err, want, wantErr)
 		}
 		if err == nil && got.String() != wantText {
 			t.Errorf("Percent %d is written %s, want %s", got, got, wantText)
@@ -71,9 +72,6 @@ func TestParsePercent(t *testing.T) {
 	f("33.33", 3333, nil, "33.33")
 	f("100", PercentMax, nil, "100")
 	f("100.00", PercentMax, nil, "100")
-	f("100.01", 0, ErrNumberRange, "")
-	f("1e9", 0, ErrNumberRange, "")
-	f("-1", 0, ErrNumberRange, "")
 	f("33.333", 0, ErrNumberInexact, "")
 	f("\"10\"", 0, ErrNumberSyntax, "")
 }

@@ -81,13 +81,6 @@ type Config struct {
 	// SupportedVersion is the highest active version this binary supports.
 	SupportedVersion uint32
 
-	// Deprecated: Use MarkInterval, which takes precedence.
-	FloorInterval time.Duration
-	// Deprecated: Use SnapshotLogBytes, which takes precedence.
-	ImageLogBytes int64
-	// Deprecated: Use SnapshotsKept, which takes precedence.
-	ImagesKept int
-
 	// now is the watchdog's clock, which tests override.
 	now func() time.Time
 	// rpcTimeout defaults to two heartbeat timeouts. Tests override it.
@@ -126,9 +119,6 @@ func (c Config) withDefaults() (Config, error) {
 	setDefault(&c.HeartbeatTimeout, defaultHeartbeatTimeout)
 	setDefault(&c.rpcTimeout, 2*c.HeartbeatTimeout)
 	setDefault(&c.StallLimit, defaultStallLimit)
-	setDefault(&c.MarkInterval, c.FloorInterval)
-	setDefault(&c.SnapshotLogBytes, c.ImageLogBytes)
-	setDefault(&c.SnapshotsKept, c.ImagesKept)
 	setDefault(&c.MarkInterval, defaultMarkInterval)
 	setDefault(&c.SnapshotLogBytes, defaultSnapshotLogBytes)
 	setDefault(&c.SnapshotsKept, snapshotsRetainedMin)

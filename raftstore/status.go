@@ -45,9 +45,6 @@ type GroupStatus struct {
 	LogBytes      int64 // applied since the newest snapshot
 	Snapshots     []SnapshotInfo
 	Spare         SnapshotInfo // dropped file awaiting reuse; zero if none
-
-	// Deprecated: Use Snapshots.
-	Images []SnapshotInfo
 }
 
 // Status returns the status of the host and its open groups, ordered by ID.
@@ -87,6 +84,5 @@ func (g *Group[R]) Status() GroupStatus {
 	s.Serves = s.Ready || !g.host.failStop.failed.Load() && s.Leader != "" && s.AgeKnown && s.Age < servedAgeMax
 	s.Members = g.memberStatus(s.State == raft.Leader.String(), last)
 	s.QueueCommands, s.QueueBytes = g.prop.depth()
-	s.Images = s.Snapshots
 	return s
 }

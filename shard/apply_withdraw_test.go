@@ -48,7 +48,11 @@ func TestWithdrawnCodesAreDeclined(t *testing.T) {
 					want = want || o == code
 				}
 				v := world.look(code).View
-				if v.Disabled != want || world.s.IsFree(CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}, true) != (!want && code != "held") {
+				isFree, err := world.s.CheckFree(CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}, true)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if v.Disabled != want || isFree != (!want && code != "held") {
 					t.Errorf("%s is off: %v, want %v", code, v.Disabled, want)
 				}
 				if r := world.redeem(code, "", Redeem{}); (r.Outcome == coupon.VoucherDisabled) != want {

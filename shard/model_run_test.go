@@ -195,7 +195,6 @@ func (p *pair) views() {
 			for m, reserved := range map[Measure]*int64{MeasureUses: &want.ReservedUses, MeasureDiscount: &want.ReservedApplied, MeasureCredits: &want.ReservedCredits} {
 				*reserved = p.m.reservedUnder(modelMeter{campaign: ordinal, measure: m}, coupon.Hash{})
 			}
-			tables.SetReserved(&want, want.ReservedUses, want.ReservedApplied, want.ReservedCredits) // also the deprecated fields
 			if !ok || info != want {
 				p.t.Fatalf("campaign %d: %+v, want %+v", ordinal, info, want)
 			}

@@ -2,7 +2,6 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
 )
 
 // Campaign returns a campaign's state as applied on this replica.
@@ -15,7 +14,7 @@ func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 	}
 
 	reserved := func(m Measure) int64 { return s.tables.Reservations.Meter(record.CampaignMeter(ordinal, m)) }
-	tables.SetReserved(&info, reserved(MeasureUses), reserved(MeasureDiscount), reserved(MeasureCredits))
+	info.ReservedUses, info.ReservedApplied, info.ReservedCredits = reserved(MeasureUses), reserved(MeasureDiscount), reserved(MeasureCredits)
 
 	return info, true
 }

@@ -19,8 +19,6 @@ type Config struct {
 	BudgetBytes int64
 	// BloomFilter, if non-nil, receives every code before its creation is acknowledged.
 	BloomFilter BloomFilter
-	// Deprecated: Use BloomFilter, which takes precedence.
-	Filter BloomFilter
 	// Shards is the node-local number of arenas, rounded down to a power of two; 0 selects the
 	// default.
 	Shards int
@@ -48,10 +46,6 @@ type Shard struct {
 
 // New returns an empty shard. Close frees its memory.
 func New(cfg Config) *Shard {
-	if cfg.BloomFilter == nil {
-		cfg.BloomFilter = cfg.Filter
-	}
-
 	cfg.BudgetBytes = min(cmp.Or(cfg.BudgetBytes, DefaultBudgetBytes), BudgetBytesMax)
 
 	slots := tables.SlotRange{First: cfg.First, Last: cfg.Last, Epoch: cfg.Epoch}

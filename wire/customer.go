@@ -270,8 +270,6 @@ type CustomerLoyalty struct {
 	ReferredCustomers int64 `json:"referred_customers"` // required by clients, and 0
 	// Programs maps program names to points. The pointer keeps the type comparable.
 	Programs *map[string]ProgramPoints `json:"campaigns"`
-	// Deprecated: use Programs.
-	Campaigns struct{} `json:"-"`
 }
 
 // ProgramPoints is a customer's balance and tier in a loyalty program.

@@ -71,15 +71,6 @@ func NewError(key, details string) Error {
 	}
 }
 
-// NotServed returns the error for an unsupported path, the only not_supported with status 404.
-//
-// Deprecated: use NewError with KeyNotSupported.
-func NotServed(path string) Error {
-	e := NewError(KeyNotSupported, path+" is not served")
-	e.Code, e.Message = 404, "This version does not serve this path."
-	return e
-}
-
 // Error formats the key, message, details and field.
 func (e *Error) Error() string {
 	var b strings.Builder

@@ -37,9 +37,6 @@ type TCPConfig struct {
 	// Nil rejects them.
 	AnswerDiscovery func(ctx context.Context, peer Caller, request []byte) (response []byte, err error)
 	Logger          *slog.Logger
-
-	// Deprecated: Use AnswerDiscovery, which takes precedence.
-	Knocked func(ctx context.Context, peer Caller, request []byte) (response []byte, err error)
 }
 
 // TCP limits.
@@ -87,9 +84,6 @@ var _ Network = (*TCP)(nil)
 
 // NewTCP starts listening. It serves discovery immediately, and other connections after Open.
 func NewTCP(cfg TCPConfig) (*TCP, error) {
-	if cfg.AnswerDiscovery == nil {
-		cfg.AnswerDiscovery = cfg.Knocked
-	}
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -116,8 +116,3 @@ func (t *Campaigns) Info(ordinal uint32) (CampaignInfo, bool) {
 		CreditsIn: c.creditsIn, CreditsOut: c.creditsOut,
 	}, true
 }
-
-// SetReserved completes the result of Campaigns.Info.
-func SetReserved(info *CampaignInfo, uses, applied, credits int64) {
-	info.ReservedUses, info.ReservedApplied, info.ReservedCredits = uses, applied, credits
-}

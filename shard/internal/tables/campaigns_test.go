@@ -26,12 +26,3 @@ func TestCampaignFencesAndSaturatedCountersNeverDecrease(t *testing.T) {
 		equal(t, "discounts", s.Campaigns.Counted(1, record.MeasureDiscount), math.MaxInt64)
 	}
 }
-
-func TestCampaignInfoKeepsItsDeprecatedFields(t *testing.T) {
-	var info CampaignInfo
-	SetReserved(&info, 1, 2, 3)
-
-	equal(t, "info", info, CampaignInfo{
-		ReservedUses: 1, ReservedApplied: 2, ReservedCredits: 3,
-	})
-}

@@ -17,10 +17,8 @@ type Memory struct {
 // Tables holds table sizes, including unused chunk space. Extra blocks and profiles count their
 // requested size.
 type Tables struct {
-	Codes  int64 // rows, texts, issues and the order of creation
-	Extras int64
-	// Deprecated: Use Extras.
-	Sides     int64
+	Codes     int64 // rows, texts, issues and the order of creation
+	Extras    int64
 	Customers int64 // rows and encrypted profiles
 	Uses      int64 // per-customer uses and meters
 	Journal   int64 // records and their lookup rows
@@ -52,7 +50,7 @@ func (s *Set) Memory() Memory {
 		Live:    sizes.used.Load(),
 		Budget:  s.Budget.limit.Load(),
 		Records: s.Journal.Committed(),
-		Tables:  Tables{Extras: extras, Sides: extras, Customers: sizes.profiles.Load()},
+		Tables:  Tables{Extras: extras, Customers: sizes.profiles.Load()},
 	}
 
 	for slot := range uint16(coupon.Slots) {
