@@ -38,7 +38,7 @@ var elsewhere = []place{
 }
 
 const (
-	germanFiles = "src/text/said/*.ts"
+	germanFiles = "src/text/server-messages/*.ts"
 	// unsaidFile lists what only looks like a sentence: names of columns, formats, lists of words.
 	unsaidFile = "testdata/unsaid.txt"
 	// programsFile lists what no page can cause, a sentence a line. It is kept by hand: each line is a decision.
@@ -46,7 +46,7 @@ const (
 )
 
 // Without it a new sentence of the server stands in English in the German console, and nobody knows. Write it
-// into src/text/said. What only looks like a sentence SCRIP_WRITE=1 writes down.
+// into src/text/server-messages. What only looks like a sentence SCRIP_WRITE=1 writes down.
 func TestServerMessagesHaveGermanTranslations(t *testing.T) {
 	german := germanSentences(t)
 	if len(german) < 300 {

@@ -53,7 +53,7 @@ func TestTheBuiltFilesAreCurrent(t *testing.T) {
 
 // Without it a new till shows its scanner something else than it waits for, and refuses every one.
 func TestNewRegisterScannerCheck(t *testing.T) {
-	page, err := os.ReadFile("src/till/new-till.tsx")
+	page, err := os.ReadFile("src/pos/new-till.tsx")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ const keys = { said: (language: string) => ['words', language] as const }
 export const translatorFor = (language: string) => queryOptions({
   queryKey: keys.said(language),
   queryFn: async () => {
-    const [{ translator: interpreter }, ours] = await Promise.all([import('../text/said'), /^de\b/.test(language) ? import('../text/said/german') : undefined])
+    const [{ translator: interpreter }, ours] = await Promise.all([import('../text/server-messages'), /^de\b/.test(language) ? import('../text/server-messages/german') : undefined])
     return { say: interpreter({ ...ours?.germanSentences, ...languages().find((l) => l.tag === language)?.said }) }
   },
   staleTime: Infinity,

@@ -1,4 +1,4 @@
-import '../hand/hand.css'
+import '../mobile/mobile.css'
 import './portal.css'
 import { createRoot } from 'react-dom/client'
 import { hasToken, inFrame } from './session'

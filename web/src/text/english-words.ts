@@ -1,6 +1,6 @@
 import { en as consoleTexts } from './en'
 import { en as customer } from './portal'
-import { germanSentences } from './said/german'
+import { germanSentences } from './server-messages/german'
 import { en as till } from './till'
 import { wordsOf } from './translation'
 

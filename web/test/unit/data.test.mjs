@@ -22,7 +22,7 @@ test('pages hold no keys and outdate nothing', () => {
   f('src/pages/a.tsx', 'useQuery({ ...codes.one(code), enabled })')
   f('src/api/a.ts', "queryKey: keys.all, queryFn: () => unwrap(api.GET('/v1/x'))", 'a read takes the signal, which ends it')
   f('src/api/a.ts', "queryKey: keys.all, queryFn: ({ signal }) => unwrap(api.GET('/v1/x', { signal }))")
-  const names = readdirSync('src', { recursive: true }).filter((name) => /\.tsx?$/.test(name) && !/^(till|portal)\/|schema\.d\.ts$/.test(name)).map((name) => `src/${name}`)
+  const names = readdirSync('src', { recursive: true }).filter((name) => /\.tsx?$/.test(name) && !/^(pos|portal)\/|schema\.d\.ts$/.test(name)).map((name) => `src/${name}`)
   assert.ok(names.length > 100)
   assert.deepEqual(mistakes(Object.fromEntries(names.map((name) => [name, readFileSync(name, 'utf8')]))), [])
 })

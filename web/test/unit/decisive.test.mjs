@@ -4,8 +4,8 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { decisive, customMessage } = await load('./src/till/decisive.ts')
-const { readCustomer } = await load('./src/till/customer.ts')
+const { decisive, customMessage } = await load('./src/pos/decisive.ts')
+const { readCustomer } = await load('./src/pos/customer.ts')
 
 const fails = (name, key = name) => ({ name, key, passed: false })
 const cart = fails('order_rules_violated')

@@ -4,8 +4,8 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { resolveReading, readingsMax, readKeys } = await load('./src/till/keys.ts')
-const { isNotAmount } = await load('./src/till/amount.ts')
+const { resolveReading, readingsMax, readKeys } = await load('./src/pos/keys.ts')
+const { isNotAmount } = await load('./src/pos/amount.ts')
 const { formats } = await load('./src/formats.ts')
 
 const format = formats('en', { currency: 'EUR' })

@@ -25,7 +25,7 @@ const says = (status, body) => () => new Response(typeof body === 'string' ? bod
 const refuses = (status, key) => says(status, { key, message: key, outcome: 'not_done' })
 const redeemed = says(200, { redemptions: [{ id: 'r_1', amount: 1200 }] })
 
-const { attempt, forget, persist, onOperations, pendingOperations, settle, undoing, unsettledOperations } = (await runnerImport('./src/till/operations.ts', { logLevel: 'error' })).module
+const { attempt, forget, persist, onOperations, pendingOperations, settle, undoing, unsettledOperations } = (await runnerImport('./src/pos/operations.ts', { logLevel: 'error' })).module
 const place = { project: 'shop', currency: 'EUR' }
 const card = (more) => ({ kind: 'redeem', place, key: 'till-1', code: 'CARD-35', off: 1000, body: { redeemables: [{ object: 'voucher', id: 'CARD-35' }] }, at: Date.now(), ...more })
 

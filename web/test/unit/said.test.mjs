@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { translator } = (await runnerImport('./src/text/said/index.ts', { logLevel: 'error' })).module
-const { germanSentences } = (await runnerImport('./src/text/said/german.ts', { logLevel: 'error' })).module
+const { translator } = (await runnerImport('./src/text/server-messages/index.ts', { logLevel: 'error' })).module
+const { germanSentences } = (await runnerImport('./src/text/server-messages/german.ts', { logLevel: 'error' })).module
 const say = translator(germanSentences)
 
 test('each sentence comes out as it is written down', () => {

@@ -5,8 +5,8 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { describeFailure, isFinal } = await load('./src/till/failure.ts')
-const { canValidate, isNotAmount, readSum, amountError } = await load('./src/till/amount.ts')
+const { describeFailure, isFinal } = await load('./src/pos/failure.ts')
+const { canValidate, isNotAmount, readSum, amountError } = await load('./src/pos/amount.ts')
 const { formats } = await load('./src/formats.ts')
 const texts = await load('./src/text/till.ts')
 const keys = readdirSync('../docs/errors').map((name) => name.replace('.md', '')).filter((key) => key !== 'README')
@@ -57,7 +57,7 @@ test('a code in a field for money is told from a sum, and from a slip in one', (
   for (const text of ['1850', '142,85', '1.500', '12EUR', '12usd', '12,5o', '1o50', '12 Stück']) assert.ok(!isNotAmount(text, format), text)
 })
 
-const { readCustomer } = await load('./src/till/customer.ts')
+const { readCustomer } = await load('./src/pos/customer.ts')
 const { cartLabels } = await load('./src/cart/labels.ts')
 const { days } = await load('./src/portal/days.ts')
 

@@ -5,7 +5,7 @@ import { chosenProject, root } from '../../api/client'
 import { Section } from '../../parts'
 import { useImportable, usePermission, useProject } from '../../session'
 import { useText } from '../../text'
-import { projectKey } from '../../till/project'
+import { projectKey } from '../../pos/project'
 import { NewCode } from '../offers/new-code'
 
 const checkoutGuide = 'https://github.com/scrip-engine/scrip/blob/main/docs/guides/checkout.md'
