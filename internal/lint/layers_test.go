@@ -20,7 +20,7 @@ var layers = [][]string{
 	{"shard/internal/tables", "internal/importer/headers", "internal/importer/planfile", "internal/eventtypes"},
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders", "internal/importer/products"},
 	{"internal/importer/mapping"},
-	{"raftstore", "history", "filter"},
+	{"raftstore", "history"},
 	{"views", "internal/retiredindex", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"languages", "engine/internal/feature"},
 	{"engine/internal/core", "engine/internal/selection", "engine/internal/postings", "engine/internal/viewcache", "engine/internal/listindex", "engine/internal/offerterms", "web"},

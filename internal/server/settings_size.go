@@ -69,13 +69,3 @@ func (b ByteSize) String() string {
 	}
 	return "0"
 }
-
-// FormatBytes formats n in the largest unit that fits, rounding down.
-func FormatBytes(n uint64) string {
-	for _, u := range sizeUnits {
-		if n >= u.bytes {
-			return strconv.FormatUint(n/u.bytes, 10) + u.name
-		}
-	}
-	return "0"
-}
