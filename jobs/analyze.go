@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -180,15 +182,12 @@ func fileErrorMessage(err error) string {
 func (s *source) detectFormat(input string) (format string, err error) {
 	format = input
 	err = s.open(func(in io.Reader) error {
-		head := make([]byte, 512)
-		n, err := io.ReadFull(in, head)
-		if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+		const headBytes = 512
+		head, err := io.ReadAll(transform.NewReader(io.LimitReader(in, headBytes), unicode.BOMOverride(transform.Nop)))
+		if err != nil {
 			return err
 		}
-		if head, err = spreadsheet.UTF8(head[:n]); err != nil {
-			return nil // the table reader reports the error
-		}
-		text := strings.TrimLeft(strings.TrimPrefix(string(head), "\ufeff"), " \t\r\n")
+		text := strings.TrimLeft(string(head), " \t\r\n")
 		if strings.HasPrefix(text, "[") || strings.HasPrefix(text, "{") {
 			format = FormatJSON
 		}

@@ -24,6 +24,9 @@ func (r *Runner) ContentDigest(name string) (digest catalog.Digest256, ok bool, 
 		return digest, false, fmt.Errorf("jobs: open the spooled file: %w", err)
 	}
 	body, err := readBounded(f)
+	if bad, is := errors.AsType[*failure](err); is && bad.key == wire.KeyInvalidPayload {
+		return digest, false, f.Close() // not text, which the import reports
+	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		return digest, false, err
 	}

@@ -176,7 +176,7 @@ func TestImportOfMissingInput(t *testing.T) {
 
 type endless struct{}
 
-func (endless) Read(b []byte) (int, error) { return len(b), nil }
+func (endless) Read(b []byte) (int, error) { return copy(b, strings.Repeat(" ", len(b))), nil }
 
 // Without this a JSON file, which is held in memory, could take all of it (P10).
 func TestJSONIsBounded(t *testing.T) {

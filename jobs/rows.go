@@ -266,7 +266,7 @@ func eachObject(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
 	if err != nil {
 		return err
 	}
-	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(body, []byte("\ufeff"))))
+	d := json.NewDecoder(bytes.NewReader(body))
 	if start, err := d.Token(); err != nil || start != json.Delim('[') {
 		return failf(wire.KeyInvalidPayload, "the body is not a JSON array")
 	}

@@ -179,7 +179,7 @@ func readBounded(in io.Reader) ([]byte, error) {
 	}
 	text, err := spreadsheet.UTF8(body)
 	if err != nil {
-		return body, nil // the decoder reports the error
+		return nil, failf(wire.KeyInvalidPayload, "%v", err)
 	}
 	return text, nil
 }

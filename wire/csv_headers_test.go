@@ -144,11 +144,11 @@ func TestJSONImportShapes(t *testing.T) {
 		`[{"code":"A"},{"code":"B"}]`: "A B",
 		`{"object":"list","data_ref":"vouchers","vouchers":[{"code":"A"},{"code":"B"}],"total":2}`: "A B",
 		`{"data_ref":"vouchers","vouchers":[]} {"data_ref":"vouchers","vouchers":[{"code":"B"}]}`:  "B",
-		"\ufeff{\"code\":\"A\"}\n{\"code\":\"B\"}\n":                                               "A B",
-		`{"code":"A"}`:            "A",
-		`{"code":"A"} x`:          "must be a list, not an object",
-		`{"vouchers":[]}`:         "must be a list, not an object",
-		`{"data_ref":"vouchers"}`: "must be a list, not an object",
+		"{\"code\":\"A\"}\n{\"code\":\"B\"}\n":                                                     "A B",
+		`{"code":"A"}`:                                                                             "A",
+		`{"code":"A"} x`:                                                                           "must be a list, not an object",
+		`{"vouchers":[]}`:                                                                          "must be a list, not an object",
+		`{"data_ref":"vouchers"}`:                                                                  "must be a list, not an object",
 	} {
 		var codes []string
 		err := DecodeVouchers([]byte(body), func(_ int, item *VoucherImport, bad *FieldError) bool {

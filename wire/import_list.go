@@ -9,7 +9,6 @@ import (
 // listOf normalizes an import body to a JSON array. It also accepts API list pages and one or more
 // bare objects.
 func listOf(body []byte) []byte {
-	body = bytes.TrimPrefix(body, []byte(byteOrderMark))
 	if text := bytes.TrimLeft(body, " \t\r\n"); len(text) == 0 || text[0] != '{' {
 		return body
 	}

@@ -12,8 +12,8 @@ import (
 )
 
 // DecodeVouchers is DecodeEach for imported vouchers. It rejects items whose unknown fields suggest
-// a limit, expiration or usage; a rejected item still has its Code. The body may start with a byte
-// order mark and may be an API list or voucher response.
+// a limit, expiration or usage; a rejected item still has its Code. The body may be an API list
+// or voucher response.
 func DecodeVouchers(body []byte, yield func(index int, item *VoucherImport, invalid *FieldError) bool) error {
 	known := newPlan(reflect.TypeFor[VoucherImport]()).names
 	return decodeEach(listOf(body), func(index int, text []byte, item *VoucherImport, invalid *FieldError) bool {

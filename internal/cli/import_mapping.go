@@ -35,7 +35,7 @@ func (m *mappingFlags) load() error {
 		return usage(fmt.Errorf("--map-file: %w", err))
 	}
 	var entries []string
-	for line := range strings.Lines(strings.TrimPrefix(string(text), "\ufeff")) {
+	for line := range strings.Lines(string(text)) {
 		if entry := strings.TrimSpace(line); entry != "" && !strings.HasPrefix(entry, mappingComment) {
 			entries = append(entries, entry)
 		}

@@ -115,7 +115,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 		{"code":"ITEM-6","gift":{"amount":5000,"balance":5000},"redemption":{"quantity":null,"redeemed_quantity":0},"object":"voucher",
 		"validation_rules_assignments":{"object":"list","data":[],"total":0}}]`, "2 created", "2,ITEM-2,", "remaining balance is unknown", "3,ITEM-3,", "4,ITEM-4,", "5,ITEM-5,")
 	terms("cards", "\ufeff"+`[{"code":"MARK-1"}]`, "1 created")
-	for i, in := range []encoding.Encoding{unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), charmap.Windows1252} {
+	for i, in := range []encoding.Encoding{unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.UseBOM), charmap.Windows1252} {
 		saved, err := in.NewEncoder().String(fmt.Sprintf(`[{"code":"SAVED-%d","category":"Für Gäste"}]`, i))
 		w.OK(err)
 		terms("cards", saved, "1 created")

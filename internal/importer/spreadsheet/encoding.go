@@ -4,125 +4,70 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
 
-type textEncoding struct {
-	name   string              // "" for UTF-8, which needs no note
-	skip   int64               // BOM length
-	from   encoding.Encoding   // nil for UTF-8
-	others []encoding.Encoding // plausible alternatives
+// Names of encodings in a table's notes. UTF-8 needs no note.
+const (
+	nameUTF16       = "UTF-16"
+	nameWindows1252 = "Windows-1252"
+)
+
+// textFile is text in one of the encodings of Excel's CSV files: UTF-8, UTF-16 with a byte order
+// mark, or Windows-1252.
+type textFile struct {
+	file     io.ReaderAt
+	size     int64
+	name     string            // of the encoding, or "" for UTF-8
+	unmarked encoding.Encoding // applies if there is no byte order mark
 }
 
-func (e *textEncoding) reader(file io.ReaderAt, size int64) io.Reader {
-	raw := io.NewSectionReader(file, e.skip, size-e.skip)
-	if e.from == nil {
-		return raw
-	}
-	return transform.NewReader(raw, e.from.NewDecoder())
-}
-
-// byteOrderMarks is ordered longest first.
-var byteOrderMarks = []struct {
-	begin string
-	is    textEncoding
-}{
-	{"\xef\xbb\xbf", textEncoding{}},
-	{"\xff\xfe", textEncoding{name: "UTF-16", from: unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)}},
-	{"\xfe\xff", textEncoding{name: "UTF-16", from: unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)}},
-}
-
-// UTF8 detects the encoding of text and converts it. UTF-8 input is returned unchanged.
+// UTF8 converts text to UTF-8 without a byte order mark. Other encodings than those of Open yield a
+// *FileError.
 func UTF8(text []byte) ([]byte, error) {
-	file, size := bytes.NewReader(text), int64(len(text))
-	e, err := detectEncoding(file, size, text[:min(len(text), headBytes)])
-	if err != nil || e.from == nil {
-		return text, err
+	f, err := newTextFile(bytes.NewReader(text), int64(len(text)), text[:min(len(text), headBytes)])
+	if err != nil {
+		return nil, err
 	}
-	return io.ReadAll(e.reader(file, size))
+
+	return io.ReadAll(f.reader())
 }
 
-func detectEncoding(file io.ReaderAt, size int64, head []byte) (*textEncoding, error) {
-	for _, m := range byteOrderMarks {
-		if bytes.HasPrefix(head, []byte(m.begin)) {
-			found := m.is
-			found.skip = int64(len(m.begin))
-			return &found, nil
-		}
+// newTextFile validates the whole file, because its first letter outside ASCII can be in the last
+// row. head is the start of the file.
+func newTextFile(file io.ReaderAt, size int64, head []byte) (*textFile, error) {
+	f := &textFile{file: file, size: size, unmarked: encoding.Nop}
+
+	start, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), head)
+	switch {
+	case err != nil:
+		return nil, err
+	case isWideText(start):
+		return nil, unknownEncoding(1)
+	case !bytes.HasSuffix(head, start): // converted
+		f.name = nameUTF16
+		return f, nil
+	case len(start) < len(head): // marked as UTF-8, so an invalid byte rejects only its row
+		return f, nil
 	}
-	if little, big := detectUTF16(head); little || big {
-		order := unicode.LittleEndian
-		if big {
-			order = unicode.BigEndian
-		}
-		return &textEncoding{name: "UTF-16", from: unicode.UTF16(order, unicode.IgnoreBOM)}, nil
+
+	_, err = io.Copy(io.Discard, transform.NewReader(f.raw(), encoding.UTF8Validator))
+	if !errors.Is(err, encoding.ErrInvalidUTF8) {
+		return f, err
 	}
-	return scanEncoding(file, size)
+
+	f.name, f.unmarked = nameWindows1252, charmap.Windows1252
+
+	return f, checkWindows1252(f.raw())
 }
 
-// detectUTF16 detects BOM-less UTF-16 by zero bytes at only even or only odd offsets.
-func detectUTF16(head []byte) (little, big bool) {
-	var at [2]int
-	for i, c := range head {
-		if c == 0 {
-			at[i%2]++
-		}
-	}
-	const enough = 8 // 1 byte in 8 allows for mostly non-Latin text
-	return at[0] == 0 && at[1]*enough > len(head), at[1] == 0 && at[0]*enough > len(head)
-}
+func (f *textFile) raw() io.Reader { return io.NewSectionReader(f.file, 0, f.size) }
 
-// scanEncoding scans the file to choose UTF-8 or a code page. A few invalid UTF-8 bytes reject
-// only their rows.
-func scanEncoding(file io.ReaderAt, size int64) (*textEncoding, error) {
-	in := io.NewSectionReader(file, 0, size)
-	buf := make([]byte, 0, min(size+utf8.UTFMax, 256<<10))
-	whole, broken, seen := 0, 0, triples{}
-	for done := false; !done; {
-		n, err := in.Read(buf[len(buf):cap(buf)])
-		if err != nil && !errors.Is(err, io.EOF) {
-			return nil, err
-		}
-		buf, done = buf[:len(buf)+n], err != nil
-		good, bad, rest := countRunes(buf, done)
-		if whole, broken = whole+good, broken+bad; bad > 0 {
-			seen.add(buf[:len(buf)-rest])
-		}
-		buf = buf[:copy(buf, buf[len(buf)-rest:])]
-	}
-	if broken <= whole {
-		return &textEncoding{}, nil
-	}
-	found, ok := seen.best()
-	if !ok {
-		return nil, fileErrorf("the file's character encoding is not recognized: save it as CSV UTF-8")
-	}
-	return &found, nil
-}
-
-// countRunes counts multibyte runes (all runes if text is valid), invalid bytes, and bytes of a
-// trailing partial rune.
-func countRunes(text []byte, last bool) (good, bad, rest int) {
-	if utf8.Valid(text) {
-		for _, b := range text {
-			if b >= 0xc0 { // starts a multi-byte character
-				good++
-			}
-		}
-		return good, 0, 0
-	}
-	for len(text) > 0 && (last || utf8.FullRune(text)) {
-		c, width := utf8.DecodeRune(text)
-		if c == utf8.RuneError && width == 1 {
-			bad++
-		} else if width > 1 {
-			good++
-		}
-		text = text[width:]
-	}
-	return good, bad, len(text)
+// reader returns the text from its start, as UTF-8.
+func (f *textFile) reader() io.Reader {
+	return transform.NewReader(f.raw(), unicode.BOMOverride(f.unmarked.NewDecoder()))
 }

@@ -16,43 +16,21 @@ import (
 )
 
 // samples are what shops in some countries write in their lists.
-var samples = []struct {
-	name string
-	page *charmap.Charmap
-	text string
-}{
-	{"Windows-1252", charmap.Windows1252, "Gutschein für Größe 38, Straßenbahn, Käse und Öl"},
-	{"Windows-1252", charmap.Windows1252, "Chèque cadeau de Noël, réservé aux élèves français, à gagner – 20 €"},
-	{"Windows-1252", charmap.Windows1252, "Código de España para el año, más envío gratis, piso 3º"},
-	{"Windows-1252", charmap.Windows1252, "Smørrebrød på Østerbro, kun for kunder i København"},
-	{"Windows-1250", charmap.Windows1250, "Święta w Łodzi: bon upominkowy, żółta książka i ćwiczenia"},
-	{"Windows-1250", charmap.Windows1250, "Dárkový poukaz pro věrné zákazníky, Žižkov, příští středa"},
-	{"Windows-1250", charmap.Windows1250, "Ajándékutalvány hűséges vásárlóknak, Győr, őszi akció"},
-	{"Windows-1251", charmap.Windows1251, "Подарочная карта для новых покупателей, Москва"},
-	{"Windows-1253", charmap.Windows1253, "Δωροκάρτα για νέους πελάτες, Θεσσαλονίκη"},
-	{"Windows-1254", charmap.Windows1254, "İndirim kodu, yalnızca yeni müşteriler için, Kadıköy, Beşiktaş, ağustos"},
-	{"Mac OS Roman", charmap.Macintosh, "Gutschein für Größe 38, Straßenbahn, Käse und Öl"},
-	{"code page 850 (MS-DOS)", charmap.CodePage850, "Chèque cadeau de Noël, réservé aux élèves français"},
+var samples = []string{
+	"Gutschein für Größe 38, Straßenbahn, Käse und Öl",
+	"Chèque cadeau de Noël, réservé aux élèves français, à gagner – 20 €",
+	"Código de España para el año, más envío gratis, piso 3º",
+	"Smørrebrød på Østerbro, kun for kunder i København",
 }
 
-// Without this somebody's ř becomes an ø, and nobody notices until a letter is sent.
-func TestOlderEncodings(t *testing.T) {
-	for _, sample := range samples {
-		file, err := sample.page.NewEncoder().String("Code;Note\nA1;" + sample.text + "\n")
-		if err != nil {
-			t.Fatal(err)
-		}
-		rows, notes := read(t, file, Options{})
-		if want := []string{"Code|Note", "A1|" + sample.text}; !slices.Equal(rows, want) || !slices.Equal(notes, []string{"read as " + sample.name}) {
-			t.Errorf("%s: %q, %q", sample.name, rows, notes)
-		}
-	}
-	if rows, _ := read(t, "Code,Note\nA,\x90\x56\x82\xb5\x82\xa2\x82\xa8\x8b\x71\x97\x6c\x82\xcc\x82\xbd\x82\xdf\x82\xcc\x83\x4e\x81\x5b\x83\x7c\x83\x93\x81\x41\x93\x8c\x8b\x9e\n", Options{}); len(rows) != 1 || !strings.Contains(rows[0], "encoding is not recognized") {
-		t.Errorf("Shift JIS is read as %q", rows)
-	}
-	if rows, notes := read(t, "Code,Note\nA,é\nB,\xe9\nC,ü\n", Options{}); len(rows) != 4 || !strings.HasPrefix(rows[2], "line 3: not valid UTF-8") || len(notes) > 0 {
-		t.Errorf("one broken character in UTF-8: %q, %q", rows, notes)
-	}
+// unicodeSamples do not fit Windows-1252.
+var unicodeSamples = []string{
+	"Święta w Łodzi: bon upominkowy, żółta książka i ćwiczenia",
+	"Dárkový poukaz pro věrné zákazníky, Žižkov, příští středa",
+	"Ajándékutalvány hűséges vásárlóknak, Győr, őszi akció",
+	"Подарочная карта для новых покупателей, Москва",
+	"Δωροκάρτα για νέους πελάτες, Θεσσαλονίκη",
+	"İndirim kodu, yalnızca yeni müşteriler için, Kadıköy, Beşiktaş, ağustos",
 }
 
 // writing is how a table becomes a file.
@@ -64,7 +42,7 @@ type writing struct {
 	in         encoding.Encoding
 }
 
-func drawWriting(t *rapid.T, sample int) writing {
+func drawWriting(t *rapid.T, sample string) writing {
 	w := writing{
 		comma:  rapid.SampledFrom([]string{",", ";", "\t", "|"}).Draw(t, "comma"),
 		end:    rapid.SampledFrom([]string{"\n", "\r\n", "\r"}).Draw(t, "end"),
@@ -75,11 +53,13 @@ func drawWriting(t *rapid.T, sample int) writing {
 	}
 	switch rapid.IntRange(0, 3).Draw(t, "encoding") {
 	case 0:
-		w.in = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
+		w.in, w.mark = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), true
 	case 1:
-		w.in = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
+		w.in, w.mark = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), true
 	case 2:
-		w.in, w.mark = samples[sample].page, false
+		if slices.Contains(samples, sample) {
+			w.in, w.mark = charmap.Windows1252, false
+		}
 	}
 	return w
 }
@@ -114,8 +94,8 @@ func (w *writing) file(t *rapid.T, rows [][]string) string {
 // Without this some mixture of country, program and habit moves a cell into another column.
 func TestTableRoundTrip(t *testing.T) {
 	suite.Check(t, func(t *rapid.T) {
-		sample := rapid.IntRange(0, len(samples)-1).Draw(t, "sample")
-		words := strings.Fields(samples[sample].text)
+		sample := rapid.SampledFrom(slices.Concat(samples, unicodeSamples)).Draw(t, "sample")
+		words := strings.Fields(sample)
 		cell := rapid.Custom(func(t *rapid.T) string {
 			text := rapid.SampledFrom(append(words, "12,50", "0", "2026-11-23", "")).Draw(t, "word")
 			if text == "" {
@@ -135,7 +115,7 @@ func TestTableRoundTrip(t *testing.T) {
 			}
 			rows = append(rows, row)
 		}
-		rows[len(rows)-1][1] = samples[sample].text
+		rows[len(rows)-1][1] = sample
 		w := drawWriting(t, sample)
 		file := w.file(t, rows)
 		table, err := Open(strings.NewReader(file), int64(len(file)), Options{IsHeader: knownHeader})

@@ -33,10 +33,10 @@ type Table struct {
 	notes           []string
 	rewrite         func(cells []string) []string
 	repeatedHeaders int
-	key             int // key column, or -1
-	in              *textEncoding
-	spaced          bool // each delimiter is followed by a space
-	full            int  // full-width rows; -1 after a short one
+	key             int    // key column, or -1
+	encoding        string // of a text file; "" for UTF-8
+	spaced          bool   // each delimiter is followed by a space
+	full            int    // full-width rows; -1 after a short one
 }
 
 type source interface {
@@ -164,18 +164,6 @@ func (t *Table) Read() ([]string, error) {
 			}
 		}
 	}
-}
-
-// checkKeyEncoding rejects keys with an ambiguous encoding, such as ŒWIÊTA for ŚWIĘTA.
-func (t *Table) checkKeyEncoding(cells []string) error {
-	if t.in == nil || t.key < 0 || t.key >= len(cells) {
-		return nil
-	}
-	key := cells[t.key]
-	if other := t.in.altDecoding(key); other != "" {
-		return &RowError{Line: t.Line(), Code: key, Message: fmt.Sprintf("may be %q or %q, because the file's encoding is ambiguous: save it as CSV UTF-8", key, other)}
-	}
-	return nil
 }
 
 // checkTruncated rejects a truncated last row, where 125.00 could read as 12.

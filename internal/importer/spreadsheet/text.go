@@ -20,12 +20,12 @@ const (
 const separators = "\t;|,"
 
 func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, error) {
-	enc, err := detectEncoding(file, size, head)
+	enc, err := newTextFile(file, size, head)
 	if err != nil {
 		return nil, err
 	}
 	probe := make([]byte, probeBytes)
-	in := enc.reader(file, size)
+	in := enc.reader()
 	n, err := io.ReadFull(in, probe)
 	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
 		return nil, err
@@ -35,11 +35,11 @@ func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, er
 		return nil, fileErrorf("%s", other)
 	}
 	how := detectLayout(text, err == nil, o)
-	in = enc.reader(file, size)
+	in = enc.reader()
 	if _, err := io.CopyN(io.Discard, in, int64(startOfLine(text, how.line))); err != nil {
 		return nil, err
 	}
-	t := &Table{rows: csvrows.New(in, csvrows.Options{Comma: how.comma, Line: how.line, CR: true, Lenient: true}), key: -1, in: enc}
+	t := &Table{rows: csvrows.New(in, csvrows.Options{Comma: how.comma, Line: how.line, CR: true, Lenient: true}), key: -1, encoding: enc.name}
 	header, err := t.rows.Read()
 	var bad *RowError
 	switch {
