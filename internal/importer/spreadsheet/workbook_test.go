@@ -148,6 +148,7 @@ func TestWorkbooks(t *testing.T) {
 	is(book(t, other+header, nil), Options{}, "Code|Note", "1 row above the header skipped")
 	is(book(t, header, map[string]string{"xl/worksheets/sheet1.xml": `<worksheet><sheetData>` + header}), Options{}, "damaged", "")
 	whole := book(t, header, nil)
+	is(book(t, header+`<<row r="2"><c><v>1</v></c></row>`, nil), Options{}, "damaged", "")
 	is(whole[:len(whole)-30], Options{}, "damaged", "")
 	is(book(t, "", map[string]string{"xl/workbook.bin": ""}), Options{}, ".xlsb", "")
 }

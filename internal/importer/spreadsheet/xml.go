@@ -111,7 +111,7 @@ func (x *xmlReader) readTag() (found node, ok bool, err error) {
 		end = len(tag)
 	}
 	found = node{kind: nodeBegin, name: local(tag[:end]), attrs: tag[end:]}
-	if len(found.name) == 0 {
+	if len(found.name) == 0 || bytes.IndexByte(tag[:end], '<') >= 0 {
 		return node{}, false, errors.New("an element has no name")
 	}
 	if x.selfClosing {
