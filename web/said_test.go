@@ -23,6 +23,7 @@ type place struct {
 // dryRun is what a dry run says of a file. No sentence may be added there that the German console does not know.
 var dryRun = []place{
 	{"../wire/csv_*.go", nil}, {"../wire/voucher_*.go", nil}, {"../internal/importer/dialect/*.go", nil}, {"../internal/importer/spreadsheet/*.go", nil},
+	{"../internal/datetext/date.go", nil}, {"../internal/datetext/birthdate.go", nil},
 	{"../jobs/analyze*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/importer/spelling/persons.go", nil},
 }
 

@@ -1,6 +1,10 @@
 package wire
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+)
 
 // CurrencyOf returns the currency code for a symbol or name such as €, Ft or Euro. Other input is
 // returned in upper case.
@@ -32,7 +36,7 @@ func MajorAmount(cell, currency string) (amount int64, problem string) {
 // reports minor units, as in "Total in cents".
 func ColumnUnit(header string) (name, unit string, cents bool) {
 	name, unit = plainHeader(header)
-	tokens, cents := withoutCentWords(words(name))
+	tokens, cents := withoutCentWords(vocabulary.Words(name))
 	if cents {
 		name = strings.Join(tokens, " ")
 	}

@@ -128,7 +128,7 @@ func notPart(part, whole any) string {
 		}
 		for i := range p {
 			if path := notPart(p[i], w[i]); path != "" {
-				return indexPath(i) + path
+				return IndexPath(i) + path
 			}
 		}
 		return ""

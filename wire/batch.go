@@ -181,14 +181,14 @@ func (it *BatchItem) decodeItem(i int, span []byte) {
 	it.Invalid = nil
 	if err := it.RedeemRequest.Decode(span); err != nil {
 		//nolint:errorlint // Decode's contract names the type
-		it.Invalid = prefixField("redemptions"+indexPath(i), err.(*FieldError))
+		it.Invalid = PrefixField("redemptions"+IndexPath(i), err.(*FieldError))
 		return
 	}
 	if Unkeyed(it.IdempotencyKey) {
 		it.IdempotencyKey = ""
 	}
 	if !ValidKey(it.IdempotencyKey) && it.IdempotencyKey != "" {
-		it.Invalid = fieldErr(KeyInvalidIdempotencyKey, "redemptions"+indexPath(i)+".idempotency_key",
+		it.Invalid = fieldErr(KeyInvalidIdempotencyKey, "redemptions"+IndexPath(i)+".idempotency_key",
 			"must have 1 to %d printable characters", KeyCharsMax)
 	}
 }

@@ -1,9 +1,6 @@
 package wire
 
-import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/importer/csvrows"
-)
+import "github.com/scrip-engine/scrip/coupon"
 
 // Message limits (P10). The transport limits total body size before decoding. See coupon/limits.go
 // for the rationale of product limits.
@@ -31,7 +28,4 @@ const (
 	// CodeBytesMax bounds a code before it is normalised: 512 bytes once
 	// normalised, and as much again for white space that trimming removes.
 	CodeBytesMax = 1024
-
-	// CSVColumnsMax bounds the header row; unknown columns become metadata keys.
-	CSVColumnsMax = csvrows.ColumnsMax
 )

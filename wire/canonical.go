@@ -142,7 +142,7 @@ func canonicalObject(dst, raw []byte) ([]byte, *FieldError) {
 		dst = append(appendString(dst, alias(m.key)), ':')
 		var bad *FieldError
 		if dst, bad = canonical(dst, m.value); bad != nil {
-			return dst, prefixField(string(m.key), bad)
+			return dst, PrefixField(string(m.key), bad)
 		}
 	}
 	return append(dst, '}'), nil
@@ -158,7 +158,7 @@ func canonicalArray(dst, raw []byte) ([]byte, *FieldError) {
 		}
 		var bad *FieldError
 		if dst, bad = canonical(dst, raw[i:end]); bad != nil {
-			return dst, prefixField(indexPath(n), bad)
+			return dst, PrefixField(IndexPath(n), bad)
 		}
 		if i = spaceEnd(raw, end); raw[i] == ',' {
 			i = spaceEnd(raw, i+1)
@@ -203,7 +203,8 @@ func valueEnd(b []byte, i int) int {
 	return i
 }
 
-func indexPath(i int) string { return "[" + strconv.Itoa(i) + "]" }
+// IndexPath returns the segment of a field path for an array element.
+func IndexPath(i int) string { return "[" + strconv.Itoa(i) + "]" }
 
 // unquote decodes a well-formed JSON string. Without escapes, the result aliases quoted.
 func unquote(quoted []byte) []byte {

@@ -1,13 +1,17 @@
 package wire
 
-import "time"
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/datetext"
+)
 
 // CellTime parses a date or time in any form that imports accept, or returns why it is invalid. order
 // is DatesDMY, DatesMDY, DatesYMD or empty. If end is set, a day yields the start of the next.
 func CellTime(cell, order string, zone *time.Location, end bool) (at Time, problem string) {
-	date, isPlaceholder, problem := parseDate(cell)
-	if o := orderOf(order); date.orders&o != 0 {
-		date.orders = o
+	date, isPlaceholder, problem := datetext.Parse(cell)
+	if o := datetext.OrderOf(order); date.Orders&o != 0 {
+		date.Orders = o
 	}
 
 	switch {
@@ -15,11 +19,11 @@ func CellTime(cell, order string, zone *time.Location, end bool) (at Time, probl
 		return 0, problem
 	case isPlaceholder:
 		return 0, "is not a date: leave the cell empty for none"
-	case date.instant.IsZero() && (date.orders == 0 || date.ambiguous()):
+	case date.Instant.IsZero() && (date.Orders == 0 || date.Ambiguous()):
 		return 0, "is an ambiguous date: write it like 2026-11-23"
 	}
 
-	return date.at(orderOf(order), zone, end), ""
+	return Time(date.At(datetext.OrderOf(order), zone, end)), ""
 }
 
 // CellPercent parses a percentage such as 20, 12,5 or 10%, or returns why it is invalid.

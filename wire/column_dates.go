@@ -5,20 +5,22 @@ import (
 	"math/bits"
 	"slices"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/datetext"
 )
 
 // ParseDates parses a column of dates in any common format, such as 2026-11-23T10:00:00Z or
 // 23/11/2026 10:00. Invalid cells yield 0, and times without an offset are in zone. If the
 // day/month order is ambiguous, all times are 0 and the string names an ambiguous date.
 func ParseDates(cells []string, zone *time.Location) (times []Time, problems string) {
-	orders := yearMonthDay | dayMonthYear | monthDayYear // orders valid for every date
+	orders := datetext.YearMonthDay | datetext.DayMonthYear | datetext.MonthDayYear // orders valid for every date
 	open := ""
 	for _, cell := range cells {
-		w, none, problem := parseDate(cell)
-		if cell == "" || none || problem != "" || !w.instant.IsZero() {
+		w, none, problem := datetext.Parse(cell)
+		if cell == "" || none || problem != "" || !w.Instant.IsZero() {
 			continue
 		}
-		if orders &= w.orders; open == "" && w.ambiguous() {
+		if orders &= w.Orders; open == "" && w.Ambiguous() {
 			open = cell
 		}
 	}
@@ -27,9 +29,9 @@ func ParseDates(cells []string, zone *time.Location) (times []Time, problems str
 		return times, fmt.Sprintf("%q is an ambiguous date", open)
 	}
 	for i, cell := range cells {
-		if w, none, problem := parseDate(cell); cell != "" && !none && problem == "" {
-			fit := orders & w.orders // all matching orders give the same day
-			times[i] = w.at(fit&-fit, zone, false)
+		if w, none, problem := datetext.Parse(cell); cell != "" && !none && problem == "" {
+			fit := orders & w.Orders // all matching orders give the same day
+			times[i] = Time(w.At(fit&-fit, zone, false))
 		}
 	}
 	return times, ""

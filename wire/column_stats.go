@@ -7,6 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -29,7 +31,7 @@ func (v *VoucherCSV) observeColumns(cells []string) {
 }
 
 func (f *columnStats) count(cell string) {
-	if isPlaceholder(cell) {
+	if spelling.IsPlaceholder(cell) {
 		return
 	}
 	if f.all++; !isScalar(cell) {
@@ -45,7 +47,7 @@ func (f *columnStats) count(cell string) {
 
 // isSignificant reports whether the column is too significant to import as metadata.
 func (f *columnStats) isSignificant(c *csvColumn) bool {
-	return f.scalars*2 > f.all && (mayBeSignificant(c.plain) || hasUnit(c.header) || max(f.booleans, f.money)*2 > f.all)
+	return f.scalars*2 > f.all && (columnname.MayBeSignificant(c.plain) || hasUnit(c.header) || max(f.booleans, f.money)*2 > f.all)
 }
 
 // Unclear returns an error if unrecognized columns hold mostly numbers, dates or booleans. Call it
@@ -68,7 +70,7 @@ func (v *VoucherCSV) ambiguousColumnsMessage() string {
 		return ""
 	}
 	return fmt.Sprintf("the unrecognized column %s may contain amounts, limits, expiration dates or statuses. Rename it to a supported name, "+
-		"such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep it as metadata with the name %s%s", formatHeaders(names), metadataPrefix, truncateCell(names[0]))
+		"such as gift_balance, redemption_quantity, redeemed_quantity, expiration_date or active, or keep it as metadata with the name %s%s", formatHeaders(names), metadataPrefix, spelling.Truncate(names[0]))
 }
 
 func hasUnit(header string) bool {
@@ -87,7 +89,7 @@ const (
 func isScalar(cell string) bool {
 	cell = strings.TrimSpace(cell)
 	if !strings.ContainsAny(cell, digits) {
-		return len(cell) < lettersMax && hasWord(vocabulary.AnswerCells, strings.ToLower(cell))
+		return len(cell) < lettersMax && vocabulary.Has(vocabulary.AnswerCells, strings.ToLower(cell))
 	}
 	if cell[0] == '#' {
 		return false
@@ -106,7 +108,7 @@ func isScalar(cell string) bool {
 		}
 		letters = utf8.AppendRune(letters, unicode.ToLower(c))
 	}
-	return len(letters) == 0 || hasWord(currencies, string(letters)) || isDate(strings.ToLower(cell), string(letters))
+	return len(letters) == 0 || vocabulary.Has(currencies, string(letters)) || isDate(strings.ToLower(cell), string(letters))
 }
 
 // lettersMax exceeds the letters in any date, currency or word for yes.

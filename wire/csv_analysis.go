@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // RejectsHeader is the header of a rejected-rows report.
@@ -39,7 +41,7 @@ func ReadVouchers(header []string, rows Rows, opts ImportReading, study bool) (*
 	if bad := v.readFixes(); bad != "" {
 		return nil, &CSVError{Line: rows.Line(), Message: bad}
 	}
-	byPeople := !hasWord(documentedCodeHeaders, foldName(header[v.code]))
+	byPeople := !vocabulary.Has(documentedCodeHeaders, spelling.Fold(header[v.code]))
 	for i := range v.columns {
 		v.columns[i].legacyName = v.columns[i].legacyName && !byPeople || v.export // exports always use minor units
 	}
@@ -188,5 +190,5 @@ func (v *VoucherCSV) ambiguousCurrency() string {
 
 // NamesCodes reports whether header has a code column.
 func NamesCodes(header []string) bool {
-	return slices.ContainsFunc(header, func(name string) bool { return meaningOf(codeObject, name).name == "code" })
+	return slices.ContainsFunc(header, func(name string) bool { return columnname.OfField(name).Name == "code" })
 }

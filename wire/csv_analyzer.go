@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // Format inference. A single cell is often ambiguous: 5000 may be cents or euros, and 01/02 may be
@@ -20,7 +23,7 @@ type analyzer struct {
 	// the code header suggests cards, and no column suggests discounts
 	cardFile                              bool
 	sourceExponents                       map[string]int // see VoucherCSV.Digits
-	forms                                 map[dateKey]dateOrder
+	forms                                 map[dateKey]datetext.Order
 	dates                                 map[dateKey]*dateStats
 	dateCache                             map[string]*cachedDate
 	amounts                               amountStats
@@ -54,7 +57,7 @@ func (a *analyzer) recordLoss(column *csvColumn, cell string, line int, reason s
 			return
 		}
 	}
-	a.lost = append(a.lost, loss{cellRef{column.header, truncateCell(cell), line}, 1, reason, column.needed})
+	a.lost = append(a.lost, loss{cellRef{column.header, spelling.Truncate(cell), line}, 1, reason, column.needed})
 }
 
 // losses describes the data loss that the user must accept.
@@ -86,7 +89,7 @@ const UsersColumn = "Redeemed By"
 
 // dropped reports whether a column is ignored.
 func (a *analyzer) dropped(header string) bool {
-	return foldName(header) != foldName(UsersColumn) && a.mayLose(header)
+	return spelling.Fold(header) != spelling.Fold(UsersColumn) && a.mayLose(header)
 }
 
 // mayLose reports whether the user accepted losing a column's data.
@@ -106,7 +109,7 @@ type cellRef struct {
 
 func (p *cellRef) note(column, cell string, line int) {
 	if p.line == 0 {
-		*p = cellRef{column, truncateCell(cell), line}
+		*p = cellRef{column, spelling.Truncate(cell), line}
 	}
 }
 
@@ -117,31 +120,31 @@ func newAnalyzer(opts ImportReading, studying bool) (*analyzer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the time zone of the file: %w", err)
 	}
-	u := &analyzer{ImportReading: opts, zone: zone, analyzing: studying, forms: make(map[dateKey]dateOrder), dates: make(map[dateKey]*dateStats), dateCache: make(map[string]*cachedDate)}
+	u := &analyzer{ImportReading: opts, zone: zone, analyzing: studying, forms: make(map[dateKey]datetext.Order), dates: make(map[dateKey]*dateStats), dateCache: make(map[string]*cachedDate)}
 	for _, f := range opts.Forms {
-		u.forms[dateKey{f.Column, f.Sign[0]}] = orderOf(f.Order)
+		u.forms[dateKey{f.Column, f.Sign[0]}] = datetext.OrderOf(f.Order)
 	}
 	return u, nil
 }
 
 // dateStats holds the evidence for one column and date separator.
 type dateStats struct {
-	all  dateOrder  // orders valid for every date
-	open cellRef    // first ambiguous date
-	as   parsedDate // its parsed form
+	all  datetext.Order // orders valid for every date
+	open cellRef        // first ambiguous date
+	as   datetext.Date  // its parsed form
 	yearStats
 }
 
 // cachedDate is a cached result of parseDate.
 type cachedDate struct {
-	parsedDate
+	datetext.Date
 	none    bool
 	problem string
 	// noted is the column for which evidence was recorded. at caches the timestamp as a start and
 	// as an end.
 	noted string
 	at    [2]struct {
-		order dateOrder
+		order datetext.Order
 		time  Time
 		known bool
 	}
@@ -155,7 +158,7 @@ func (a *analyzer) readDate(cell string) *cachedDate {
 		return d
 	}
 	d := new(cachedDate)
-	d.parsedDate, d.none, d.problem = parseDate(cell)
+	d.Date, d.none, d.problem = datetext.Parse(cell)
 	if len(a.dateCache) < dateCacheMax {
 		a.dateCache[strings.Clone(cell)] = d // cell aliases the row buffer
 	}
@@ -167,33 +170,33 @@ func (a *analyzer) date(column, cell string, line int, end bool) (t Time, proble
 	if read.none || read.problem != "" {
 		return 0, read.problem
 	}
-	w := &read.parsedDate
-	if end && w.hasTime && w.clock == 0 && w.zone == nil {
+	w := &read.Date
+	if end && w.HasTime && w.Clock == 0 && w.Zone == nil {
 		a.midnightExpiry.note(column, cell, line)
 	}
-	key := dateKey{column, w.separator}
-	order := orderOf(a.Dates)
+	key := dateKey{column, w.Separator}
+	order := datetext.OrderOf(a.Dates)
 	if order == 0 && len(a.forms) > 0 {
 		order = a.forms[key]
 	}
-	if a.analyzing && read.noted != column && w.instant.IsZero() && w.separator != 0 {
+	if a.analyzing && read.noted != column && w.Instant.IsZero() && w.Separator != 0 {
 		read.noted = column
 		seen := a.dates[key]
 		if seen == nil {
-			seen = &dateStats{all: w.orders, yearStats: yearStats{either: yearMonthDay | dayMonthYear}}
+			seen = &dateStats{all: w.Orders, yearStats: yearStats{either: datetext.YearMonthDay | datetext.DayMonthYear}}
 			a.dates[key] = seen
 		}
-		seen.all &= w.orders
-		seen.noteYears(w, cellRef{column, truncateCell(cell), line}, end)
-		if seen.open.line == 0 && w.ambiguous() {
+		seen.all &= w.Orders
+		seen.noteYears(w, cellRef{column, spelling.Truncate(cell), line}, end)
+		if seen.open.line == 0 && w.Ambiguous() {
 			seen.open.note(column, cell, line)
 			seen.as = *w
 		}
 	}
-	if w.maybeYearFirst && w.orders == 0 && order != yearMonthDay {
-		return 0, msgInvalidDay
+	if w.MaybeYearFirst && w.Orders == 0 && order != datetext.YearMonthDay {
+		return 0, datetext.MsgInvalidDay
 	}
-	if order&w.orders == 0 && w.ambiguous() {
+	if order&w.Orders == 0 && w.Ambiguous() {
 		return 0, msgAmbiguousDate
 	}
 	as := &read.at[0]
@@ -201,9 +204,9 @@ func (a *analyzer) date(column, cell string, line int, end bool) (t Time, proble
 		as = &read.at[1]
 	}
 	if !as.known || as.order != order {
-		as.order, as.time, as.known = order, w.at(order, a.zone, end), true
+		as.order, as.time, as.known = order, Time(w.At(order, a.zone, end)), true
 	}
-	if end && (as.time == 0 || w.instant.IsZero() && as.time < epochCutoff) { // Scrip exports have nonzero timestamps
+	if end && (as.time == 0 || w.Instant.IsZero() && as.time < epochCutoff) { // Scrip exports have nonzero timestamps
 		return 0, "is a placeholder date: leave the cell empty for a code that never expires"
 	}
 	return as.time, ""
@@ -220,7 +223,7 @@ func (a *analyzer) resolveDates() (problems []string) {
 	if a.Dates != "" {
 		return nil
 	}
-	settled := make(map[byte]dateOrder) // orders of unambiguous columns
+	settled := make(map[byte]datetext.Order) // orders of unambiguous columns
 	for key, seen := range a.dates {
 		if seen.all != 0 && seen.all&(seen.all-1) == 0 {
 			settled[key.sign] |= seen.all
@@ -238,7 +241,7 @@ func (a *analyzer) resolveDates() (problems []string) {
 			problems = append(problems, a.dateOrderQuestion(seen))
 			continue
 		}
-		a.Forms = append(a.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: order.name()})
+		a.Forms = append(a.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: order.Name()})
 	}
 	problems = append(problems, a.resolveYears()...)
 	sortForms(a.Forms)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/datetext"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
@@ -32,7 +33,7 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 			*at(row), row.dashed = Some[int64](0), true
 			return nil
 		}
-		if zero || isPlaceholder(cell) || hasWord(optionalAmountColumns, row.column.name) && isNoBound(cell) {
+		if zero || spelling.IsPlaceholder(cell) || vocabulary.Has(optionalAmountColumns, row.column.name) && isNoBound(cell) {
 			return nil
 		}
 		if row.column.name == "minimum_order_amount" {
@@ -58,13 +59,13 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 }
 
 func cellError(cell, problem string) *FieldError {
-	return fieldErr(KeyInvalidPayload, "", "is %q, which %s", truncateCell(cell), problem)
+	return fieldErr(KeyInvalidPayload, "", "is %q, which %s", spelling.Truncate(cell), problem)
 }
 
 // count parses a non-monetary integer.
 func (row *csvRow) count(cell string) (int64, *FieldError) {
 	if row.analyzer == nil {
-		return csvInt(cell, 0)
+		return ParseNonNegative(cell, 0)
 	}
 	f, problem := parseNumeral(cell)
 	if problem != "" {
@@ -102,11 +103,11 @@ func (row *csvRow) resolveAmounts() (bad *FieldError) {
 			row.analyzer.observeAmount(&m.figure, m.column, m.cell, row.line, currency)
 		}
 		v, problem := row.analyzer.money(&m.figure, currency)
-		if hasWord(" minimum_order_amount maximum_order_amount ", m.column.name) && row.isForeign(&m.figure, currency) {
+		if vocabulary.Has(" minimum_order_amount maximum_order_amount ", m.column.name) && row.isForeign(&m.figure, currency) {
 			problem = "is not in " + row.analyzer.Currency + ", the currency of order conditions: convert or remove it"
 		}
 		if problem != "" && bad == nil {
-			bad = prefixField(m.column.header, cellError(m.cell, problem))
+			bad = PrefixField(m.column.header, cellError(m.cell, problem))
 		}
 		*m.at(row) = Some(v)
 	}
@@ -121,7 +122,7 @@ func (row *csvRow) isForeign(f *numeral, currency string) bool {
 	if f.point.digits == 0 && f.comma.digits == 0 || f.currency != "" && currenciesOf(f.currency) == "" {
 		return false
 	}
-	return currency != row.analyzer.Currency || f.currency != "" && !hasWord(currenciesOf(f.currency), row.analyzer.Currency)
+	return currency != row.analyzer.Currency || f.currency != "" && !vocabulary.Has(currenciesOf(f.currency), row.analyzer.Currency)
 }
 
 func (c *csvColumn) recordCurrency(currency string) {
@@ -141,7 +142,7 @@ func (row *csvRow) currencyOf() string {
 			sign = m.figure.currency
 		}
 	}
-	if _, plain := plainDigits([]byte(row.value)); row.value != "" && !plain && sign == "" {
+	if _, plain := spelling.PlainDigits([]byte(row.value)); row.value != "" && !plain && sign == "" {
 		f, _ := parseNumeral(row.value) // errors are reported when the value is parsed
 		if sign = f.currency; sign == "" && !f.percent && row.valueColumn.unit != "%" {
 			sign = row.valueColumn.unit
@@ -177,11 +178,11 @@ func (a *analyzer) money(f *numeral, currency string) (v int64, problem string) 
 	}
 	if f.currency != "" {
 		switch all := currenciesOf(f.currency); {
-		case all == "" && monthOf(strings.ToLower(strings.Trim(f.currency, ".- "))) > 0:
+		case all == "" && datetext.MonthOf(strings.ToLower(strings.Trim(f.currency, ".- "))) > 0:
 			return 0, "is a date, probably converted by a spreadsheet from a value like 12.50: enter the original number"
 		case all == "":
 			return 0, "has an unrecognized currency: use a currency code, such as " + cmp.Or(currency, "EUR")
-		case currency != "" && !hasWord(all, currency):
+		case currency != "" && !vocabulary.Has(all, currency):
 			return 0, "is not in " + currency + ": convert it to " + currency + ", or set the card's currency in the column currency"
 		}
 	}
@@ -213,7 +214,7 @@ func (row *csvRow) resolveValue(currency string) *FieldError {
 		problem = msgNegative
 	}
 	if problem != "" {
-		return prefixField(row.valueColumn.header, cellError(cmp.Or(row.negative, row.value), problem))
+		return PrefixField(row.valueColumn.header, cellError(cmp.Or(row.negative, row.value), problem))
 	}
 	u, kind := row.analyzer, row.out.Type
 	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent && !(row.dashed && row.looksLikeDiscount()) {
@@ -235,7 +236,7 @@ func (row *csvRow) resolveValue(currency string) *FieldError {
 		f.currency = row.unit
 	}
 	if row.discountType == "" && (kind == VoucherDiscount || kind == "") {
-		return prefixField(row.valueColumn.header, fieldErr(KeyInvalidPayload, "", "is %q, without a unit: write 10 %% or 10 %s, or rename the column to gift_amount for gift cards", truncateCell(row.value), cmp.Or(currency, "EUR")))
+		return PrefixField(row.valueColumn.header, fieldErr(KeyInvalidPayload, "", "is %q, without a unit: write 10 %% or 10 %s, or rename the column to gift_amount for gift cards", spelling.Truncate(row.value), cmp.Or(currency, "EUR")))
 	}
 	f.applyCurrency(currency)
 	f.cents, f.major, f.handwritten = row.valueColumn.cents, row.valueColumn.fromFix, row.inWords || row.negative != ""
@@ -258,7 +259,7 @@ func (row *csvRow) resolveValue(currency string) *FieldError {
 	if kind == VoucherGift || kind == VoucherLoyalty {
 		row.out.Type = kind // inherited from the campaign
 	}
-	return prefixField(row.valueColumn.header, bad)
+	return PrefixField(row.valueColumn.header, bad)
 }
 
 // implyDiscount infers the discount type from the value's symbol or the campaign.
@@ -267,7 +268,7 @@ func (row *csvRow) implyDiscount(f *numeral) {
 	case row.discountType != "":
 	case f.percent, row.valueColumn.unit == "%" && (f.currency == "" || !row.valueColumn.mapped):
 		row.discountType = DiscountPercent
-	case f.currency != "", hasWord(vocabulary.AmountOffNames, foldName(row.valueColumn.plain)):
+	case f.currency != "", vocabulary.Has(vocabulary.AmountOffNames, spelling.Fold(row.valueColumn.plain)):
 		row.discountType = DiscountAmount
 	default:
 		row.discountType = row.analyzer.Discount
@@ -320,7 +321,7 @@ func csvValue(row *csvRow, cell string) *FieldError {
 
 func (row *csvRow) numericValue(scale int) (int64, *FieldError) {
 	if row.analyzer == nil {
-		return csvInt(row.value, scale)
+		return ParseNonNegative(row.value, scale)
 	}
 	return row.parsedValue, nil
 }
@@ -333,7 +334,7 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 	switch {
 	case ok:
 		*at(row) = Some(flag)
-	case !isPlaceholder(cell):
+	case !spelling.IsPlaceholder(cell):
 		return cellError(cell, "must be true or false")
 	}
 	return nil
@@ -343,16 +344,16 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 func (row *csvRow) status(cell string) *FieldError {
 	word := strings.ToLower(strings.TrimSpace(cell))
 	switch {
-	case hasWord(vocabulary.WorkingStates, word), isPlaceholder(cell), hasWord(vocabulary.InUseStates, foldName(cell)):
-	case hasWord(vocabulary.PartlyUsedStates, foldName(cell)):
+	case vocabulary.Has(vocabulary.WorkingStates, word), spelling.IsPlaceholder(cell), vocabulary.Has(vocabulary.InUseStates, spelling.Fold(cell)):
+	case vocabulary.Has(vocabulary.PartlyUsedStates, spelling.Fold(cell)):
 		row.usedPart = cell
-	case hasWord(vocabulary.UsedStates, foldName(cell)):
+	case vocabulary.Has(vocabulary.UsedStates, spelling.Fold(cell)):
 		row.usedUp = cell
-	case hasWord(vocabulary.EndedStates, word), word == "0":
+	case vocabulary.Has(vocabulary.EndedStates, word), word == "0":
 		row.disabled = true
-	case hasWord(vocabulary.NotYetStates, foldName(cell)):
+	case vocabulary.Has(vocabulary.NotYetStates, spelling.Fold(cell)):
 		row.notYet = true
-	case hasWord(vocabulary.MovedStates, word):
+	case vocabulary.Has(vocabulary.MovedStates, word):
 		return cellError(cell, "indicates that the balance or uses were transferred to another card: remove the row")
 	default:
 		return cellError(cell, "is not recognized: use true or false in the column active")
@@ -378,8 +379,8 @@ func (v *VoucherCSV) agree(a, b string) bool {
 const legacyUsageColumns = " redeemed_quantity redeemed_amount redeemed_points spent "
 
 func csvLegacyUses(_ *csvRow, cell string) *FieldError {
-	if isNeutral(cell, true) {
+	if spelling.IsNeutral(cell, true) {
 		return nil
 	}
-	return notSupported("", "indicates that the code was used (%s), but a new code must be unused", truncateCell(cell))
+	return notSupported("", "indicates that the code was used (%s), but a new code must be unused", spelling.Truncate(cell))
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/datetext"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
@@ -226,8 +227,8 @@ func FuzzCells(f *testing.F) {
 				}
 			}
 		}
-		if w, none, problem := parseDate(cell); problem == "" && !none {
-			w.at(0, time.UTC, true)
+		if w, none, problem := datetext.Parse(cell); problem == "" && !none {
+			w.At(0, time.UTC, true)
 		}
 	})
 }

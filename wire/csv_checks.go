@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // Whole-file checks: format, delimiter and unit of amounts.
@@ -29,7 +30,7 @@ func (r *CSVReader) Header() ([]string, error) {
 }
 
 // ColumnName normalizes a header, ignoring case and word separators.
-func ColumnName(header string) string { return foldName(header) }
+func ColumnName(header string) string { return spelling.Fold(header) }
 
 // detectFormat sets the delimiter from the first bytes. It returns a message if the format is
 // unsupported.
@@ -99,7 +100,7 @@ func (v *VoucherCSV) Count() (rows int64, err error) {
 				return k < len(cells) && strings.EqualFold(strings.TrimSpace(cells[k]), DiscountPercent)
 			})) {
 				return rows, v.rowError(fmt.Sprintf("%s is %q: amounts must be whole numbers in minor units, "+
-					"1250 for 12.50. Convert the whole column; nothing was imported", v.columns[i].header, truncateCell(cells[i])))
+					"1250 for 12.50. Convert the whole column; nothing was imported", v.columns[i].header, spelling.Truncate(cells[i])))
 			}
 		}
 		v.observeColumns(cells)

@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // Header and cell inference, exposed for callers that generate import questions.
@@ -29,7 +32,7 @@ func SenseOf(header []string, opts ImportReading) (*HeaderSense, error) {
 	}
 	v := &VoucherCSV{code: -1, zone: u.zone, analyzer: u}
 	v.readHeader(header) // errors are reported when rows are read
-	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() || foldName(c.plain) == "discount" })
+	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() || spelling.Fold(c.plain) == "discount" })
 	s := &HeaderSense{v: v, Export: v.export, Unlimited: v.unlimited, Cards: u.Type == VoucherGift || u.Type == VoucherLoyalty ||
 		u.Type == "" && !off && (u.cardFile || v.has(cardColumns) || v.has(" loyalty_balance loyalty_points "))}
 	s.Mixed = u.Type == "" && (v.has(" voucher_type type ") || v.has(" value ") && !off || off && v.has(cardColumns))
@@ -69,7 +72,7 @@ func (s *HeaderSense) Refuses(column int, cell string) bool {
 		if c.name == tierColumn {
 			applies = s.v.analyzer.Type == VoucherLoyalty || s.v.has(" loyalty_balance loyalty_points ")
 		}
-		return applies && !isNeutral(cell, true) && !isUnrestricted(cell)
+		return applies && !spelling.IsNeutral(cell, true) && !isUnrestricted(cell)
 	case c.name != "":
 		return false
 	}
@@ -101,9 +104,9 @@ func FormOf(cell string) (form CellForm) {
 	if len(cell) > 2 && !form.All && !strings.ContainsAny(cell, digits) {
 		_, form.Weekdays = parseDays(cell)
 	}
-	if w, none, problem := parseDate(cell); !none && problem == "" {
-		for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
-			form.Day = max(form.Day, w.at(o, time.UTC, false))
+	if w, none, problem := datetext.Parse(cell); !none && problem == "" {
+		for _, o := range [...]datetext.Order{datetext.YearMonthDay, datetext.DayMonthYear, datetext.MonthDayYear} {
+			form.Day = max(form.Day, Time(w.At(o, time.UTC, false)))
 		}
 		if strings.Trim(cell, digits) != "" {
 			return form

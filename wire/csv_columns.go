@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
@@ -110,23 +111,23 @@ func stateSetterOf(name string) func(*csvRow, string) *FieldError {
 
 // csvUnsupported rejects unsupported restrictions (W4).
 func csvUnsupported(_ *csvRow, cell string) *FieldError {
-	if isNeutral(cell, true) {
+	if spelling.IsNeutral(cell, true) {
 		return nil
 	}
-	return notSupported("", "is %q, which is not supported and cannot be ignored", truncateCell(cell))
+	return notSupported("", "is %q, which is not supported and cannot be ignored", spelling.Truncate(cell))
 }
 
 // csvUnknown returns a parser for an unrecognized column whose name suggests a restriction.
 func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if isNeutral(cell, !zeros) || row != nil && row.analyzer != nil && isUnrestricted(cell) && !excludes(row.column.header) {
+		if spelling.IsNeutral(cell, !zeros) || row != nil && row.analyzer != nil && isUnrestricted(cell) && !excludes(row.column.header) {
 			return nil
 		}
 		known := ""
 		if zeros {
 			known = ", such as redemption_quantity for the usage limit"
 		}
-		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the column is not recognized: use a supported name%s, or move it to metadata", truncateCell(cell), known)
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the column is not recognized: use a supported name%s, or move it to metadata", spelling.Truncate(cell), known)
 	}
 }
 
@@ -134,13 +135,13 @@ func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 // discount.
 func unrecognizedSetter(header string, zeros bool) (set func(*csvRow, string) *FieldError, needed bool) {
 	switch {
-	case isName(vocabulary.DiscountNames, foldName(header)):
+	case vocabulary.IsName(vocabulary.DiscountNames, spelling.Fold(header)):
 		return csvDiscount, true
-	case isName(vocabulary.AmountNames, foldName(header)):
+	case vocabulary.IsName(vocabulary.AmountNames, spelling.Fold(header)):
 		return csvAmbiguousAmount, true
-	case isName(vocabulary.OftenNames, foldName(header)):
+	case vocabulary.IsName(vocabulary.OftenNames, spelling.Fold(header)):
 		return csvLeftOrUsed(true), true
-	case suggestsUsage(header):
+	case columnname.SuggestsUsage(header):
 		return csvLeftOrUsed(zeros), true
 	}
 	return csvUnknown(zeros), false
@@ -148,76 +149,54 @@ func unrecognizedSetter(header string, zeros bool) (set func(*csvRow, string) *F
 
 // csvAmbiguousAmount rejects an ambiguous second amount column.
 func csvAmbiguousAmount(_ *csvRow, cell string) *FieldError {
-	if isNeutral(cell, true) {
+	if spelling.IsNeutral(cell, true) {
 		return nil
 	}
 	return notSupported("", "is %q, which is ambiguous: rename the column to discount, gift_amount (initial balance), "+
-		"gift_balance (remaining balance), discount_amount_limit (maximum discount) or minimum_order_amount", truncateCell(cell))
+		"gift_balance (remaining balance), discount_amount_limit (maximum discount) or minimum_order_amount", spelling.Truncate(cell))
 }
 
 // csvLeftOrUsed returns a parser for a remaining or used figure of unknown unit.
 func csvLeftOrUsed(zeros bool) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if isNeutral(cell, !zeros) || row.parseUsedAt(cell) || row.parseUsageRatio(cell) {
+		if spelling.IsNeutral(cell, !zeros) || row.parseUsedAt(cell) || row.parseUsageRatio(cell) {
 			return nil
 		}
 		return notSupported("", "is %q, which may mean remaining or used: rename the column to gift_balance (remaining "+
-			"balance), redeemed_quantity (usage count), uses_left or redemption_quantity (usage limit)", truncateCell(cell))
+			"balance), redeemed_quantity (usage count), uses_left or redemption_quantity (usage limit)", spelling.Truncate(cell))
 	}
-}
-
-// isNeutral reports whether cell imposes no restriction. 0 is neutral only if zero is set, since
-// a quantity of 0 may mean used up.
-func isNeutral(cell string, zero bool) bool {
-	cell = strings.ToLower(strings.TrimSpace(cell))
-	switch cell {
-	case "", "null", "none", "false", "no", "[]", "{}":
-		return true
-	}
-	v, err := strconv.ParseFloat(cell, 64)
-	return zero && err == nil && v == 0
 }
 
 // isUnrestricted reports whether cell means "all customers" or "all orders".
 func isUnrestricted(cell string) bool {
-	return hasWord(vocabulary.AllCells, foldName(cell))
+	return vocabulary.Has(vocabulary.AllCells, spelling.Fold(cell))
 }
 
 // excludes reports whether header names an exclusion.
 func excludes(header string) bool {
-	return slices.ContainsFunc(words(header), func(word string) bool {
-		return vocabulary.HasPrefix(vocabulary.WithoutBegins, word) || hasWord(vocabulary.WithoutWords, word)
+	return slices.ContainsFunc(vocabulary.Words(header), func(word string) bool {
+		return vocabulary.HasPrefix(vocabulary.WithoutBegins, word) || vocabulary.Has(vocabulary.WithoutWords, word)
 	})
 }
 
 // csvSpent rejects a usage figure that could be a count or an amount.
 func csvSpent(row *csvRow, cell string) *FieldError {
-	if isNeutral(cell, true) || row != nil && row.analyzer != nil && row.parseUsedFlag(cell) || row.parseUsageRatio(cell) {
+	if spelling.IsNeutral(cell, true) || row != nil && row.analyzer != nil && row.parseUsedFlag(cell) || row.parseUsageRatio(cell) {
 		return nil
 	}
 	return notSupported("", "indicates that the code was used (%s), but may be a count or an amount: rename "+
-		"the column to redeemed_quantity or redeemed_amount, or to redemption_quantity for a usage limit", truncateCell(cell))
+		"the column to redeemed_quantity or redeemed_amount, or to redemption_quantity for a usage limit", spelling.Truncate(cell))
 }
 
 // csvStatus parses a status. Strict parsing accepts only active states.
 func csvStatus(row *csvRow, cell string) *FieldError {
-	if row != nil && row.analyzer != nil {
+	if row.analyzer != nil {
 		return row.status(cell)
 	}
-	switch strings.ToLower(strings.TrimSpace(cell)) {
-	case "active", "enabled", "publish", "published", "available", "valid", "on", "open", "true", "yes", "1":
+	if spelling.IsActiveStatus(cell) {
 		return nil
 	}
-	return notSupported("", "is %q, which is not recognized: use true or false in the column active", truncateCell(cell))
-}
-
-// truncateCell truncates cell for a message.
-func truncateCell(cell string) string {
-	const limit = 40
-	if len(cell) > limit {
-		return strings.ToValidUTF8(cell[:limit], "") + "…"
-	}
-	return cell
+	return notSupported("", "is %q, which is not recognized: use true or false in the column active", spelling.Truncate(cell))
 }
 
 func csvText(maxBytes int, at func(*csvRow) *string) func(*csvRow, string) *FieldError {
@@ -244,28 +223,11 @@ func csvAmount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 func csvCount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	count := csvAmount(at)
 	return func(row *csvRow, cell string) *FieldError {
-		if _, plain := plainDigits([]byte(cell)); !plain && row.analyzer != nil && (isUnlimited(cell) || isPlaceholder(cell) && !strings.Contains(cell, "?")) {
+		if _, plain := spelling.PlainDigits([]byte(cell)); !plain && row.analyzer != nil && (isUnlimited(cell) || spelling.IsPlaceholder(cell) && !strings.Contains(cell, "?")) {
 			return nil
 		}
 		return count(row, cell)
 	}
-}
-
-// csvInt parses a non-negative JSON number.
-func csvInt(cell string, scale int) (int64, *FieldError) {
-	var r reader
-	r.d.ResetBytes([]byte(strings.TrimSpace(cell)))
-	var v int64
-	if err := r.finish(r.number(&v, scale)); err != nil {
-		if err.syntax || err.Message == "" {
-			return 0, fieldErr(KeyInvalidPayload, "", "must be a number like 1250, not %q", truncateCell(cell))
-		}
-		return 0, err
-	}
-	if v < 0 {
-		return 0, fieldErr(KeyInvalidAmount, "", "must not be negative")
-	}
-	return v, nil
 }
 
 // csvTime returns a time parser. A bare date covers the whole day in the import's zone; pass days =
@@ -284,7 +246,7 @@ func csvTime(days int, at func(*csvRow) *Time) func(*csvRow, string) *FieldError
 		}
 		v, err := ParseTime(cell)
 		if err != nil {
-			return fieldErr(KeyInvalidPayload, "", "%v or a date like 2026-11-23, not %q", err, truncateCell(cell))
+			return fieldErr(KeyInvalidPayload, "", "%v or a date like 2026-11-23, not %q", err, spelling.Truncate(cell))
 		}
 		*at(row) = v
 		return nil
@@ -298,7 +260,7 @@ func csvFlag(at func(*csvRow) *Opt[bool]) func(*csvRow, string) *FieldError {
 		}
 		v, err := strconv.ParseBool(strings.ToLower(strings.TrimSpace(cell)))
 		if err != nil {
-			return fieldErr(KeyInvalidPayload, "", "must be true or false, not %q", truncateCell(cell))
+			return fieldErr(KeyInvalidPayload, "", "must be true or false, not %q", spelling.Truncate(cell))
 		}
 		*at(row) = Some(v)
 		return nil
@@ -307,7 +269,7 @@ func csvFlag(at func(*csvRow) *Opt[bool]) func(*csvRow, string) *FieldError {
 
 // csvHolder parses the owner ID, ignoring 0 and placeholders.
 func csvHolder(row *csvRow, cell string) *FieldError {
-	if isPlaceholder(cell) || strings.TrimSpace(cell) == "0" {
+	if spelling.IsPlaceholder(cell) || strings.TrimSpace(cell) == "0" {
 		return nil
 	}
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.out.HolderID })(row, spelling.Whole(cell))
@@ -316,10 +278,10 @@ func csvHolder(row *csvRow, cell string) *FieldError {
 // csvDiscount parses a JSON discount, which exports use when columns cannot express it.
 func csvDiscount(row *csvRow, cell string) *FieldError {
 	if !strings.HasPrefix(strings.TrimSpace(cell), "{") {
-		if isNeutral(cell, true) {
+		if spelling.IsNeutral(cell, true) {
 			return nil
 		}
-		return notSupported("", "is %q, not a JSON discount: rename the column to value, and put PERCENT or AMOUNT in the column discount_type", truncateCell(cell))
+		return notSupported("", "is %q, not a JSON discount: rename the column to value, and put PERCENT or AMOUNT in the column discount_type", spelling.Truncate(cell))
 	}
 	row.discount, row.discountFromFix = new(Discount), row.column != nil && row.column.fromFix
 	if err := Decode([]byte(cell), row.discount); err != nil {
@@ -338,7 +300,7 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 	if row.analyzer != nil && isZeroAsDash(cell) {
 		cell = "0"
 	}
-	_, plain := plainDigits([]byte(cell))
+	_, plain := spelling.PlainDigits([]byte(cell))
 	if row.analyzer != nil && isNoLimit(cell) {
 		row.setUnlimited(cell)
 		return nil
@@ -364,7 +326,7 @@ func csvCurrency(row *csvRow, cell string) *FieldError {
 	if row.gift.Currency = strings.ToUpper(strings.TrimSpace(cell)); row.analyzer != nil {
 		row.gift.Currency = CurrencyOf(cell)
 	}
-	return checkCurrency(row.gift.Currency)
+	return CheckCurrency(row.gift.Currency)
 }
 
 func csvMetadata(row *csvRow, cell string) *FieldError {
@@ -375,11 +337,11 @@ func csvMetadata(row *csvRow, cell string) *FieldError {
 }
 
 func csvEffect(row *csvRow, cell string) *FieldError {
-	for _, v := range discountEffects {
+	for _, v := range DiscountEffects {
 		if strings.EqualFold(strings.TrimSpace(cell), v) {
 			row.effect = v
 			return nil
 		}
 	}
-	return unknownValue(cell, discountEffects)
+	return CheckEnum(cell, DiscountEffects)
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -30,7 +32,7 @@ func (row *csvRow) date(cell string, end bool, at func(*csvRow) *Time) *FieldErr
 	} else {
 		t, problem = row.analyzer.date(row.column.header, cell, row.line, end)
 	}
-	if problem == msgInvalidDate && end {
+	if problem == datetext.MsgInvalidDate && end {
 		if read, bad := row.parseExpiryPhrase(cell); read {
 			return bad
 		}
@@ -73,7 +75,7 @@ func isExpiryPhrase(cell string) bool {
 // parseDateRange parses "until DATE", or two dates separated by such a word or a dash.
 func parseDateRange(cell string) (from, until string) {
 	isDate := func(text string) bool {
-		_, none, problem := parseDate(text)
+		_, none, problem := datetext.Parse(text)
 		return strings.Trim(text, digits) != "" && !none && problem == ""
 	}
 	if day, match := withoutWords(strings.TrimSpace(cell), vocabulary.EndOfWords, ""); match {
@@ -86,7 +88,7 @@ func parseDateRange(cell string) (from, until string) {
 	}
 	match := strings.Fields(cell)
 	for i, word := range match {
-		between := strings.Trim(word, "-–") == "" || isName(vocabulary.ThroughWords, foldName(word))
+		between := strings.Trim(word, "-–") == "" || vocabulary.IsName(vocabulary.ThroughWords, spelling.Fold(word))
 		if from, until := strings.Join(match[:i], " "), strings.Join(match[i+1:], " "); between && isDate(from) && isDate(until) {
 			return from, until
 		}
@@ -102,22 +104,22 @@ func parseDateRange(cell string) (from, until string) {
 // parseRelativeExpiry parses phrases such as "12 months" or "valid for 1 year from purchase".
 func parseRelativeExpiry(cell string) (expiry relativeExpiry, ok bool) {
 	const limit = 9999
-	tokens := slices.DeleteFunc(strings.Fields(cell), func(word string) bool { return isName(vocabulary.BesideLastingWords, foldName(word)) })
+	tokens := slices.DeleteFunc(strings.Fields(cell), func(word string) bool { return vocabulary.IsName(vocabulary.BesideLastingWords, spelling.Fold(word)) })
 	if len(tokens) != 2 {
 		return expiry, false
 	}
-	n, ok := plainDigits([]byte(tokens[0]))
+	n, ok := spelling.PlainDigits([]byte(tokens[0]))
 	if !ok || n < 1 || n > limit {
 		return expiry, false
 	}
-	switch unit := foldName(tokens[1]); {
-	case isName(vocabulary.DayUnits, unit):
+	switch unit := spelling.Fold(tokens[1]); {
+	case vocabulary.IsName(vocabulary.DayUnits, unit):
 		expiry.days = int(n)
-	case isName(vocabulary.WeekUnits, unit):
+	case vocabulary.IsName(vocabulary.WeekUnits, unit):
 		expiry.days = daysInWeek * int(n)
-	case isName(vocabulary.MonthUnits, unit):
+	case vocabulary.IsName(vocabulary.MonthUnits, unit):
 		expiry.months = int(n)
-	case isName(vocabulary.YearUnits, unit):
+	case vocabulary.IsName(vocabulary.YearUnits, unit):
 		expiry.months = 12 * int(n)
 	}
 	return expiry, expiry.days+expiry.months > 0
@@ -132,15 +134,15 @@ func (v *VoucherCSV) resolveRelativeExpiry(row *csvRow, cells []string) (failed 
 	}
 	from := row.out.StartDate
 	for i := 0; from == 0 && i < len(cells); i++ {
-		if c := &v.columns[i]; isName(vocabulary.IssuedNames, foldName(c.header)) && row.isDay(cells[i]) {
+		if c := &v.columns[i]; vocabulary.IsName(vocabulary.IssuedNames, spelling.Fold(c.header)) && row.isDay(cells[i]) {
 			var problem string
 			if from, problem = row.analyzer.date(c.header, cells[i], row.line, false); problem != "" {
-				return prefixField(c.header, cellError(cells[i], problem)).Error()
+				return PrefixField(c.header, cellError(cells[i], problem)).Error()
 			}
 		}
 	}
 	if from == 0 {
-		return prefixField(expiry.column.header, cellError(expiry.cell, "is relative to a date that the row lacks: set its start or expiration date")).Error()
+		return PrefixField(expiry.column.header, cellError(expiry.cell, "is relative to a date that the row lacks: set its start or expiration date")).Error()
 	}
 	year, month, day := time.UnixMilli(int64(from)).In(row.zone).Date()
 	month += time.Month(expiry.months)

@@ -100,7 +100,7 @@ func (m csvMember) isIn(whole Raw) (same bool) {
 	if len(whole) == 0 {
 		return false
 	}
-	eachField(whole, func(name string, value []byte) bool {
+	EachField(whole, func(name string, value []byte) bool {
 		var text string
 		same = name == m.key && (string(value) == m.value || json.Unmarshal(value, &text) == nil && text == m.value)
 		return !same

@@ -3,6 +3,8 @@ package wire
 import (
 	"fmt"
 	"slices"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // finish builds the fields that depend on several columns.
@@ -76,8 +78,8 @@ func (row *csvRow) checkTiers() (first *FieldError) {
 		if t.column.name != tierColumn {
 			continue
 		}
-		bad := prefixField(t.column.header, notSupported("", "is %q, which cannot be carried over: loyalty cards are imported with "+
-			"points only, without tiers or rewards. To keep it as text, rename the column to %s%s", truncateCell(t.cell), metadataPrefix, t.column.key))
+		bad := PrefixField(t.column.header, notSupported("", "is %q, which cannot be carried over: loyalty cards are imported with "+
+			"points only, without tiers or rewards. To keep it as text, rename the column to %s%s", spelling.Truncate(t.cell), metadataPrefix, t.column.key))
 		if row.analyzer.analyzing {
 			row.analyzer.recordLoss(t.column, t.cell, row.line, bad.Error())
 		}
@@ -130,7 +132,7 @@ func (v *VoucherCSV) missingBalanceMessage(column string, cells []string) string
 	}
 	result := "empty"
 	if at < len(cells) && cells[at] != "" {
-		result = fmt.Sprintf("%q", truncateCell(cells[at]))
+		result = fmt.Sprintf("%q", spelling.Truncate(cells[at]))
 	}
 	return v.columns[at].header + " is " + result + ": enter the remaining balance, or 0 for an empty card"
 }
@@ -142,10 +144,10 @@ func (row *csvRow) amountOr(own Opt[int64]) (Opt[int64], *FieldError) {
 	}
 	v, err := row.numericValue(0)
 	if err != nil {
-		return own, prefixField("value", err)
+		return own, PrefixField("value", err)
 	}
 	if own.Set && own.Value != v {
-		return own, prefixField(row.valueColumn.header, fieldErr(KeyInvalidPayload, "", "differs from the card's initial balance: rename the column to gift_balance if it is the remaining balance"))
+		return own, PrefixField(row.valueColumn.header, fieldErr(KeyInvalidPayload, "", "differs from the card's initial balance: rename the column to gift_balance if it is the remaining balance"))
 	}
 	return Some(v), nil
 }
@@ -165,7 +167,7 @@ func (row *csvRow) finishDiscount() *FieldError {
 	}
 	v, err := row.numericValue(scale)
 	if err != nil {
-		return prefixField("value", err)
+		return PrefixField("value", err)
 	}
 	switch d.Type {
 	case DiscountAmount:
@@ -219,25 +221,19 @@ func (row *csvRow) finishMetadata() *FieldError {
 	if len(row.metadata) == 0 || row.skipMetadata && len(row.out.Metadata) == 0 {
 		return nil
 	}
-	w := writer{buf: row.text}
-	w.open()
-	for _, m := range row.metadata {
-		if row.analyzer != nil && m.isIn(row.out.Metadata) {
-			continue
+	members := func(yield func(key, value string) bool) {
+		for _, m := range row.metadata {
+			if row.analyzer != nil && m.isIn(row.out.Metadata) {
+				continue
+			}
+			if !yield(m.key, m.value) {
+				return
+			}
 		}
-		w.comma()
-		w.buf = append(appendString(w.buf, m.key), ':')
-		w.buf = appendString(w.buf, m.value)
 	}
-	if whole := row.out.Metadata; len(whole) > 0 {
-		w.comma()
-		w.buf = append(w.buf, whole[1:len(whole)-1]...)
-	}
-	w.close()
-	row.text = w.buf
-	out, bad := canonical(make([]byte, 0, len(w.buf)), w.buf)
+	out, bad := MergeMetadata(&row.text, row.out.Metadata, members)
 	if bad != nil {
-		return prefixField("metadata", bad)
+		return PrefixField("metadata", bad)
 	}
 	row.out.Metadata = out
 	return nil

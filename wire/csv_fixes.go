@@ -6,30 +6,14 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Row corrections, sent with the file in ImportHints.Fix. Their amounts are in major units, and
 // their dates must be unambiguous or follow the file's order. They do not affect format inference.
-
-// Actions that a correction can specify instead of column=value.
-const (
-	FixOn   = "on"   // enable the code regardless of its row
-	FixOff  = "off"  // disable the code
-	FixSkip = "skip" // skip the row
-	FixUndo = "undo" // discard the row's earlier corrections
-	// FixShipping makes it a code for free shipping.
-	FixShipping = MeansShipping
-)
-
-// FixesMax and FixBytesMax limit the count and total size of corrections, which are sent in the
-// query string and stored with the job.
-const (
-	FixesMax    = 200
-	FixBytesMax = 4000
-)
-
-// FixOfLine returns the prefix of a correction for line.
-func FixOfLine(line int) string { return "line " + strconv.Itoa(line) + ":" }
 
 // fix is one correction.
 type fix struct {
@@ -62,12 +46,12 @@ func (v *VoucherCSV) readFixes() (bad string) {
 		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), index: place}
 		switch {
 		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping, FixUndo}, name):
-			v.fixes.invalid = append(v.fixes.invalid, fmt.Sprintf("the correction %q is invalid: use CODE:column=value, CODE:off, CODE:on or CODE:skip", truncateCell(text)))
+			v.fixes.invalid = append(v.fixes.invalid, fmt.Sprintf("the correction %q is invalid: use CODE:column=value, CODE:off, CODE:on or CODE:skip", spelling.Truncate(text)))
 			continue
 		case !sets:
 			f.action = name
 		case !v.placeFix(f, name):
-			v.fixes.invalid = append(v.fixes.invalid, fmt.Sprintf("the correction %q has an unknown column: use one from the file, or a supported name such as minimum_order_amount", truncateCell(text)))
+			v.fixes.invalid = append(v.fixes.invalid, fmt.Sprintf("the correction %q has an unknown column: use one from the file, or a supported name such as minimum_order_amount", spelling.Truncate(text)))
 			continue
 		}
 		if v.fixes.byRow == nil {
@@ -87,7 +71,7 @@ func cutFix(text string) (row, name, cell string, sets bool) {
 // FixWithProducts returns the correction with each product mapped through id.
 func FixWithProducts(text string, id func(product string) string) string {
 	_, name, cell, _ := cutFix(text)
-	if c, _ := newColumn(name, false); !hasWord(" except free_item ", name) && !hasWord(" applicable_to with_products without_products ", c.name) {
+	if c, _ := newColumn(name, false); !vocabulary.Has(" except free_item ", name) && !vocabulary.Has(" applicable_to with_products without_products ", c.name) {
 		return text
 	}
 	products := strings.Split(cell, "|")
@@ -106,14 +90,14 @@ func (v *VoucherCSV) placeFix(f *fix, name string) bool {
 		return true
 	}
 	c, _ := newColumn(name, false) // a rejected column has no name
-	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == foldName(name) })
+	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return spelling.Fold(c.header) == spelling.Fold(name) })
 	if at >= 0 {
 		c = v.columns[at]
 	} else if c.name == "code" {
 		at = v.code
 	}
 	switch {
-	case foldName(name) == "", c.name == MeansPIN: // the job would store the PIN
+	case spelling.Fold(name) == "", c.name == MeansPIN: // the job would store the PIN
 		return false
 	case at >= 0 && (c.set == nil || c.name == "" || c.name == "code"):
 		f.at = at
@@ -194,29 +178,29 @@ func (f *fix) topic() string {
 }
 
 func (f *fix) setsDiscount() bool {
-	return f.action == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name) || f.column.name == "discount" && strings.HasPrefix(f.cell, "{")
+	return f.action == FixShipping || f.cell != "" && vocabulary.Has(" free_item one_free_of one_free_in_every ", f.column.name) || f.column.name == "discount" && strings.HasPrefix(f.cell, "{")
 }
 
 // replaces reports whether f overrides the cell. Values such as 10 % and 5 EUR also override the
 // discount type.
 func (f *fix) replaces(c *csvColumn, cell string) bool {
 	if f.setsDiscount() {
-		return hasWord(" value discount discount_type voucher_type type unit ", c.name)
+		return vocabulary.Has(" value discount discount_type voucher_type type unit ", c.name)
 	}
 	if f.action != "" || f.at >= 0 {
 		return false
 	}
-	if f.column.name == "value" && hasWord(" discount_type type unit ", c.name) && kindOfCode(cell) == "" {
+	if f.column.name == "value" && vocabulary.Has(" discount_type type unit ", c.name) && kindOfCode(cell) == "" {
 		number, _ := withoutMinus(f.cell)
 		figure, problem := parseNumeral(number)
 		return problem == "" && (figure.percent || figure.currency != "")
 	}
-	if hasWord(" holder segments ", f.column.name) && (strings.HasPrefix(c.name, "holder_") && c.name != "holder_only" || c.name == MeansAddressed) {
+	if vocabulary.Has(" holder segments ", f.column.name) && (strings.HasPrefix(c.name, "holder_") && c.name != "holder_only" || c.name == MeansAddressed) {
 		return true
 	}
 	// otherwise a code corrected to one product would still cover its collection
 	const targets = " applicable_to collections "
-	return c.name == f.column.name || hasWord(targets, c.name) && hasWord(targets, f.column.name)
+	return c.name == f.column.name || vocabulary.Has(targets, c.name) && vocabulary.Has(targets, f.column.name)
 }
 
 func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
@@ -234,7 +218,7 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 				row.kind = ""
 			}
 			if bad := f.column.set(row, f.cell); bad != nil {
-				failed = cmp.Or(failed, prefixField(f.column.header, bad).Error())
+				failed = cmp.Or(failed, PrefixField(f.column.header, bad).Error())
 			}
 			row.forEach = row.forEach || f.column.name == "redemption_per_customer" || row.once.Value && f.column.name == "once_per_customer"
 		}
@@ -272,27 +256,27 @@ func (v *VoucherCSV) fixErrors() (problems []string) {
 	problems = slices.Clone(v.fixes.invalid)
 	for _, f := range v.fixes.all {
 		if !f.matched {
-			problems = append(problems, fmt.Sprintf("the correction %q matches no row: start it with the code as written in the file, or with line and the line number", truncateCell(f.text)))
+			problems = append(problems, fmt.Sprintf("the correction %q matches no row: start it with the code as written in the file, or with line and the line number", spelling.Truncate(f.text)))
 		}
 	}
 	return problems
 }
 
 func (a *analyzer) parseFixDate(cell string, end bool) (t Time, problem string) {
-	w, none, problem := parseDate(cell)
-	order := orderOf(a.Dates)
+	w, none, problem := datetext.Parse(cell)
+	order := datetext.OrderOf(a.Dates)
 	for _, f := range a.Forms {
-		if f.Sign[0] == w.separator {
-			order |= orderOf(f.Order)
+		if f.Sign[0] == w.Separator {
+			order |= datetext.OrderOf(f.Order)
 		}
 	}
 	switch {
 	case none || problem != "":
 		return 0, problem
-	case w.ambiguous() && !w.maybeYearFirst && order&(order-1) == 0 && order&w.orders != 0:
-		return w.at(order, a.zone, end), ""
-	case w.ambiguous() || w.maybeYearFirst:
+	case w.Ambiguous() && !w.MaybeYearFirst && order&(order-1) == 0 && order&w.Orders != 0:
+		return Time(w.At(order, a.zone, end)), ""
+	case w.Ambiguous() || w.MaybeYearFirst:
 		return 0, msgAmbiguousDate
 	}
-	return w.at(0, a.zone, end), ""
+	return Time(w.At(0, a.zone, end)), ""
 }

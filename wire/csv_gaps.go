@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -61,9 +62,9 @@ func (v *VoucherCSV) recordGap(g gap) {
 func (s *gapStats) add(v *VoucherCSV) {
 	code := strings.TrimSpace(v.codeText)
 	if s.rows++; len(s.first) < gapSamplesMax {
-		s.first = append(s.first, ImportValue{Rows: 1, Line: v.rows.Line(), Code: strings.Clone(truncateCell(code))})
+		s.first = append(s.first, ImportValue{Rows: 1, Line: v.rows.Line(), Code: strings.Clone(spelling.Truncate(code))})
 	}
-	s.lengths = s.lengths || len(truncateCell(code)) != len(s.first[0].Code)
+	s.lengths = s.lengths || len(spelling.Truncate(code)) != len(s.first[0].Code)
 }
 
 func (v *VoucherCSV) gapQuestions() (all []Doubt) {
@@ -117,7 +118,7 @@ func (v *VoucherCSV) resolveNegativeBalance(cells []string) []string {
 	}
 	cells = slices.Clone(cells)
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
-		if hasWord(" gift_balance gift_amount value ", v.columns[i].name) && isBelowZero(cell) {
+		if vocabulary.Has(" gift_balance gift_amount value ", v.columns[i].name) && isBelowZero(cell) {
 			cells[i] = unsigned(cell)
 		}
 	}
@@ -144,16 +145,16 @@ func unsigned(cell string) string { return negativeSigns.Replace(FromSheet(cell)
 // hasNothingLeft reports whether a balance cell is a word for 0. "none" may be 0 or Python's null,
 // so it is not a gap and no answer can refill the card.
 func (row *csvRow) hasNothingLeft(cell string) bool {
-	word := foldName(cell)
+	word := spelling.Fold(cell)
 	row.invalidBalance = row.invalidBalance || word == "none"
-	return hasWord(vocabulary.NothingLeftCells, word)
+	return vocabulary.Has(vocabulary.NothingLeftCells, word)
 }
 
 // balanceGap detects a card with an initial value but no balance. It runs before amounts are
 // resolved.
 func (v *VoucherCSV) balanceGap(row *csvRow) gap {
 	has := func(names string) bool {
-		return slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(names, m.column.name) })
+		return slices.ContainsFunc(row.money, func(m csvMoney) bool { return vocabulary.Has(names, m.column.name) })
 	}
 	if row.analyzer == nil || row.invalidBalance || row.gift.Balance.Set || has(" gift_balance ") || row.value == "" && !has(" gift_amount ") || !v.has(" gift_balance ") {
 		return noGap
@@ -181,11 +182,11 @@ func (v *VoucherCSV) balanceGap(row *csvRow) gap {
 // fillKind detects a value of unknown type and applies the answer, if any.
 func (v *VoucherCSV) fillKind(row *csvRow) gap {
 	if row.analyzer == nil || v.paths || row.value == "" || row.out.Type+row.analyzer.Type+row.discountType != "" || row.discount != nil || row.gift.Balance.Set ||
-		row.card.Balance.Set || row.card.Points.Set || slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(" gift_balance gift_amount ", m.column.name) }) {
+		row.card.Balance.Set || row.card.Points.Set || slices.ContainsFunc(row.money, func(m csvMoney) bool { return vocabulary.Has(" gift_balance gift_amount ", m.column.name) }) {
 		return noGap
 	}
 	f, problem := parseNumeral(row.value)
-	if problem != "" || f.percent || row.valueColumn.unit == "%" || hasWord(vocabulary.AmountOffNames, foldName(row.valueColumn.plain)) {
+	if problem != "" || f.percent || row.valueColumn.unit == "%" || vocabulary.Has(vocabulary.AmountOffNames, spelling.Fold(row.valueColumn.plain)) {
 		return noGap
 	}
 	if isInWords(row.value, &f, "") || f.currency != "" && currenciesOf(f.currency) == "" { // 2nd half price
@@ -263,7 +264,7 @@ func (row *csvRow) resolveWithGap(g gap) *FieldError {
 // metadata.
 func (row *csvRow) takeSpent() *FieldError {
 	if f, problem := parseNumeral(row.spent); problem != "" || f.percent || currenciesOf(f.currency) == "" && (f.currency != "" || !f.hasSeparator) {
-		return prefixField(row.spentColumn.header, cellError(row.spent, "does not give the amount spent, so the remaining balance is unknown: add it as a correction"))
+		return PrefixField(row.spentColumn.header, cellError(row.spent, "does not give the amount spent, so the remaining balance is unknown: add it as a correction"))
 	}
 	row.column = row.spentColumn
 	return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })(row, row.spent)
@@ -321,7 +322,7 @@ func (row *csvRow) fillZero() (asks bool, bad *FieldError) {
 	case card && (answer != "" || row.zero.mapped):
 		return !row.zero.mapped, nil
 	case answer == "":
-		return true, prefixField(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may mean unlimited or no uses left: write unlimited, or the usage limit"))
+		return true, PrefixField(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may mean unlimited or no uses left: write unlimited, or the usage limit"))
 	case answer == MeansUsedUp, row.usedUp != "":
 		r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
 		r.RedeemedQuantity = r.Quantity

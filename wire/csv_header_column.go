@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -39,7 +41,7 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 			continue
 		}
 		c, bad := newColumn(strings.TrimSpace(name), v.analyzer == nil)
-		folded := foldName(name)
+		folded := spelling.Fold(name)
 		if known, ok := pathColumn(name, header); ok && v.analyzer != nil {
 			c, bad, folded, v.paths = known, "", name, true // may coexist with its alias
 		}
@@ -104,22 +106,22 @@ func (v *VoucherCSV) unmapInitialBalance() {
 
 // newColumn maps a header to a column, or returns why it is rejected.
 func newColumn(header string, legacy bool) (c csvColumn, bad string) {
-	m := meaningOfColumn(header, legacy)
-	c = csvColumn{header: header, key: header, plain: header, name: m.name, legacyName: hasWord(vocabulary.FirstColumns, foldName(header)), duplicateOf: -1}
+	m := columnname.OfHeader(header, legacy)
+	c = csvColumn{header: header, key: header, plain: header, name: m.Name, legacyName: vocabulary.Has(vocabulary.FirstColumns, spelling.Fold(header)), duplicateOf: -1}
 	c.utc = !legacy && inUTC(header)
 	if plain, unit := plainHeader(header); !legacy && plain != header {
 		if known, ok := meaningWithUnit(plain, unit); ok {
-			m, c.name, c.plain, c.unit = known, known.name, plain, unit
+			m, c.name, c.plain, c.unit = known, known.Name, plain, unit
 		}
 	}
 	if c.name == "" && !legacy {
 		if plain, known, ok := countedHeader(header); ok {
-			m, c.name, c.plain = known, known.name, plain
+			m, c.name, c.plain = known, known.Name, plain
 		}
 	}
 	if c.name == "" && !legacy {
 		if plain, known, cents, ok := shortHeader(c.plain); ok {
-			m, c.name, c.plain, c.cents = known, known.name, plain, cents
+			m, c.name, c.plain, c.cents = known, known.Name, plain, cents
 		}
 	}
 	if n := len(metadataPrefix); len(header) > n && strings.EqualFold(header[:n], metadataPrefix) {
@@ -128,16 +130,16 @@ func newColumn(header string, legacy bool) (c csvColumn, bad string) {
 	}
 	c.personal = !legacy && NamesSomebody(c.plain)
 	if (c.name == "" || c.name == "kept") && !legacy && namesPerson(c.plain) {
-		c.name, c.limits = personColumn, m.limits
+		c.name, c.limits = personColumn, m.Limits
 		return c, ""
 	}
-	if c.name == "" && !legacy && isName(vocabulary.TargetNames, foldName(c.plain)) {
+	if c.name == "" && !legacy && vocabulary.IsName(vocabulary.TargetNames, spelling.Fold(c.plain)) {
 		c.name = targetColumn
 		return c, ""
 	}
 	if c.name != "" {
-		c.set, c.needed = setterOf(c.name), hasWord(" spent discount uses_left ", c.name)
-		if legacy && hasWord(legacyUsageColumns, c.name) {
+		c.set, c.needed = setterOf(c.name), vocabulary.Has(" spent discount uses_left ", c.name)
+		if legacy && vocabulary.Has(legacyUsageColumns, c.name) {
 			c.set = csvLegacyUses
 		}
 		return c, ""
@@ -145,19 +147,19 @@ func newColumn(header string, legacy bool) (c csvColumn, bad string) {
 	if header == "" {
 		c.set = func(row *csvRow, cell string) *FieldError {
 			if row != nil && row.analyzer != nil {
-				return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name: %q. If it is a remark, any correction to the row discards it", truncateCell(cell))
+				return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name: %q. If it is a remark, any correction to the row discards it", spelling.Truncate(cell))
 			}
 			return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name")
 		}
 		return c, ""
 	}
-	if suggestion := misspeltColumn(header); suggestion != "" && (legacy || !isName(vocabulary.CodeNames, foldName(header))) {
+	if suggestion := MisspeltColumn(header); suggestion != "" && (legacy || !vocabulary.IsName(vocabulary.CodeNames, spelling.Fold(header))) {
 		c.misspelt = true
-		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", truncateCell(header), suggestion, metadataPrefix, truncateCell(header))
+		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", spelling.Truncate(header), suggestion, metadataPrefix, spelling.Truncate(header))
 	}
-	if m.limits || !legacy && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {
-		c.set, c.needed = unrecognizedSetter(c.plain, m.zeros)
-	} else if m.id {
+	if m.Limits || !legacy && vocabulary.IsName(vocabulary.LastingNames+vocabulary.OftenNames, spelling.Fold(c.plain)) {
+		c.set, c.needed = unrecognizedSetter(c.plain, m.Zeros)
+	} else if m.ID {
 		c.name = "kept"
 	}
 	return c, ""

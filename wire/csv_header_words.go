@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -18,35 +20,35 @@ const (
 
 // shortHeader maps a header that extends a known name; ok is false otherwise. cents reports minor
 // units.
-func shortHeader(header string) (name string, m meaning, cents, ok bool) {
-	tokens, cents := withoutCentWords(words(header))
+func shortHeader(header string) (name string, m columnname.Meaning, cents, ok bool) {
+	tokens, cents := withoutCentWords(vocabulary.Words(header))
 	if n := len(tokens); inUTC(header) {
 		tokens = tokens[:n-1]
 	}
 	only := false // coupon-only columns do not apply
-	for len(tokens) > 1 && hasWord(vocabulary.ThingWords, tokens[0]) && !knownAmount(strings.Join(tokens, "")) {
-		only = only || hasWord(vocabulary.CardThingWords, tokens[0])
+	for len(tokens) > 1 && vocabulary.Has(vocabulary.ThingWords, tokens[0]) && !knownAmount(strings.Join(tokens, "")) {
+		only = only || vocabulary.Has(vocabulary.CardThingWords, tokens[0])
 		tokens = tokens[1:]
 	}
 	name = strings.Join(tokens, " ")
-	if m = meaningOfColumn(name, false); m.name == "" {
-		if own := lookupHeaderAlias(foldName(header)); own != "" {
-			return name, meaning{name: own}, false, true
+	if m = columnname.OfHeader(name, false); m.Name == "" {
+		if own := lookupHeaderAlias(spelling.Fold(header)); own != "" {
+			return name, columnname.Meaning{Name: own}, false, true
 		}
-		if uses := usageColumnOf(words(header)); uses != "" {
-			return name, meaning{name: uses}, false, true
+		if uses := usageColumnOf(vocabulary.Words(header)); uses != "" {
+			return name, columnname.Meaning{Name: uses}, false, true
 		}
 	}
 	switch {
-	case m.name == "type" && !only && len(tokens) < len(words(header)): // or the coupon's scope
-		return name, meaning{name: "unit"}, false, true
+	case m.Name == "type" && !only && len(tokens) < len(vocabulary.Words(header)): // or the coupon's scope
+		return name, columnname.Meaning{Name: "unit"}, false, true
 	case cents:
-		ok = isAmountColumn(m.name, foldName(name))
-	case len(tokens) == len(words(header)) || name == "limit":
-	case m.name == "":
-		ok = isName(vocabulary.AmountNames, foldName(name))
+		ok = isAmountColumn(m.Name, spelling.Fold(name))
+	case len(tokens) == len(vocabulary.Words(header)) || name == "limit":
+	case m.Name == "":
+		ok = vocabulary.IsName(vocabulary.AmountNames, spelling.Fold(name))
 	default:
-		ok = hasWord(prefixableColumns, m.name) || !only && hasWord(prefixableCouponColumns, m.name)
+		ok = vocabulary.Has(prefixableColumns, m.Name) || !only && vocabulary.Has(prefixableCouponColumns, m.Name)
 	}
 	return name, m, cents, ok
 }
@@ -55,7 +57,7 @@ func shortHeader(header string) (name string, m meaning, cents, ok bool) {
 func withoutCentWords(tokens []string) (_ []string, cents bool) {
 	n := len(tokens)
 	switch {
-	case n < 2 || !hasWord(vocabulary.CentWords, tokens[n-1]):
+	case n < 2 || !vocabulary.Has(vocabulary.CentWords, tokens[n-1]):
 		return tokens, false
 	case n > 2 && tokens[n-2] == "in":
 		return tokens[:n-2], true
@@ -65,17 +67,17 @@ func withoutCentWords(tokens []string) (_ []string, cents bool) {
 
 // inUTC matches headers such as "Expires (UTC)".
 func inUTC(header string) bool {
-	tokens := words(header)
-	return len(tokens) > 1 && hasWord(" utc gmt ", tokens[len(tokens)-1])
+	tokens := vocabulary.Words(header)
+	return len(tokens) > 1 && vocabulary.Has(" utc gmt ", tokens[len(tokens)-1])
 }
 
 // usageColumnOf maps a phrase such as "Maximum number of uses per customer" to a column.
 func usageColumnOf(tokens []string) string {
 	const limit, use, past, persons, others = vocabulary.UsesLimitWords, vocabulary.UsesWords, vocabulary.UsesPastWords, vocabulary.UsesPersonWords, vocabulary.UsesOtherWords
 	has := func(list string) bool {
-		return slices.ContainsFunc(tokens, func(word string) bool { return hasWord(list, word) })
+		return slices.ContainsFunc(tokens, func(word string) bool { return vocabulary.Has(list, word) })
 	}
-	if slices.ContainsFunc(tokens, func(word string) bool { return !hasWord(limit+use+past+persons+others, word) }) {
+	if slices.ContainsFunc(tokens, func(word string) bool { return !vocabulary.Has(limit+use+past+persons+others, word) }) {
 		return ""
 	}
 	switch each := has(" per each every ") && has(persons); {
@@ -100,7 +102,7 @@ var headerAliases = map[string]string{
 
 func lookupHeaderAlias(folded string) string {
 	for name, others := range headerAliases {
-		if isName(others, folded) {
+		if vocabulary.IsName(others, folded) {
 			return name
 		}
 	}
@@ -109,7 +111,7 @@ func lookupHeaderAlias(folded string) string {
 
 // knownAmount reports whether a name is recognized without shortening.
 func knownAmount(folded string) bool {
-	return isName(vocabulary.DiscountNames, folded) || meaningOf(codeObject, folded).name != ""
+	return vocabulary.IsName(vocabulary.DiscountNames, folded) || columnname.OfField(folded).Name != ""
 }
 
 const (
@@ -117,14 +119,16 @@ const (
 )
 
 func (c *csvColumn) isDiscount() bool {
-	return c.name == "discount" || c.name == "discount_type" || isName(vocabulary.DiscountNames, foldName(c.plain))
+	return c.name == "discount" || c.name == "discount_type" || vocabulary.IsName(vocabulary.DiscountNames, spelling.Fold(c.plain))
 }
 
 // resolveRemaining maps "Left" and "Used" columns, which hold amounts for cards.
 func (v *VoucherCSV) resolveRemaining() {
 	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() })
-	amount := v.analyzer.Type != VoucherDiscount && slices.ContainsFunc(v.columns, func(c csvColumn) bool { return isName(vocabulary.AmountNames, foldName(c.plain)) })
-	left := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == "" && isName(vocabulary.LeftNames, foldName(c.plain)) })
+	amount := v.analyzer.Type != VoucherDiscount && slices.ContainsFunc(v.columns, func(c csvColumn) bool { return vocabulary.IsName(vocabulary.AmountNames, spelling.Fold(c.plain)) })
+	left := slices.IndexFunc(v.columns, func(c csvColumn) bool {
+		return c.name == "" && vocabulary.IsName(vocabulary.LeftNames, spelling.Fold(c.plain))
+	})
 	cards := !off && (v.analyzer.Type == VoucherGift || v.analyzer.cardFile || v.has(cardColumns) || amount && left >= 0)
 	if !cards && !off || v.analyzer.Type == VoucherLoyalty {
 		return
@@ -144,9 +148,9 @@ func (v *VoucherCSV) resolveRemaining() {
 		switch c := &v.columns[i]; {
 		case c.name == "spent":
 			c.set = csvSpentOf(v.has(" gift_balance "))
-		case c.name == "" && c.set == nil && isName(vocabulary.ActivatedNames, foldName(c.plain)):
+		case c.name == "" && c.set == nil && vocabulary.IsName(vocabulary.ActivatedNames, spelling.Fold(c.plain)):
 			c.name, c.set = "activated", csvActivated
-		case c.name == "" && c.set == nil && isName(vocabulary.LoadedNames, foldName(c.plain)):
+		case c.name == "" && c.set == nil && vocabulary.IsName(vocabulary.LoadedNames, spelling.Fold(c.plain)):
 			c.name = "kept"
 		}
 	}
@@ -166,7 +170,7 @@ func csvActivated(row *csvRow, cell string) *FieldError {
 func csvSpentOf(hasBalance bool) func(*csvRow, string) *FieldError {
 	spent := csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })
 	return func(row *csvRow, cell string) *FieldError {
-		if isNeutral(cell, true) || row.parseUsedFlag(cell) {
+		if spelling.IsNeutral(cell, true) || row.parseUsedFlag(cell) {
 			return nil
 		}
 		if hasBalance {

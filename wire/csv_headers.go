@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
@@ -19,9 +20,9 @@ func plainHeader(header string) (name, unit string) {
 	if open := strings.LastIndexAny(name, "(["); open > 0 && strings.ContainsAny(name[len(name)-1:], ")]") {
 		inside := strings.TrimSpace(name[open+1 : len(name)-1])
 		switch unit = unitOf(inside); {
-		case unit != "", hasWord(vocabulary.RemarkWords, foldName(inside)), strings.Trim(foldName(inside), "ymdtjag") == "":
+		case unit != "", vocabulary.Has(vocabulary.RemarkWords, spelling.Fold(inside)), strings.Trim(spelling.Fold(inside), "ymdtjag") == "":
 			name = name[:open]
-		case strings.HasSuffix(strings.TrimRight(name[:open], " "), "\n") && meaningOfColumn(name[:open], false).name == "code": // a remark in a line of its own
+		case strings.HasSuffix(strings.TrimRight(name[:open], " "), "\n") && columnname.OfHeader(name[:open], false).Name == "code": // a remark in a line of its own
 			name = name[:open]
 		default: // "Limit (per customer)" is a different column
 			return header, ""
@@ -40,7 +41,7 @@ func plainHeader(header string) (name, unit string) {
 
 // unitOf returns text if it is % or a currency (EUR, €, Ft, kr), and "" otherwise.
 func unitOf(text string) string {
-	if text == "%" || currenciesOf(text) != "" && (text == strings.ToUpper(text) || !hasWord(spelling.WordsLikeCurrencies, strings.ToLower(text))) {
+	if text == "%" || currenciesOf(text) != "" && (text == strings.ToUpper(text) || !vocabulary.Has(spelling.WordsLikeCurrencies, strings.ToLower(text))) {
 		return text
 	}
 	return ""
@@ -48,21 +49,21 @@ func unitOf(text string) string {
 
 // isAmountColumn reports whether a column can have a currency or % as its unit.
 func isAmountColumn(name, folded string) bool {
-	return hasWord(" value discount gift_amount gift_balance discount_amount_limit redeemed_amount minimum_order_amount maximum_order_amount ", name) ||
-		isName(vocabulary.AmountNames, folded) || isName(vocabulary.DiscountNames, folded)
+	return vocabulary.Has(" value discount gift_amount gift_balance discount_amount_limit redeemed_amount minimum_order_amount maximum_order_amount ", name) ||
+		vocabulary.IsName(vocabulary.AmountNames, folded) || vocabulary.IsName(vocabulary.DiscountNames, folded)
 }
 
 // inferCodeColumn finds the code column when none has a standard name, or returns -1.
 func (v *VoucherCSV) inferCodeColumn() int {
 	called := func(names string) int {
-		return slices.IndexFunc(v.columns, func(c csvColumn) bool { return isName(names, foldName(c.plain)) })
+		return slices.IndexFunc(v.columns, func(c csvColumn) bool { return vocabulary.IsName(names, spelling.Fold(c.plain)) })
 	}
 	at := called(vocabulary.CodeNames)
 	if at < 0 {
-		at = slices.IndexFunc(v.columns, func(c csvColumn) bool { return isCodeNumberHeader(words(c.plain)) })
+		at = slices.IndexFunc(v.columns, func(c csvColumn) bool { return isCodeNumberHeader(vocabulary.Words(c.plain)) })
 	}
 	if at < 0 && !slices.ContainsFunc(v.columns, func(c csvColumn) bool {
-		return slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(vocabulary.NumberWords, word) })
+		return slices.ContainsFunc(vocabulary.Words(c.header), func(word string) bool { return vocabulary.Has(vocabulary.NumberWords, word) })
 	}) {
 		at = called(vocabulary.CardNames)
 	}
@@ -79,18 +80,18 @@ func (v *VoucherCSV) inferCodeColumn() int {
 // isCardName reports whether the code header suggests cards or certificates, which can be partially
 // spent.
 func isCardName(name string) bool {
-	return isName(vocabulary.CardNumberNames, foldName(name)) || slices.ContainsFunc(words(name), func(word string) bool { return isName(vocabulary.CardWords, word) })
+	return vocabulary.IsName(vocabulary.CardNumberNames, spelling.Fold(name)) || slices.ContainsFunc(vocabulary.Words(name), func(word string) bool { return vocabulary.IsName(vocabulary.CardWords, word) })
 }
 
 func isGiftName(name string) bool {
-	return isName(vocabulary.GiftCardNames, foldName(name)) || slices.Contains(words(name), "gift")
+	return vocabulary.IsName(vocabulary.GiftCardNames, spelling.Fold(name)) || slices.Contains(vocabulary.Words(name), "gift")
 }
 
 // isCodeNumberHeader matches headers such as "Gift voucher no."
 func isCodeNumberHeader(tokens []string) bool {
 	thing, number := false, false
 	for _, word := range tokens {
-		isThing, isNumber := hasWord(vocabulary.CodeThingWords, word), hasWord(vocabulary.CodeNumberWords, word)
+		isThing, isNumber := vocabulary.Has(vocabulary.CodeThingWords, word), vocabulary.Has(vocabulary.CodeNumberWords, word)
 		if !isThing && !isNumber {
 			return false
 		}
@@ -140,13 +141,13 @@ func (v *VoucherCSV) inferValueColumn() {
 	var first *csvColumn
 	for i := range v.columns {
 		c := &v.columns[i]
-		folded := foldName(c.plain)
-		isAmount, isDiscount := isName(vocabulary.AmountNames, folded), c.name == "discount" || isName(vocabulary.DiscountNames, folded)
+		folded := spelling.Fold(c.plain)
+		isAmount, isDiscount := vocabulary.IsName(vocabulary.AmountNames, folded), c.name == "discount" || vocabulary.IsName(vocabulary.DiscountNames, folded)
 		if !(isAmount && ofMoney) && (!isDiscount || v.analyzer.Type == VoucherGift || v.analyzer.Type == VoucherLoyalty) ||
-			first != nil && !(hasWord(vocabulary.EitherNames, folded) && hasWord(vocabulary.EitherNames, foldName(first.plain))) {
+			first != nil && !(vocabulary.Has(vocabulary.EitherNames, folded) && vocabulary.Has(vocabulary.EitherNames, spelling.Fold(first.plain))) {
 			continue
 		}
-		if isDiscount && (strings.HasPrefix(folded, "percent") || slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(vocabulary.PercentWords, word) })) {
+		if isDiscount && (strings.HasPrefix(folded, "percent") || slices.ContainsFunc(vocabulary.Words(c.header), func(word string) bool { return vocabulary.Has(vocabulary.PercentWords, word) })) {
 			c.unit = "%"
 		}
 		c.name, c.needed, c.set = "value", false, csvValue
@@ -170,11 +171,11 @@ func csvValueOrDiscount(row *csvRow, cell string) *FieldError {
 
 // csvEither parses one of two mutually exclusive discount columns.
 func csvEither(row *csvRow, cell string) *FieldError {
-	if f, problem := parseNumeral(cell); isPlaceholder(cell) || problem == "" && f.point.digits == 0 && f.comma.digits == 0 {
+	if f, problem := parseNumeral(cell); spelling.IsPlaceholder(cell) || problem == "" && f.point.digits == 0 && f.comma.digits == 0 {
 		return nil
 	}
 	if row.value != "" && !row.column.fromFix {
-		return fieldErr(KeyInvalidPayload, "", "is %q, but another column has %q: a code can have only one discount", truncateCell(cell), truncateCell(row.value))
+		return fieldErr(KeyInvalidPayload, "", "is %q, but another column has %q: a code can have only one discount", spelling.Truncate(cell), spelling.Truncate(row.value))
 	}
 	return csvValue(row, cell)
 }
@@ -182,7 +183,7 @@ func csvEither(row *csvRow, cell string) *FieldError {
 // customerImportHint returns a hint if the header looks like a customer file.
 func customerImportHint(header []string) string {
 	if slices.ContainsFunc(header, func(name string) bool {
-		return foldName(name) == "email" || hasWord(vocabulary.NamesOf(vocabulary.Customers, "email"), foldName(name))
+		return spelling.Fold(name) == "email" || vocabulary.Has(vocabulary.NamesOf(vocabulary.Customers, "email"), spelling.Fold(name))
 	}) {
 		return ". To import customers, use scrip customers import"
 	}
@@ -202,10 +203,10 @@ func (v *VoucherCSV) resolveLoyaltyColumns(valued bool) {
 		if c.name != "" {
 			continue
 		}
-		switch folded := foldName(c.plain); {
-		case c.set == nil && isName(vocabulary.TierNames, folded):
+		switch folded := spelling.Fold(c.plain); {
+		case c.set == nil && vocabulary.IsName(vocabulary.TierNames, folded):
 			c.name = tierColumn
-		case isName(vocabulary.PointNames, folded) && !valued && (v.analyzer.Type == "" || v.analyzer.Type == VoucherLoyalty):
+		case vocabulary.IsName(vocabulary.PointNames, folded) && !valued && (v.analyzer.Type == "" || v.analyzer.Type == VoucherLoyalty):
 			c.name, c.set, c.needed, valued = "loyalty_balance", setterOf("loyalty_balance"), false, true
 		}
 	}
@@ -215,7 +216,7 @@ func formatHeaders(header []string) string {
 	const limit = 12
 	var names []string
 	for _, name := range header[:min(len(header), limit)] {
-		names = append(names, truncateCell(name))
+		names = append(names, spelling.Truncate(name))
 	}
 	if len(header) > limit {
 		names = append(names, "…")

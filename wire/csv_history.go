@@ -3,6 +3,8 @@ package wire
 import (
 	"slices"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // Columns for a code's history in the previous system. See voucher_history.go for the types.
@@ -47,7 +49,7 @@ func csvUsedBy(row *csvRow, cell string) *FieldError {
 }
 
 func csvEmail(row *csvRow, cell string) *FieldError {
-	if row.analyzer != nil && !isPlaceholder(cell) && !strings.Contains(cell, "@") {
+	if row.analyzer != nil && !spelling.IsPlaceholder(cell) && !strings.Contains(cell, "@") {
 		return cellError(cell, "is not an email address: put names in holder_source_id")
 	}
 	return csvPerson(TextBytesMax, func(p *Person) *string { return &p.Email })(row, cell)
@@ -55,7 +57,7 @@ func csvEmail(row *csvRow, cell string) *FieldError {
 
 func csvPerson(maxBytes int, at func(*Person) *string) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if isPlaceholder(cell) {
+		if spelling.IsPlaceholder(cell) {
 			return nil
 		}
 		if len(cell) > maxBytes {
@@ -70,7 +72,7 @@ func csvPerson(maxBytes int, at func(*Person) *string) func(*csvRow, string) *Fi
 }
 
 func csvCampaign(row *csvRow, cell string) *FieldError {
-	if isPlaceholder(cell) {
+	if spelling.IsPlaceholder(cell) {
 		return nil
 	}
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.out.Campaign })(row, strings.TrimSpace(cell))
@@ -98,12 +100,12 @@ func csvSchedule(row *csvRow, cell string) *FieldError {
 func csvOrigin(row *csvRow, cell string) *FieldError {
 	values := []string{OriginSold, OriginGiven, OriginGoodwill, OriginBrought}
 	for _, v := range values {
-		if foldName(cell) == foldName(v) {
+		if spelling.Fold(cell) == spelling.Fold(v) {
 			row.gift.Origin = v
 			return nil
 		}
 	}
-	return unknownValue(cell, values)
+	return CheckEnum(cell, values)
 }
 
 // csvHasPIN parses an export's has_pin column. Such codes are imported only with a PIN.
@@ -116,7 +118,7 @@ func csvHasPIN(row *csvRow, cell string) *FieldError {
 
 // resolvePIN maps a PIN column without a question if the file also has has_pin.
 func (v *VoucherCSV) resolvePIN() {
-	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.plain) == MeansPIN })
+	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return spelling.Fold(c.plain) == MeansPIN })
 	if at >= 0 && v.has(" has_pin ") {
 		v.columns[at].name, v.columns[at].set = MeansPIN, setterOf(MeansPIN)
 	}

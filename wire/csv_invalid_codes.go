@@ -40,7 +40,7 @@ func checkCode(code string) string {
 	switch damage := checkDamaged(code); {
 	case damage != "":
 		return damage
-	case isPlaceholder(code), strings.EqualFold(code, "true"), strings.EqualFold(code, "false"), strings.TrimFunc(code, sign) == "":
+	case spelling.IsPlaceholder(code), strings.EqualFold(code, "true"), strings.EqualFold(code, "false"), strings.TrimFunc(code, sign) == "":
 		return placeholderMessage(code)
 	case strings.HasPrefix(code, `="`) && strings.HasSuffix(code, `"`):
 		return "has a code in a formula: write it without =\" and \""
@@ -62,13 +62,13 @@ func checkDamaged(code string) string {
 	case spelling.IsSheetError(code):
 		return placeholderMessage(code)
 	case spelling.IsTruncated(code):
-		return "has no code: a spreadsheet truncated it to " + truncateCell(code) + ". Format the column as text before entering the codes"
+		return "has no code: a spreadsheet truncated it to " + spelling.Truncate(code) + ". Format the column as text before entering the codes"
 	}
 	return ""
 }
 
 func placeholderMessage(code string) string {
-	return "has no code: " + strconv.Quote(truncateCell(code)) + " is a placeholder for a missing value"
+	return "has no code: " + strconv.Quote(spelling.Truncate(code)) + " is a placeholder for a missing value"
 }
 
 // checkReformatted returns a message if the code appears to have been reformatted, or "".
@@ -85,7 +85,7 @@ func checkReformatted(code string) string {
 	case floatCode.MatchString(code):
 		return "has the code " + code + ", formatted as a decimal: remove the .0 and restore any leading zeros"
 	case htmlCode.MatchString(code):
-		return "has the code " + truncateCell(code) + ", which contains HTML: enter it as plain text"
+		return "has the code " + spelling.Truncate(code) + ", which contains HTML: enter it as plain text"
 	}
 	return ""
 }
@@ -165,12 +165,12 @@ func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, rejected bool) (s
 	}
 	if strings.TrimSpace(v.codeText) == "" && slices.ContainsFunc(cells, func(cell string) bool { // Subtotal GC (10)
 		word, _, _ := strings.Cut(strings.TrimSpace(cell), " ")
-		return hasWord(vocabulary.SumWords, foldName(word))
+		return vocabulary.Has(vocabulary.SumWords, spelling.Fold(word))
 	}) && !slices.ContainsFunc(cells, func(cell string) bool { return FormOf(cell).Day != 0 }) {
 		return true
 	}
 	for i, cell := range cells {
-		if cell = strings.TrimSpace(cell); isPlaceholder(cell) || cell == "" {
+		if cell = strings.TrimSpace(cell); spelling.IsPlaceholder(cell) || cell == "" {
 			continue
 		}
 		if found, only := matchTotalLabel(cell, false); found && (only || (i == v.code || strings.TrimSpace(v.codeText) == "") && strings.Contains(cell, " ") && isCaption(cell, row)) {
@@ -279,15 +279,15 @@ func (a *rowStats) countedBy(row *VoucherImport) bool {
 // differ from the sum if it was typed or a row was rejected.
 func isCaption(code string, row *VoucherImport) bool {
 	return !strings.ContainsAny(code, digits) && row.StartDate == 0 && row.ExpirationDate == 0 &&
-		slices.ContainsFunc(strings.Fields(strings.ToLower(code)), func(word string) bool { return hasWord(vocabulary.SumWords, strings.Trim(word, ":=.()")) })
+		slices.ContainsFunc(strings.Fields(strings.ToLower(code)), func(word string) bool { return vocabulary.Has(vocabulary.SumWords, strings.Trim(word, ":=.()")) })
 }
 
 // matchTotalLabel reports whether code contains a word for a total, and whether it has only such words.
 func matchTotalLabel(code string, money bool) (sum, only bool) {
 	known := func(word string) bool {
-		return hasWord(vocabulary.SumWords, word) || money && hasWord(vocabulary.BalanceWords, word)
+		return vocabulary.Has(vocabulary.SumWords, word) || money && vocabulary.Has(vocabulary.BalanceWords, word)
 	}
-	if known(foldName(code)) {
+	if known(spelling.Fold(code)) {
 		return true, true
 	}
 	only = true
@@ -295,7 +295,7 @@ func matchTotalLabel(code string, money bool) (sum, only bool) {
 		word = strings.Trim(word, ":=.()")
 		_, err := strconv.Atoi(word)
 		sum = sum || known(word)
-		only = only && (err == nil || known(word) || hasWord(vocabulary.BesideSumWords, word))
+		only = only && (err == nil || known(word) || vocabulary.Has(vocabulary.BesideSumWords, word))
 	}
 	return sum, only
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -36,7 +37,7 @@ func (a *analyzer) kindOf(c *csvColumn, cell string) string {
 		return ""
 	}
 	for _, m := range a.Kinds {
-		if m.Column == c.header && slices.Contains(m.Works, CellValue(truncateCell(strings.TrimSpace(cell)))) {
+		if m.Column == c.header && slices.Contains(m.Works, CellValue(spelling.Truncate(strings.TrimSpace(cell)))) {
 			return m.Means
 		}
 	}
@@ -68,13 +69,13 @@ func (v *VoucherCSV) shipsFree(c *csvColumn, cell string, cells []string) bool {
 	if v.analyzer == nil || !c.isTypeColumn() || !strings.ContainsAny(cell, " _-") || strings.ContainsAny(cell, digits) {
 		return false
 	}
-	tokens := words(cell)
-	isFree := func(word string) bool { return isName(vocabulary.FreeWords, word) }
+	tokens := vocabulary.Words(cell)
+	isFree := func(word string) bool { return vocabulary.IsName(vocabulary.FreeWords, word) }
 	if len(tokens) != 2 || !slices.ContainsFunc(tokens, isFree) || !mentionsShipping(cell) {
 		return false
 	}
 	for i, other := range cells[:min(len(cells), len(v.columns))] {
-		if hasWord(" value discount gift_amount gift_balance ", v.columns[i].name) && strings.Trim(other, "0.,- ") != "" {
+		if vocabulary.Has(" value discount gift_amount gift_balance ", v.columns[i].name) && strings.Trim(other, "0.,- ") != "" {
 			return false
 		}
 	}
@@ -86,7 +87,7 @@ func (c *csvColumn) isTypeColumn() bool {
 }
 
 func skipMessage(c *csvColumn, cell string) string {
-	return fmt.Sprintf("%s is %q, so the row is skipped, based on your answer", c.header, truncateCell(cell))
+	return fmt.Sprintf("%s is %q, so the row is skipped, based on your answer", c.header, spelling.Truncate(cell))
 }
 
 // recordUnparsed records a cell that failed to parse.
@@ -101,7 +102,7 @@ func (v *VoucherCSV) recordUnknownType(s unknownType) {
 	if s.column == nil || v.analyzer == nil {
 		return
 	}
-	s.cell = truncateCell(strings.TrimSpace(s.cell))
+	s.cell = spelling.Truncate(strings.TrimSpace(s.cell))
 	at := slices.IndexFunc(v.unknownTypes, func(o unknownTypeStats) bool { return o.column == s.column && strings.EqualFold(o.cell, s.cell) })
 	if at < 0 && len(v.unknownTypes) < unknownTypesMax {
 		at, v.unknownTypes = len(v.unknownTypes), append(v.unknownTypes, unknownTypeStats{unknownType: unknownType{s.column, strings.Clone(s.cell)}})
@@ -120,7 +121,7 @@ func (v *VoucherCSV) recordUncorrectedTypes(cells []string) {
 	row := csvRow{out: new(VoucherImport), zone: v.zone, analyzer: v.analyzer}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		c := &v.columns[i]
-		if row.column = c; !hasWord(" value voucher_type type discount_type unit ", c.name) || strings.TrimSpace(cell) == "" || v.applyKind(&row, c, cell, cells) {
+		if row.column = c; !vocabulary.Has(" value voucher_type type discount_type unit ", c.name) || strings.TrimSpace(cell) == "" || v.applyKind(&row, c, cell, cells) {
 			continue
 		}
 		if cell = FromSheet(cell); c.set(&row, cell) != nil {
@@ -160,17 +161,17 @@ func (v *VoucherCSV) kindQuestions() (all []Doubt) {
 // price of the order.
 func (v *VoucherCSV) usesAPITypes() bool {
 	hasHeader := func(name string) bool {
-		return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == name })
+		return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return spelling.Fold(c.header) == name })
 	}
 	return v.export || v.paths || hasHeader("vouchertype") && hasHeader("discounttype")
 }
 
 func mentionsShipping(cell string) bool {
-	return !strings.ContainsAny(cell, digits) && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ShippingWords, word) })
+	return !strings.ContainsAny(cell, digits) && slices.ContainsFunc(vocabulary.Words(cell), func(word string) bool { return vocabulary.IsName(vocabulary.ShippingWords, word) })
 }
 
 func mentionsProducts(cell string) bool {
-	return slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ProductKinds, word) })
+	return slices.ContainsFunc(vocabulary.Words(cell), func(word string) bool { return vocabulary.IsName(vocabulary.ProductKinds, word) })
 }
 
 // mergeValueColumns makes the value columns alternatives if the user mapped one of them.
@@ -212,7 +213,7 @@ func (v *VoucherCSV) applyAnswers(row *csvRow) {
 	}
 	if r := &row.out.Redemption; (r.PerCustomer.Set || row.once.Value) &&
 		slices.ContainsFunc(v.columns, func(c csvColumn) bool {
-			return c.mapped && hasWord(" redemption_quantity redemption_per_customer once_per_customer ", c.name)
+			return c.mapped && vocabulary.Has(" redemption_quantity redemption_per_customer once_per_customer ", c.name)
 		}) {
 		row.anonymousUses = true // mapping the column accepts that past users are unknown
 	}
@@ -256,12 +257,12 @@ func (v *VoucherCSV) checkExcessBalance(row *csvRow) string {
 	if g == nil || v.analyzer == nil || !g.Amount.Set || g.Balance.Or(0) <= g.Amount.Value || !v.analyzer.Answered() {
 		return ""
 	}
-	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.mapped && hasWord(" gift_balance gift_amount ", c.name) }) {
+	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.mapped && vocabulary.Has(" gift_balance gift_amount ", c.name) }) {
 		g.Amount = g.Balance
 		return ""
 	}
 	currency := row.currencyOf()
-	return prefixField(v.Header("gift_balance"), fieldErr(KeyInvalidPayload, "", "would be %s of %s: set %s to the total ever loaded onto the card",
+	return PrefixField(v.Header("gift_balance"), fieldErr(KeyInvalidPayload, "", "would be %s of %s: set %s to the total ever loaded onto the card",
 		Money(g.Balance.Value, currency), Money(g.Amount.Value, currency), "gift_amount")).Error()
 }
 
@@ -269,11 +270,11 @@ func (v *VoucherCSV) checkExcessBalance(row *csvRow) string {
 func withoutWords(text, list, besides string) (rest string, found bool) {
 	for {
 		word, after, more := strings.Cut(strings.TrimLeft(text, " ("), " ")
-		folded := foldName(word)
-		if !more || !isName(list, folded) && !isName(besides, folded) {
+		folded := spelling.Fold(word)
+		if !more || !vocabulary.IsName(list, folded) && !vocabulary.IsName(besides, folded) {
 			return text, found
 		}
-		text, found = after, found || isName(list, folded)
+		text, found = after, found || vocabulary.IsName(list, folded)
 	}
 }
 

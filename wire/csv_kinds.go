@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -21,13 +22,13 @@ var voucherKinds = map[string]string{
 func csvVoucherType(row *csvRow, cell string) *FieldError {
 	kind := voucherKinds[cell]
 	if kind == "" {
-		kind = voucherKinds[foldName(cell)]
+		kind = voucherKinds[spelling.Fold(cell)]
 	}
 	if kind == "" && row.analyzer != nil {
 		kind = kindOfCode(cell)
 	}
 	if kind == "" {
-		return unknownValue(cell, []string{VoucherDiscount, VoucherGift, VoucherLoyalty})
+		return CheckEnum(cell, []string{VoucherDiscount, VoucherGift, VoucherLoyalty})
 	}
 	if row.out.Type != "" && row.out.Type != kind {
 		return fieldErr(KeyInvalidPayload, "", "indicates %s, but another column indicates %s", kind, row.out.Type)
@@ -42,10 +43,10 @@ func kindOfCode(cell string) string {
 	if len(cell) > bytesMax || strings.ContainsAny(cell, digits) {
 		return ""
 	}
-	switch folded := foldName(cell); {
-	case isName(vocabulary.GiftKinds, folded):
+	switch folded := spelling.Fold(cell); {
+	case vocabulary.IsName(vocabulary.GiftKinds, folded):
 		return VoucherGift
-	case isName(vocabulary.CouponKinds, folded), voucherKinds[folded] == VoucherDiscount:
+	case vocabulary.IsName(vocabulary.CouponKinds, folded), voucherKinds[folded] == VoucherDiscount:
 		return VoucherDiscount
 	}
 	return ""
@@ -57,7 +58,7 @@ func csvType(row *csvRow, cell string) *FieldError {
 	if err == nil || row.discountType != "" {
 		return err
 	}
-	if other := csvDiscountType(row, cell); other != nil && foldName(cell) == "fixed" {
+	if other := csvDiscountType(row, cell); other != nil && spelling.Fold(cell) == "fixed" {
 		return other
 	} else if other != nil {
 		return err
@@ -78,8 +79,8 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 		row.discountType, row.inWords, row.unit = kind, true, currencyInPhrase(cell)
 		return nil
 	}
-	if row.analyzer != nil && foldName(cell) == "fixed" && strings.TrimSpace(cell) != DiscountFixed {
-		return fieldErr(KeyInvalidPayload, "", "is %q: use AMOUNT for an amount off, or FIXED for a fixed order total", truncateCell(cell))
+	if row.analyzer != nil && spelling.Fold(cell) == "fixed" && strings.TrimSpace(cell) != DiscountFixed {
+		return fieldErr(KeyInvalidPayload, "", "is %q: use AMOUNT for an amount off, or FIXED for a fixed order total", spelling.Truncate(cell))
 	}
 	for _, v := range values {
 		if strings.EqualFold(strings.TrimSpace(cell), v) {
@@ -87,7 +88,7 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 			return nil
 		}
 	}
-	return unknownValue(cell, values)
+	return CheckEnum(cell, values)
 }
 
 // parseDiscountPhrase parses a discount type such as "Percentage off", "Fixed cart discount" or "€ off". It
@@ -98,18 +99,18 @@ func parseDiscountPhrase(cell string) string {
 	tokens := strings.FieldsFunc(cell, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) })
 	for _, word := range tokens {
 		switch {
-		case hasWord(vocabulary.PercentKinds, word):
+		case vocabulary.Has(vocabulary.PercentKinds, word):
 			percent = true
-		case hasWord(vocabulary.FixedKinds, word):
+		case vocabulary.Has(vocabulary.FixedKinds, word):
 			fixed = true
-		case hasWord(vocabulary.MoneyKinds, word), unicode.Is(unicode.Sc, []rune(word)[0]):
+		case vocabulary.Has(vocabulary.MoneyKinds, word), unicode.Is(unicode.Sc, []rune(word)[0]):
 			money = true
 		case word == "fixedamount":
 			money = true
-		case !hasWord(vocabulary.BesideKindWords, word):
+		case !vocabulary.Has(vocabulary.BesideKindWords, word):
 			return ""
 		}
-		besides = besides || hasWord(vocabulary.BesideFixedWords, word)
+		besides = besides || vocabulary.Has(vocabulary.BesideFixedWords, word)
 	}
 	switch {
 	case percent && !money:
@@ -124,11 +125,11 @@ func parseDiscountPhrase(cell string) string {
 func currencyInPhrase(cell string) string {
 	for _, word := range strings.FieldsFunc(strings.ToLower(cell), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) }) {
 		switch {
-		case unicode.Is(unicode.Sc, []rune(word)[0]), hasWord(" euro euros ", word):
+		case unicode.Is(unicode.Sc, []rune(word)[0]), vocabulary.Has(" euro euros ", word):
 			return word
-		case hasWord(" dollar dollars ", word):
+		case vocabulary.Has(" dollar dollars ", word):
 			return "$"
-		case hasWord(" pound pounds ", word):
+		case vocabulary.Has(" pound pounds ", word):
 			return "£"
 		}
 	}
@@ -145,7 +146,7 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 		row.discountType, row.inWords, row.unit = kind, true, currencyInPhrase(cell)
 	case unitOf(strings.TrimSpace(cell)) != "":
 		row.discountType, row.unit = DiscountAmount, strings.TrimSpace(cell)
-	case isName(vocabulary.GiftKinds, foldName(cell)):
+	case vocabulary.IsName(vocabulary.GiftKinds, spelling.Fold(cell)):
 		row.column.hasTypeNames = true
 		return csvVoucherType(row, cell)
 	default:
@@ -184,7 +185,7 @@ func (row *csvRow) looksLikeDiscount() bool {
 func (row *csvRow) hasDiscountHint() bool {
 	return row.negative != "" || row.valueColumn.isDiscount() || row.valueColumn.plain == MeansAmount || row.out.Redemption.PerCustomer.Set ||
 		row.once.Set || !row.out.Conditions.Empty() ||
-		slices.ContainsFunc(words(row.value), func(word string) bool { return hasWord(vocabulary.OffWords, word) }) ||
+		slices.ContainsFunc(vocabulary.Words(row.value), func(word string) bool { return vocabulary.Has(vocabulary.OffWords, word) }) ||
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherDiscount })
 }
 
@@ -201,9 +202,9 @@ func (v *VoucherCSV) checkAssumedDiscount(row *csvRow, cells []string) string {
 		return v.missingBalanceMessage("gift_balance", cells)
 	case called:
 		return fmt.Sprintf("%s is %q, but the code would be imported as a discount: rename the column to voucher_type if it is the code type, or to %s%s for a note",
-			note.key, truncateCell(note.value), metadataPrefix, note.key)
+			note.key, spelling.Truncate(note.value), metadataPrefix, note.key)
 	case balances && !row.looksLikeDiscount():
-		return fmt.Sprintf("%s. If it is a discount, write %q under %s", v.missingBalanceMessage("gift_balance", cells), truncateCell(strings.TrimSpace(row.value))+" off", row.valueColumn.header)
+		return fmt.Sprintf("%s. If it is a discount, write %q under %s", v.missingBalanceMessage("gift_balance", cells), spelling.Truncate(strings.TrimSpace(row.value))+" off", row.valueColumn.header)
 	}
 	return ""
 }

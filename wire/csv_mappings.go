@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -12,7 +14,7 @@ import (
 // CellValue normalizes a cell for comparison with answers: trimmed, lowercased, and "" for
 // placeholders.
 func CellValue(cell string) string {
-	if cell = strings.TrimSpace(FromSheet(cell)); isPlaceholder(cell) || len(cell) > 1 && isZeroDate(cell) {
+	if cell = strings.TrimSpace(FromSheet(cell)); spelling.IsPlaceholder(cell) || len(cell) > 1 && datetext.IsZero(cell) {
 		return ""
 	}
 	return strings.ReplaceAll(strings.ToLower(cell), "’", "'")
@@ -64,7 +66,7 @@ func mappedColumn(header string, m *ColumnMeaning) csvColumn {
 	case "code":
 		c.plain = plain // may indicate gift cards
 	}
-	c.cents = slices.ContainsFunc(words(header), func(word string) bool { return hasWord(vocabulary.CentWords, word) })
+	c.cents = slices.ContainsFunc(vocabulary.Words(header), func(word string) bool { return vocabulary.Has(vocabulary.CentWords, word) })
 	if c.set = setterOf(c.name); c.name == "gift_balance" {
 		c.set = csvUsedAsZero(c.set)
 	}
@@ -74,7 +76,7 @@ func mappedColumn(header string, m *ColumnMeaning) csvColumn {
 // csvUsedAsZero wraps a balance parser to treat words such as "used" as 0.
 func csvUsedAsZero(set func(*csvRow, string) *FieldError) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if hasWord(vocabulary.UsedStates, foldName(cell)) {
+		if vocabulary.Has(vocabulary.UsedStates, spelling.Fold(cell)) {
 			cell = "0"
 		}
 		return set(row, cell)

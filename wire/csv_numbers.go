@@ -129,8 +129,8 @@ func parseSimpleNumeral(text string) (f numeral, ok bool) {
 		if at < 1 || text[at] != '.' && text[at] != ',' || len(text) > 15 {
 			continue
 		}
-		whole, ok := plainDigits([]byte(text[:at]))
-		part, also := plainDigits([]byte(text[at+1:]))
+		whole, ok := spelling.PlainDigits([]byte(text[:at]))
+		part, also := spelling.PlainDigits([]byte(text[at+1:]))
 		if !ok || !also {
 			return f, false
 		}
@@ -146,7 +146,7 @@ func parseSimpleNumeral(text string) (f numeral, ok bool) {
 }
 
 func parseIntegerNumeral(text string) (f numeral, ok bool) {
-	v, ok := plainDigits([]byte(text))
+	v, ok := spelling.PlainDigits([]byte(text))
 	if !ok || len(text) > 15 || v < 0 {
 		return f, false
 	}
@@ -173,7 +173,7 @@ func withoutUnit(text string) (number, currency string, percent, price bool) {
 	}
 	after = withoutOff(after)
 	unit := strings.Trim(strings.TrimFunc(before, unicode.IsSpace)+strings.TrimFunc(after, unicode.IsSpace), ")")
-	if unit == "%" || hasWord(vocabulary.PercentUnits, strings.ToLower(unit)) {
+	if unit == "%" || vocabulary.Has(vocabulary.PercentUnits, strings.ToLower(unit)) {
 		return number, "", true, price
 	}
 	return number, unit, false, price
@@ -182,7 +182,7 @@ func withoutUnit(text string) (number, currency string, percent, price bool) {
 // withoutOff strips the trailing words in "10% off" or "5 € Rabatt".
 func withoutOff(after string) string {
 	cells := strings.Fields(after)
-	for len(cells) > 0 && hasWord(vocabulary.OffWords, strings.ToLower(strings.TrimSuffix(cells[len(cells)-1], "."))) {
+	for len(cells) > 0 && vocabulary.Has(vocabulary.OffWords, strings.ToLower(strings.TrimSuffix(cells[len(cells)-1], "."))) {
 		cells = cells[:len(cells)-1]
 	}
 	return strings.Join(cells, "")
@@ -275,7 +275,7 @@ func currenciesOf(sign string) string {
 // matchCurrency returns the currency code if it agrees with the symbol.
 func matchCurrency(code, sign string) string {
 	c, err := coupon.ParseCurrency(code)
-	if err != nil || !hasWord(currenciesOf(strings.TrimSpace(sign)), c.String()) {
+	if err != nil || !vocabulary.Has(currenciesOf(strings.TrimSpace(sign)), c.String()) {
 		return ""
 	}
 	return c.String()
@@ -294,5 +294,5 @@ func isZeroInCurrency(cell string) bool {
 const optionalAmountColumns = " minimum_order_amount maximum_order_amount discount_amount_limit "
 
 func isNoBound(cell string) bool {
-	return !strings.ContainsAny(cell, digits) && (isName(vocabulary.NoneCells, foldName(cell)) || isUnlimited(cell))
+	return !strings.ContainsAny(cell, digits) && (vocabulary.IsName(vocabulary.NoneCells, spelling.Fold(cell)) || isUnlimited(cell))
 }

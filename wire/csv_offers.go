@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -63,7 +64,7 @@ const unlimitedRepeat = 10_000
 // second at half price.
 func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 	count, part, reduced := strings.Cut(cell, " ")
-	items, ok := plainDigits([]byte(strings.TrimSuffix(count, ",")))
+	items, ok := spelling.PlainDigits([]byte(strings.TrimSuffix(count, ",")))
 	off := int64(100_00)
 	if f, problem := parseNumeral(part); reduced {
 		off, ok = 0, ok && problem == "" && f.percent
@@ -114,7 +115,7 @@ func (v *VoucherCSV) Segments() []string { return v.analyzer.segments }
 
 // csvRecipient parses a recipient column of names or email addresses. Names are not stored.
 func csvRecipient(row *csvRow, cell string) *FieldError {
-	if row.recipient = extractEmail(cell); row.recipient == "" && !isUnrestricted(cell) && !isPlaceholder(cell) {
+	if row.recipient = extractEmail(cell); row.recipient == "" && !isUnrestricted(cell) && !spelling.IsPlaceholder(cell) {
 		row.named = deferredCell{row.column, strings.Clone(strings.TrimSpace(cell))}
 	}
 	return nil
@@ -129,16 +130,6 @@ func extractEmail(cell string) string {
 	}
 	return all[0]
 }
-
-// ExclusiveCampaign names the campaign for imported exclusive codes, since only campaigns can be
-// exclusive.
-const ExclusiveCampaign = "Not with other discounts"
-
-// These name the campaigns of ImportHints.KeepFreeShipping.
-const (
-	FreeShippingCampaign          = "Imported with free shipping"
-	ExclusiveFreeShippingCampaign = "Imported with free shipping, not with other discounts"
-)
 
 // finishOffer sets a discount's minimum item count, owner and exclusivity. Cards always stack.
 func (row *csvRow) finishOffer() *FieldError {
@@ -176,7 +167,7 @@ func withoutMinus(cell string) (rest string, minus bool) {
 		return cell, false
 	}
 	before, after := strings.TrimSpace(cell[:first]), strings.TrimSpace(cell[first:])
-	if word, unit, _ := strings.Cut(before, " "); isName(vocabulary.MinusWords, strings.ToLower(word)) {
+	if word, unit, _ := strings.Cut(before, " "); vocabulary.IsName(vocabulary.MinusWords, strings.ToLower(word)) {
 		before, minus = unit, true
 	} else if unit := strings.Trim(before, signs+" "); unit != before {
 		before, minus = unit, true
@@ -218,7 +209,7 @@ func (row *csvRow) kindSoFar() string {
 // isInWords matches non-numeric values such as "free coffee" or "2x1".
 func isInWords(cell string, f *numeral, problem string) bool {
 	return strings.ContainsFunc(cell, unicode.IsLetter) && problem == msgInvalidNumber ||
-		problem == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
+		problem == "" && slices.ContainsFunc(vocabulary.Words(cell), func(word string) bool { return vocabulary.IsName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
 }
 
 const msgNonNumericValue = "is not a number. Correct the row to a free item, one free of several (2 for 1), an amount or a percentage. For stamp cards, use a loyalty program"

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/datetext"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
@@ -20,16 +21,16 @@ const (
 
 // NamesSomebody reports whether a metadata key suggests a personal name or contact details.
 func NamesSomebody(name string) (yes bool) {
-	if hasWord(vocabulary.OwnNames, foldName(name)) {
+	if vocabulary.Has(vocabulary.OwnNames, spelling.Fold(name)) {
 		return true
 	}
-	for _, word := range words(name) {
+	for _, word := range vocabulary.Words(name) {
 		switch {
-		case hasWord(vocabulary.ContactWords+vocabulary.SenderWords, word):
+		case vocabulary.Has(vocabulary.ContactWords+vocabulary.SenderWords, word):
 			yes = true
 		case !strings.HasPrefix(word, "membership") && slices.ContainsFunc(strings.Fields(vocabulary.PersonBegins), func(begin string) bool { return strings.HasPrefix(word, begin) }):
 			yes = true
-		case !hasWord(vocabulary.BesidePersonWords, word) && len(word) > 1:
+		case !vocabulary.Has(vocabulary.BesidePersonWords, word) && len(word) > 1:
 			return false
 		}
 	}
@@ -74,18 +75,18 @@ type deferredCell struct {
 // namesPerson reports whether a header names customers. Plain Email and Phone columns stay notes
 // for compatibility.
 func namesPerson(name string) (yes bool) {
-	folded := foldName(name)
-	if hasWord(vocabulary.PersonNames, folded) {
+	folded := spelling.Fold(name)
+	if vocabulary.Has(vocabulary.PersonNames, folded) {
 		return true
 	}
-	if hasWord(vocabulary.LimitingNames, folded) && !strings.HasPrefix(folded, "customer") || folded == "customerselection" {
+	if vocabulary.Has(vocabulary.LimitingNames, folded) && !strings.HasPrefix(folded, "customer") || folded == "customerselection" {
 		return false
 	}
 	if strings.HasSuffix(folded, "address") && !strings.Contains(folded, "mail") {
 		return false
 	}
-	for _, word := range append(words(name), folded) {
-		if hasWord(vocabulary.OtherPersonWords, word) || hasWord(vocabulary.LimitingWords, word) && word != "assigned" {
+	for _, word := range append(vocabulary.Words(name), folded) {
+		if vocabulary.Has(vocabulary.OtherPersonWords, word) || vocabulary.Has(vocabulary.LimitingWords, word) && word != "assigned" {
 			return false
 		}
 		yes = yes || slices.ContainsFunc(strings.Fields(vocabulary.PersonBegins), func(begin string) bool { return strings.HasPrefix(word, begin) })
@@ -95,7 +96,7 @@ func namesPerson(name string) (yes bool) {
 
 // has reports whether the file has any of the space-separated columns.
 func (v *VoucherCSV) has(names string) bool {
-	return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return hasWord(names, c.name) })
+	return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return vocabulary.Has(names, c.name) })
 }
 
 // isPerson reports whether cell may identify a person.
@@ -106,11 +107,11 @@ func isPerson(name, cell string) bool {
 	if _, ok := spelling.YesNo(cell); ok && strings.TrimSpace(cell) != "1" {
 		return false
 	}
-	if d, none, problem := parseDate(cell); !none && problem == "" && (d.separator != 0 || !d.instant.IsZero()) && strings.Trim(cell, digits) != "" {
+	if d, none, problem := datetext.Parse(cell); !none && problem == "" && (d.Separator != 0 || !d.Instant.IsZero()) && strings.Trim(cell, digits) != "" {
 		return false
 	}
-	nameWords := words(name)
-	if slices.ContainsFunc(nameWords, func(word string) bool { return !hasWord(vocabulary.ContactWords, word) && len(word) > 1 }) {
+	nameWords := vocabulary.Words(name)
+	if slices.ContainsFunc(nameWords, func(word string) bool { return !vocabulary.Has(vocabulary.ContactWords, word) && len(word) > 1 }) {
 		return true
 	}
 	return strings.ContainsFunc(cell, unicode.IsDigit) // a phone
@@ -121,7 +122,7 @@ func holderField(name, cell string) string {
 	switch {
 	case strings.Contains(cell, "@"):
 		return "holder_email"
-	case slices.ContainsFunc(words(name), func(word string) bool { return hasWord(vocabulary.ContactWords, word) }):
+	case slices.ContainsFunc(vocabulary.Words(name), func(word string) bool { return vocabulary.Has(vocabulary.ContactWords, word) }):
 		return "holder_phone"
 	}
 	return "holder_source_id"
@@ -150,10 +151,10 @@ func (row *csvRow) checkPersons() (first *FieldError) {
 		if isFlag = isFlag && yes && !card && strings.Trim(p.cell, digits) != ""; !isFlag && !isPerson(p.column.plain, p.cell) {
 			continue
 		}
-		bad := prefixField(p.column.header, notSupported("", "is %q, which may be the code's owner or a past user: rename "+
-			"the column to %s for an owner, redeemed_by for a past user, or %s%s for a note", truncateCell(p.cell), holderField(p.column.plain, p.cell), metadataPrefix, p.column.key))
+		bad := PrefixField(p.column.header, notSupported("", "is %q, which may be the code's owner or a past user: rename "+
+			"the column to %s for an owner, redeemed_by for a past user, or %s%s for a note", spelling.Truncate(p.cell), holderField(p.column.plain, p.cell), metadataPrefix, p.column.key))
 		if isFlag { // once for each customer
-			bad = prefixField(p.column.header, csvUnknown(false)(nil, p.cell))
+			bad = PrefixField(p.column.header, csvUnknown(false)(nil, p.cell))
 		}
 		if row.analyzer.analyzing {
 			row.analyzer.recordLoss(p.column, p.cell, row.line, bad.Error())
@@ -176,8 +177,8 @@ func (row *csvRow) checkTargets(off bool) (first *FieldError) {
 		if p.column.name != targetColumn || !off {
 			continue
 		}
-		bad := prefixField(p.column.header, notSupported("", "is %q, which may be a product restriction: put product IDs in a column applicable_to, or rename the column to %s%s for a note",
-			truncateCell(p.cell), metadataPrefix, p.column.key))
+		bad := PrefixField(p.column.header, notSupported("", "is %q, which may be a product restriction: put product IDs in a column applicable_to, or rename the column to %s%s for a note",
+			spelling.Truncate(p.cell), metadataPrefix, p.column.key))
 		if row.analyzer.analyzing {
 			row.analyzer.recordLoss(p.column, p.cell, row.line, bad.Error())
 		}

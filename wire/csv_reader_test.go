@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 
 // readAll returns rows joined by "|", and bad rows as their error.
@@ -57,7 +59,7 @@ func TestCSVRows(t *testing.T) {
 	is("ok\n"+strings.Repeat("x", CSVLineBytesMax+1)+"\nb", "ok", "line 2: longer than 1048576 bytes", "b")
 	is("ok\n\""+strings.Repeat("x\n", CSVLineBytesMax)+"b\n", append([]string{"ok", "line 2: " + notClosed},
 		readAll(t, strings.Repeat("x\n", CSVLineBytesMax-1)+"b\n")...)...)
-	is(strings.Repeat(",", CSVColumnsMax), "line 1: more than 256 columns")
+	is(strings.Repeat(",", csvrows.ColumnsMax), "line 1: more than 256 columns")
 	is(strings.Repeat(",", 3*CSVLineBytesMax)+"\nb", "line 1: longer than 1048576 bytes", "b")
 }
 

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -16,7 +17,7 @@ import (
 const daysInWeek = 7
 
 func csvDays(row *csvRow, cell string) *FieldError {
-	if isPlaceholder(cell) {
+	if spelling.IsPlaceholder(cell) {
 		return nil
 	}
 	set, ok := parseDays(cell)
@@ -38,22 +39,22 @@ var dayWord = regexp.MustCompile(`(?i:week-ends?)|[\pL\pN]+|[-–]`)
 func parseDays(cell string) (set [daysInWeek]bool, ok bool) {
 	last, through, works := -1, false, true
 	for _, word := range dayWord.FindAllString(cell, -1) {
-		word = foldName(word)
+		word = spelling.Fold(word)
 		day, days := weekdayOf(word), []int(nil)
 		switch {
-		case word == "", isName(vocabulary.ThroughWords, word):
+		case word == "", vocabulary.IsName(vocabulary.ThroughWords, word):
 			through = last >= 0
-		case isName(vocabulary.BesideDayWords, word):
+		case vocabulary.IsName(vocabulary.BesideDayWords, word):
 		case excludes(word):
 			if !slices.Contains(set[:], true) {
 				set = [...]bool{true, true, true, true, true, true, true}
 			}
 			last, works = -1, false
-		case isName(vocabulary.EveryDayWords, word):
+		case vocabulary.IsName(vocabulary.EveryDayWords, word):
 			days = []int{0, 1, 2, 3, 4, 5, 6}
-		case isName(vocabulary.WeekendWords, word):
+		case vocabulary.IsName(vocabulary.WeekendWords, word):
 			days = []int{6, 0}
-		case isName(vocabulary.WorkdayWords, word):
+		case vocabulary.IsName(vocabulary.WorkdayWords, word):
 			days = []int{1, 2, 3, 4, 5}
 		case day < 0:
 			return set, false
@@ -97,13 +98,13 @@ var hoursForm = regexp.MustCompile(`^` + clockForm + `\s*(-|–|\pL+)\s*` + cloc
 
 // csvHours parses comma-separated time ranges.
 func csvHours(row *csvRow, cell string) *FieldError {
-	if isPlaceholder(cell) {
+	if spelling.IsPlaceholder(cell) {
 		return nil
 	}
 	hours := new(ValidityHours)
 	for part := range strings.SplitSeq(strings.ToLower(cell), ",") {
 		m := hoursForm.FindStringSubmatch(strings.TrimSpace(part))
-		if m == nil || foldName(m[4]) != "" && !isName(vocabulary.ThroughWords, m[4]) {
+		if m == nil || spelling.Fold(m[4]) != "" && !vocabulary.IsName(vocabulary.ThroughWords, m[4]) {
 			return cellError(cell, msgInvalidHours)
 		}
 		from, until := minuteOf(m[1], m[2], cmp.Or(m[3], m[7])), minuteOf(m[5], m[6], m[7])
@@ -130,8 +131,8 @@ const (
 
 // minuteOf returns minutes since midnight, or -1 if invalid.
 func minuteOf(hour, minute, half string) int {
-	h, _ := plainDigits([]byte(hour)) // validated by hoursForm
-	m, _ := plainDigits([]byte(cmp.Or(minute, "0")))
+	h, _ := spelling.PlainDigits([]byte(hour)) // validated by hoursForm
+	m, _ := spelling.PlainDigits([]byte(cmp.Or(minute, "0")))
 	if m >= 60 || half != "" && h > 12 {
 		return -1
 	}

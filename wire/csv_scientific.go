@@ -8,8 +8,6 @@ import (
 
 // Scientific notation and CJK date separators.
 
-var cjkDateReplacer = strings.NewReplacer("年", "-", "月", "-", "日", " ", "년", "-", "월", "-", "일", " ")
-
 var scientific = regexp.MustCompile(`^([0-9]+)(?:[.,]([0-9]+))?[eE]([+-]?)([0-9]{1,2})$`)
 
 // minScientificPlaces is the number of decimals a spreadsheet must have written for no cents to be lost.

@@ -93,7 +93,7 @@ func needsSheetEscape(text string) bool {
 
 func isMonth(word string) bool {
 	letters := []rune(word)
-	return len(letters) >= 3 && len(letters) <= len("september") && hasWord(vocabulary.SheetMonths, string(letters[:3]))
+	return len(letters) >= 3 && len(letters) <= len("september") && vocabulary.Has(vocabulary.SheetMonths, string(letters[:3]))
 }
 
 // sheetWriter escapes the cells of a CSV stream.

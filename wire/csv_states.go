@@ -10,7 +10,7 @@ import (
 // csvBlocked parses the inverse of "active", as a flag or a date such as "Deleted at".
 func csvBlocked(row *csvRow, cell string) *FieldError {
 	if row.analyzer != nil && row.isDay(cell) {
-		if name := foldName(row.column.plain); !hasWord(vocabulary.EndedNames, name) {
+		if name := spelling.Fold(row.column.plain); !vocabulary.Has(vocabulary.EndedNames, name) {
 			row.disabled = true
 			return nil
 		}
@@ -33,7 +33,7 @@ func csvValid(row *csvRow, cell string) *FieldError {
 	if row.isDay(cell) {
 		return row.date(cell, true, func(r *csvRow) *Time { return &r.out.ExpirationDate })
 	}
-	if isPlaceholder(cell) {
+	if spelling.IsPlaceholder(cell) {
 		return nil
 	}
 	if read, bad := row.parseExpiryPhrase(cell); read {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -11,8 +12,6 @@ import (
 
 // CollectionsNamedMax limits the collections named in a file. A typical shop has a few dozen.
 const CollectionsNamedMax = 200
-
-const objectCollection = "products_collection"
 
 func exceptProducts(row *csvRow, cell string) *FieldError {
 	return csvList(func(r *csvRow) *[]string { return &r.conditions().ExceptProducts })(row, cell)
@@ -49,12 +48,12 @@ func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *Fiel
 	if row.column.fromFix {
 		return only(row, joinTargets([]string{cell}))
 	}
-	if isUnrestricted(cell) || isPlaceholder(cell) {
+	if isUnrestricted(cell) || spelling.IsPlaceholder(cell) {
 		return nil
 	}
 	row.inPhrase = true
 	tokens, set := strings.Fields(strings.NewReplacer("(", " ", ")", " ").Replace(cell)), only
-	but := slices.IndexFunc(tokens, func(word string) bool { return isName(vocabulary.ButWords, foldName(word)) })
+	but := slices.IndexFunc(tokens, func(word string) bool { return vocabulary.IsName(vocabulary.ButWords, spelling.Fold(word)) })
 	if but >= 0 && but < len(tokens)-1 {
 		if before := strings.Join(tokens[:but], " "); before != "" && !isUnrestricted(before) { // shoes except sale
 			if bad := only(row, joinTargets(tokens[:but])); bad != nil {
@@ -68,7 +67,9 @@ func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *Fiel
 
 // joinTargets replaces commas with | and trims words such as "only".
 func joinTargets(tokens []string) string {
-	beside := func(word string) bool { return len(tokens) > 1 && isName(vocabulary.BesideTargetWords, foldName(word)) }
+	beside := func(word string) bool {
+		return len(tokens) > 1 && vocabulary.IsName(vocabulary.BesideTargetWords, spelling.Fold(word))
+	}
 	for len(tokens) > 0 && beside(tokens[0]) {
 		tokens = tokens[1:]
 	}
@@ -97,7 +98,7 @@ func (row *csvRow) finishTargets() *FieldError {
 	}
 	if row.discountFromFix && d != nil {
 		for _, item := range d.ApplicableTo {
-			if item.Object == objectCollection {
+			if item.Object == ObjectCollection {
 				row.analyzer.noteCollections([]string{item.ID})
 			}
 		}
@@ -122,7 +123,7 @@ func (row *csvRow) finishTargets() *FieldError {
 		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{SourceID: id})
 	}
 	for _, name := range row.collections {
-		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{Object: objectCollection, ID: name})
+		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{Object: ObjectCollection, ID: name})
 	}
 	if d.Type == DiscountPercent && d.AmountLimit.Set && row.offOnce {
 		d.AggregatedAmountLimit, d.AmountLimit = d.AmountLimit, Opt[int64]{}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -17,7 +18,7 @@ func (row *csvRow) withoutTerms(cell string) string {
 	if row.analyzer == nil || !strings.ContainsAny(cell, " (") {
 		return cell
 	}
-	if isName(vocabulary.HalfCells, foldName(cell)) {
+	if vocabulary.IsName(vocabulary.HalfCells, spelling.Fold(cell)) {
 		return "50%"
 	}
 	tokens := strings.Fields(termSigns.Replace(cell))
@@ -36,7 +37,7 @@ func (row *csvRow) withoutTerms(cell string) string {
 }
 
 func isTermWord(word string) bool {
-	return !strings.ContainsAny(word, digits) && isName(vocabulary.MostWords+vocabulary.LeastWords+vocabulary.BesideLeastWords+vocabulary.OffWords, foldName(word))
+	return !strings.ContainsAny(word, digits) && vocabulary.IsName(vocabulary.MostWords+vocabulary.LeastWords+vocabulary.BesideLeastWords+vocabulary.OffWords, spelling.Fold(word))
 }
 
 // termsOf parses a sequence of keywords, each followed by an amount.
@@ -51,7 +52,7 @@ func (row *csvRow) termsOf(tokens []string, cell string, percent bool) (terms []
 			end = begin + next
 		}
 		has := func(list string) bool {
-			return slices.ContainsFunc(tokens[:begin], func(word string) bool { return isName(list, foldName(word)) })
+			return slices.ContainsFunc(tokens[:begin], func(word string) bool { return vocabulary.IsName(list, spelling.Fold(word)) })
 		}
 		f, problem := parseNumeral(strings.TrimSuffix(strings.Join(tokens[begin:end], " "), "+"))
 		column := *row.column

@@ -4,49 +4,50 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // countedHeader maps a header that starts or ends with a word such as "count".
-func countedHeader(header string) (plain string, m meaning, ok bool) {
-	tokens := words(header)
+func countedHeader(header string) (plain string, m columnname.Meaning, ok bool) {
+	tokens := vocabulary.Words(header)
 	n := len(tokens)
 	switch {
 	case n < 2:
 		return "", m, false
-	case hasWord(vocabulary.CountWords, tokens[n-1]):
+	case vocabulary.Has(vocabulary.CountWords, tokens[n-1]):
 		tokens = tokens[:n-1]
-	case hasWord(vocabulary.CountWords, tokens[0]):
+	case vocabulary.Has(vocabulary.CountWords, tokens[0]):
 		tokens = tokens[1:]
 	default:
 		return "", m, false
 	}
 	plain = strings.Join(tokens, " ")
-	m = meaningOfColumn(plain, false)
+	m = columnname.OfHeader(plain, false)
 	switch {
-	case m.name == "spent":
-		m.name = "redeemed_quantity"
-	case m.name == "" && (isName(vocabulary.LeftNames, foldName(plain)) || lookupHeaderAlias(foldName(plain)) == "usable"):
-		m.name = "uses_left"
+	case m.Name == "spent":
+		m.Name = "redeemed_quantity"
+	case m.Name == "" && (vocabulary.IsName(vocabulary.LeftNames, spelling.Fold(plain)) || lookupHeaderAlias(spelling.Fold(plain)) == "usable"):
+		m.Name = "uses_left"
 	}
-	return plain, m, hasWord(" redeemed_quantity uses_left redemption_quantity redemption_per_customer ", m.name)
+	return plain, m, vocabulary.Has(" redeemed_quantity uses_left redemption_quantity redemption_per_customer ", m.Name)
 }
 
 // meaningWithUnit maps a header followed by a unit or a bracketed remark.
-func meaningWithUnit(plain, unit string) (m meaning, ok bool) {
-	m = meaningOfColumn(plain, false)
-	folded := foldName(plain)
+func meaningWithUnit(plain, unit string) (m columnname.Meaning, ok bool) {
+	m = columnname.OfHeader(plain, false)
+	folded := spelling.Fold(plain)
 	switch {
 	case unit == "":
-		return m, m.name != ""
+		return m, m.Name != ""
 	case unit == "%":
-	case m.name == "spent":
-		m.name = "redeemed_amount"
-	case m.name == "uses_left", m.name == "" && (isName(vocabulary.LeftNames, folded) || lookupHeaderAlias(folded) == "usable"):
-		m.name = "gift_balance"
+	case m.Name == "spent":
+		m.Name = "redeemed_amount"
+	case m.Name == "uses_left", m.Name == "" && (vocabulary.IsName(vocabulary.LeftNames, folded) || lookupHeaderAlias(folded) == "usable"):
+		m.Name = "gift_balance"
 	}
-	return m, isAmountColumn(m.name, folded)
+	return m, isAmountColumn(m.Name, folded)
 }
 
 // unitQuestion records a question about the unit and returns its message.
@@ -95,12 +96,6 @@ func (a *analyzer) hasUnits(currency string) bool {
 	return a.digits(currency) > 0 || a.sourceExponents[currency] > 0
 }
 
-// Money formats minor units for display, as in 12.50 EUR.
-func Money(amount int64, currency string) string {
-	c, _ := coupon.ParseCurrency(currency) // the zero currency has exponent 0
-	return strings.TrimSpace(c.Decimal(amount) + " " + currency)
-}
-
 // withoutCents lists currencies whose ISO 4217 minor unit is unused, so three decimals never occur.
 const withoutCents = " HUF IDR COP TWD IRR LBP LAK MMK ALL AMD TZS UZS CRC "
 
@@ -108,7 +103,7 @@ const withoutCents = " HUF IDR COP TWD IRR LBP LAK MMK ALL AMD TZS UZS CRC "
 // returns -1 if the amount is unambiguous or may have three decimals.
 func (f *numeral) thousandsSeparator(currency string) int {
 	switch {
-	case !f.point.ok || !f.comma.ok || f.point.same(f.comma) || currency == "" || exponent(currency) > 0 && !hasWord(withoutCents, currency):
+	case !f.point.ok || !f.comma.ok || f.point.same(f.comma) || currency == "" || exponent(currency) > 0 && !vocabulary.Has(withoutCents, currency):
 	case f.point.places == 3 && f.comma.places == 0:
 		return 0
 	case f.comma.places == 3 && f.point.places == 0:

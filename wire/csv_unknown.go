@@ -3,6 +3,9 @@ package wire
 import (
 	"fmt"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // A placeholder such as n/a or ? may hide a value, unlike null or a dash. Reading it as "no
@@ -13,7 +16,7 @@ import (
 
 // isNotAvailable matches n/a and its translations, which mean "unknown" or "not applicable".
 func isNotAvailable(cell string) bool {
-	return cell != "" && isPlaceholder(cell) && hasWord(" na nvt ka so nat undefined ", foldName(cell))
+	return cell != "" && spelling.IsPlaceholder(cell) && vocabulary.Has(" na nvt ka so nat undefined ", spelling.Fold(cell))
 }
 
 // endsInNotAvailable matches "3/n/a" and "3 of n/a".

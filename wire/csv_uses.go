@@ -59,7 +59,7 @@ func countUses(row *csvRow, cell string) *FieldError {
 // mayHaveSpent reports whether a usage cell looks like an amount. Some programs write one use as
 // 1.0.
 func (c *csvColumn) mayHaveSpent(cell string) bool {
-	if _, plain := plainDigits([]byte(cell)); plain {
+	if _, plain := spelling.PlainDigits([]byte(cell)); plain {
 		return false
 	}
 	f, problem := parseNumeral(cell)
@@ -76,9 +76,9 @@ func (row *csvRow) resolveUsedMoney() *FieldError {
 	row.column = used.column
 	kind := row.kindSoFar()
 	if kind == VoucherGift || kind == "" && row.discountType == "" && row.discount == nil && (row.analyzer.cardFile || slices.ContainsFunc(row.money, isCardAmount)) {
-		return prefixField(used.column.header, setterOf("redeemed_amount")(row, used.cell))
+		return PrefixField(used.column.header, setterOf("redeemed_amount")(row, used.cell))
 	}
-	return prefixField(used.column.header, countUses(row, used.cell))
+	return PrefixField(used.column.header, countUses(row, used.cell))
 }
 
 // hasUnknownSpend reports whether a card is partly used by an unknown amount.
@@ -134,8 +134,8 @@ func parseUsedOf(cell string) (used int64, maxUses Opt[int64], is bool) {
 	}
 	for _, sign := range slices.Concat([]string{"/", " out of "}, vocabulary.Each(vocabulary.OfWords, " ", " ")) {
 		before, after, found := strings.Cut(strings.TrimSpace(cell), sign)
-		used, ok := plainDigits([]byte(strings.TrimSpace(before)))
-		limit, limited := plainDigits([]byte(strings.TrimSpace(after)))
+		used, ok := spelling.PlainDigits([]byte(strings.TrimSpace(before)))
+		limit, limited := spelling.PlainDigits([]byte(strings.TrimSpace(after)))
 		if !found || !ok || !limited && !isUnlimited(after) {
 			continue
 		}
@@ -150,23 +150,23 @@ func parseUsedOf(cell string) (used int64, maxUses Opt[int64], is bool) {
 // parseLimitPhrase parses a limit phrase: single use, 5 times, 1 per customer, first 50.
 func (row *csvRow) parseLimitPhrase(cell string) bool {
 	text, _ := withoutWords(strings.ToLower(strings.TrimSpace(cell)), vocabulary.BeforeLimitWords, "")
-	if at := strings.LastIndexByte(text, ' '); at > 0 && isName(vocabulary.BehindLimitWords, foldName(text[at+1:])) {
+	if at := strings.LastIndexByte(text, ' '); at > 0 && vocabulary.IsName(vocabulary.BehindLimitWords, spelling.Fold(text[at+1:])) {
 		text = strings.TrimSpace(text[:at])
 	}
 	each := false
 	for _, by := range append(vocabulary.Each(vocabulary.PerWords, " ", " "), "/") {
-		if before, subject, found := strings.Cut(text, by); found && hasWord(vocabulary.CustomerWords, subject) {
+		if before, subject, found := strings.Cut(text, by); found && vocabulary.Has(vocabulary.CustomerWords, subject) {
 			text, each = strings.TrimSpace(before), true
 		}
 	}
-	if at := strings.LastIndexByte(text, ' '); at > 0 && hasWord(vocabulary.EachWords, text[at+1:]) {
+	if at := strings.LastIndexByte(text, ' '); at > 0 && vocabulary.Has(vocabulary.EachWords, text[at+1:]) {
 		text, each = strings.TrimSpace(text[:at]), true
 	}
 	for _, times := range slices.Concat([]string{"x"}, vocabulary.Each(vocabulary.TimesEnds, "-", ""), vocabulary.Each(vocabulary.TimesWords, " ", "")) {
 		text = strings.TrimSuffix(strings.TrimSuffix(text, "."), times)
 	}
-	uses, ok := plainDigits([]byte(strings.TrimSpace(text)))
-	if !ok && (hasWord(vocabulary.OnceCells, foldName(cell)) || hasWord(vocabulary.OnceCells, foldName(text)) || each && hasWord(vocabulary.OneWords, text)) {
+	uses, ok := spelling.PlainDigits([]byte(strings.TrimSpace(text)))
+	if !ok && (vocabulary.Has(vocabulary.OnceCells, spelling.Fold(cell)) || vocabulary.Has(vocabulary.OnceCells, spelling.Fold(text)) || each && vocabulary.Has(vocabulary.OneWords, text)) {
 		uses, ok = 1, true
 	}
 	switch limits := &row.out.Redemption; {
@@ -241,13 +241,13 @@ func (row *csvRow) checkRemaining() *FieldError {
 		return nil
 	}
 	return fieldErr(KeyInvalidPayload, "", "is marked as used (%q), but the remainder is unknown: set gift_balance or redeemed_quantity",
-		truncateCell(cmp.Or(row.usedUp, row.usedPart, row.usedAt)))
+		spelling.Truncate(cmp.Or(row.usedUp, row.usedPart, row.usedAt)))
 }
 
 // parseUsedAt parses a usage date such as "Redeemed at".
 func (row *csvRow) parseUsedAt(cell string) bool {
 	if row == nil || row.analyzer == nil || row.analyzer.Type == VoucherGift || row.analyzer.Type == VoucherLoyalty ||
-		!slices.ContainsFunc(words(row.column.header), func(word string) bool { return hasWord(vocabulary.UsedWords, word) }) {
+		!slices.ContainsFunc(vocabulary.Words(row.column.header), func(word string) bool { return vocabulary.Has(vocabulary.UsedWords, word) }) {
 		return false
 	}
 	if when := row.analyzer.readDate(cell); when.none || when.problem != "" || strings.Trim(cell, digits) == "" {
@@ -275,7 +275,7 @@ func (row *csvRow) isSingleUse() bool {
 
 // csvUsable parses remaining uses, an active flag or an expiration date.
 func csvUsable(row *csvRow, cell string) *FieldError {
-	uses, plain := plainDigits([]byte(strings.TrimSpace(cell)))
+	uses, plain := spelling.PlainDigits([]byte(strings.TrimSpace(cell)))
 	switch {
 	case isUnlimited(cell):
 		row.setUnlimited(cell)
@@ -311,7 +311,7 @@ func (row *csvRow) checkUsable() *FieldError {
 	if clear {
 		return nil
 	}
-	return prefixField(row.usable.column.header, csvLeftOrUsed(true)(nil, row.usable.cell))
+	return PrefixField(row.usable.column.header, csvLeftOrUsed(true)(nil, row.usable.cell))
 }
 
 // isZeroAsDash matches the accounting format for zero: a dash padded with spaces.
@@ -341,8 +341,8 @@ func isUnlimited(cell string) bool {
 	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // NaN is an empty cell
 		return false
 	}
-	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || strings.TrimSpace(cell) == "∞" ||
-		hasWord(vocabulary.UnlimitedCells, strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
+	return spelling.IsPlaceholder(cell) && strings.Trim(cell, "? ") != "" || strings.TrimSpace(cell) == "∞" ||
+		vocabulary.Has(vocabulary.UnlimitedCells, strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
 }
 
 // resolveSpent reads the spend column as a usage count for a discount in a file of cards.
@@ -352,7 +352,7 @@ func (row *csvRow) resolveSpent() *FieldError {
 	if row.spent == "" || isCard || !isDiscount || row.out.Redemption.RedeemedQuantity.Set {
 		return nil
 	}
-	times, ok := plainDigits([]byte(strings.TrimSpace(row.spent)))
+	times, ok := spelling.PlainDigits([]byte(strings.TrimSpace(row.spent)))
 	if !ok {
 		return csvSpent(row, row.spent)
 	}

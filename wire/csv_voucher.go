@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -162,7 +163,7 @@ func NewVoucherCSV(rows *CSVReader) (*VoucherCSV, error) {
 		return nil, err
 	}
 	// only exports have it
-	if slices.ContainsFunc(header, func(name string) bool { return foldName(name) == "campaignterms" }) {
+	if slices.ContainsFunc(header, func(name string) bool { return spelling.Fold(name) == "campaignterms" }) {
 		return ReadVouchers(header, rows.rows, ImportReading{ImportHints: ImportHints{Amounts: AmountsMinor}, Decimal: "."}, false)
 	}
 	return newVoucherCSV(header, rows.rows, rows.Line(), nil)
@@ -174,7 +175,7 @@ func (v *VoucherCSV) Zone(zone *time.Location) { v.zone = zone }
 // AsFirst reports whether every column is mapped as in the first release.
 func (v *VoucherCSV) AsFirst() bool {
 	return !slices.ContainsFunc(v.columns, func(c csvColumn) bool {
-		return c.key != c.header || c.set != nil && !hasWord(vocabulary.FirstColumns, foldName(c.header))
+		return c.key != c.header || c.set != nil && !vocabulary.Has(vocabulary.FirstColumns, spelling.Fold(c.header))
 	})
 }
 
@@ -223,7 +224,7 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	v.result = result
 	v.recordGap(result.gap)
 	if result.unknownLimit != "" && result.gap != gapOfLimit {
-		v.analyzer.noLimit.placeholder = cmp.Or(v.analyzer.noLimit.placeholder, strings.Clone(truncateCell(result.unknownLimit)))
+		v.analyzer.noLimit.placeholder = cmp.Or(v.analyzer.noLimit.placeholder, strings.Clone(spelling.Truncate(result.unknownLimit)))
 		v.recordGap(gapOfUnknownLimit)
 	}
 	if result.zeroLimit {
@@ -347,16 +348,16 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, rejected 
 				row.metadata = append(row.metadata, csvMember{column.key, cell})
 			}
 			row.hasInitialBalance = row.hasInitialBalance || column.name == "began"
-			if column.name == "used_at" && !isNeutral(cell, true) && !isPlaceholder(cell) {
+			if column.name == "used_at" && !spelling.IsNeutral(cell, true) && !spelling.IsPlaceholder(cell) {
 				row.usedAt = cell
 			}
-			if isDeferredColumn(column.name) && !isPlaceholder(cell) && !isNeutral(cell, true) && !isUnrestricted(cell) {
+			if isDeferredColumn(column.name) && !spelling.IsPlaceholder(cell) && !spelling.IsNeutral(cell, true) && !isUnrestricted(cell) {
 				row.deferred = append(row.deferred, deferredCell{column, cell})
 			}
 			continue
 		}
 		if t := column.duplicateOf; t >= 0 && cells[t] != "" && !v.agree(cells[t], cell) {
-			failed = cmp.Or(failed, fmt.Sprintf("%s and %s are the same field, but contain %q and %q", v.columns[t].header, column.header, truncateCell(cells[t]), truncateCell(cell)))
+			failed = cmp.Or(failed, fmt.Sprintf("%s and %s are the same field, but contain %q and %q", v.columns[t].header, column.header, spelling.Truncate(cells[t]), spelling.Truncate(cell)))
 		}
 		if v.analyzer != nil || v.guarded {
 			cell = FromSheet(cell)
@@ -364,12 +365,12 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, rejected 
 		row.column = column
 		if bad := column.set(row, cell); bad != nil && bad.Key != KeyNotSupported {
 			row.recordUnparsed(column, cell)
-			failed = cmp.Or(failed, prefixField(column.header, bad).Error())
+			failed = cmp.Or(failed, PrefixField(column.header, bad).Error())
 		} else if bad != nil && (rejected == nil || row.analyzer != nil && row.analyzer.analyzing) {
 			if column.name == "" && !column.needed {
 				bad.Message += ", with " + metadataPrefix + " before the column's name"
 			}
-			rejected = append(rejected, prefixField(column.header, bad).Error())
+			rejected = append(rejected, PrefixField(column.header, bad).Error())
 			if row.analyzer != nil && row.analyzer.analyzing {
 				row.analyzer.recordLoss(column, cell, row.line, bad.Error())
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/messages"
 )
 
@@ -25,7 +26,7 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 		return v.outlier
 	}
 	if spent := v.result.spent; spent.column != nil {
-		return fmt.Sprintf("%s is %q, but the card keeps its balance", spent.column.header, truncateCell(spent.cell))
+		return fmt.Sprintf("%s is %q, but the card keeps its balance", spent.column.header, spelling.Truncate(spent.cell))
 	}
 	if lost := v.productWarning(code, cells); lost != "" {
 		return lost
@@ -43,7 +44,7 @@ func (v *VoucherCSV) productWarning(code *VoucherImport, cells []string) string 
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		if c := &v.columns[i]; c.isTypeColumn() && mentionsProducts(cell) {
-			return fmt.Sprintf("%s is %q, but the code applies to the whole order: add the products as a correction", c.header, truncateCell(cell))
+			return fmt.Sprintf("%s is %q, but the code applies to the whole order: add the products as a correction", c.header, spelling.Truncate(cell))
 		}
 	}
 	return ""
@@ -66,7 +67,7 @@ func usageResetWarning(code *VoucherImport) string {
 // ownerWarning warns if a row names a customer but anyone can use its discount.
 func (v *VoucherCSV) ownerWarning(cells []string) string {
 	if named := v.result.named; named.column != nil {
-		return fmt.Sprintf("%s is %q, but anyone can use the code", named.column.header, truncateCell(named.cell))
+		return fmt.Sprintf("%s is %q, but anyone can use the code", named.column.header, spelling.Truncate(named.cell))
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		if c := &v.columns[i]; c.set == nil && c.state == nil && (containsEmail(cell) || c.mapped && c.personal && CellValue(cell) != "") {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/datetext"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -13,30 +14,30 @@ import (
 
 // yearStats holds the evidence about the year's position in dotted dates.
 type yearStats struct {
-	either dateOrder // orders valid for every date
-	recent dateOrder // orders that give some plausible date
-	turned cellRef   // first date that differs if the year comes first
-	dot    bool      // one has a trailing dot, as in Hungary and Croatia
+	either datetext.Order // orders valid for every date
+	recent datetext.Order // orders that give some plausible date
+	turned cellRef        // first date that differs if the year comes first
+	dot    bool           // one has a trailing dot, as in Hungary and Croatia
 }
 
 // minExpiryYear is the earliest plausible expiration year, which rules out 2010 for 27.01.10. It is a
 // constant so that a resumed job reads its file the same way.
 const minExpiryYear = 2016
 
-func (s *dateStats) noteYears(w *parsedDate, at cellRef, end bool) {
-	if w.separator != '.' || w.orders == 0 {
+func (s *dateStats) noteYears(w *datetext.Date, at cellRef, end bool) {
+	if w.Separator != '.' || w.Orders == 0 {
 		return // not dotted, or a typo
 	}
-	if !w.maybeYearFirst {
-		s.either &= w.orders
+	if !w.MaybeYearFirst {
+		s.either &= w.Orders
 		return
 	}
 	if s.turned.line == 0 {
 		s.turned, s.as = at, *w
 	}
-	s.dot = s.dot || w.trailingDot
-	for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear} {
-		if !end || w.in(o).year >= minExpiryYear {
+	s.dot = s.dot || w.TrailingDot
+	for _, o := range [...]datetext.Order{datetext.YearMonthDay, datetext.DayMonthYear} {
+		if !end || w.In(o).Year >= minExpiryYear {
 			s.recent |= o
 		}
 	}
@@ -48,15 +49,15 @@ func (a *analyzer) yearFirst(column string) bool {
 		currencies = " HUF JPY KRW CNY TWD MNT "
 		zones      = " Europe/Budapest Asia/Tokyo Asia/Seoul Asia/Shanghai Asia/Taipei Asia/Ulaanbaatar "
 	)
-	return hasWord(currencies, a.Currency) || hasWord(zones, a.Zone) || slices.ContainsFunc(words(vocabulary.WithoutAccents(strings.ToLower(column))), func(word string) bool {
+	return vocabulary.Has(currencies, a.Currency) || vocabulary.Has(zones, a.Zone) || slices.ContainsFunc(vocabulary.Words(vocabulary.WithoutAccents(strings.ToLower(column))), func(word string) bool {
 		return vocabulary.HasPrefix(vocabulary.YearFirstBegins, word)
 	})
 }
 
 // resolveYears finds the columns whose two-digit years come first.
 func (a *analyzer) resolveYears() (problems []string) {
-	const both = yearMonthDay | dayMonthYear
-	var others dateOrder // from unambiguous columns
+	const both = datetext.YearMonthDay | datetext.DayMonthYear
+	var others datetext.Order // from unambiguous columns
 	for _, seen := range a.dates {
 		if seen.either != both {
 			others |= seen.either
@@ -73,15 +74,15 @@ func (a *analyzer) resolveYears() (problems []string) {
 		switch {
 		case order != both:
 		case !seen.dot && !first:
-			order = dayMonthYear
+			order = datetext.DayMonthYear
 		case seen.recent != both && seen.recent != 0:
 			order = seen.recent
 		case seen.dot && first:
-			order = yearMonthDay
+			order = datetext.YearMonthDay
 		}
 		switch order {
-		case dayMonthYear: // the default
-		case yearMonthDay:
+		case datetext.DayMonthYear: // the default
+		case datetext.YearMonthDay:
 			a.Forms = append(a.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: DatesYMD})
 		default:
 			problems = append(problems, a.dateOrderQuestion(seen))
@@ -98,11 +99,11 @@ func (a *analyzer) dateOrderQuestion(s *dateStats) string {
 	}
 	ambiguity := Doubt{Kind: QuestionDates, Column: at.column, Cell: at.cell, Line: at.line}
 	var choices []string
-	for _, o := range [...]dateOrder{dayMonthYear, monthDayYear, yearMonthDay} {
-		if s.as.orders&o != 0 || s.as.maybeYearFirst && o == yearMonthDay {
-			d := s.as.in(o)
-			choices = append(choices, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.name(), d.year, d.month, d.day))
-			ambiguity.Ways = append(ambiguity.Ways, ImportChoice{Means: o.name(), Value: fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day)})
+	for _, o := range [...]datetext.Order{datetext.DayMonthYear, datetext.MonthDayYear, datetext.YearMonthDay} {
+		if s.as.Orders&o != 0 || s.as.MaybeYearFirst && o == datetext.YearMonthDay {
+			d := s.as.In(o)
+			choices = append(choices, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.Name(), d.Year, d.Month, d.Day))
+			ambiguity.Ways = append(ambiguity.Ways, ImportChoice{Means: o.Name(), Value: fmt.Sprintf("%04d-%02d-%02d", d.Year, d.Month, d.Day)})
 		}
 	}
 	a.questions = append(a.questions, ambiguity)

@@ -1,11 +1,13 @@
 package wire
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/go-faster/jx"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/datetext"
 )
 
 // Customer is the customer in a request, and the body for creating one. Lookup is by ID, then
@@ -317,4 +319,16 @@ type DeletedData struct {
 	Orders         int64 `json:"orders"`
 	OrderEvents    int64 `json:"order_events"`
 	Customer       int64 `json:"customer"`
+}
+
+// Born returns Birthdate or Birthday, normalized for rules and segments.
+func (c *Customer) Born() string {
+	text := cmp.Or(c.Birthdate, c.Birthday)
+	if len(text) > 4 && text[4] == '-' {
+		return text // a date, or a timestamp to read in the project's time zone
+	}
+	if day, problem := datetext.Birthdate(text, ""); problem == "" {
+		return day
+	}
+	return text
 }

@@ -44,15 +44,18 @@ func (d *reflectDecoder) decode(body []byte, into reflect.Value) error {
 	return nil
 }
 
+// FieldsOf returns the JSON names of the fields that Decode accepts for T.
+func FieldsOf[T any]() []string { return slices.Clone(newPlan(reflect.TypeFor[T]()).names) }
+
 // DecodeEach decodes a JSON array and calls yield with each element or its error, until yield
 // returns false. item is valid only during the call. A returned error is a *FieldError for the
 // whole array and precedes any call to yield.
 func DecodeEach[T any](body []byte, yield func(index int, item *T, invalid *FieldError) bool) error {
-	return decodeEach(body, func(index int, _ []byte, item *T, invalid *FieldError) bool { return yield(index, item, invalid) })
+	return DecodeEachRaw(body, func(index int, _ []byte, item *T, invalid *FieldError) bool { return yield(index, item, invalid) })
 }
 
-// decodeEach also passes each element's raw JSON.
-func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, invalid *FieldError) bool) error {
+// DecodeEachRaw is like DecodeEach but also passes each element's raw JSON.
+func DecodeEachRaw[T any](body []byte, yield func(index int, text []byte, item *T, invalid *FieldError) bool) error {
 	var check reader
 	if err := check.start(body); err != nil {
 		return err
@@ -81,7 +84,7 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 		g.r.d.ResetBytes(span)
 		bad := g.value(reflect.ValueOf(&item).Elem(), tagOptions{maxItems: listMax})
 		if bad != nil {
-			bad = prefixField(indexPath(list.index), bad)
+			bad = PrefixField(IndexPath(list.index), bad)
 		}
 		g.reportIgnoredLimit(reflect.ValueOf(&item).Elem())
 		if !yield(list.index, span, &item, bad) {
@@ -196,7 +199,7 @@ func (d *reflectDecoder) text(dst *string, opts tagOptions) *FieldError {
 		return err
 	}
 	if opts.currency {
-		return checkCurrency(*dst)
+		return CheckCurrency(*dst)
 	}
 	return nil
 }
@@ -226,7 +229,7 @@ func (d *reflectDecoder) list(v reflect.Value, opts tagOptions) *FieldError {
 	opts.maxItems = listMax
 	for list.next() {
 		element := reflect.New(v.Type().Elem()).Elem()
-		list.done(d.within(func() string { return indexPath(list.index) }, element, opts))
+		list.done(d.within(func() string { return IndexPath(list.index) }, element, opts))
 		v.Set(reflect.Append(v, element))
 	}
 	if list.err == nil && opts.nonempty && v.Len() == 0 {

@@ -23,7 +23,8 @@ const (
 	EffectAddManyItems           = "ADD_MANY_ITEMS"
 )
 
-var discountEffects = []string{
+// DiscountEffects lists the values of Discount.Effect. It must not be modified.
+var DiscountEffects = []string{
 	EffectApplyToOrder, EffectApplyToItems, EffectItemsProportionally, EffectItemsByQuantity,
 	EffectItemsProportionallyQty, EffectApplyToEvery, EffectApplyToCheapest, EffectApplyToMostExpensive,
 	EffectAddMissingItems, EffectAddNewItems, EffectAddManyItems,

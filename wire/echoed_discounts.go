@@ -50,7 +50,7 @@ func (r *RedeemRequest) OwnLineDiscount() string {
 		isEcho := hasFreeUnits || i < len(order.Items) && order.Items[i].isEcho("order_item")
 
 		if line.DiscountAmount.Value > 0 && !isEcho {
-			return "order.items" + indexPath(i) + ".discount_amount"
+			return "order.items" + IndexPath(i) + ".discount_amount"
 		}
 	}
 

@@ -137,9 +137,9 @@ func fieldErr(key, field, format string, args ...any) *FieldError {
 	return &FieldError{Field: field, Key: key, Message: fmt.Sprintf(format, args...)}
 }
 
-// prefixField prepends field to the error's path. Paths are built while unwinding, so valid bodies pay
+// PrefixField prepends field to the error's path. Paths are built while unwinding, so valid bodies pay
 // nothing.
-func prefixField(field string, err *FieldError) *FieldError {
+func PrefixField(field string, err *FieldError) *FieldError {
 	switch {
 	case err == nil:
 		return nil

@@ -47,7 +47,7 @@ func TestOrderAndDryRunAliasesAreRejected(t *testing.T) {
 
 // lastName is the name of the last field of a body without its braces.
 func lastName(body string) (name string) {
-	eachField([]byte("{"+body+"}"), func(n string, _ []byte) bool { name = n; return true })
+	EachField([]byte("{"+body+"}"), func(n string, _ []byte) bool { name = n; return true })
 	return name
 }
 

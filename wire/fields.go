@@ -77,7 +77,7 @@ func (f *fields) next() bool {
 		if f.r.d.Next() == jx.Null && f.keepNull&(1<<i) == 0 {
 			f.null |= 1 << i
 			if f.r.d.Skip() != nil {
-				f.err = prefixField(f.names[i], syntaxErr())
+				f.err = PrefixField(f.names[i], syntaxErr())
 				return false
 			}
 			continue
@@ -96,7 +96,7 @@ func (f *fields) next() bool {
 // done records the outcome of the current field's value.
 func (f *fields) done(err *FieldError) {
 	if err != nil {
-		f.err = prefixField(f.names[f.index], err)
+		f.err = PrefixField(f.names[f.index], err)
 	}
 }
 
@@ -287,6 +287,6 @@ func (a *array) next() bool {
 
 func (a *array) done(err *FieldError) {
 	if err != nil {
-		a.err = prefixField(indexPath(a.index), err)
+		a.err = PrefixField(IndexPath(a.index), err)
 	}
 }

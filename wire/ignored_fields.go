@@ -8,6 +8,8 @@ import (
 
 	"github.com/agnivade/levenshtein"
 	"github.com/go-faster/jx"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // IgnoredField is a field of a request body that has no effect. Fields of the response are not reported,
@@ -238,11 +240,11 @@ func formatPath(path []pathStep) string {
 	for i, step := range path {
 		switch {
 		case !step.isField:
-			text.WriteString(indexPath(step.index))
+			text.WriteString(IndexPath(step.index))
 		case i > 0:
-			text.WriteString("." + truncateCell(step.name))
+			text.WriteString("." + spelling.Truncate(step.name))
 		default:
-			text.WriteString(truncateCell(step.name))
+			text.WriteString(spelling.Truncate(step.name))
 		}
 	}
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // Each @ is a place for an unknown field, with the path prefix at the same index.
@@ -96,7 +98,7 @@ func FuzzIgnoredFields(f *testing.F) {
 		}
 
 		for _, field := range ignored {
-			if !strings.HasSuffix(field.Path, truncateCell(field.name)) {
+			if !strings.HasSuffix(field.Path, spelling.Truncate(field.name)) {
 				t.Errorf("path of %q = %q", field.name, field.Path)
 			}
 		}

@@ -4,6 +4,9 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
 // Some unknown fields would limit an offer or a refund, but v1.2.0 accepted and ignored them.
@@ -22,7 +25,7 @@ func isIgnoredLimit(typeName, name string, value []byte) bool {
 		return false
 	}
 	mentions := func(list string) bool {
-		return slices.ContainsFunc(words(name), func(word string) bool { return hasWord(list, word) })
+		return slices.ContainsFunc(vocabulary.Words(name), func(word string) bool { return hasWord(list, word) })
 	}
 	switch typeName {
 	case "VoucherCreate", "VoucherUpdate", "CampaignCreate", "CampaignUpdate", "CampaignVoucher",
@@ -34,7 +37,7 @@ func isIgnoredLimit(typeName, name string, value []byte) bool {
 	case "DiscountBuy", "DiscountAmounts", "ValidityTimeframe", "ValidityHours", "DailyHours":
 		return true
 	case "DiscountTarget", "DiscountUnits":
-		return mayBeSignificant(name)
+		return columnname.MayBeSignificant(name)
 	case "ReturnRequest":
 		return mentions(refundLimitWords)
 	case "ReturnItem": // clients may send an order line back, with its amount
@@ -48,7 +51,7 @@ func (d *reflectDecoder) within(element func() string, v reflect.Value, opts tag
 	before := d.r.ignoredLimit
 	err := d.value(v, opts)
 	if found := d.r.ignoredLimit; found != before {
-		d.r.ignoredLimit = prefixField(element(), &FieldError{Field: found}).Field
+		d.r.ignoredLimit = PrefixField(element(), &FieldError{Field: found}).Field
 	}
 	return err
 }
@@ -58,7 +61,7 @@ func (d *reflectDecoder) within(element func() string, v reflect.Value, opts tag
 func (d *reflectDecoder) reportIgnoredLimit(request reflect.Value) {
 	if d.r.ignoredLimit != "" && request.Kind() == reflect.Slice {
 		for i := range request.Len() {
-			if strings.HasPrefix(d.r.ignoredLimit, indexPath(i)) {
+			if strings.HasPrefix(d.r.ignoredLimit, IndexPath(i)) {
 				d.reportIgnoredLimit(request.Index(i))
 			}
 		}

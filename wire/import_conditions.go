@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// ObjectCollection is the object of a target that is a product collection.
+const ObjectCollection = "products_collection"
+
 // Conditions holds the order conditions of an imported code. The import turns them into a
 // validation rule.
 type Conditions struct {
@@ -37,7 +40,7 @@ func (c *Conditions) ApplicableTo() *RuleTargetsAsked {
 		excluded = append(excluded, RuleTarget{SourceID: id})
 	}
 	for _, name := range c.ExceptCollections {
-		excluded = append(excluded, RuleTarget{Object: objectCollection, ID: name})
+		excluded = append(excluded, RuleTarget{Object: ObjectCollection, ID: name})
 	}
 	if excluded == nil {
 		return nil
@@ -171,7 +174,7 @@ func (c *Conditions) read(subject string, values []any) {
 func targetValues(products, collections []string) []any {
 	out := values(products)
 	for _, name := range collections {
-		out = append(out, map[string]string{"object": objectCollection, "id": name})
+		out = append(out, map[string]string{"object": ObjectCollection, "id": name})
 	}
 	return out
 }

@@ -41,7 +41,7 @@ func listOf(body []byte) []byte {
 // itemsOf returns the comma-separated codes in a voucher or list page, or nil for other objects.
 func itemsOf(object []byte) (items []byte) {
 	ref := ""
-	eachField(object, func(name string, value []byte) bool {
+	EachField(object, func(name string, value []byte) bool {
 		switch {
 		case name == "code":
 			items = object
@@ -53,22 +53,11 @@ func itemsOf(object []byte) (items []byte) {
 	if items != nil || ref == "" {
 		return items
 	}
-	eachField(object, func(name string, value []byte) bool {
+	EachField(object, func(name string, value []byte) bool {
 		if name == ref && value[0] == '[' {
 			items = value[1 : len(value)-1]
 		}
 		return items == nil
 	})
 	return items
-}
-
-// IDOf returns the string "id" member of a JSON object, or "".
-func IDOf(object []byte) (id string) {
-	eachField(object, func(name string, value []byte) bool {
-		if name == "id" && len(value) > 1 && value[0] == '"' {
-			id = string(value[1 : len(value)-1])
-		}
-		return name != "id"
-	})
-	return id
 }

@@ -8,6 +8,23 @@ const (
 	AmountsMinor = "minor" // as in 1250
 )
 
+// Values of ImportReading.Dates.
+const (
+	DatesYMD = "ymd" // 2026-12-31
+	DatesDMY = "dmy" // 31/12/2026
+	DatesMDY = "mdy" // 12/31/2026
+)
+
+// ExclusiveCampaign names the campaign for imported exclusive codes, since only campaigns can be
+// exclusive.
+const ExclusiveCampaign = "Not with other discounts"
+
+// These name the campaigns of ImportHints.KeepFreeShipping.
+const (
+	FreeShippingCampaign          = "Imported with free shipping"
+	ExclusiveFreeShippingCampaign = "Imported with free shipping, not with other discounts"
+)
+
 // ImportHints holds the request options that resolve ambiguities in a file.
 type ImportHints struct {
 	// From names the source system. If empty, it is detected from the header.

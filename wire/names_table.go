@@ -6,10 +6,6 @@ type aliasRow struct {
 	aliases string // other names, folded by foldName
 }
 
-// codeObject selects voucher and campaign fields in meaningOf. They share the column names in package
-// vocabulary. A new column needs a section there and a case in setterOf (csv_columns.go).
-const codeObject = "code"
-
 // significantColumns lists columns that limit, expire, lock, spend or discount. Near misses are
 // rejected rather than imported as metadata.
 const significantColumns = " code voucher_type value discount_type discount_amount_limit discount_unit_type discount_unit_effect gift_amount gift_balance " +

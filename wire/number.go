@@ -4,8 +4,10 @@ import (
 	"encoding/json"
 	"errors"
 	"strconv"
+	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 var (
@@ -18,7 +20,7 @@ var (
 // user-facing.
 func parseInt(lit []byte, decimals int) (int64, error) {
 	if decimals == 0 && len(lit) <= 15 {
-		if v, ok := plainDigits(lit); ok {
+		if v, ok := spelling.PlainDigits(lit); ok {
 			return v, nil
 		}
 	}
@@ -32,25 +34,6 @@ func parseInt(lit []byte, decimals int) (int64, error) {
 		return 0, errNotPercent
 	}
 	return 0, errNotInteger
-}
-
-// plainDigits is the fast path for -?[0-9]{1,15}.
-func plainDigits(lit []byte) (int64, bool) {
-	digits, negative := lit, false
-	if len(lit) > 0 && lit[0] == '-' {
-		digits, negative = lit[1:], true
-	}
-	var v int64
-	for _, c := range digits {
-		if c < '0' || c > '9' {
-			return 0, false
-		}
-		v = v*10 + int64(c-'0')
-	}
-	if negative {
-		v = -v
-	}
-	return v, len(digits) > 0
 }
 
 // Percent is hundredths of a percent: 1250 is 12.5 %. JSON carries it as a
@@ -88,4 +71,21 @@ func (p *Percent) UnmarshalJSON(b []byte) error {
 		*p = Percent(v)
 	}
 	return err
+}
+
+// ParseNonNegative parses a JSON number with up to scale decimals, and returns it times 10^scale.
+func ParseNonNegative(text string, scale int) (int64, *FieldError) {
+	var r reader
+	r.d.ResetBytes([]byte(strings.TrimSpace(text)))
+	var v int64
+	if err := r.finish(r.number(&v, scale)); err != nil {
+		if err.syntax || err.Message == "" {
+			return 0, fieldErr(KeyInvalidPayload, "", "must be a number like 1250, not %q", spelling.Truncate(text))
+		}
+		return 0, err
+	}
+	if v < 0 {
+		return 0, fieldErr(KeyInvalidAmount, "", "must not be negative")
+	}
+	return v, nil
 }

@@ -99,7 +99,7 @@ func (v *Identifiers) decode(r *reader) *FieldError {
 		}
 		names = append(names, name)
 		if err := v.add(r, name); err != nil {
-			return prefixField(name, err)
+			return PrefixField(name, err)
 		}
 	}
 	if it.failed {

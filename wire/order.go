@@ -195,13 +195,13 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 		}
 	}
 	if f.err == nil && units != nil && !t.Quantity.Set {
-		f.err = prefixField("qty", r.decodeDeferred(units, func(r *reader) *FieldError { return r.orderAmount(&t.Quantity) }))
+		f.err = PrefixField("qty", r.decodeDeferred(units, func(r *reader) *FieldError { return r.orderAmount(&t.Quantity) }))
 	}
 	if f.err == nil && returned != nil {
-		f.err = prefixField("returned_quantity", r.decodeDeferred(returned, func(r *reader) *FieldError { return r.orderAmount(&t.ReturnedQuantity) }))
+		f.err = PrefixField("returned_quantity", r.decodeDeferred(returned, func(r *reader) *FieldError { return r.orderAmount(&t.ReturnedQuantity) }))
 	}
 	if f.err == nil && price != nil && !t.Amount.Set && t.priceField() < 0 {
-		f.err = prefixField("unit_price", r.decodeDeferred(price, func(r *reader) *FieldError { return r.lineAmount(&t.Price, linePrice) }))
+		f.err = PrefixField("unit_price", r.decodeDeferred(price, func(r *reader) *FieldError { return r.lineAmount(&t.Price, linePrice) }))
 	}
 	return f.err
 }
@@ -270,10 +270,11 @@ func (r *reader) currency(dst *string) *FieldError {
 	if err := r.text(dst, IDBytesMax); err != nil {
 		return err
 	}
-	return checkCurrency(*dst)
+	return CheckCurrency(*dst)
 }
 
-func checkCurrency(s string) *FieldError {
+// CheckCurrency requires three capital letters.
+func CheckCurrency(s string) *FieldError {
 	for i := range len(s) {
 		if s[i] < 'A' || s[i] > 'Z' {
 			return fieldErr(KeyInvalidPayload, "", "must be a currency code like EUR")

@@ -8,6 +8,7 @@ import (
 	"github.com/go-faster/jx"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // Shops send amounts as strings ("13785.00"), with floating-point noise (7284.999999999999), with
@@ -60,7 +61,7 @@ func (r *reader) numeral() (lit []byte, text bool, _ *FieldError) {
 	case jx.String:
 		text = true
 		if lit, err = r.d.StrBytes(); err == nil && !isNumeral(lit) {
-			return nil, true, fieldErr(KeyInvalidPayload, "", "must be a number, not the string %q", truncateCell(string(lit)))
+			return nil, true, fieldErr(KeyInvalidPayload, "", "must be a number, not the string %q", spelling.Truncate(string(lit)))
 		}
 	default:
 		return nil, false, r.wrongType("a number", got)

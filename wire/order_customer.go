@@ -29,10 +29,10 @@ func (f *fields) decodeOrderCustomer() *FieldError {
 	r.orderCustomer = cmp.Or(r.orderCustomer, new(orderCustomer))
 
 	if name == "customer" {
-		return prefixField(name, r.orderCustomer.decode(r, new([]byte)))
+		return PrefixField(name, r.orderCustomer.decode(r, new([]byte)))
 	}
 
-	return prefixField(name, r.anyID(&r.orderCustomer.id))
+	return PrefixField(name, r.anyID(&r.orderCustomer.id))
 }
 
 type orderCustomer struct {

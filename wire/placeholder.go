@@ -33,16 +33,3 @@ func hasPlaceholderSuffix(s, with string) bool {
 	at := len(s) - len(with)
 	return at >= 0 && strings.EqualFold(s[at:], with) && !strings.ContainsAny(s[:at], "0123456789")
 }
-
-// isPlaceholder reports whether cell denotes a missing value.
-func isPlaceholder(cell string) bool {
-	cell = strings.TrimSpace(cell)
-	if len(cell) > len("undefined") || cell != "" && cell[0] >= '0' && cell[0] <= '9' {
-		return false
-	}
-	switch strings.ToLower(cell) {
-	case "", "null", "nil", "none", "undefined", "nan", "nat", "n/a", "na", "n.a.", "n.v.t.", "n.v.t", "nvt", "k.a.", "s/o", "-", "–", "—", "?", `\n`, "(null)", "[null]", "<null>":
-		return true
-	}
-	return false
-}

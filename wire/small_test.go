@@ -44,7 +44,7 @@ func TestTimes(t *testing.T) {
 func TestSuggestions(t *testing.T) {
 	is := func(got, want string) {
 		t.Helper()
-		if near := Nearest(got, discountEffects); near != want {
+		if near := Nearest(got, DiscountEffects); near != want {
 			t.Errorf("%q: %q", got, near)
 		}
 	}

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/columnname"
 	"github.com/scrip-engine/scrip/internal/dryrun"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
@@ -40,7 +42,7 @@ func (f *fields) findAlias(key []byte) (m misspelling, ok bool) {
 		return m, false
 	}
 
-	name := meaningOf(f.object, string(key)).name
+	name := aliasedField(f.object, string(key))
 	part, _, _ := strings.Cut(name, ".")
 	return misspelling{string(key), name, slices.Index(f.names, part), true}, name != ""
 }
@@ -77,12 +79,12 @@ func (f *fields) unknown() *FieldError {
 	}
 	if !meant {
 		if f.r.ignoredLimit == "" && isIgnoredLimit(f.object, key, value) {
-			f.r.ignoredLimit = truncateCell(key)
+			f.r.ignoredLimit = spelling.Truncate(key)
 		}
 		if f.checkUnknown == nil {
 			return nil
 		}
-		return prefixField(truncateCell(key), f.checkUnknown(key, value))
+		return PrefixField(spelling.Truncate(key), f.checkUnknown(key, value))
 	}
 	if m.intended == dryrun.Name && dryrun.IsOff(value) {
 		return nil
@@ -101,7 +103,7 @@ func (f *fields) nearMiss() *FieldError {
 		if there && !f.strict || f.echoed && m.isAlias {
 			continue
 		}
-		return fieldErr(KeyInvalidPayload, truncateCell(m.key), "is not known; did you mean %q?", m.intended)
+		return fieldErr(KeyInvalidPayload, spelling.Truncate(m.key), "is not known; did you mean %q?", m.intended)
 	}
 	return nil
 }
@@ -147,7 +149,7 @@ func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *
 			if slices.Contains(nearMissExemptions, name) || typeName == "PromotionTierUpdate" && slices.Contains(tierResponseFields, name) {
 				return nil
 			}
-			return checkRestriction(typeName, name, value)
+			return CheckRestriction(typeName, name, value)
 		}
 	}
 	if responseFields, ok := settingsResponseFields[typeName]; ok {
@@ -180,7 +182,7 @@ func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *
 	}
 	return func(name string, value []byte) *FieldError {
 		// Zero is significant for a remaining value but harmless for usage.
-		column := meaningOf(codeObject, name).name
+		column := columnname.OfField(name).Name
 		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(responseFields, name) || isEmptyValue(value) && string(value) != "0" {
 			return nil
 		}
@@ -188,9 +190,9 @@ func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *
 	}
 }
 
-// checkRestriction rejects an unknown voucher or campaign field that suggests a limit, expiration,
+// CheckRestriction rejects an unknown voucher or campaign field that suggests a limit, expiration,
 // disabled state or usage, based on column names. typeName is the enclosing type.
-func checkRestriction(typeName, name string, value []byte) *FieldError {
+func CheckRestriction(typeName, name string, value []byte) *FieldError {
 	switch name {
 	case "object", "id", "publish", "assets", "categories", "created_at", "updated_at", "holder", "has_pin", "pin_wait_until":
 		return nil // harmless response fields
@@ -198,48 +200,52 @@ func checkRestriction(typeName, name string, value []byte) *FieldError {
 		return checkAssignedRules(value)
 	}
 	cell := strings.Trim(string(value), `"`)
-	m := meaningOf(codeObject, name)
-	switch m.name {
+	m := columnname.OfField(name)
+	switch m.Name {
 	case "kept", "reported", "campaign", "additional_info":
 		return nil
 	case "":
-		if !m.limits || isNeutral(cell, !m.zeros) {
+		if !m.Limits || spelling.IsNeutral(cell, !m.Zeros) {
 			return nil
 		}
-		if isName(vocabulary.DiscountNames, foldName(name)) {
+		if vocabulary.IsName(vocabulary.DiscountNames, foldName(name)) {
 			return misplacedDiscount(typeName, name, string(value))
 		}
-		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the field is not recognized; move custom data to metadata", truncateCell(cell))
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the field is not recognized; move custom data to metadata", spelling.Truncate(cell))
 	case "began":
-		return csvUnknown(false)(nil, cell)
+		if spelling.IsNeutral(cell, true) {
+			return nil
+		}
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the column is not recognized: use a supported name, or move it to metadata", spelling.Truncate(cell))
 	case "spent", "redeemed_quantity", "redeemed_amount", "redeemed_points", "redeemed_by", "used_at":
-		if isNeutral(cell, true) || hasWord(" lastused lastusedat lastredeemedat ", foldName(name)) {
+		if spelling.IsNeutral(cell, true) || hasWord(" lastused lastusedat lastredeemedat ", foldName(name)) {
 			return nil
 		}
-		return notSupported("", "indicates that the code was used (%s), which cannot be ignored: set redemption.redeemed_quantity, or gift.balance for a card", truncateCell(cell))
-	case "status", "refused":
-		if cell == "" || cell == "null" {
+		return notSupported("", "indicates that the code was used (%s), which cannot be ignored: set redemption.redeemed_quantity, or gift.balance for a card", spelling.Truncate(cell))
+	case "status":
+		if cell == "" || cell == "null" || spelling.IsActiveStatus(cell) {
 			return nil
 		}
-		bad := setterOf(m.name)(nil, cell)
-		if bad != nil && m.name == "status" {
-			return notSupported("", `is not a field here; did you mean active? Send {"active": false} to disable the code`)
+		return notSupported("", `is not a field here; did you mean active? Send {"active": false} to disable the code`)
+	case "refused":
+		if spelling.IsNeutral(cell, true) {
+			return nil
 		}
-		return bad
+		return notSupported("", "is %q, which is not supported and cannot be ignored", spelling.Truncate(cell))
 	case "active": // true is the default
 		if cell = strings.ToLower(cell); cell == "" || cell == "null" || cell == "true" || cell == "1" {
 			return nil
 		}
 	default:
-		condition := conditionSetterOf(m.name) != nil
-		if isNeutral(cell, condition) {
+		condition := columnname.IsCondition(m.Name)
+		if spelling.IsNeutral(cell, condition) {
 			return nil
 		}
 		if condition {
 			return notSupported("", "is a condition: create a validation rule for it and add its ID to validation_rules")
 		}
 	}
-	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", suggestField(typeName, m.name, value))
+	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", suggestField(typeName, m.Name, value))
 }
 
 // shortValue is the length up to which a value is repeated in an example.
@@ -251,7 +257,7 @@ func misplacedDiscount(typeName, name, value string) *FieldError {
 	if strings.Contains(strings.ToLower(name), "percent") || strings.Contains(value, "%") {
 		kind, field = DiscountPercent, "percent_off"
 	}
-	if _, bad := csvInt(value, 2); bad != nil {
+	if _, bad := ParseNonNegative(value, 2); bad != nil {
 		value = "10"
 	}
 	example := fmt.Sprintf(`{"discount": {"type": %q, %q: %s}}`, kind, field, value)
@@ -266,7 +272,7 @@ func checkAssignedRules(value []byte) (bad *FieldError) {
 	if len(value) == 0 || value[0] != '{' {
 		return nil
 	}
-	eachField(value, func(name string, v []byte) bool {
+	EachField(value, func(name string, v []byte) bool {
 		if (name == "data" || name == "total") && !isEmptyValue(v) {
 			bad = notSupported("", "refers to a validation rule, which cannot be ignored: create the rule on this server, add its ID to "+
 				"validation_rules, and remove this field. A campaign's codes.csv has simple conditions as columns, which need no rule")
@@ -274,17 +280,4 @@ func checkAssignedRules(value []byte) (bad *FieldError) {
 		return bad == nil
 	})
 	return bad
-}
-
-// checkUnknownScalar rejects a number, date or true in an unknown field whose name may be significant, as
-// VoucherCSV.Unclear does for columns.
-func checkUnknownScalar(name string, value []byte) *FieldError {
-	cell := strings.Trim(string(value), `"`)
-	if value[0] == '{' || value[0] == '[' || isNeutral(cell, true) || !isScalar(cell) {
-		return nil
-	}
-	if m := meaningOf(codeObject, name); m.name != "" || m.id || strings.ContainsAny(cell, digits) && !mayBeSignificant(name) {
-		return nil
-	}
-	return notSupported("", "is %q, which may be an amount, limit, expiration date or status, but the field is not recognized: move it to metadata to keep it", truncateCell(cell))
 }

@@ -2,27 +2,28 @@ package wire
 
 import (
 	"encoding/json"
-	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/go-faster/jx"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
 // DecodeVouchers is DecodeEach for imported vouchers. It rejects items whose unknown fields suggest
 // a limit, expiration or usage; a rejected item still has its Code. The body may be an API list
 // or voucher response.
 func DecodeVouchers(body []byte, yield func(index int, item *VoucherImport, invalid *FieldError) bool) error {
-	known := newPlan(reflect.TypeFor[VoucherImport]()).names
-	return decodeEach(listOf(body), func(index int, text []byte, item *VoucherImport, invalid *FieldError) bool {
+	known := FieldsOf[VoucherImport]()
+	return DecodeEachRaw(listOf(body), func(index int, text []byte, item *VoucherImport, invalid *FieldError) bool {
 		if invalid != nil {
 			if example := syntaxExample(invalid); example != "" {
 				invalid.Message += ": " + example
 			}
 		} else if invalid = checkImportItem(text, known, item); invalid != nil {
-			invalid = prefixField(indexPath(index), invalid)
+			invalid = PrefixField(IndexPath(index), invalid)
 		}
 		if invalid != nil && item.Code == "" {
 			item.Code = codeIn(text)
@@ -48,11 +49,11 @@ func syntaxExample(bad *FieldError) string {
 }
 
 // checkImportItem rejects an item with an invalid code or significant unknown fields.
-func checkImportItem(text []byte, known fieldNames, item *VoucherImport) *FieldError {
+func checkImportItem(text []byte, known []string, item *VoucherImport) *FieldError {
 	if reason := checkCode(item.Code); item.Code != "" && reason != "" && !isVoucher(text) {
 		return fieldErr(KeyInvalidCode, "code", "%s", reason)
 	}
-	if isPlaceholder(item.HolderID) || item.HolderID == "0" {
+	if spelling.IsPlaceholder(item.HolderID) || item.HolderID == "0" {
 		item.HolderID = ""
 	}
 	alone := item.Gift == nil && item.LoyaltyCard == nil && item.Type != VoucherGift && item.Type != VoucherLoyalty && !item.HasHolder() && item.Redemption.RedeemedBy == nil
@@ -68,25 +69,25 @@ func isVoucher(text []byte) bool {
 // checkPersonField rejects an unknown field that may name the code's owner.
 func checkPersonField(name string, value []byte) *FieldError {
 	cell := strings.Trim(string(value), `"`)
-	if value[0] != '"' || !namesPerson(name) || isPlaceholder(cell) || !isPerson(name, cell) {
+	if value[0] != '"' || !namesPerson(name) || spelling.IsPlaceholder(cell) || !isPerson(name, cell) {
 		return nil
 	}
 	return notSupported("", "is %q, which may be the code's owner or a past user: use %s "+
-		"for an owner, redemption.redeemed_by for a past user, or metadata for a note", truncateCell(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
+		"for an owner, redemption.redeemed_by for a past user, or metadata for a note", spelling.Truncate(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
 }
 
 // unknownRestriction checks an item's unknown fields. persons is set if it has no owner or past
 // users yet.
-func unknownRestriction(item []byte, known fieldNames, persons bool) (bad *FieldError) {
-	eachField(item, func(name string, value []byte) bool {
+func unknownRestriction(item []byte, known []string, persons bool) (bad *FieldError) {
+	EachField(item, func(name string, value []byte) bool {
 		if !slices.Contains(known, name) {
-			if bad = checkRestriction("VoucherCreate", name, value); bad == nil {
+			if bad = CheckRestriction("VoucherCreate", name, value); bad == nil {
 				bad = checkUnknownScalar(name, value)
 			}
 			if bad == nil && persons {
 				bad = checkPersonField(name, value)
 			}
-			bad = prefixField(truncateCell(name), bad)
+			bad = PrefixField(spelling.Truncate(name), bad)
 		}
 		return bad == nil
 	})
@@ -96,7 +97,7 @@ func unknownRestriction(item []byte, known fieldNames, persons bool) (bad *Field
 // CheckUnits rejects an import with a fractional amount such as 50.00 or 12.5, which makes the unit
 // of the others ambiguous. It accepts 5000.0, which some languages write for 5000.
 func CheckUnits(body []byte) (bad *FieldError) {
-	money := map[string]fieldNames{"gift": {"amount", "balance"}, "discount": {"amount_off", "fixed_amount", "amount_limit", "aggregated_amount_limit"}}
+	money := map[string][]string{"gift": {"amount", "balance"}, "discount": {"amount_off", "fixed_amount", "amount_limit", "aggregated_amount_limit"}}
 	d := jx.DecodeBytes(listOf(body))
 	if d.Next() != jx.Array {
 		return nil // reported during decoding
@@ -107,10 +108,10 @@ func CheckUnits(body []byte) (bad *FieldError) {
 		if item, err = d.Raw(); err != nil {
 			return nil
 		}
-		eachField(item, func(part string, object []byte) bool {
-			eachField(object, func(name string, value []byte) bool {
+		EachField(item, func(part string, object []byte) bool {
+			EachField(object, func(name string, value []byte) bool {
 				if _, cents, _ := strings.Cut(string(value), "."); value[0] != '"' && cents != "" && cents != "0" && slices.Contains(money[part], name) {
-					bad = prefixField(indexPath(index), prefixField(part, fieldErr(KeyInvalidPayload, name, "is %s: amounts must be whole numbers in minor units, 1250 for 12.50. Convert the whole file", truncateCell(string(value)))))
+					bad = PrefixField(IndexPath(index), PrefixField(part, fieldErr(KeyInvalidPayload, name, "is %s: amounts must be whole numbers in minor units, 1250 for 12.50. Convert the whole file", spelling.Truncate(string(value)))))
 				}
 				return bad == nil
 			})
@@ -122,7 +123,7 @@ func CheckUnits(body []byte) (bad *FieldError) {
 
 // codeIn finds the code of an item that could not be decoded.
 func codeIn(item []byte) (code string) {
-	eachField(item, func(name string, value []byte) bool {
+	EachField(item, func(name string, value []byte) bool {
 		if name == "code" && len(value) > 0 && value[0] == '"' {
 			code = strings.Trim(string(value), `"`)
 		}
@@ -131,20 +132,15 @@ func codeIn(item []byte) (code string) {
 	return code
 }
 
-// eachField calls each for the members of a valid JSON object until it returns false.
-func eachField(object []byte, each func(name string, value []byte) bool) {
-	var d jx.Decoder
-	d.ResetBytes(object)
-	if d.Next() != jx.Object {
-		return
+// checkUnknownScalar rejects a number, date or true in an unknown field whose name may be significant, as
+// VoucherCSV.Unclear does for columns.
+func checkUnknownScalar(name string, value []byte) *FieldError {
+	cell := strings.Trim(string(value), `"`)
+	if value[0] == '{' || value[0] == '[' || spelling.IsNeutral(cell, true) || !isScalar(cell) {
+		return nil
 	}
-	fields, err := d.ObjIter()
-	for err == nil && fields.Next() {
-		name := string(fields.Key())
-		d.Next()
-		var value jx.Raw
-		if value, err = d.Raw(); err == nil && !each(name, value) {
-			return
-		}
+	if m := columnname.OfField(name); m.Name != "" || m.ID || strings.ContainsAny(cell, digits) && !columnname.MayBeSignificant(name) {
+		return nil
 	}
+	return notSupported("", "is %q, which may be an amount, limit, expiration date or status, but the field is not recognized: move it to metadata to keep it", spelling.Truncate(cell))
 }

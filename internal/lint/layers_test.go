@@ -12,7 +12,7 @@ import (
 // shows them. A package may import lower layers, and nothing of its own.
 var layers = [][]string{
 	{"internal/clock", "internal/timespan", "internal/units", "internal/idfilter", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/workerpool", "internal/serial", "internal/prefetch", "internal/dryrun", "internal/slab", "internal/machine", "internal/binread", "internal/btree", "internal/importer/spelling", "internal/messages", "internal/csvout", "internal/campaignfield", "internal/importer/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
-	{"internal/importer/dialect", "internal/productkeys", "internal/arena", "internal/cpugate", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
+	{"internal/importer/dialect", "internal/columnname", "internal/datetext", "internal/productkeys", "internal/arena", "internal/cpugate", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
 	{"internal/blobstore", "internal/checkpoint", "internal/pace"},
 	{"coupon"},
 	{"shard/internal/codec", "internal/metermap", "internal/retired", "internal/owed", "engine/internal/settlement", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},

@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
+	"github.com/scrip-engine/scrip/internal/datetext"
 )
 
 // checkHeader rejects missing, duplicate or entirely unknown columns. It returns the metadata
@@ -230,7 +231,7 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 		}
 		return amount, nil
 	case headers.Date:
-		day, problem := wire.BirthdateIn(cell, dates)
+		day, problem := datetext.Birthdate(cell, dates)
 		if problem != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}

@@ -1,6 +1,10 @@
 package wire
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/datetext"
+)
 
 // Without this a birthdate is kept as text that no rule about age can read, or as another day.
 func TestBirthdatesOfFiles(t *testing.T) {
@@ -9,7 +13,7 @@ func TestBirthdatesOfFiles(t *testing.T) {
 		"31 Dec 1990": "1990-12-31", "1990-12-31T00:00:00Z": "1990-12-31", "04/04/1990": "1990-04-04", "0000-00-00": "",
 		"04/05/1990": "!", "31.12.90": "!", "31.02.1990": "!", "adult": "!",
 	} {
-		got, problem := BirthdateOf(cell)
+		got, problem := datetext.Birthdate(cell, "")
 		if problem != "" {
 			got = "!"
 		}
