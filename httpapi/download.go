@@ -8,7 +8,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/scrip-engine/scrip/wire"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 )
 
 // Downloads are CPU-intensive, so only a few run at once, leaving CPUs free for redemptions. A
@@ -100,7 +100,7 @@ func exportAllCSV(x *exchange) error {
 func (x *exchange) forSpreadsheet() (into func(io.Writer) io.Writer, err error) {
 	q := x.query()
 	if q.oneOf("for", "programs", "spreadsheet") == "spreadsheet" {
-		return wire.NewSheetWriter, q.err
+		return codefile.NewSheetWriter, q.err
 	}
 	return func(w io.Writer) io.Writer { return w }, q.err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -188,7 +189,7 @@ func isVoucher(v map[string]any) bool {
 func stripPersonalData(metadata any) {
 	all, _ := metadata.(map[string]any)
 	for name, value := range all {
-		if text, ok := value.(string); ok && wire.TellsSomebody(name, text) {
+		if text, ok := value.(string); ok && codefile.TellsSomebody(name, text) {
 			delete(all, name)
 		}
 	}

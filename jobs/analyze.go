@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -165,7 +166,7 @@ var ErrTooManyRows = fmt.Errorf("the file has more than %d rows", RowsMax)
 // fileErrorMessage returns the message of a file-level input error, or "" for other errors.
 func fileErrorMessage(err error) string {
 	var fileErr *spreadsheet.FileError
-	var header *wire.CSVError
+	var header *codefile.CSVError
 	var list *failure
 	switch {
 	case errors.As(err, &fileErr):
@@ -203,7 +204,7 @@ func (s *source) analyzeTable(p *ImportParams, t *tally, add func(record) error)
 	s.ambiguities = nil
 	for study := true; ; study = false {
 		reparse := false
-		err := s.table(p.Reading, study, func(rows *spreadsheet.Table, codes *wire.VoucherCSV) error {
+		err := s.table(p.Reading, study, func(rows *spreadsheet.Table, codes *codefile.VoucherCSV) error {
 			t.begin()
 			if t.header, t.digest = s.header, s.rowDigest(codes); t.check == nil {
 				codes.Unseen()
@@ -220,9 +221,9 @@ func (s *source) analyzeTable(p *ImportParams, t *tally, add func(record) error)
 					}
 				}
 			} else { // the first pass skips rows with ambiguous dates or amounts
-				s.ambiguities = append(slices.DeleteFunc(s.ambiguities, func(d wire.Doubt) bool { return d.Rows > 0 }), codes.Doubts()...)
+				s.ambiguities = append(slices.DeleteFunc(s.ambiguities, func(d codefile.Doubt) bool { return d.Rows > 0 }), codes.Doubts()...)
 			}
-			if s.ambiguities = slices.DeleteFunc(s.ambiguities, func(d wire.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(rejected) == 0 {
+			if s.ambiguities = slices.DeleteFunc(s.ambiguities, func(d codefile.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(rejected) == 0 {
 				s.ambiguities = append(s.ambiguities, s.duplicates.ambiguities()...) // only the last pass has correct amounts
 			}
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
@@ -252,7 +253,7 @@ func (s *source) analyzeJSON(p *ImportParams, t *tally, add func(record) error) 
 	if stripeCode.Match(s.body[:min(len(s.body), 4<<10)]) {
 		return failf(wire.KeyInvalidPayload, "this is a Stripe API response: convert it to CSV with its fields as columns, such as code, coupon and expires_at")
 	}
-	if bad := wire.CheckUnits(s.body); bad != nil {
+	if bad := codefile.CheckUnits(s.body); bad != nil {
 		t.report.Refused = append(t.report.Refused, bad.Error())
 	}
 	s.reading = p.Reading
@@ -285,18 +286,18 @@ func (s *source) openTable(read func(*spreadsheet.Table) error) error {
 	})
 }
 
-func (s *source) table(reading *wire.ImportReading, study bool, read func(*spreadsheet.Table, *wire.VoucherCSV) error) error {
+func (s *source) table(reading *wire.ImportReading, study bool, read func(*spreadsheet.Table, *codefile.VoucherCSV) error) error {
 	return s.openTable(func(rows *spreadsheet.Table) (err error) {
 		rows.Rewrite(mapping.Rewriter(rows.Header(), reading.Map))
 		s.raw.Rows, s.raw.header = rows, slices.Clone(rows.Header())
-		header, in := rows.Header(), wire.Rows(&s.raw)
+		header, in := rows.Header(), codefile.Rows(&s.raw)
 		if s.from, err = translate(header, rows, reading); err != nil {
 			return err
 		}
 		if s.from != nil {
 			header, in = s.from.from.Columns(), s.from
 		}
-		codes, err := wire.ReadVouchers(header, in, *reading, study)
+		codes, err := codefile.ReadVouchers(header, in, *reading, study)
 		if err != nil {
 			return err
 		}
@@ -324,10 +325,10 @@ func (u *contextReaderAt) ReadAt(b []byte, at int64) (int, error) {
 	return u.in.ReadAt(b, at)
 }
 
-func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error {
+func (s *source) eachRow(codes *codefile.VoucherCSV, yield func(record) error) error {
 	for row := int64(1); ; row++ {
 		item, err := codes.Read()
-		var bad *wire.CSVError
+		var bad *codefile.CSVError
 		rec := record{row: row, line: codes.Line(), item: withoutRedundantCap(item), bare: codes.Bare(), unseen: codes.UnseenBytes()}
 		switch {
 		case errors.Is(err, io.EOF):

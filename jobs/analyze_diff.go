@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,7 +44,7 @@ func (t *tally) recordForJob(rec *record) {
 
 // rowDigest returns a function that hashes the current raw row. It excludes metadata, and secrets,
 // which could be brute-forced.
-func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
+func (s *source) rowDigest(codes *codefile.VoucherCSV) func() uint32 {
 	var unread []string
 	for _, c := range codes.Columns() {
 		if c.Field == "" || c.Field == wire.MeansPIN || mapping.IsSecret(c.Name) || strings.HasPrefix(c.Field, "metadata.") {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/dialect"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
@@ -47,7 +48,7 @@ func (s *source) lossFinder(t *tally) func(item *wire.VoucherImport) []wire.Impo
 			}
 		}
 		if item != nil && t.losesUsers(item) {
-			all = append(all, wire.ImportLost{Column: wire.UsersColumn, Reason: messages.CustomerUsageLost})
+			all = append(all, wire.ImportLost{Column: codefile.UsersColumn, Reason: messages.CustomerUsageLost})
 		}
 		return all
 	}
@@ -60,7 +61,7 @@ type droppedColumn struct {
 	cell, read int
 }
 
-func (s *source) droppedColumns(t *tally) (sense *wire.HeaderSense, all []droppedColumn) {
+func (s *source) droppedColumns(t *tally) (sense *codefile.HeaderSense, all []droppedColumn) {
 	if len(t.drops) == 0 {
 		return nil, nil
 	}
@@ -68,7 +69,7 @@ func (s *source) droppedColumns(t *tally) (sense *wire.HeaderSense, all []droppe
 	if reading.Drop = nil; s.from != nil {
 		header = s.from.from.Columns()
 	}
-	sense, err := wire.SenseOf(header, reading)
+	sense, err := codefile.SenseOf(header, reading)
 	if err != nil {
 		return nil, nil // invalid time zone; no rows are read
 	}
@@ -92,7 +93,7 @@ func (t *tally) skips(l wire.ImportLost) bool {
 // losesUsers reports whether v is a used code with a per-customer limit but no per-customer usage.
 func (t *tally) losesUsers(v *wire.VoucherImport) bool {
 	by := v.Redemption.RedeemedBy
-	unknown := by == nil || len(*by) == 0 && t.dropsColumn(wire.UsersColumn)
+	unknown := by == nil || len(*by) == 0 && t.dropsColumn(codefile.UsersColumn)
 	return unknown && v.Redemption.RedeemedQuantity.Or(0) > 0 && t.q.LimitsEach != nil && t.q.LimitsEach(v)
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,7 +20,7 @@ func (s *source) survey(q *Asked, pace func(record) error) (session *mapping.Tal
 		header := rows.Header()
 		session = mapping.NewTalk(ListOfCodes, header, q.Reading.Answers, q.Memory)
 		known, err := bindMapping(session, header, &q.Reading)
-		if err != nil || wire.IsOfRejects(header) {
+		if err != nil || codefile.IsOfRejects(header) {
 			return err
 		}
 		list, err := mapping.OfCodes(header, q.Reading, q.Now)
@@ -57,7 +58,7 @@ func (s *source) survey(q *Asked, pace func(record) error) (session *mapping.Tal
 // bindMapping compiles the mapping into how, and reports whether the file has a known export format.
 func bindMapping(session *mapping.Talk, header []string, reading *wire.ImportReading) (known bool, err error) {
 	session.Map(reading.Map)
-	sense, err := wire.SenseOf(header, *reading)
+	sense, err := codefile.SenseOf(header, *reading)
 	if err != nil {
 		return false, err
 	}

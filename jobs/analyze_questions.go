@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,7 +49,7 @@ func (s *source) analyzeWithQuestions(p *ImportParams, t *tally, add func(record
 
 // openAmbiguities returns the ambiguities that need a question. A known export format settles all
 // but an unreadable limit.
-func (s *source) openAmbiguities() []wire.Doubt {
+func (s *source) openAmbiguities() []codefile.Doubt {
 	if s.from == nil {
 		return s.ambiguities
 	}
@@ -56,7 +57,7 @@ func (s *source) openAmbiguities() []wire.Doubt {
 	for _, d := range s.ambiguities {
 		if d.Kind == wire.QuestionLimit && d.Costly {
 			d.Column = s.header("redemption_quantity")
-			return []wire.Doubt{d}
+			return []codefile.Doubt{d}
 		}
 	}
 
@@ -94,19 +95,19 @@ func TellQuestions(session *mapping.Talk, r *wire.ImportReport) {
 
 // rawRows retains the current row's raw cells.
 type rawRows struct {
-	wire.Rows
+	codefile.Rows
 	cells  []string
 	header []string
 }
 
-// Read satisfies wire.Rows.
+// Read satisfies codefile.Rows.
 func (w *rawRows) Read() (_ []string, err error) {
 	w.cells, err = w.Rows.Read()
 	return w.cells, err
 }
 
 // observing wraps add to track losses, warnings, duplicates and gift card totals per answer.
-func (s *source) observing(t *tally, codes *wire.VoucherCSV, add func(record) error) func(record) error {
+func (s *source) observing(t *tally, codes *codefile.VoucherCSV, add func(record) error) func(record) error {
 	reading := &t.q.Reading
 	s.session.BeginMoney()
 	s.duplicates, s.skipped = newDuplicateFinder(), newSkippedCodes()
@@ -141,7 +142,7 @@ func (s *source) observing(t *tally, codes *wire.VoucherCSV, add func(record) er
 
 // warningFor returns why the current row may be misread, or "". Saved answers are flagged because they
 // were given for other rows.
-func (s *source) warningFor(code *wire.VoucherImport, codes *wire.VoucherCSV) string {
+func (s *source) warningFor(code *wire.VoucherImport, codes *codefile.VoucherCSV) string {
 	switch rests := codes.RestsOn(); {
 	case s.from != nil:
 		return ""

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -190,8 +191,8 @@ func (t *duplicateFinder) add(code string, rec *record, cells []string, currency
 }
 
 // ambiguities asks which duplicate wins. Beyond outdatedMax, the first wins without a question.
-func (t *duplicateFinder) ambiguities() []wire.Doubt {
-	d := wire.Doubt{Kind: wire.QuestionTwice, Rows: int64(len(t.open)), Values: t.shown,
+func (t *duplicateFinder) ambiguities() []codefile.Doubt {
+	d := codefile.Doubt{Kind: wire.QuestionTwice, Rows: int64(len(t.open)), Values: t.shown,
 		Ways: []wire.ImportChoice{{Means: wire.MeansFirst}, {Means: wire.MeansLast}, {Means: wire.MeansSkip}}, Lines: map[string][]int{}}
 	for _, key := range t.open {
 		lines := t.same[key]
@@ -201,5 +202,5 @@ func (t *duplicateFinder) ambiguities() []wire.Doubt {
 	if len(t.open) == 0 || len(t.same) > outdatedMax || len(d.Lines[wire.MeansSkip]) > outdatedMax {
 		return nil
 	}
-	return []wire.Doubt{d}
+	return []codefile.Doubt{d}
 }

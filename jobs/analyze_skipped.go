@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,11 +35,11 @@ func (q *Asked) normalizeCode(code string) string {
 }
 
 func (l *skippedCodes) key(q *Asked, cell string) uint64 {
-	return maphash.String(l.seed, q.normalizeCode(strings.TrimSpace(wire.FromSheet(strings.TrimSpace(cell)))))
+	return maphash.String(l.seed, q.normalizeCode(strings.TrimSpace(codefile.FromSheet(strings.TrimSpace(cell)))))
 }
 
 // recordSkipped records the current row's code if it is skipped and does not exist.
-func (s *source) recordSkipped(t *tally, codes *wire.VoucherCSV, rec *record) {
+func (s *source) recordSkipped(t *tally, codes *codefile.VoucherCSV, rec *record) {
 	code, into := rec.code, s.skipped.byAnswer
 	if rec.item != nil {
 		code = rec.item.Code
@@ -76,7 +77,7 @@ func (s *source) findSkippedDuplicates(t *tally, pace func(record) error) (lines
 	if l == nil || len(l.byAnswer)+len(l.byCorrection) == 0 {
 		return nil, nil
 	}
-	err = s.table(&t.q.Reading, false, func(_ *spreadsheet.Table, codes *wire.VoucherCSV) error {
+	err = s.table(&t.q.Reading, false, func(_ *spreadsheet.Table, codes *codefile.VoucherCSV) error {
 		losing := s.lossFinder(t)
 		return s.eachRow(codes, func(rec record) error {
 			if rec.bad != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +45,7 @@ func (r *Runner) ContentDigest(name string) (digest catalog.Digest256, ok bool, 
 func writeItems(out io.Writer, body []byte) error {
 	var failed error
 	lines := json.NewEncoder(out)
-	err := wire.DecodeVouchers(body, func(_ int, item *wire.VoucherImport, bad *wire.FieldError) bool {
+	err := codefile.DecodeVouchers(body, func(_ int, item *wire.VoucherImport, bad *wire.FieldError) bool {
 		if bad != nil {
 			failed = lines.Encode([]string{item.Code, bad.Key, bad.Error()})
 		} else {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 	"github.com/scrip-engine/scrip/internal/importer/dialect"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,7 +15,7 @@ import (
 const originNone = "none"
 
 func isCodeHeader(cells []string) bool {
-	return wire.NamesCodes(cells) || dialect.Recognise(cells) != nil
+	return codefile.NamesCodes(cells) || dialect.Recognise(cells) != nil
 }
 
 // headerCache memoizes header detection across passes, since it dominates for headerless files.
@@ -33,7 +34,7 @@ func (h headerCache) isCodeHeader(cells []string) bool {
 
 // translatedRows adapts another system's rows to Scrip's columns.
 type translatedRows struct {
-	rows   wire.Rows
+	rows   codefile.Rows
 	from   *dialect.Origin
 	header []string
 	cells  []string // current row, untranslated
@@ -43,7 +44,7 @@ type translatedRows struct {
 }
 
 // translate detects the source system and returns its adapter, or nil for a generic file.
-func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*translatedRows, error) {
+func translate(header []string, rows codefile.Rows, reading *wire.ImportReading) (*translatedRows, error) {
 	if reading.From == originNone {
 		return nil, nil
 	}
@@ -89,7 +90,7 @@ func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*t
 	return t, nil
 }
 
-// Read satisfies wire.Rows.
+// Read satisfies codefile.Rows.
 func (t *translatedRows) Read() ([]string, error) {
 	cells, err := t.rows.Read()
 	if t.cells = cells; err != nil {
@@ -110,10 +111,10 @@ func (t *translatedRows) Read() ([]string, error) {
 	return nil, bad
 }
 
-// Line satisfies wire.Rows.
+// Line satisfies codefile.Rows.
 func (t *translatedRows) Line() int { return t.rows.Line() }
 
-// Key satisfies wire.Rows.
+// Key satisfies codefile.Rows.
 func (t *translatedRows) Key(int) { t.rows.Key(t.from.Key()) }
 
 // withSourceColumn replaces a leading Scrip column name with the file's.
@@ -146,7 +147,7 @@ func (t *translatedRows) addToReport(r *wire.ImportReport) {
 		if l.Rows > 1 {
 			codes = fmt.Sprintf("%s and %d more", l.Code, l.Rows-1)
 		}
-		r.Refused = append(r.Refused, fmt.Sprintf("%s cannot be carried over (%s): %s. To import the codes without it, use --drop %s", l.Column, codes, l.Reason, wire.ShellWord(l.Column)))
+		r.Refused = append(r.Refused, fmt.Sprintf("%s cannot be carried over (%s): %s. To import the codes without it, use --drop %s", l.Column, codes, l.Reason, codefile.ShellWord(l.Column)))
 	}
 }
 

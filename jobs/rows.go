@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -231,7 +232,7 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	}
 	if s.key == nil {
 		return nil, s.open(func(f io.Reader) error {
-			lines := wire.NewCSVReader(f)
+			lines := codefile.NewCSVReader(f)
 			header, err := lines.Header()
 			if err != nil {
 				return fileError(err)
@@ -246,7 +247,7 @@ func eachCells(header []string, read func() ([]string, error), yield func(*Row, 
 	for {
 		cells, err := read()
 		var bad *csvrows.Error
-		var first *wire.CSVError
+		var first *codefile.CSVError
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil

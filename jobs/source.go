@@ -14,6 +14,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -45,7 +46,7 @@ type source struct {
 
 	// Analysis state.
 	session        *mapping.Talk
-	ambiguities    []wire.Doubt
+	ambiguities    []codefile.Doubt
 	lost           []string // columns that caused rejection
 	raw            rawRows
 	duplicates     *duplicateFinder
@@ -148,7 +149,7 @@ func (u *contextReader) Read(b []byte) (int, error) {
 }
 
 func (s *source) countCSV(in io.Reader) (rows int64, err error) {
-	codes, err := wire.NewVoucherCSV(wire.NewCSVReader(in))
+	codes, err := codefile.NewVoucherCSV(codefile.NewCSVReader(in))
 	if err != nil {
 		return 0, fileError(err)
 	}
@@ -162,7 +163,7 @@ func (s *source) countCSV(in io.Reader) (rows int64, err error) {
 }
 
 func fileError(err error) error {
-	var bad *wire.CSVError
+	var bad *codefile.CSVError
 	if errors.As(err, &bad) {
 		return failf(wire.KeyInvalidPayload, "%v", err)
 	}
@@ -185,7 +186,7 @@ func readBounded(in io.Reader) ([]byte, error) {
 }
 
 func (s *source) countJSON() (rows int64, err error) {
-	if bad := wire.CheckUnits(s.body); bad != nil {
+	if bad := codefile.CheckUnits(s.body); bad != nil {
 		s.ambiguity = failf(bad.Key, "%s", bad.Error())
 	}
 	err = s.each(func(record) error { rows++; return nil })
@@ -198,13 +199,13 @@ func (s *source) each(yield func(record) error) error {
 		return s.eachJSON(yield)
 	}
 	if s.reading != nil {
-		return s.table(s.reading, false, func(_ *spreadsheet.Table, codes *wire.VoucherCSV) error { return s.eachRow(codes, yield) })
+		return s.table(s.reading, false, func(_ *spreadsheet.Table, codes *codefile.VoucherCSV) error { return s.eachRow(codes, yield) })
 	}
 	return s.open(func(f io.Reader) error { return s.eachCSV(f, yield) })
 }
 
 func (s *source) eachCSV(in io.Reader, yield func(record) error) error {
-	lines, err := wire.NewVoucherCSV(wire.NewCSVReader(in))
+	lines, err := codefile.NewVoucherCSV(codefile.NewCSVReader(in))
 	if err != nil {
 		return fileError(err)
 	}
@@ -214,7 +215,7 @@ func (s *source) eachCSV(in io.Reader, yield func(record) error) error {
 
 func (s *source) eachJSON(yield func(record) error) error {
 	var stopped error
-	err := wire.DecodeVouchers(s.body, func(i int, item *wire.VoucherImport, bad *wire.FieldError) bool {
+	err := codefile.DecodeVouchers(s.body, func(i int, item *wire.VoucherImport, bad *wire.FieldError) bool {
 		rec := record{row: int64(i) + 1, bad: bad, code: item.Code}
 		if bad == nil {
 			rec.item = cloneItem(item)
@@ -242,7 +243,7 @@ func (s *source) parsesAsV1(rules coupon.CodeRules) bool {
 	if s.format == FormatCSV {
 		known := false
 		err := s.open(func(f io.Reader) error {
-			lines, err := wire.NewVoucherCSV(wire.NewCSVReader(f))
+			lines, err := codefile.NewVoucherCSV(codefile.NewCSVReader(f))
 			known = err == nil && lines.AsFirst()
 			return err
 		})

@@ -22,7 +22,8 @@ type place struct {
 
 // dryRun is what a dry run says of a file. No sentence may be added there that the German console does not know.
 var dryRun = []place{
-	{"../wire/csv_*.go", nil}, {"../wire/voucher_*.go", nil}, {"../internal/importer/dialect/*.go", nil}, {"../internal/importer/spreadsheet/*.go", nil},
+	{"../internal/importer/codefile/csv_*.go", nil}, {"../internal/importer/codefile/voucher_*.go", nil}, {"../wire/voucher_*.go", nil},
+	{"../internal/importer/dialect/*.go", nil}, {"../internal/importer/spreadsheet/*.go", nil},
 	{"../internal/datetext/date.go", nil}, {"../internal/datetext/birthdate.go", nil},
 	{"../jobs/analyze*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/importer/spelling/persons.go", nil},
 }
@@ -32,8 +33,9 @@ var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
 	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/declines/details.go", nil},
 	{"../internal/importer/planfile/*.go", []string{"Invalid", "check"}}, {"../engine/internal/plans/*.go", []string{"Invalid", "add", "append"}},
-	{"../internal/importer/mapping/plan.go", nil}, {"../internal/importer/mapping/plan_unused.go", nil}, {"../wire/cell.go", nil},
+	{"../internal/importer/mapping/plan.go", nil}, {"../internal/importer/mapping/plan_unused.go", nil}, {"../internal/importer/codefile/cell.go", nil},
 	{"../engine/internal/campaigns/campaign_limits.go", []string{"bad"}},
+	{"../internal/importer/codefile/*.go", []string{"fieldErr"}},
 	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Declined", "OperatorRequired", "NewError", "rateLimitError", "errKeyConflict", "abandonMail", "notReady"}},
 	{"../httpapi/*.go", []string{"reject", "rejectField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../internal/demo/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},
 }

@@ -1,6 +1,6 @@
 // Package wire defines the requests, responses and error keys of Scrip's Voucherify-compatible REST
-// API, and parses import files. The server, Go client, CLI and benchmark harness share it. "Scrip
-// extension" marks types and fields that Voucherify's API lacks.
+// API. The server, Go client, CLI and benchmark harness share it. "Scrip extension"
+// marks types and fields that Voucherify's API lacks.
 //
 // Invariants:
 //
@@ -25,9 +25,8 @@
 // alias the body and share its lifetime. To retain them when the connection owns the body, decode a
 // copy. AppendJSON methods retain nothing.
 //
-// The package is stateless and validates form only, not business rules. Within the module it
-// imports coupon and, for files, internal/importer/csvrows, internal/importer/spelling and
-// internal/importer/vocabulary.
+// The package is stateless and validates form only, not business rules. Its check of unknown
+// fields shares the word lists of imports, through internal/columnname.
 //
 // Encoders for frequent responses are generated from struct tags (encode_gen.go). Decoders for hot
 // requests are handwritten, because most fields accept nonstandard input and a generator would be

@@ -27,15 +27,6 @@ func TestRestrictionAliasesAreRejected(t *testing.T) {
 			f(into[VoucherUpdate], `{`+field+`}`, name)
 			f(into[CampaignUpdate], `{`+field+`}`, name)
 		}
-		err := DecodeVouchers([]byte(`[{"code":"A",`+field+`}]`), func(_ int, item *VoucherImport, bad *FieldError) bool {
-			if bad == nil || bad.Key != KeyNotSupported || bad.Field != "[0]."+name || item.Code != "A" {
-				t.Errorf("import of %s: %v, %q", field, bad, item.Code)
-			}
-			return true
-		})
-		if err != nil {
-			t.Error(err)
-		}
 	}
 	refused(t, into[VoucherCreate], `{"expires_at":"2030-01-01"}`, "expires_at", KeyNotSupported, "did you mean expiration_date?")
 	refused(t, into[CampaignUpdate], `{"code":"A"}`, "code", KeyNotSupported, "did you mean to add a code to the campaign? Use POST /v1/campaigns/{id}/vouchers/{code}")

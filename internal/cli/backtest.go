@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +55,7 @@ func (c *backtestCmd) Run(a *app) error {
 		}
 		return cl.BacktestCSV(a.ctx, job.ID, a.out)
 	default:
-		err = saveAs(a, c.Results, func(w io.Writer) error { return cl.BacktestCSV(a.ctx, job.ID, wire.NewSheetWriter(w)) })
+		err = saveAs(a, c.Results, func(w io.Writer) error { return cl.BacktestCSV(a.ctx, job.ID, codefile.NewSheetWriter(w)) })
 	}
 	return errors.Join(err, a.show(job, func(t *table) { showBacktest(t, job.Report) }))
 }

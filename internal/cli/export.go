@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -69,7 +70,7 @@ func (c *exportCmd) Run(a *app) error {
 // sheet adds spreadsheet escaping to w if appropriate.
 func (c *exportCmd) sheet(w io.Writer) io.Writer {
 	if c.Format == wire.ExportCSV && (c.For == "spreadsheet" || c.For == "" && c.Output != "-") {
-		return wire.NewSheetWriter(w)
+		return codefile.NewSheetWriter(w)
 	}
 	return w
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -91,7 +92,7 @@ func (c *generateCmd) save(a *app, cl *client.Client, r *generateReport) error {
 		}
 		return saveAs(a, name, func(w io.Writer) error {
 			if c.For == "spreadsheet" {
-				w = wire.NewSheetWriter(w)
+				w = codefile.NewSheetWriter(w)
 			}
 			return write(w)
 		})

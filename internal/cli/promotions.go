@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +44,7 @@ func (c *promotionsExportCmd) Run(a *app) error {
 	return c.withClient(a, func(cl *client.Client) error {
 		return saveAs(a, c.Output, func(w io.Writer) error {
 			if c.Output != "-" {
-				w = wire.NewSheetWriter(w)
+				w = codefile.NewSheetWriter(w)
 			}
 
 			return cl.ExportPromotions(a.ctx, wire.Time(c.From), wire.Time(c.To), w)

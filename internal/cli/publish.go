@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	lists "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
@@ -60,7 +61,7 @@ func (c *publishCmd) Run(a *app) error {
 		return err
 	}
 	if c.For == "spreadsheet" {
-		out = wire.NewSheetWriter(out)
+		out = codefile.NewSheetWriter(out)
 	}
 	report, err := c.publish(a, cl, out)
 	if err = errors.Join(err, done(err == nil)); err != nil {

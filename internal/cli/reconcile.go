@@ -15,6 +15,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -268,7 +269,7 @@ func (r *reconciliation) replay(ctx context.Context, e *engine.Engine) error {
 // writeFailedRows writes failed rows and their reasons to a .rest.csv file that can be reconciled again.
 func (r *reconciliation) writeFailedRows(list string) error {
 	var text bytes.Buffer
-	w := csvout.NewWriter(wire.NewCellWriter(&text), r.header...) // the input's cells may be escaped already
+	w := csvout.NewWriter(codefile.NewCellWriter(&text), r.header...) // the input's cells may be escaped already
 	rows := [][]string{append(slices.Clone(r.header), "reason")}
 	add := func(row *reconcileRow, reason string) {
 		cells := make([]string, len(r.header)+1)

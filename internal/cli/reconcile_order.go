@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/wire"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 )
 
 // Files may be in any order, but a card that was spent, refunded and spent again has enough funds
@@ -131,7 +131,7 @@ func (r *reconciliation) readDates() {
 	for i, row := range r.all {
 		cells[i] = r.Columns.cell(row.cells, "date")
 	}
-	times, unclear := wire.ParseDates(cells, time.UTC)
+	times, unclear := codefile.ParseDates(cells, time.UTC)
 	dated := 0
 	for i, at := range times {
 		switch row := r.all[i]; {

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +21,7 @@ import (
 // codes that already existed are not printed.
 func saveRejects(a *app, cl *client.Client, job, path string, quietDuplicates bool) (by map[string]int64, _ error) {
 	var text, reported bytes.Buffer
-	if err := cl.RejectsCSV(a.ctx, job, wire.NewCellWriter(&text)); err != nil {
+	if err := cl.RejectsCSV(a.ctx, job, codefile.NewCellWriter(&text)); err != nil {
 		return nil, fmt.Errorf("read the rejects: %w", err)
 	}
 	if err := server.WriteFileAtomic(path, text.Bytes(), os.Rename); err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -113,7 +114,7 @@ func PickCode(ctx context.Context, e *engine.Engine) (*Code, error) {
 
 // exampleCodes are the codes of the example campaign, in the order of their file.
 func exampleCodes() (codes []string, err error) {
-	rows, err := wire.NewVoucherCSV(wire.NewCSVReader(bytes.NewReader(demoCodes)))
+	rows, err := codefile.NewVoucherCSV(codefile.NewCSVReader(bytes.NewReader(demoCodes)))
 	for err == nil {
 		var row *wire.VoucherImport
 		if row, err = rows.Read(); err == nil {

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +25,7 @@ func TestDemoIsTheExample(t *testing.T) {
 	if err := wire.Decode(demoCampaign, &campaign); err != nil || campaign.Name == "" {
 		t.Errorf("%+v, %v", campaign, err)
 	}
-	rows, err := wire.NewVoucherCSV(wire.NewCSVReader(bytes.NewReader(demoCodes)))
+	rows, err := codefile.NewVoucherCSV(codefile.NewCSVReader(bytes.NewReader(demoCodes)))
 	if err != nil {
 		t.Fatal(err)
 	}

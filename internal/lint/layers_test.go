@@ -17,6 +17,7 @@ var layers = [][]string{
 	{"coupon"},
 	{"shard/internal/codec", "internal/metermap", "internal/retired", "internal/owed", "engine/internal/settlement", "internal/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
 	{"shard/internal/record", "wire", "internal/indexset", "internal/importer/spreadsheet"},
+	{"internal/importer/codefile"},
 	{"shard/internal/tables", "internal/importer/headers", "internal/importer/planfile", "internal/eventtypes"},
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/importer/orders", "internal/importer/products"},
 	{"internal/importer/mapping"},

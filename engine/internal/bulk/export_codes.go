@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -156,7 +157,7 @@ func conditionCells(now catalog.View, project uint32, id string) []string {
 	if c.FirstOrder {
 		cells[5] = "true"
 	}
-	if slices.ContainsFunc(cells, wire.Computed) {
+	if slices.ContainsFunc(cells, codefile.Computed) {
 		return nil
 	}
 	return cells

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -104,7 +105,7 @@ func TestExports(t *testing.T) {
 	f("voucher_transactions", `"parameters":{"order":"created_at","fields":["type","amount","balance"]}`,
 		"type,amount,balance\nCREDITS_ADDITION,500,500\nCREDITS_REDEMPTION,-200,300\n")
 	var sheet bytes.Buffer
-	_, err = wire.NewSheetWriter(&sheet).Write([]byte(w.export("voucher_transactions", `"parameters":{"order":"created_at","fields":["type","amount"]}`)))
+	_, err = codefile.NewSheetWriter(&sheet).Write([]byte(w.export("voucher_transactions", `"parameters":{"order":"created_at","fields":["type","amount"]}`)))
 	w.OK(err)
 	if want := "\ufefftype,amount\nCREDITS_ADDITION,500\nCREDITS_REDEMPTION,-200\n"; sheet.String() != want {
 		t.Errorf("a spreadsheet cannot add up the ledger: %q", sheet.String())

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +38,7 @@ func (w *world) back(object, kind string, columns []string, amounts string, shee
 	file, want := export()
 	if sheet {
 		var changed bytes.Buffer
-		_, err := wire.NewSheetWriter(&changed).Write([]byte(file))
+		_, err := codefile.NewSheetWriter(&changed).Write([]byte(file))
 		w.OK(err)
 		file = changed.String()
 	}

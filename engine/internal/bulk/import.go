@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
@@ -377,7 +378,7 @@ func (b *Bulk) campaignFor(p *catalog.Project, campaign *catalog.Campaign, row *
 }
 
 func (b *Bulk) exists(p *catalog.Project, code string) (bool, error) {
-	r := b.domain.ResolveText(p, strings.TrimSpace(wire.FromSheet(code)), nil)
+	r := b.domain.ResolveText(p, strings.TrimSpace(codefile.FromSheet(code)), nil)
 
 	var l shard.Look
 	err := r.Lookup(&l)

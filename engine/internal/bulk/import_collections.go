@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,8 +19,8 @@ import (
 // report.
 func (b *Bulk) planCollections(ctx context.Context, c *core.Call, found *jobs.Studied) ([]campaigns.ProductCategory, error) {
 	r := found.Report
-	if len(found.Collections) > wire.CollectionsNamedMax {
-		r.Refused = append(r.Refused, fmt.Sprintf("the rows reference more than %d collections: check whether the column contains products", wire.CollectionsNamedMax))
+	if len(found.Collections) > codefile.CollectionsNamedMax {
+		r.Refused = append(r.Refused, fmt.Sprintf("the rows reference more than %d collections: check whether the column contains products", codefile.CollectionsNamedMax))
 		return nil, nil
 	}
 	missing := slices.DeleteFunc(slices.Clone(found.Collections), func(name string) bool {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ var lossyOfShopify = []lossy{
 	{"Discount Class", "Discount Class", "order", "product", "applicable_to=boot-1"},
 	{"Customer Selection", "Customer Selection", "all", "prerequisite", "segments=Members"},
 	{"Minimum Purchase Requirements", "Minimum Purchase Requirements", "", "2", "minimum_items=2"},
-	{wire.UsersColumn, "Times Used In Total,Applies Once Per Customer", "0,false", "4,true", ""},
+	{codefile.UsersColumn, "Times Used In Total,Applies Once Per Customer", "0,false", "4,true", ""},
 	{"Maximum weight", "Maximum weight", "", "12", ""},
 }
 

@@ -15,6 +15,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +55,7 @@ func campaignsIn(rows [][]string) map[string]string {
 func reshaped(rng *rand.Rand, file string) string {
 	if rng.IntN(2) == 0 {
 		var sheet bytes.Buffer
-		if _, err := wire.NewSheetWriter(&sheet).Write([]byte(file)); err != nil {
+		if _, err := codefile.NewSheetWriter(&sheet).Write([]byte(file)); err != nil {
 			panic(err)
 		}
 		file = strings.TrimPrefix(sheet.String(), "\ufeff")

@@ -3,6 +3,7 @@ package bulk
 import (
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -133,7 +134,7 @@ func TestNegativeBalancePrompts(t *testing.T) {
 	r := w.dry("", file, w.answerAll(file, map[string]string{wire.QuestionMinus: wire.MeansOwed}))
 	w.hasAll(r, `"amount":12900`, `"balance":3950`, `"balance":320`, `"reason":"left_out"`, `!invalid_payload`)
 	w.hasAll(w.dry("", file, w.answerAll(file, map[string]string{wire.QuestionMinus: wire.MeansSpent})).First, `"balance":0`, `!"balance":3`)
-	if wire.FormOf("C1042").Number {
+	if codefile.FormOf("C1042").Number {
 		t.Error("the number of a customer is cents")
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -63,7 +64,7 @@ func (b *Bulk) resolveProducts(ctx context.Context, c *core.Call, opts *wire.Imp
 	}
 	opts.Fix = slices.Clone(opts.Fix)
 	for i, fix := range opts.Fix[:min(len(opts.Fix), wire.FixesMax)] {
-		opts.Fix[i] = wire.FixWithProducts(fix, ids)
+		opts.Fix[i] = codefile.FixWithProducts(fix, ids)
 	}
 	return out, nil
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +44,7 @@ func TestSkippedCodeSkipsAllItsRows(t *testing.T) {
 	}
 	const shop = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Applies Once Per Customer,Usage Limit Per Code\n"
 	const off = ",-10.0,percentage,Amount Off,"
-	f(shop, "MOIN"+off+"order,140,1,\n", "moin"+off+"order,0,,\n", "OTHER"+off+"order,0,,\n", wire.ImportHints{Skip: []string{wire.UsersColumn}})
+	f(shop, "MOIN"+off+"order,140,1,\n", "moin"+off+"order,0,,\n", "OTHER"+off+"order,0,,\n", wire.ImportHints{Skip: []string{codefile.UsersColumn}})
 	f(shop, "MOIN"+off+"product,0,,\n", "moin"+off+"order,0,,\n", "OTHER"+off+"order,0,,\n", wire.ImportHints{Skip: []string{"Discount Class"}})
 	f("Code,Discount,Limit,Product\n", "MOIN,10%,5,boots\n", "moin,12%,5,\n", "OTHER,10%,5,\n", wire.ImportHints{Skip: []string{"Product"}})
 	f("Card number,Gift amount,Balance\n", "MOIN-1,$20.00,\n", "moin-1,$20.00,$5.00\n", "OTHER-1,$20.00,$5.00\n", wire.ImportHints{})

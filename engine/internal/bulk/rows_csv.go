@@ -11,12 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/products"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
-	"github.com/scrip-engine/scrip/internal/datetext"
 )
 
 // checkHeader rejects missing, duplicate or entirely unknown columns. It returns the metadata
@@ -181,7 +182,7 @@ func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells
 	case input == "":
 		return home, nil
 	case as != headers.ProjectCurrency:
-		return wire.CurrencyOf(input), nil
+		return codefile.CurrencyOf(input), nil
 	case price == "":
 		return home, nil
 	}
@@ -225,7 +226,7 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 		if err != nil {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 		}
-		amount, problem := wire.MajorAmount(cell, unit.String())
+		amount, problem := codefile.MajorAmount(cell, unit.String())
 		if problem != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}

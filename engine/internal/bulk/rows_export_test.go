@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,7 +36,7 @@ func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 				}
 				if sheet {
 					var changed bytes.Buffer
-					if _, err := wire.NewSheetWriter(&changed).Write([]byte(file)); err != nil {
+					if _, err := codefile.NewSheetWriter(&changed).Write([]byte(file)); err != nil {
 						t.Fatal(err)
 					}
 					file = changed.String()

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -93,7 +94,7 @@ func (svc *Service) productUpsert(c *core.Call, ref string, req *wire.ProductPut
 
 // CheckPriceCurrency rejects a product price that is not in the project's currency, home.
 func CheckPriceCurrency(c *core.Call, currency, home string) error {
-	if currency == "" || wire.CurrencyOf(currency) == home {
+	if currency == "" || codefile.CurrencyOf(currency) == home {
 		return nil
 	}
 	return core.Field(c, wire.KeyInvalidPayload, "currency", "is "+strconv.Quote(currency)+", but product prices are in "+home+": give the price in "+home)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -162,7 +163,7 @@ func TestExportKeepsOtherTerms(t *testing.T) {
 		`{"type":"PERCENT","percent_off":10,"aggregated_amount_limit":150,"applicable_to":[{"source_id":"BISCUIT"}]}`)
 
 	var forSpreadsheet strings.Builder
-	s.OK(s.plans.ExportPromotions(t.Context(), s.Call, 0, 0, wire.NewSheetWriter(&forSpreadsheet)))
+	s.OK(s.plans.ExportPromotions(t.Context(), s.Call, 0, 0, codefile.NewSheetWriter(&forSpreadsheet)))
 
 	s.wantCounts(s.preview(s.export()), wire.PlanCounts{Unchanged: 6})
 	s.wantCounts(s.preview(forSpreadsheet.String()), wire.PlanCounts{Unchanged: 6})

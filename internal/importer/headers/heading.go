@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Column gives the request field and type of a CSV column.
@@ -33,7 +33,7 @@ const (
 
 // Table defines the columns of one file type.
 type Table struct {
-	// Own holds Scrip's columns, keyed by wire.ColumnName.
+	// Own holds Scrip's columns, keyed by codefile.ColumnName.
 	Own map[string]Column
 	// Asked lists the fields that raise a question if undetected.
 	Asked   []string
@@ -62,7 +62,7 @@ func (c *Column) MemberOf(cell string) string {
 func (t *Table) Of(header []string) []Column {
 	all, names := make([]Column, len(header)), make([]string, len(header))
 	for i, cell := range header {
-		names[i] = wire.ColumnName(cell)
+		names[i] = codefile.ColumnName(cell)
 		if all[i] = t.Own[names[i]]; t.persons && all[i].Member == "" && isSecretHeader(cell) {
 			all[i].As = Ignored
 		}
@@ -113,7 +113,7 @@ func (t *Table) columnFor(member string) Column {
 
 // Cell strips the apostrophe that protects values such as +49 151 from spreadsheets.
 func Cell(cell string) string {
-	if cell = wire.FromSheet(cell); len(cell) > 1 && cell[0] == '\'' && strings.Trim(cell[1:], "0123456789") == "" {
+	if cell = codefile.FromSheet(cell); len(cell) > 1 && cell[0] == '\'' && strings.Trim(cell[1:], "0123456789") == "" {
 		return cell[1:]
 	}
 	return cell
@@ -157,7 +157,7 @@ func CheckIdentifier(member, cell string) string {
 	return ""
 }
 
-// Keyed by wire.ColumnName.
+// Keyed by codefile.ColumnName.
 var (
 	customerColumns = map[string]Column{
 		"id": {Member: "id"}, "sourceid": {Member: "source_id"}, "name": {Member: "name"}, "description": {Member: "description"},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +24,7 @@ var ambiguityLetters = map[string]string{
 
 // Doubts raises questions for parsing ambiguities and reports whether answers changed how, which
 // requires another pass. Answers are saved per header, since one system's 50 may be another's 5000.
-func (t *Talk) Doubts(ambiguities []wire.Doubt, how *wire.ImportReading) (reparse bool) {
+func (t *Talk) Doubts(ambiguities []codefile.Doubt, how *wire.ImportReading) (reparse bool) {
 	for _, d := range ambiguities {
 		if d.Kind == wire.QuestionKind {
 			reparse = t.raiseKind(&d, how) || reparse
@@ -45,7 +46,7 @@ func (t *Talk) Doubts(ambiguities []wire.Doubt, how *wire.ImportReading) (repars
 			opt.ID, opt.Value = ambiguityLetters[option.Means], option.Value
 		}
 		t.raised = append(t.raised, q)
-		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, wire.FormOf(d.Cell).Fraction), "")
+		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, codefile.FormOf(d.Cell).Fraction), "")
 		if t.takeAnswer(q) {
 			t.saveAnswer(key, q.kind, wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means})
 		} else if at := slices.IndexFunc(q.choices, func(opt *choice) bool { return opt.Means == cmp.Or(mapped, t.saved[key].Means) }); at >= 0 {
@@ -84,7 +85,7 @@ func (t *Talk) waitsFor(kind string) bool {
 	})
 }
 
-func rowQuestionText(d *wire.Doubt) string {
+func rowQuestionText(d *codefile.Doubt) string {
 	switch {
 	case d.Kind == wire.QuestionKind:
 		return fmt.Sprintf("%s: %s in %s. What are these codes?", d.Column, d.Cell, pluralize(d.Rows, "row"))
@@ -131,7 +132,7 @@ func (t *Talk) Remark(cells []string) string {
 	var remarks []string
 	for _, c := range t.remarks {
 		if c.keyOf(cells) != "" && !t.isMappedField(c) {
-			remarks = append(remarks, strings.TrimSpace(wire.FromSheet(cells[c.index])))
+			remarks = append(remarks, strings.TrimSpace(codefile.FromSheet(cells[c.index])))
 		}
 	}
 	return strings.Clone(truncate(strings.Join(remarks, "; "), bytesMax))

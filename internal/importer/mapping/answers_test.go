@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -93,7 +94,7 @@ func meant(how wire.ImportReading) map[string]string {
 
 // refusedColumns says why the reader refuses a list for the meaning of a column.
 func refusedColumns(rows [][]string, how wire.ImportReading) string {
-	codes, err := wire.ReadVouchers(rows[0], &rowsOf{rows: rows, line: 1}, how, true)
+	codes, err := codefile.ReadVouchers(rows[0], &rowsOf{rows: rows, line: 1}, how, true)
 	if err != nil {
 		if strings.Contains(err.Error(), "no column named code") { // none could be offered
 			return ""

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
@@ -23,7 +24,7 @@ type question struct {
 	required  bool // the column stops the import even from within a combined question
 	choices   []*choice
 	values    []*value // distinguished by the choices
-	ambiguity *wire.Doubt
+	ambiguity *codefile.Doubt
 
 	chosen     []*choice
 	remembered bool

@@ -6,9 +6,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
@@ -34,14 +34,14 @@ func (c *column) any(is func(*value) bool) bool { return slices.ContainsFunc(c.v
 // mostly tolerates 20% outliers, such as "never" among dates.
 func (c *column) mostly(is func(*value) bool) bool { return 5*c.count(is) >= 4*len(c.values) }
 
-func isDate(v *value) bool     { return wire.FormOf(v.text).Day != 0 }
-func isNumber(v *value) bool   { return wire.FormOf(v.text).Number }
-func isFraction(v *value) bool { return wire.FormOf(v.text).Fraction }
-func isPercent(v *value) bool  { return wire.FormOf(v.text).Percent }
-func isWeekdays(v *value) bool { return wire.FormOf(v.text).Weekdays }
-func isEnd(v *value) bool      { return wire.FormOf(v.text).End }
-func isUsedOf(v *value) bool   { return wire.FormOf(v.text).UsedOf }
-func isKind(v *value) bool     { return wire.FormOf(v.text).Kind != "" }
+func isDate(v *value) bool     { return codefile.FormOf(v.text).Day != 0 }
+func isNumber(v *value) bool   { return codefile.FormOf(v.text).Number }
+func isFraction(v *value) bool { return codefile.FormOf(v.text).Fraction }
+func isPercent(v *value) bool  { return codefile.FormOf(v.text).Percent }
+func isWeekdays(v *value) bool { return codefile.FormOf(v.text).Weekdays }
+func isEnd(v *value) bool      { return codefile.FormOf(v.text).End }
+func isUsedOf(v *value) bool   { return codefile.FormOf(v.text).UsedOf }
+func isKind(v *value) bool     { return codefile.FormOf(v.text).Kind != "" }
 func isDigits(v *value) bool   { return strings.Trim(v.key, spelling.Digits) == "" }
 
 func isYesOrNo(v *value) bool {
@@ -52,7 +52,7 @@ func isYesOrNo(v *value) bool {
 // isNeutral reports whether v means "no restriction".
 func isNeutral(v *value) bool {
 	yes, ok := spelling.YesNo(v.key)
-	return ok && !yes || wire.FormOf(v.text).All || strings.Trim(v.key, "0.,[]{}") == ""
+	return ok && !yes || codefile.FormOf(v.text).All || strings.Trim(v.key, "0.,[]{}") == ""
 }
 
 func isEmail(v *value) bool {
@@ -69,7 +69,7 @@ func isPhone(v *value) bool {
 // isIdentifier excludes sentences, addresses, dates and amounts.
 func isIdentifier(v *value) bool {
 	grouped := strings.Count(v.key, " ") > 1 && strings.ContainsAny(v.key, spelling.Digits) && !slices.ContainsFunc(strings.Fields(v.key), func(group string) bool { return len(group) > 6 })
-	if form := wire.FormOf(v.text); !isDigits(v) && !grouped && (form.Day != 0 || form.Fraction || form.Percent) {
+	if form := codefile.FormOf(v.text); !isDigits(v) && !grouped && (form.Day != 0 || form.Fraction || form.Percent) {
 		return false
 	}
 	return (grouped || !strings.Contains(v.key, " ")) && !isEmail(v) && !isPhone(v) && !strings.Contains(v.key, "://") && !isYesOrNoInWords(v)
@@ -159,7 +159,7 @@ func (c *column) hasNonLatinHeader() bool {
 // hasLimitsInWords recognizes words such as "once" among numbers. With several, it tolerates free
 // text such as "first 50".
 func (c *column) hasLimitsInWords() bool {
-	isLimit := func(v *value) bool { return wire.IsLimit(v.text) }
+	isLimit := func(v *value) bool { return codefile.IsLimit(v.text) }
 	inWords := c.count(func(v *value) bool { return !isNumber(v) && isLimit(v) })
 	return inWords > 0 && c.mostly(isLimit) || inWords > 2 && 2*c.count(isLimit) >= len(c.values)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -88,7 +89,7 @@ func Rewriter(header, rewrites []string) func(cells []string) []string {
 			if at < len(cells) {
 				cell = cells[at]
 			}
-			if e.isValue && wire.CellValue(cell) != e.value {
+			if e.isValue && codefile.CellValue(cell) != e.value {
 				continue
 			}
 			if e.means == wire.MeansSkip {
@@ -125,7 +126,7 @@ func rewriteCell(cell, means string) string {
 	case wire.MeansFixedPrice:
 		return wire.DiscountFixed
 	case fraction:
-		match := plainDecimal.FindStringSubmatch(strings.TrimSpace(spelling.ASCII(wire.FromSheet(cell))))
+		match := plainDecimal.FindStringSubmatch(strings.TrimSpace(spelling.ASCII(codefile.FromSheet(cell))))
 		if match == nil {
 			return cell // the reader accepts 20% and reports anything else
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,7 +36,7 @@ const (
 // Codes profiles a file of codes.
 type Codes struct {
 	Survey
-	detected *wire.HeaderSense
+	detected *codefile.HeaderSense
 	campaign bool // a campaign supplies the value
 	native   bool // see isNativeHeader
 	now      wire.Time
@@ -54,7 +55,7 @@ const exportedLimit = "redemption_quantity"
 
 // OfCodes returns an empty profile for header and the settings known in advance.
 func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, error) {
-	sense, err := wire.SenseOf(header, how)
+	sense, err := codefile.SenseOf(header, how)
 	if err != nil {
 		return nil, err
 	}
@@ -301,7 +302,7 @@ func (l *Codes) rankDates(c *column) priority {
 
 func (l *Codes) hasFutureDate(c *column) bool { return c.any(l.isFuture) }
 
-func (l *Codes) isFuture(v *value) bool { return wire.FormOf(v.text).Day > l.now || isEnd(v) }
+func (l *Codes) isFuture(v *value) bool { return codefile.FormOf(v.text).Day > l.now || isEnd(v) }
 
 // hasDates tolerates text such as "never" and "12 months" among future dates.
 func (l *Codes) hasDates(c *column) bool {
@@ -371,7 +372,9 @@ func limitOwn(all []*question, limit int) {
 
 // marksGiftCards reports whether c marks gift cards that could be mistaken for discounts.
 func (l *Codes) marksGiftCards(c *column, kind codeKind) bool {
-	calls := func(what string) bool { return c.any(func(v *value) bool { return wire.FormOf(v.text).Kind == what }) }
+	calls := func(what string) bool {
+		return c.any(func(v *value) bool { return codefile.FormOf(v.text).Kind == what })
+	}
 	return l.detected.Mixed && l.has(" value ") && !l.has(" voucher_type type ") && !l.detected.Reads(c.index) &&
 		calls(wire.VoucherGift) && (!kind.balance || calls(wire.VoucherDiscount))
 }

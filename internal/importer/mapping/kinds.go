@@ -5,6 +5,7 @@ import (
 	"hash/crc32"
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,10 +22,10 @@ var kindChoiceTexts = map[string]string{
 
 // raiseKind asks what an unknown type value means and reports whether how changed. The answer is
 // saved per column and value (Q3).
-func (t *Talk) raiseKind(d *wire.Doubt, how *wire.ImportReading) (reparse bool) {
-	word := wire.CellValue(d.Cell)
+func (t *Talk) raiseKind(d *codefile.Doubt, how *wire.ImportReading) (reparse bool) {
+	word := codefile.CellValue(d.Cell)
 	if t.entry(valueTarget(d.Column, word)).means != "" || slices.ContainsFunc(t.raised, func(q *question) bool {
-		return q.kind == d.Kind && q.ambiguity.Column == d.Column && wire.CellValue(q.ambiguity.Cell) == word
+		return q.kind == d.Kind && q.ambiguity.Column == d.Column && codefile.CellValue(q.ambiguity.Cell) == word
 	}) {
 		return false
 	}

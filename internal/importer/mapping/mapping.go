@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +24,7 @@ type target struct {
 }
 
 func valueTarget(column, cell string) target {
-	return target{column: column, value: wire.CellValue(cell), isValue: true}
+	return target{column: column, value: codefile.CellValue(cell), isValue: true}
 }
 
 func (k target) String() string {

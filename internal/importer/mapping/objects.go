@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
@@ -63,12 +64,12 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		for _, v := range c.values {
 			cells = append(cells, v.text)
 		}
-		order, ambiguity := wire.OrderOfDays(c.header, cells)
+		order, ambiguity := codefile.OrderOfDays(c.header, cells)
 		if how.Dates == "" {
 			how.Dates = order
 		}
 		if how.Dates == "" && ambiguity != nil {
-			t.Doubts([]wire.Doubt{*ambiguity}, how)
+			t.Doubts([]codefile.Doubt{*ambiguity}, how)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/productkeys"
 	"github.com/scrip-engine/scrip/wire"
@@ -105,11 +106,11 @@ func (p *planReader) settleDates(reading *wire.ImportReading, r *wire.ImportRepo
 		dates = append(dates, row.Cells[planfile.Start], row.Cells[planfile.End])
 	}
 
-	detected, doubt := wire.OrderOfDays(planfile.End, slices.DeleteFunc(dates, func(cell string) bool { return cell == "" }))
+	detected, doubt := codefile.OrderOfDays(planfile.End, slices.DeleteFunc(dates, func(cell string) bool { return cell == "" }))
 	p.DateOrder = cmp.Or(reading.Dates, detected)
 
 	if p.DateOrder == "" && doubt != nil {
-		p.talk.Doubts([]wire.Doubt{*doubt}, reading)
+		p.talk.Doubts([]codefile.Doubt{*doubt}, reading)
 		r.Refused = append(r.Refused, "The order of day and month is unclear: select it in the mapping")
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Subjects of a header whose field depends on the other columns.
@@ -66,7 +66,7 @@ func subjectOf(header string) string {
 func commonSubjectOf(header string) string {
 	subject := subjectIn(shopHeaders, header)
 
-	if _, _, isInCents := wire.ColumnUnit(header); subject == "" && !isInCents && planfile.GuessType(header) == planfile.PercentOff {
+	if _, _, isInCents := codefile.ColumnUnit(header); subject == "" && !isInCents && planfile.GuessType(header) == planfile.PercentOff {
 		return planfile.Value
 	}
 
@@ -74,7 +74,7 @@ func commonSubjectOf(header string) string {
 }
 
 func subjectIn(table []vocabulary.Column, header string) string {
-	name, _, isInCents := wire.ColumnUnit(header)
+	name, _, isInCents := codefile.ColumnUnit(header)
 	if isInCents {
 		return ""
 	}
@@ -92,7 +92,7 @@ func subjectIn(table []vocabulary.Column, header string) string {
 
 // typeOfHeader returns the type that a header such as "Discount %" or "Discount (EUR)" states, or "".
 func typeOfHeader(header string) string {
-	switch _, unit, _ := wire.ColumnUnit(header); unit {
+	switch _, unit, _ := codefile.ColumnUnit(header); unit {
 	case "":
 		return planfile.GuessType(header)
 	case "%":

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // planColumn is a column of a plan.
@@ -39,7 +39,7 @@ func isValueField(field string) bool {
 }
 
 func (c *planColumn) hasContent() bool {
-	return slices.ContainsFunc(c.cells, func(cell string) bool { return wire.CellValue(cell) != "" })
+	return slices.ContainsFunc(c.cells, func(cell string) bool { return codefile.CellValue(cell) != "" })
 }
 
 func (c *planColumn) sharesRowWith(other *planColumn) bool {
@@ -57,7 +57,7 @@ func (c *planColumn) hasValueIn(row int) bool {
 	cell := c.cells[row]
 	isReduction := c.field == fraction || isReductionField(cmp.Or(c.field, typeOfHeader(c.header)))
 
-	return wire.CellValue(cell) != "" && !isDash(cell) && !(isReduction && isZero(cell))
+	return codefile.CellValue(cell) != "" && !isDash(cell) && !(isReduction && isZero(cell))
 }
 
 // planLayout assigns fields to the columns that a shop has named in its own words. It leaves alone any
@@ -235,7 +235,7 @@ func (l planLayout) valueField(c *planColumn) string {
 var atMostOne = regexp.MustCompile(`^(0?([.,][0-9]+)?|1([.,]0+)?)$`)
 
 func mayBeFractions(cells []string) bool {
-	return !slices.ContainsFunc(cells, func(cell string) bool { return !atMostOne.MatchString(wire.CellValue(cell)) })
+	return !slices.ContainsFunc(cells, func(cell string) bool { return !atMostOne.MatchString(codefile.CellValue(cell)) })
 }
 
 // assignRegularPrice selects the column that most likely has the catalog's prices, and ignores the others.

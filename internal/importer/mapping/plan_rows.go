@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
@@ -139,7 +140,7 @@ func (p *planReader) round(line int, cell, field, rowType string) string {
 // withUnit adds the currency of a header such as "Sale price (GBP)" to a plain number, so that it is
 // checked against the project's.
 func withUnit(cell, header string) string {
-	_, unit, _ := wire.ColumnUnit(header)
+	_, unit, _ := codefile.ColumnUnit(header)
 	if unit == "" || cell == "" || strings.Trim(cell, spelling.Digits+"., ") != "" {
 		return cell
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // examplesMax bounds the distinct cells that a note quotes.
@@ -24,7 +24,7 @@ type unusedColumn struct {
 func (u unusedCells) add(row writtenRow, fields []string) {
 	for i, field := range fields {
 		cell := cellAt(row.cells, i)
-		if isUsed := field != "" && field != ignore; isUsed || wire.CellValue(cell) == "" {
+		if isUsed := field != "" && field != ignore; isUsed || codefile.CellValue(cell) == "" {
 			continue
 		}
 

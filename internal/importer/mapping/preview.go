@@ -3,6 +3,7 @@ package mapping
 import (
 	"cmp"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +32,7 @@ func CodeValue(field, cell string) string {
 func readSample(field, cell, value string) *wire.VoucherImport {
 	how := wire.ImportReading{ImportHints: wire.ImportHints{Amounts: wire.AmountsMajor}, Currency: "USD"}
 	how.Meanings = []wire.ColumnMeaning{{Column: field, Means: field}}
-	codes, err := wire.ReadVouchers([]string{"code", field, "value"}, sampleRow{"SAMPLE-1", cell, value}, how, false)
+	codes, err := codefile.ReadVouchers([]string{"code", field, "value"}, sampleRow{"SAMPLE-1", cell, value}, how, false)
 	if err != nil {
 		return nil
 	}
@@ -42,7 +43,7 @@ func readSample(field, cell, value string) *wire.VoucherImport {
 	return v
 }
 
-// sampleRow is a wire.Rows that repeats one row.
+// sampleRow is a codefile.Rows that repeats one row.
 type sampleRow []string
 
 func (r sampleRow) Read() ([]string, error) { return r, nil }
@@ -81,7 +82,7 @@ func SampleOrder(v *wire.VoucherImport, balance int64, currency string) (before,
 	default:
 		currency = cmp.Or(d.Currency, currency)
 	}
-	total, problem := wire.MajorAmount("100", currency)
+	total, problem := codefile.MajorAmount("100", currency)
 	total = max(total, c.MinimumAmount.Or(0))
 	off := balance
 	switch {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
@@ -44,7 +44,7 @@ type column struct {
 
 // value is a distinct cell value and its statistics.
 type value struct {
-	key, text string // normalized by wire.CellValue, and as first written
+	key, text string // normalized by codefile.CellValue, and as first written
 	rows      int64
 	line      int
 	code      string // code in that line
@@ -88,9 +88,9 @@ func (s *Survey) Add(cells []string, line int) {
 		case len(c.values) == valuesMax:
 			continue
 		default:
-			v = &value{key: strings.Clone(key), text: strings.Clone(truncate(strings.TrimSpace(wire.FromSheet(cells[c.index])), valueBytesMax))}
+			v = &value{key: strings.Clone(key), text: strings.Clone(truncate(strings.TrimSpace(codefile.FromSheet(cells[c.index])), valueBytesMax))}
 			if s.code >= 0 && s.code < len(cells) {
-				v.code = strings.Clone(truncate(strings.TrimSpace(wire.FromSheet(cells[s.code])), valueBytesMax))
+				v.code = strings.Clone(truncate(strings.TrimSpace(codefile.FromSheet(cells[s.code])), valueBytesMax))
 			}
 			c.values, c.byKey[v.key] = append(c.values, v), v
 		}
@@ -103,7 +103,7 @@ func (s *Survey) isTotalsRow(cells []string) bool {
 	return s.rows > 1 && s.code >= 0 && s.code < len(cells) && !strings.ContainsAny(cells[s.code], spelling.Digits) &&
 		vocabulary.Has(vocabulary.SumWords, spelling.Fold(cells[s.code])) && !slices.ContainsFunc(s.columns, func(c *column) bool {
 		key := c.keyOf(cells)
-		return c.index != s.code && key != "" && !wire.FormOf(key).Number
+		return c.index != s.code && key != "" && !codefile.FormOf(key).Number
 	})
 }
 
@@ -117,7 +117,7 @@ func (c *column) keyOf(cells []string) string {
 	if c.index >= len(cells) {
 		return ""
 	}
-	return truncate(wire.CellValue(cells[c.index]), valueBytesMax)
+	return truncate(codefile.CellValue(cells[c.index]), valueBytesMax)
 }
 
 func truncate(text string, limit int) string {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -200,7 +201,7 @@ func (t *Talk) listedValues(c *column, field string) (values []*value) {
 		values = slices.Clone(c.values)
 	}
 	add := func(text string) {
-		if key := wire.CellValue(text); !slices.ContainsFunc(values, func(v *value) bool { return v.key == key }) {
+		if key := codefile.CellValue(text); !slices.ContainsFunc(values, func(v *value) bool { return v.key == key }) {
 			values = append(values, cmp.Or(c.byKey[key], &value{key: key, text: text}))
 		}
 	}
@@ -221,7 +222,7 @@ func (t *Talk) valueRows(c *column, field string, d Detection) (rows []wire.Impo
 	answered := t.answered(c.header)
 	for _, v := range t.listedValues(c, field) {
 		q := t.findQuestion(func(q *question) bool {
-			return q.kind == wire.QuestionKind && q.ambiguity.Column == c.header && wire.CellValue(q.ambiguity.Cell) == v.key
+			return q.kind == wire.QuestionKind && q.ambiguity.Column == c.header && codefile.CellValue(q.ambiguity.Cell) == v.key
 		})
 		means := ""
 		switch {
@@ -269,7 +270,7 @@ func (t *Talk) settingRows(d Detection) (rows []wire.ImportMapping) {
 			if row.Example == "" && len(q.ambiguity.Values) > 0 {
 				row.Example = q.ambiguity.Values[0].Code
 			}
-			if s.name == wire.QuestionAmounts && wire.FormOf(q.ambiguity.Cell).Fraction {
+			if s.name == wire.QuestionAmounts && codefile.FormOf(q.ambiguity.Cell).Fraction {
 				row.Means = cmp.Or(row.Means, wire.AmountsMajor)
 			}
 		}

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Fields that only carts have.
@@ -73,7 +73,7 @@ func dropRefunds(indexes map[field][]int) {
 // findName returns the index of the first amount column with one of the names, or nil.
 func findName(header []string, names string) []int {
 	for at, cell := range header {
-		name, unit, _ := wire.ColumnUnit(cell)
+		name, unit, _ := codefile.ColumnUnit(cell)
 		if unit != "%" && vocabulary.IsName(names, spelling.Fold(name)) {
 			return []int{at}
 		}

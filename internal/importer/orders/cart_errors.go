@@ -3,6 +3,7 @@ package orders
 import (
 	"regexp"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +38,7 @@ func describeBadCell(fld field, cell string) string {
 		return " is not a quantity"
 	}
 
-	if wire.FormOf(cell).Number && !isNegative(cell) {
+	if codefile.FormOf(cell).Number && !isNegative(cell) {
 		return " is not a valid amount: check its currency, or set @decimal"
 	}
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,7 +59,7 @@ func withoutMinus(amount string) string {
 // hasCents reports whether a currency has 100 minor units.
 func (f *File) hasCents(currency string) bool {
 	if currency != f.centsCurrency {
-		if unit, _ := wire.MajorAmount("1", currency); unit != 100 {
+		if unit, _ := codefile.MajorAmount("1", currency); unit != 100 {
 			return false
 		}
 		f.centsCurrency = currency
@@ -77,9 +78,9 @@ func (f *File) major(text, currency string) (amount int64, problem string) {
 		_, ok = exact.SetString(text)
 	}
 	if !ok {
-		return wire.MajorAmount(text, currency)
+		return codefile.MajorAmount(text, currency)
 	}
-	unit, problem := wire.MajorAmount("1", currency)
+	unit, problem := codefile.MajorAmount("1", currency)
 	return roundHalfUp(exact.Mul(exact, big.NewRat(unit, 1))), problem
 }
 
@@ -127,7 +128,7 @@ func isUnambiguousDate(cell string) bool {
 	if !yearLast.MatchString(cell) {
 		return false
 	}
-	times, unclear := wire.ParseDates([]string{cell, "01/02/2003"}, time.UTC)
+	times, unclear := codefile.ParseDates([]string{cell, "01/02/2003"}, time.UTC)
 	return unclear == "" && times[0] != 0
 }
 
@@ -138,9 +139,9 @@ func (r *row) parseDate(o *Order, cell string, zone *time.Location) wire.Time {
 	if at, err := time.Parse("2006-01-02 15:04:05 -0700", cell); err == nil {
 		return wire.Time(at.UnixMilli())
 	}
-	times, unclear := wire.ParseDates([]string{cell}, zone)
+	times, unclear := codefile.ParseDates([]string{cell}, zone)
 	if unclear != "" {
-		times, _ = wire.ParseDates([]string{cell, r.referenceDate}, zone)
+		times, _ = codefile.ParseDates([]string{cell, r.referenceDate}, zone)
 	}
 	if times[0] == 0 {
 		r.rejectCell(o, placed, cell, ", but must be a date like 2026-03-01 09:00:00")

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Reporting tools export unrounded amounts. 22.368 can be rounded only once the file's decimal
@@ -88,7 +88,7 @@ func (f *File) exactAmount(cell, currency string) *big.Rat {
 	}
 
 	exact := f.exactNumber(cell)
-	unit, problem := wire.MajorAmount("1", currency)
+	unit, problem := codefile.MajorAmount("1", currency)
 	if exact == nil || problem != "" {
 		return nil
 	}

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // Detection is the meaning of a file's columns before any mapping.
@@ -67,7 +67,7 @@ func (d *Detection) dropDisproved(table *spreadsheet.Table) error {
 
 		r := row{cells: cells}
 		maps.DeleteFunc(doubtful, func(at int, confirms func(string) bool) bool {
-			return wire.CellValue(r.cell(at)) != "" && confirms(r.cell(at))
+			return codefile.CellValue(r.cell(at)) != "" && confirms(r.cell(at))
 		})
 	}
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/wire"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 )
 
 func TestFastPathsAgreeWithGeneralParsers(t *testing.T) {
@@ -24,7 +24,7 @@ func TestFastPathsAgreeWithGeneralParsers(t *testing.T) {
 	for cell, fast := range map[string]bool{"2011-02-01 08:23:00": true, "2011-03-27 01:30:00": true, "2011-10-30 01:30:00": true,
 		"2011-07-01T08:23:00.5+02:00": true, "2011-02-30 08:23:00": false, "1900-01-01 00:00:00": false, "2011-02-01": false, "01-02-2011 08:23:00": false} {
 		got, ok := plainTime(cell, zone)
-		want, _ := wire.ParseDates([]string{cell}, zone)
+		want, _ := codefile.ParseDates([]string{cell}, zone)
 		if ok != fast || ok && got != want[0] {
 			t.Errorf("plainTime(%q) = %v, %v; want %v, %v", cell, got, ok, want[0], fast)
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,7 +18,7 @@ import (
 func genericIndexes(header []string) map[field][]int {
 	names := make([]string, len(header))
 	for i, cell := range header {
-		if name, unit, _ := wire.ColumnUnit(cell); unit != "%" {
+		if name, unit, _ := codefile.ColumnUnit(cell); unit != "%" {
 			names[i] = name
 		}
 	}
@@ -62,11 +63,11 @@ func (f *File) initGeneric() error {
 			strings.Join(missing, ", "), strings.Join(known, "; "))
 	}
 	for _, at := range f.unitColumns() {
-		_, unit, cents := wire.ColumnUnit(f.header[at])
+		_, unit, cents := codefile.ColumnUnit(f.header[at])
 		f.format.minor, f.unitKnown = cents || f.options.Amounts == wire.AmountsMinor, cents || unit != "" || f.options.Amounts != ""
-		if _, err := coupon.ParseCurrency(wire.CurrencyOf(unit)); err == nil {
-			f.options.Currency = wire.CurrencyOf(unit)
-		} else if _, problem := wire.MajorAmount("1 "+unit, f.options.Currency); problem != "" {
+		if _, err := coupon.ParseCurrency(codefile.CurrencyOf(unit)); err == nil {
+			f.options.Currency = codefile.CurrencyOf(unit)
+		} else if _, problem := codefile.MajorAmount("1 "+unit, f.options.Currency); problem != "" {
 			return fileErrorf("%s is not in %s and its currency is ambiguous: use a currency code, such as USD", f.header[at], f.options.Currency)
 		}
 	}
@@ -83,15 +84,15 @@ func (r *row) inferUnit() {
 		cell := r.get(fld)
 		// invalid currencies are reported per order
 		switch in, _ := coupon.ParseCurrency(r.currency()); {
-		case wire.FormOf(cell).Fraction:
+		case codefile.FormOf(cell).Fraction:
 			r.unitKnown, r.unitError, r.ambiguities = true, "", nil
 		case r.unitError == "" && in.Exponent() > 0 && strings.Trim(cell, "0") != "" && strings.Trim(cell, spelling.Digits) == "":
 			name := r.header[r.indexes[fld][0]]
 			r.unitError = fmt.Sprintf("%s is %q in line %d, and the unit of amounts is ambiguous: rename the column to %q or %q",
 				name, cell, r.line, name+" ("+in.String()+")", name+" (cents)")
-			if major, problem := wire.MajorAmount(cell, in.String()); problem == "" {
+			if major, problem := codefile.MajorAmount(cell, in.String()); problem == "" {
 				minor, _ := strconv.ParseInt(cell, 10, 64) // validated above
-				r.ambiguities = []wire.Doubt{{Kind: wire.QuestionAmounts, Column: name, Cell: cell, Line: r.line,
+				r.ambiguities = []codefile.Doubt{{Kind: wire.QuestionAmounts, Column: name, Cell: cell, Line: r.line,
 					Ways: []wire.ImportChoice{{Means: wire.AmountsMajor, Value: wire.Money(major, in.String())}, {Means: wire.AmountsMinor, Value: wire.Money(minor, in.String())}}}}
 			}
 		}

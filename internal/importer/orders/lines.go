@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +23,7 @@ func (r *row) readCodes(o *Order) {
 	}
 	amount := o.Discount
 	for text := range strings.SplitSeq(r.get(code), ",") {
-		if text = strings.TrimSpace(text); text != "" && (!r.format.generic || wire.CellValue(text) != "") {
+		if text = strings.TrimSpace(text); text != "" && (!r.format.generic || codefile.CellValue(text) != "") {
 			o.addCode(Code{Code: text, Amount: amount})
 			amount, o.Unclear = 0, r.get(discount) == ""
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
@@ -96,7 +97,7 @@ func (r *row) readHeading(o *Order) state {
 		r.rejectCell(o, number, o.Number, ", but every order needs a number")
 	}
 	r.checkIdentifiers(o)
-	if yes, isBool := spelling.YesNo(r.get(cancelled)); yes || !isBool && wire.CellValue(r.get(cancelled)) != "" {
+	if yes, isBool := spelling.YesNo(r.get(cancelled)); yes || !isBool && codefile.CellValue(r.get(cancelled)) != "" {
 		is.status = wire.OrderCanceled
 	}
 	o.Status = is.status
@@ -159,7 +160,7 @@ func (r *row) parseState(cell string) (s state, known bool) {
 }
 
 func (r *row) currency() string {
-	return cmp.Or(wire.CurrencyOf(spelling.ASCII(r.get(currency))), r.options.Currency)
+	return cmp.Or(codefile.CurrencyOf(spelling.ASCII(r.get(currency))), r.options.Currency)
 }
 
 // customer returns the row's strongest identifier (H3).

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -54,7 +55,7 @@ type File struct {
 	unitError   string
 	rollbacks   rollbacks
 	notes       []string
-	ambiguities []wire.Doubt
+	ambiguities []codefile.Doubt
 
 	// Counts for the notes.
 	skipped, creditNotes, anonymous, repeated int
@@ -239,7 +240,7 @@ func (f *File) survey(yield func(*row) error) (err error) {
 func (f *File) analyze() error {
 	f.referenceDate = referenceDates[f.options.Dates]
 	unclear := ""
-	var days *wire.Doubt
+	var days *codefile.Doubt
 	var decimals separators
 	amounts := slices.Concat(f.indexes[total], f.indexes[gross], f.indexes[goods], f.indexes[price], f.indexes[lineTotal])
 	err := f.survey(func(r *row) error {
@@ -248,8 +249,8 @@ func (f *File) analyze() error {
 		case isUnambiguousDate(cell):
 			f.referenceDate = cell
 		case unclear == "":
-			_, unclear = wire.ParseDates([]string{cell}, time.UTC)
-			_, days = wire.OrderOfDays(f.header[f.indexes[placed][0]], []string{cell})
+			_, unclear = codefile.ParseDates([]string{cell}, time.UTC)
+			_, days = codefile.OrderOfDays(f.header[f.indexes[placed][0]], []string{cell})
 		}
 		r.inferUnit()
 		for _, at := range amounts {
@@ -318,7 +319,7 @@ func (f *File) summaryNotes() []string {
 }
 
 // Ambiguities returns the ambiguities for which Open rejected the file.
-func (f *File) Ambiguities() []wire.Doubt {
+func (f *File) Ambiguities() []codefile.Doubt {
 	if f == nil {
 		return nil
 	}

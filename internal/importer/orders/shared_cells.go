@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,7 +53,7 @@ func (c sharedColumn) isAbsent(cell string) bool {
 		return true
 	}
 
-	return wire.CellValue(cell) == "" || c.field == sourceID && wire.Unnamed(cell)
+	return codefile.CellValue(cell) == "" || c.field == sourceID && wire.Unnamed(cell)
 }
 
 // differs reports whether a later row has a value that the first row does not have verbatim.

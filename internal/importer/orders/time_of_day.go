@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,7 +27,7 @@ func (r *row) date(o *Order) wire.Time { return r.dateAndTime(o, r.get(placed), 
 
 // dateAndTime combines two cells. A date that has a time of its own keeps it.
 func (r *row) dateAndTime(o *Order, date, clock string) wire.Time {
-	if clock == "" || wire.CellValue(clock) == "" {
+	if clock == "" || codefile.CellValue(clock) == "" {
 		return r.parseDate(o, date, r.options.Zone)
 	}
 
@@ -62,7 +63,7 @@ func timeOn(day, clock string, zone *time.Location) wire.Time {
 		clock = time.UnixMilli(int64(fraction * dayMillis)).UTC().Round(time.Second).Format(time.TimeOnly)
 	}
 
-	times, _ := wire.ParseDates([]string{day + " " + clock}, zone) // an ISO date is never ambiguous
+	times, _ := codefile.ParseDates([]string{day + " " + clock}, zone) // an ISO date is never ambiguous
 
 	return times[0]
 }

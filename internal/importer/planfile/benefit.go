@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +29,7 @@ func Types() []string {
 // TypeOf returns the type that a cell names, or "".
 func TypeOf(cell string) string {
 	for _, name := range Types() {
-		if wire.ColumnName(cell) == wire.ColumnName(name) {
+		if codefile.ColumnName(cell) == codefile.ColumnName(name) {
 			return name
 		}
 	}
@@ -137,7 +138,7 @@ func (c Cells) Benefit(currency coupon.Currency) (b Benefit, err error) {
 	case percentOff:
 		var problem string
 
-		b.percent, problem = wire.CellPercent(c[Value])
+		b.percent, problem = codefile.CellPercent(c[Value])
 		err = c.check(Value, problem)
 	case amountOff, unitPrice, bundlePrice:
 		b.amount, err = c.Money(Value, currency)

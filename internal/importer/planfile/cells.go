@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -82,7 +83,7 @@ func FormatCount(count int64) string {
 
 // Money parses an amount in major units, and returns minor units.
 func (c Cells) Money(column string, currency coupon.Currency) (int64, error) {
-	amount, problem := wire.MajorAmount(c[column], currency.String())
+	amount, problem := codefile.MajorAmount(c[column], currency.String())
 
 	return amount, c.check(column, problem)
 }
@@ -93,7 +94,7 @@ func (c Cells) Time(column, dateOrder string, zone *time.Location) (int64, error
 		return 0, nil
 	}
 
-	at, problem := wire.CellTime(c[column], dateOrder, zone, column == End)
+	at, problem := codefile.CellTime(c[column], dateOrder, zone, column == End)
 	if problem == "" && at <= 0 {
 		problem = "is before 1970"
 	}

@@ -3,8 +3,8 @@ package planfile
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // The columns that an import reads.
@@ -57,10 +57,10 @@ func ResultColumns() []string { return []string{"uses", "units", "item_sales", "
 
 // ColumnOf returns the column or result column that a header names, or "".
 func ColumnOf(header string) string {
-	folded := wire.ColumnName(header)
+	folded := codefile.ColumnName(header)
 
 	for _, column := range slices.Concat(Columns(), ResultColumns()) {
-		if folded == wire.ColumnName(column) || vocabulary.Has(vocabulary.NamesOf(vocabulary.Plans, column), folded) {
+		if folded == codefile.ColumnName(column) || vocabulary.Has(vocabulary.NamesOf(vocabulary.Plans, column), folded) {
 			return column
 		}
 	}

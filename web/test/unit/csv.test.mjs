@@ -13,7 +13,7 @@ const { module: budget } = await runnerImport('./src/pages/live/budget.ts', { lo
 
 test('a number stays a number, and a formula is text', () => {
   // The same cells as those of the server's files.
-  for (const line of readFileSync('../wire/testdata/cells.txt', 'utf8').trim().split('\n')) {
+  for (const line of readFileSync('../internal/importer/codefile/testdata/cells.txt', 'utf8').trim().split('\n')) {
     const [text, cell] = line.split('|')
     assert.equal(csv.escapeFormula(text), cell)
   }

@@ -1,0 +1,18 @@
+package codefile
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/columnname"
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+)
+
+func TestConditionColumnsHaveParsers(t *testing.T) {
+	t.Parallel()
+
+	for _, c := range vocabulary.Codes {
+		if got, want := columnname.IsCondition(c.Name), conditionSetterOf(c.Name) != nil; got != want {
+			t.Errorf("IsCondition(%s) = %t, want %t", c.Name, got, want)
+		}
+	}
+}
