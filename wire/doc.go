@@ -1,6 +1,6 @@
 // Package wire defines the requests, responses and error keys of Scrip's Voucherify-compatible REST
-// API. The server, Go client, CLI and benchmark harness share it. "Scrip extension"
-// marks types and fields that Voucherify's API lacks.
+// API. The server, Go client, CLI and benchmark harness share it. "Scrip extension" marks types and
+// fields that Voucherify's API lacks.
 //
 // Invariants:
 //

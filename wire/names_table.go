@@ -13,7 +13,7 @@ const significantColumns = " code voucher_type value discount_type discount_amou
 	"redemption_per_customer redeemed_quantity redeemed_amount redeemed_points spent minimum_order_amount maximum_order_amount " +
 	"with_products without_products applicable_to only_emails first_order validation_rules "
 
-// fieldAliases maps object types to field aliases for meaningOf. Ignoring these would be costly: a
+// fieldAliases maps object types to field aliases for aliasedField. Ignoring these would be costly: a
 // code might never expire, or a partial refund become a full one.
 //
 // Add missing aliases to their field's row.
