@@ -3,7 +3,7 @@ import { saveFile } from './save'
 
 export type Cell = string | number
 
-/** Prefixes formulas, but not plain numbers, with an apostrophe. Must match wire/csv_sheet.go. */
+/** Prefixes formulas, but not plain numbers, with an apostrophe. Must match internal/importer/codefile/csv_sheet.go. */
 export function escapeFormula(text: string): string {
   const isNumber = /^-?(0|[1-9]\d*)(\.\d+)?$/.test(text) && text.replace(/\D/g, '').length <= 15
   const within = text.replace(/([;\r\n])([ "]*[=+\-@\t'])/g, "$1'$2") // cell starts in semicolon-separated locales
