@@ -85,6 +85,7 @@ func TestOtherEncodingsAreRejected(t *testing.T) {
 	}{
 		{charmap.Windows1250, "Święta w Łodzi: bon upominkowy, żółta książka i ćwiczenia", 2},
 		{charmap.Windows1250, "Dárkový poukaz pro věrné zákazníky, Žižkov, příští středa", 2},
+		{charmap.Windows1250, "Dvořák", 2},
 		{charmap.Windows1250, "Ajándékutalvány hűséges vásárlóknak, Győr, őszi akció", 2},
 		{charmap.Windows1251, "Подарочная карта для новых покупателей, Москва", 2},
 		{charmap.Windows1253, "Δωροκάρτα για νέους πελάτες, Θεσσαλονίκη", 2},

@@ -26,7 +26,7 @@ var garbledWord = regexp.MustCompile(strings.Join([]string{
 	`[â-æ]` + utf8Tail + utf8Tail,                // â‚¬
 	`[À-ÖØ-öø-ÿ]{4}`,                             // Cyrillic, Greek, Hebrew and Arabic
 	`\pL[£¥§¯¹³¼¾¿‚ƒ†‡ˆ‰]\pL|\p{Ll}[ŠŽŸ]`,        // Polish, MS-DOS and Mac OS: Miko³aj, fŸr
-	`(?i:[ìù]\pL|øí|õ([^e]|$)|ñ([^aeiouá-ü]|$))`, // Czech, Hungarian and Polish: Gyõr
+	`(?i:[ìù]\pL|ø[áí]|õ([^e]|$)|ñ([^aeiouá-ü]|$))`, // Czech, Hungarian and Polish: Gyõr
 	`(?i:[aeiouüý]þ)`,                            // Turkish: müþteri
 }, "|"))
 
