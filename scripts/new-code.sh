@@ -21,6 +21,16 @@ files() {
 	git -c core.quotePath=false ls-files --others --exclude-standard -- "${@:2}"
 }
 
+# was_only_moved FILE LINE reports whether a line is from the base, apart from the commits that moved packages.
+# A diff cannot see that if they changed its qualifiers.
+was_only_moved() {
+	local origin moves=.git-blame-ignore-revs
+	[ -f "$moves" ] || return 1
+
+	origin=$(git blame --porcelain --ignore-revs-file "$moves" -L "$2,$2" "^$base" -- "$1") || return 1
+	grep -qx boundary <<<"$origin"
+}
+
 # Input that names no tracked file, such as a linter's own error, is never dropped.
 findings() {
 	scratch=$(mktemp -d)
@@ -42,15 +52,23 @@ findings() {
 			split($0, place, ":")
 			line = place[2] + 0
 
-			isOld = (place[1] in tracked) && line > 0 && !((place[1], line) in isNew)
-			if (isOld && $0 ~ ENVIRON["EXEMPT"]) next
+			mayBeOld = (place[1] in tracked) && line > 0 && $0 ~ ENVIRON["EXEMPT"]
+			if (mayBeOld && !((place[1], line) in isNew)) next
 
-			print
-			failed = 1
+			print (mayBeOld ? line : 0), $0
 		}
+	' input=tracked "$scratch/tracked" input=diff "$scratch/diff" input=findings - >"$scratch/findings"
 
-		END { exit failed }
-	' input=tracked "$scratch/tracked" input=diff "$scratch/diff" input=findings -
+	local line finding status=0
+
+	while read -r line finding; do
+		if [ "$line" = 0 ] || ! was_only_moved "${finding%%:*}" "$line"; then
+			printf '%s\n' "$finding"
+			status=1
+		fi
+	done <"$scratch/findings"
+
+	return "$status"
 }
 
 case ${1:-} in

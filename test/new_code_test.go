@@ -20,6 +20,12 @@ func TestLintersReportOnlyNewCode(t *testing.T) {
 		git mv before.go renamed.go
 		echo new >untracked.go
 		report() { echo "$1" | scripts/new-code.sh findings errcheck; }
+		commit() { git -c user.name=test -c user.email=test@example.com commit -qam "$1"; }
+		requalify() {
+			export LINT_BASE=$(git rev-parse HEAD)
+			sed -i s/12/new.12/ old.go && commit move && git rev-parse HEAD >.git-blame-ignore-revs
+			sed -i s/15/new.15/ old.go && commit edit
+		}
 		`
 
 	for _, c := range []struct {
@@ -34,6 +40,8 @@ func TestLintersReportOnlyNewCode(t *testing.T) {
 		{"replaced line", "report 'edited.go:9: errcheck'", "edited.go:9: errcheck", 1},
 		{"untracked file", "report 'untracked.go:1: errcheck'", "untracked.go:1: errcheck", 1},
 		{"rule for all code", "report 'old.go:2: govet'", "old.go:2: govet", 1},
+		{"line of a package move", "requalify; report 'old.go:2: errcheck'", "", 0},
+		{"edit after a package move", "requalify; report 'old.go:5: errcheck'", "old.go:5: errcheck", 1},
 		{"linter error", "report 'errcheck crashed'", "errcheck crashed", 1},
 		{"added files", "scripts/new-code.sh added '*.go'", "untracked.go", 0},
 		{"changed files", "scripts/new-code.sh changed '*.go'", "edited.go\nrenamed.go\nuntracked.go", 0},
