@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/automation"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -30,9 +29,3 @@ type UpgradeChange = migrate.Change
 
 // renumberers cover all documents of the catalog that refer to records by sequence.
 var renumberers = []core.Renumber{loyalty.Renumber, automation.Renumber, events.Renumber}
-
-// Zone returns the time zone of dates without a time in the caller's queries.
-func (e *Engine) Zone(c Call) *time.Location { return e.domain.ProjectZone(&c) }
-
-// Defaults returns the project's defaults profile: one of the values of wire.Project.Defaults.
-func (e *Engine) Defaults(c Call) string { return e.domain.WhoseDefaults(c) }

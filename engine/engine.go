@@ -59,6 +59,7 @@ type Engine struct {
 	automation   *automation.Service
 	backtest     *backtest.Service
 
+	services *Services
 	collect *collector
 }
 
@@ -164,6 +165,7 @@ func newEngine(cfg Config) *Engine {
 	e.automation = automation.New(b, h, e.access)
 	e.backtest = backtest.New(b)
 	e.connect()
+	e.services = newServices(e)
 	e.collect = newCollector(e)
 	return e
 }
@@ -188,9 +190,11 @@ func (e *Engine) Close() error {
 }
 
 // FirstKey returns the initial API key if this Open created the directory, so it can be shown once.
-func (e *Engine) FirstKey() (Credentials, bool) {
-	if e.base.FirstKey == nil {
+func (s *Services) FirstKey() (Credentials, bool) {
+	key := s.engine.base.FirstKey
+	if key == nil {
 		return Credentials{}, false
 	}
-	return *e.base.FirstKey, true
+
+	return *key, true
 }

@@ -47,8 +47,8 @@ func (k *Keyring) Create(ctx context.Context, req *wire.APIKeyCreate) (*wire.API
 
 // OperatorKey creates an API key in the default project. The ops port uses it to restore access to
 // a running server.
-func (e *Engine) OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	return e.access.CreateKey(ctx, e.campaigns.Default(), req)
+func (s *Services) OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
+	return s.Access.CreateKey(ctx, s.Campaigns.Default(), req)
 }
 
 // Opens reports whether c is a valid API key.

@@ -11,7 +11,9 @@ import (
 )
 
 // Status returns the node's status from memory, without contacting peers.
-func (e *Engine) Status() Status {
+func (s *Services) Status() Status { return s.engine.status() }
+
+func (e *Engine) status() Status {
 	v := e.core.Catalog.View()
 	host := e.core.Host.Status()
 	ready, reasons := e.node.Ready()
@@ -22,7 +24,7 @@ func (e *Engine) Status() Status {
 		CatalogIndex: v.Index(), ActiveJobs: len(v.ActiveJobs()),
 		Campaigns: e.countCampaigns(v), Recovery: e.node.Recovery, ReservedCodes: e.reservedCodes(v),
 	}
-	out.Refuses = e.RefusesChanges()
+	_, out.Refuses = e.node.WriteRejection()
 	out.Archive, out.ArchiveDamage = e.node.ArchiveStatus(), e.node.ArchiveDamage()
 	if backup, runs := e.node.BackupState.Status(); runs {
 		out.Backup = &backup
@@ -142,9 +144,3 @@ type ShardStatus struct {
 	RetiredCodes uint32 `json:"retired_codes"`
 }
 
-// RefusesChanges returns the reason this node is rejecting writes, including redemptions, or "". It
-// does not affect Ready, since reads still work and other nodes may be no better off.
-func (e *Engine) RefusesChanges() string {
-	_, reason := e.node.WriteRejection()
-	return reason
-}

@@ -228,7 +228,7 @@ func (x *exchange) acquireMemory(bytes int64) error {
 		return reject(wire.KeyTooManyRequests, "Timed out waiting for memory used by other large requests")
 	}
 	x.memory = bytes
-	x.setContext(x.server.contexts.at(time.Now()))
+	x.setContext(x.server.engine.ContinueRequest(x.server.contexts.at(time.Now()), x.ctx))
 	return nil
 }
 

@@ -18,29 +18,16 @@ import (
 // The engine determines which changes need approval. The request is stored and, once approved,
 // replayed through the normal pipeline with the requester's permissions.
 
-type approvalService interface {
-	Ask(ctx context.Context, c engine.Call) error
-	AskForFile(ctx context.Context, c engine.Call, req *wire.FileRequest) (*wire.Request, error)
-	Requests(ctx context.Context, c engine.Call) (*wire.Requests, error)
-	Request(ctx context.Context, c engine.Call, id string) (*wire.Request, error)
-	ReleaseRequest(ctx context.Context, c engine.Call, id string) (*wire.Request, error)
-	DeclineRequest(ctx context.Context, c engine.Call, id string, req *wire.RequestDecline) (*wire.Request, error)
-	WithdrawRequest(ctx context.Context, c engine.Call, id string) error
-	RequestedFile(ctx context.Context, c engine.Call, id string) (export string, err error)
-	KeptCodes(ctx context.Context, c engine.Call, campaign string) (*wire.KeptCodes, error)
-	FreeKeptCodes(ctx context.Context, c engine.Call, campaign, id string) error
-}
-
-func approvalRoutes() []route {
+func approvalRoutes(e *engine.Services) []route {
 	return []route{
 		{method: get, path: "/v1/requests", name: "requests.list", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listRequests},
-		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.AskForFile)},
-		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Request)},
-		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.WithdrawRequest)},
-		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: byID(Engine.ReleaseRequest)},
-		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.DeclineRequest)},
+		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Access.AskForFile)},
+		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(e.Access.Request)},
+		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: deleteByID(e.Access.WithdrawRequest)},
+		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: byID(e.Access.ReleaseRequest)},
+		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Access.DeclineRequest)},
 		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, data: dataFile, priority: priorityNormal, body: bodyNone, handle: downloadRequested},
-		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: byID(Engine.KeptCodes)},
+		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: byID(e.Vouchers.KeptCodes)},
 		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: releaseReservedCodes},
 	}
 }
@@ -69,7 +56,11 @@ func (x *exchange) handleWithApproval() error {
 	if wireErr, _ := toWireError(err); wireErr.Key != wire.KeyReleaseRequired {
 		return err
 	}
-	return x.server.engine.Ask(x.server.contexts.at(time.Now()), x.call) // x.ctx may have expired during an upload
+
+	// An upload may have taken long, so this step has its own timeout and barrier.
+	x.setContext(x.server.contexts.at(time.Now()))
+
+	return x.afterBarrier(func(x *exchange) error { return x.server.engine.Access.Ask(x.ctx, x.call) })
 }
 
 // Repeat implements engine.Repeater by replaying an approved request.
@@ -101,14 +92,14 @@ func listRequests(x *exchange) error {
 	if q := x.query(); q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.Requests(x.ctx, x.call))
+	return x.respond(x.server.engine.Access.Requests(x.ctx, x.call))
 }
 
 // downloadRequested handles GET /v1/requests/{requestId}/file.
 func downloadRequested(x *exchange) error {
 	id, err := x.idParam()
 	if err == nil {
-		id, err = x.server.engine.RequestedFile(x.ctx, x.call, id)
+		id, err = x.server.engine.Access.RequestedFile(x.ctx, x.call, id)
 	}
 	if err != nil {
 		return err
@@ -123,6 +114,6 @@ func releaseReservedCodes(x *exchange) error {
 		return err
 	}
 	return deleteOne(x, func(ctx context.Context, c engine.Call, campaign string) error {
-		return x.server.engine.FreeKeptCodes(ctx, c, campaign, file)
+		return x.server.engine.Vouchers.FreeKeptCodes(ctx, c, campaign, file)
 	})
 }

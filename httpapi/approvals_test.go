@@ -15,7 +15,7 @@ import (
 // team is a real engine with people who have signed in: olga owns the shop, ravi is an admin, ivo a marketer, sue support.
 type team struct {
 	*realServer
-	e        *engine.Engine
+	e        *engine.Services
 	sessions map[string]string // or keys, as realServer.key returns them
 }
 
@@ -24,10 +24,10 @@ func startTeam(t *testing.T, releases string) *team {
 	e := openReal(t)
 	server, serve := startWith(t, Limits{}, e)
 	serve()
-	e.RepeatBy(server.server.Repeat)
-	n := &team{&realServer{server, map[string]string{}}, e, map[string]string{"first": "first " + goodToken}}
+	e.Services().Access.RepeatBy(server.server.Repeat)
+	n := &team{&realServer{server, map[string]string{}}, e.Services(), map[string]string{"first": "first " + goodToken}}
 	for name, role := range map[string]staff.Role{"olga": staff.Owner, "ravi": staff.Admin, "ivo": staff.Marketer, "sue": staff.Support} {
-		in, err := e.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: role})
+		in, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: role})
 		if err != nil {
 			t.Fatal(err)
 		}

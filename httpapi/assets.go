@@ -7,7 +7,7 @@ func getAsset(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	image, contentType, err := x.server.engine.Picture(id)
+	image, contentType, err := x.server.engine.Render.Picture(id)
 	if err != nil {
 		return err
 	}

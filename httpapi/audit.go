@@ -11,17 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type auditor interface {
-	Audit(ctx context.Context, c engine.Call, q engine.AuditQuery) (*wire.List[wire.AuditEntry], error)
-}
-
 // listAudit handles GET /staff/v1/audit.
 func listAudit(x *exchange) error {
 	q := x.query()
 	wanted := engine.AuditQuery{By: q.text("by"), Event: q.text("event"), Resource: q.text("resource"),
 		After: q.instant("created_at[after]"), Before: q.instant("created_at[before]"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
-	return handleQuery(x, q, wanted, x.server.engine.Audit)
+	return handleQuery(x, q, wanted, x.server.engine.Access.Audit)
 }
 
 // audit handles GET /audit?after=NUMBER on the ops port, returning hash-chained entries as JSON
@@ -32,7 +28,12 @@ func (o *Ops) audit(ctx *fasthttp.RequestCtx) {
 		o.fail(ctx, wire.KeyInvalidQueryParams, "after must be an entry number")
 		return
 	}
-	lines, err := o.engine.AuditRecords(o.base, uint64(max(after, 0)))
+
+	var lines [][]byte
+	err = o.engine.Request(o.base, new(engine.Call), func(fresh context.Context) (err error) {
+		lines, err = o.engine.Access.AuditRecords(fresh, uint64(max(after, 0)))
+		return err
+	})
 	if err != nil {
 		e, _ := toWireError(err)
 		o.json(ctx, e.Code, &e)

@@ -58,7 +58,7 @@ func (x *exchange) authenticate() error {
 	}
 	if x.route.linked && x.http.QueryArgs().Has("token") {
 		id, _ := x.idParam() // "" matches no export
-		if caller, ok := x.server.engine.ExportLink(id, string(x.http.QueryArgs().Peek("token"))); ok {
+		if caller, ok := x.server.engine.Bulk.ExportLink(id, string(x.http.QueryArgs().Peek("token"))); ok {
 			x.call.Caller = caller
 			return nil
 		}
@@ -79,7 +79,7 @@ func (x *exchange) authenticate() error {
 		return x.authorizeStaff(caller)
 	}
 	if !x.route.access.allows(caller.Role) {
-		x.server.engine.Denied(nil, caller)
+		x.server.calls.denied(nil, caller)
 		return reject(wire.KeyForbidden, "The key's role "+caller.Role+" does not allow this")
 	}
 	x.call.Caller = caller
@@ -120,10 +120,10 @@ func (s *Server) beforeContinue(handler fasthttp.RequestHandler) func(*fasthttp.
 // unauthorizedError returns the error for unrecognized credentials. A node that cannot be sure they are
 // invalid avoids 401, which would stop the client from trying another node.
 func (s *Server) unauthorizedError(appID []byte) error {
-	if err := s.engine.MayDeny(); err != nil {
+	if err := s.calls.mayDeny(); err != nil {
 		return err
 	}
-	s.engine.Denied(appID, engine.Caller{})
+	s.calls.denied(appID, engine.Caller{})
 	return reject(wire.KeyUnauthorized, "Send a valid API key in X-App-Id and X-App-Token, or a token in Authorization: Bearer. Public keys use X-Client-Application-Id and X-Client-Token")
 }
 
@@ -137,7 +137,7 @@ func (s *Server) caller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 		if !plausible(appID) || !plausible(token) {
 			return engine.Caller{}, false
 		}
-		return s.engine.Authenticate(appID, token)
+		return s.calls.authenticateKey(appID, token)
 	}
 	authorization := h.Peek(fasthttp.HeaderAuthorization)
 	if len(authorization) == 0 {
@@ -147,7 +147,7 @@ func (s *Server) caller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	if !bytes.EqualFold(scheme, []byte("Bearer")) || !plausible(credentials) {
 		return engine.Caller{}, false
 	}
-	return s.engine.AuthenticateBearer(credentials)
+	return s.engine.Access.AuthenticateBearer(credentials)
 }
 
 // managementCaller is like Server.caller but also accepts management keys.
@@ -159,7 +159,7 @@ func (s *Server) managementCaller(h *fasthttp.RequestHeader) (engine.Caller, boo
 	if !plausible(id) || !plausible(token) {
 		return engine.Caller{}, false
 	}
-	return s.engine.AuthenticateManagement(id, token)
+	return s.engine.Access.AuthenticateManagement(id, token)
 }
 
 func plausible(credential []byte) bool {
@@ -180,7 +180,7 @@ func oauthToken(x *exchange) error {
 	if !plausible(appID) || !plausible(token) {
 		return x.server.unauthorizedError(appID)
 	}
-	granted, err := x.server.engine.OAuthToken(appID, token, strings.Join(form["scope"], " "))
+	granted, err := x.server.engine.Access.OAuthToken(appID, token, strings.Join(form["scope"], " "))
 	if err != nil {
 		if e, _ := toWireError(err); e.Key == wire.KeyUnauthorized {
 			return x.server.unauthorizedError(appID)
@@ -196,14 +196,14 @@ func introspectToken(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.IntrospectToken(x.ctx, x.call, token))
+	return x.respond(x.server.engine.Access.IntrospectToken(x.ctx, x.call, token))
 }
 
 // revokeToken handles POST /v1/oauth/token/revoke.
 func revokeToken(x *exchange) error {
 	token, err := x.formToken()
 	if err == nil {
-		err = x.server.engine.RevokeToken(x.ctx, x.call, token)
+		err = x.server.engine.Access.RevokeToken(x.ctx, x.call, token)
 	}
 	if err == nil {
 		x.http.SetStatusCode(fasthttp.StatusNoContent)

@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"net/http"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -52,6 +51,7 @@ func TestStaleNodeDoesNotReturn401(t *testing.T) {
 // Without this a viewer's key changes things, or nobody's key reads them.
 func TestRolesMatchPermissionTable(t *testing.T) {
 	n := start(t, Limits{})
+	n.stopAtBarrier()
 	allowed := map[access]string{
 		accessRead: "admin user viewer", accessChange: "admin user", accessAdmin: "admin",
 		accessPublic: "admin user viewer nobody",
@@ -61,11 +61,8 @@ func TestRolesMatchPermissionTable(t *testing.T) {
 
 		accessCustomer: "", // see TestCustomerPortal
 	}
-	for _, r := range routes() {
-		c, ok := calls[r.name]
-		if !ok {
-			c.path = regexp.MustCompile(`\{[a-zA-Z]+\}`).ReplaceAllString(r.path, "x")
-		}
+	for _, r := range allRoutes() {
+		path := n.samplePath(&r)
 		who, known := allowed[r.access]
 		if !known {
 			t.Errorf("%s: access %d", r.name, r.access)
@@ -74,7 +71,7 @@ func TestRolesMatchPermissionTable(t *testing.T) {
 			continue
 		}
 		for _, role := range []string{"admin", "user", "viewer", "nobody"} {
-			a := n.as(role, r.method, c.path, c.body)
+			a := n.as(role, r.method, path, "")
 			if strings.Contains(who, role) != (a.status != 403) {
 				t.Errorf("%s as %s: %d", r.name, role, a.status)
 			}
@@ -88,6 +85,9 @@ func TestRolesMatchPermissionTable(t *testing.T) {
 // Without this an attacker learns from the answer which half of a pair is right.
 func TestUnauthorizedIsUniform(t *testing.T) {
 	n := start(t, Limits{})
+	bearer, err := n.server.engine.Access.OAuthToken([]byte("first"), []byte(goodToken), "")
+	check(t, err)
+
 	var first string
 	f := func(headers ...string) {
 		t.Helper()
@@ -118,11 +118,11 @@ func TestUnauthorizedIsUniform(t *testing.T) {
 	f("Authorization", "Basic dXNlcjp4")
 	f("X-Client-Application-Id", "user", "X-Client-Token", goodToken)
 	// A wrong pair is not rescued by a good bearer.
-	f("X-App-Id", "user", "X-App-Token", "wrong", "Authorization", "Bearer bearer-of-the-test")
+	f("X-App-Id", "user", "X-App-Token", "wrong", "Authorization", "Bearer "+bearer.AccessToken)
 	if seen := n.engine.took(); seen != "" {
 		t.Errorf("the engine was asked: %s", seen)
 	}
-	if a := n.as("", "GET", "/v1/vouchers/X", "", "Authorization", "bearer bearer-of-the-test"); a.status != 200 {
+	if a := n.as("", "GET", "/v1/vouchers/X", "", "Authorization", "bearer "+bearer.AccessToken); a.status != 200 {
 		t.Errorf("a bearer token: %d", a.status)
 	}
 }
@@ -146,12 +146,12 @@ func TestOAuthToken(t *testing.T) {
 		}
 	}
 	const grant = "grant_type=client_credentials"
-	f(grant, "user:"+goodToken, 200, `"access_token":"bearer-of-the-test"`)
-	f(grant+"&client_id=user&client_secret="+goodToken, "", 200, `"expires_in":900`)
-	f(grant, "user:wrong", 401, `"error":"invalid_client"`)
-	f(grant+"&client_id=user&client_secret=wrong", "", 401, `"key":"unauthorized"`)
+	f(grant, "first:"+goodToken, 200, `"access_token":"`)
+	f(grant+"&client_id=first&client_secret="+goodToken, "", 200, `"expires_in":900`)
+	f(grant, "first:wrong", 401, `"error":"invalid_client"`)
+	f(grant+"&client_id=first&client_secret=wrong", "", 401, `"key":"unauthorized"`)
 	f(grant, "", 401, `"outcome":"not_done"`)
-	f("grant_type=password", "user:"+goodToken, 400, `"error":"unsupported_grant_type"`)
-	f("", "user:"+goodToken, 400, `"error":"unsupported_grant_type"`)
-	f(strings.Repeat("x", formBytesMax+1), "user:"+goodToken, 413, `"key":"payload_too_large"`)
+	f("grant_type=password", "first:"+goodToken, 400, `"error":"unsupported_grant_type"`)
+	f("", "first:"+goodToken, 400, `"error":"unsupported_grant_type"`)
+	f(strings.Repeat("x", formBytesMax+1), "first:"+goodToken, 413, `"key":"payload_too_large"`)
 }

@@ -10,28 +10,17 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type automationService interface {
-	SoldCards(ctx context.Context, c engine.Call, order string) (*wire.List[wire.SoldCard], error)
-	SendCard(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error)
-	ActivateCard(ctx context.Context, c engine.Call, code string, req *wire.CardActivation) (*wire.SoldCard, error)
-	ReplaceCard(ctx context.Context, c engine.Call, code string, req *wire.CardReplacement) (*wire.Voucher, error)
-	CardPage(ctx context.Context, name, languages string) (html string, err error)
-	Automations(ctx context.Context, c engine.Call) (*wire.Automations, error)
-	UpdateAutomations(ctx context.Context, c engine.Call, req *wire.AutomationsUpdate) (*wire.Automations, error)
-	StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error)
-}
-
-func automationRoutes() []route {
+func automationRoutes(e *engine.Services) []route {
 	return []route{
 		// Requires permission to list codes, so an order number alone reveals none.
 		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: listSoldCards},
 		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: sendCard},
-		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalQueued, priority: priorityCheckout, body: bodyJSON, handle: byIDWithBody(Engine.ActivateCard)},
-		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.ReplaceCard)},
+		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalQueued, priority: priorityCheckout, body: bodyJSON, handle: byIDWithBody(e.Automation.ActivateCard)},
+		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Automation.ReplaceCard)},
 		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: getCardPage},
 
-		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityNormal, body: bodyNone, handle: withoutInput(Engine.Automations)},
-		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.UpdateAutomations)},
+		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityNormal, body: bodyNone, handle: withoutInput(e.Automation.Automations)},
+		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Automation.UpdateAutomations)},
 		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: unsubscribePage},
 		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: unsubscribePage},
 	}
@@ -43,14 +32,16 @@ func listSoldCards(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return wholeList(x, x.query(), func() (*wire.List[wire.SoldCard], error) { return x.server.engine.SoldCards(x.ctx, x.call, order) })
+	return wholeList(x, x.query(), func() (*wire.List[wire.SoldCard], error) {
+		return x.server.engine.Automation.SoldCards(x.ctx, x.call, order)
+	})
 }
 
 // sendCard handles POST /v1/orders/{orderId}/gift-cards/{cardNumber}/send. The caller is not the
 // recipient, so the code is omitted.
 func sendCard(x *exchange) error {
 	return readWithin(x, "cardNumber", func(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error) {
-		out, err := x.server.engine.SendCard(ctx, c, order, number)
+		out, err := x.server.engine.Automation.SendCard(ctx, c, order, number)
 		if err == nil {
 			out.Code, out.PageURL = "", ""
 		}
@@ -65,7 +56,7 @@ func getCardPage(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.plainPage(x.server.engine.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
+	return x.plainPage(x.server.engine.Automation.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
 }
 
 // unsubscribePage handles GET and POST /stop/{pageId}, including one-click unsubscribe (RFC 8058).
@@ -74,7 +65,7 @@ func unsubscribePage(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.plainPage(x.server.engine.StopPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage)), x.http.IsPost()))
+	return x.plainPage(x.server.engine.Automation.StopPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage)), x.http.IsPost()))
 }
 
 // plainPage serves a script-free page at a secret URL.

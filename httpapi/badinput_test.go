@@ -71,7 +71,7 @@ func TestMalformedRequests(t *testing.T) {
 		t.Helper()
 		n.wantError(n.readAnswer(readerOf(n.send(raw))), status, key)
 		n.alive()
-		if seen := n.engine.took(); seen != "Voucher ALIVE" {
+		if seen := n.engine.took(); seen != "Served" {
 			t.Errorf("%s: the engine saw %s", name, seen)
 		}
 	}
@@ -144,13 +144,13 @@ func TestShortBodyGetsResponse(t *testing.T) {
 func TestAByteOrderMark(t *testing.T) {
 	n := start(t, Limits{})
 	for path, body := range map[string]string{
-		"/v1/redemptions": redeemBody, "/v1/redemptions?tracking_id=x": redeemBody, "/v1/validations": redeemBody, "/v1/vouchers/A": `{"active":true}`,
+		"/v1/redemptions": redeemBody, "/v1/redemptions?tracking_id=x": redeemBody, "/v1/validations": redeemBody, "/v1/vouchers/B": tenPercentCode,
 	} {
 		if a := n.as("user", "POST", path, "\uFEFF"+body); a.status != 200 {
 			t.Errorf("%s: %d %s", path, a.status, a.body)
 		}
 	}
-	if a := n.as("user", "POST", "/v1/vouchers/A", "\uFEFF"); a.status != 200 {
+	if a := n.as("user", "POST", "/v1/campaigns/spring/vouchers", "\uFEFF"); a.status != 200 {
 		t.Errorf("nothing but the mark: %d %s", a.status, a.body)
 	}
 }
@@ -262,17 +262,17 @@ func TestAuthPrecedesBodyRead(t *testing.T) {
 // request: a smuggled one.
 func TestUnreadBodiesAreNotRequests(t *testing.T) {
 	n := start(t, Limits{})
+	n.setUp(post, "/v1/vouchers/VICTIM", tenPercentCode)
 	smuggled := "DELETE /v1/vouchers/VICTIM HTTP/1.1\r\n" + authHeaders + "\r\n"
 	f := func(head string, body string) {
 		t.Helper()
-		n.engine.took()
 		in := readerOf(n.send(head + fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(body), body) +
 			"GET /v1/vouchers/NEXT HTTP/1.1\r\nConnection: close\r\n" + authHeaders + "\r\n"))
 		if _, err := io.ReadAll(in); err != nil {
 			t.Fatal(err)
 		}
-		if seen := n.engine.took(); strings.Contains(seen, "VICTIM") {
-			t.Errorf("%q: the engine saw %s", head, seen)
+		if a := n.as("user", get, "/v1/vouchers/VICTIM", ""); a.status != 200 {
+			t.Fatalf("%q: the smuggled request ran: %s", head, a.body)
 		}
 	}
 	f("POST /v1/vouchers/A/enable HTTP/1.1\r\n"+authHeaders, smuggled)

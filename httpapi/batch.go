@@ -72,7 +72,9 @@ func (x *exchange) redeemPart(pair *batchPair) error {
 	pair.resetResults()
 	x.checkIgnoredInBatch(pair.req.Redemptions)
 	x.reachedEngine = true
-	err := x.server.engine.RedeemBatch(x.ctx, x.call, &pair.req, &pair.out)
+	err := x.afterBarrier(func(x *exchange) error {
+		return x.server.calls.checkout.RedeemBatch(x.ctx, x.call, &pair.req, &pair.out)
+	})
 	if err == nil {
 		pair.echoKeys()
 		for i := range min(len(pair.out.Results), len(pair.req.Redemptions)) {

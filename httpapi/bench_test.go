@@ -28,10 +28,11 @@ func (f inlineFake) RedeemLater(ctx context.Context, c engine.Call, req *wire.Re
 // benchLoop sends one request again and again over one connection in memory, so
 // that what is measured is this package and fasthttp.
 func benchLoop(b *testing.B, request string) {
-	server, err := New(Config{Engine: inlineFake{newFake()}, Logger: slog.New(slog.DiscardHandler)})
+	server, err := New(Config{Engine: openEngine(b), Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		b.Fatal(err)
 	}
+	server.calls.checkout = inlineFake{installFake(server)}
 	ln := fasthttputil.NewInmemoryListener()
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(ln) }()

@@ -99,7 +99,7 @@ func (x *exchange) readBody(length, limit int) ([]byte, error) {
 	if length > limit {
 		return nil, tooLarge(limit)
 	}
-	if x.fast != nil && x.route.redeems && x.server.reusesBodies {
+	if x.fast != nil && x.route.redeems { // the engine keeps no part of a redemption request
 		x.bodyBuffer = append(x.bodyBuffer[:0], x.fastBody...)
 		return x.bodyBuffer, nil
 	}

@@ -1,43 +1,28 @@
 package httpapi
 
 import (
-	"context"
-
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/staff"
-	"github.com/scrip-engine/scrip/wire"
 )
 
-type branchService interface {
-	PutBranch(ctx context.Context, c engine.Call, ref string, req *wire.BranchPut) (*wire.Branch, error)
-	Branch(ctx context.Context, c engine.Call, ref string) (*wire.Branch, error)
-	Branches(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Branch], error)
-	PutTill(ctx context.Context, c engine.Call, ref string, req *wire.TillPut) (*wire.Till, error)
-	Till(ctx context.Context, c engine.Call, ref string) (*wire.Till, error)
-	Tills(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Till], error)
-	BranchBudgets(ctx context.Context, c engine.Call, campaign string) (*wire.List[wire.BranchBudget], error)
-	DaySums(ctx context.Context, c engine.Call, date string) (*wire.DaySums, error)
-	TillDay(ctx context.Context, c engine.Call) (*wire.DaySums, error)
-}
-
-func branchRoutes() []route {
+func branchRoutes(e *engine.Services) []route {
 	return []route{
-		{method: post, path: "/v1/branches", name: "branches.put", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutBranch)},
-		{method: get, path: "/v1/branches", name: "branches.list", access: accessRead, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(Engine.Branches)},
-		{method: get, path: "/v1/branches/{branchId}", name: "branches.get", access: accessRead, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Branch)},
-		{method: put, path: "/v1/branches/{branchId}", name: "branches.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutBranch)},
+		{method: post, path: "/v1/branches", name: "branches.put", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Campaigns.PutBranch)},
+		{method: get, path: "/v1/branches", name: "branches.list", access: accessRead, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(e.Campaigns.Branches)},
+		{method: get, path: "/v1/branches/{branchId}", name: "branches.get", access: accessRead, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(e.Campaigns.Branch)},
+		{method: put, path: "/v1/branches/{branchId}", name: "branches.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Campaigns.PutBranch)},
 		// A register references API keys and team members.
-		{method: post, path: "/v1/tills", name: "tills.put", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutTill)},
-		{method: get, path: "/v1/tills", name: "tills.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(Engine.Tills)},
-		{method: get, path: "/v1/tills/{tillId}", name: "tills.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(Engine.Till)},
-		{method: put, path: "/v1/tills/{tillId}", name: "tills.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.PutTill)},
+		{method: post, path: "/v1/tills", name: "tills.put", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Campaigns.PutTill)},
+		{method: get, path: "/v1/tills", name: "tills.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: paged(e.Campaigns.Tills)},
+		{method: get, path: "/v1/tills/{tillId}", name: "tills.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: byID(e.Campaigns.Till)},
+		{method: put, path: "/v1/tills/{tillId}", name: "tills.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Campaigns.PutTill)},
 
-		{method: get, path: "/v1/campaigns/{campaignId}/branches", name: "campaigns.branches", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: byID(Engine.BranchBudgets)},
+		{method: get, path: "/v1/campaigns/{campaignId}/branches", name: "campaigns.branches", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityReport, body: bodyNone, handle: byID(e.Campaigns.BranchBudgets)},
 		{method: get, path: "/v1/day-sums", name: "day_sums.get", access: accessRead, area: staff.Liability, data: dataMasked, priority: priorityReport, body: bodyNone, handle: getDaySums},
 		{method: get, path: "/v1/day-sums.csv", name: "day_sums.export", access: accessRead, area: staff.Liability, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportDaySums},
-		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, data: dataMasked, priority: priorityReport, body: bodyNone, handle: withoutInput(Engine.TillDay)},
+		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, data: dataMasked, priority: priorityReport, body: bodyNone, handle: withoutInput(e.Reports.TillDay)},
 		{method: post, path: "/v1/till/promotions", name: "till.promotions", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHarmless, priority: priorityBrowse, body: bodyJSON, handle: selectStorePromotions},
 	}
 }
@@ -45,7 +30,7 @@ func branchRoutes() []route {
 // getDaySums handles GET /v1/day-sums.
 func getDaySums(x *exchange) error {
 	q := x.query()
-	return handleQuery(x, q, q.text("date"), x.server.engine.DaySums)
+	return handleQuery(x, q, q.text("date"), x.server.engine.Reports.DaySums)
 }
 
 // exportDaySums handles GET /v1/day-sums.csv.
@@ -59,7 +44,7 @@ func exportDaySums(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	sums, err := x.server.engine.DaySums(x.ctx, x.call, date)
+	sums, err := x.server.engine.Reports.DaySums(x.ctx, x.call, date)
 	if err != nil {
 		return err
 	}

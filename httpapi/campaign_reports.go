@@ -10,7 +10,7 @@ import (
 func campaignReport(x *exchange) error {
 	q := x.query()
 	days := engine.ReportQuery{From: q.text("from"), To: q.text("to"), Interval: q.text("interval")}
-	return handleNestedQuery(x, q, days, x.server.engine.CampaignReport)
+	return handleNestedQuery(x, q, days, x.server.engine.Reports.CampaignReport)
 }
 
 // campaignOverview handles GET /v1/overview/campaigns.
@@ -32,7 +32,7 @@ func campaignOverview(x *exchange) error {
 		filter.Dated = wire.Some(dated == "true")
 	}
 
-	return handleQuery(x, q, filter, x.server.engine.CampaignOverview)
+	return handleQuery(x, q, filter, x.server.engine.Reports.CampaignOverview)
 }
 
 // preflight handles POST /v1/campaigns/{campaignId}/preflight.
@@ -47,5 +47,5 @@ func preflight(x *exchange) error {
 			return err
 		}
 	}
-	return x.respond(x.server.engine.Preflight(x.ctx, x.call, id, req))
+	return x.respond(x.server.engine.Reports.Preflight(x.ctx, x.call, id, req))
 }

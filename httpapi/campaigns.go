@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"bytes"
-	"context"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
@@ -16,22 +15,13 @@ func deleteCampaign(x *exchange) error {
 	}
 	q := x.query()
 	draftOnly := q.oneOf("draft_only", "true", "false") == "true"
-	service, ok := x.server.engine.(draftService)
-	if !ok {
-		q.unsupported("draft_only")
-	}
 	if q.err != nil && q.args.Has("draft_only") {
 		return q.err
 	}
 	if draftOnly {
-		return readOne(x, service.DeleteDraft)
+		return readOne(x, x.server.engine.Campaigns.DeleteDraft)
 	}
-	return readOne(x, x.server.engine.DeleteCampaign)
-}
-
-// draftService is optional because released interfaces cannot gain methods.
-type draftService interface {
-	DeleteDraft(ctx context.Context, c engine.Call, ref string) (*wire.Accepted, error)
+	return readOne(x, x.server.engine.Campaigns.DeleteCampaign)
 }
 
 // listCampaigns handles GET /v1/campaigns.
@@ -44,7 +34,7 @@ func listCampaigns(x *exchange) error {
 		ValidAfter:   q.instant("valid_after"),
 		ValidBefore:  q.instant("valid_before"),
 	}
-	return handleQuery(x, q, filter, x.server.engine.Campaigns)
+	return handleQuery(x, q, filter, x.server.engine.Campaigns.Campaigns)
 }
 
 // campaignSummary handles GET /v1/campaigns/{campaignId}/summary.
@@ -55,16 +45,16 @@ func campaignSummary(x *exchange) error {
 		return q.err
 	}
 	if defaults == "" {
-		p, err := x.server.engine.Project(x.ctx, x.call)
+		p, err := x.server.engine.Access.Project(x.ctx, x.call)
 		if err != nil {
 			return err
 		}
 		defaults = p.Defaults
 	}
 	if defaults == wire.DefaultsVoucherify {
-		return readOne(x, x.server.engine.CampaignTotals)
+		return readOne(x, x.server.engine.Reports.CampaignTotals)
 	}
-	return readOne(x, x.server.engine.CampaignSummary)
+	return readOne(x, x.server.engine.Reports.CampaignSummary)
 }
 
 // addVouchers handles POST /v1/campaigns/{campaignId}/vouchers. It starts a job if vouchers_count
@@ -89,7 +79,7 @@ func addVouchers(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.Generate(x.ctx, x.call, id, count, req))
+	return x.respond(x.server.engine.Bulk.Generate(x.ctx, x.call, id, count, req))
 }
 
 // addVoucherWithCode handles POST /v1/campaigns/{campaignId}/vouchers/{code}.
@@ -113,7 +103,7 @@ func addVoucher(x *exchange, campaign, code string) error {
 	if code, err = resolveCode(code, req.Code); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.AddVoucher(x.ctx, x.call, campaign, code, req))
+	return x.respond(x.server.engine.Vouchers.AddVoucher(x.ctx, x.call, campaign, code, req))
 }
 
 func (q *query) campaignType() string {

@@ -14,7 +14,7 @@ func (x *exchange) schemas(ref string) error {
 	q, p := x.query(), engine.Page{}
 	q.filters(&p)
 	return wholeList(x, q, func() (*wire.List[wire.MetadataSchema], error) {
-		return x.server.engine.MetadataSchemas(x.ctx, x.call, ref, p.Filters)
+		return x.server.engine.Campaigns.MetadataSchemas(x.ctx, x.call, ref, p.Filters)
 	})
 }
 
@@ -24,7 +24,7 @@ func (x *exchange) managedSchemaID() (schema string, err error) {
 	if err != nil {
 		return "", err
 	}
-	if err := x.server.engine.OwnProject(x.ctx, x.call, id); err != nil {
+	if err := x.server.engine.Campaigns.OwnProject(x.ctx, x.call, id); err != nil {
 		return "", err
 	}
 	return x.pathParam("metadataSchemaId")
@@ -44,7 +44,7 @@ func manageSchema(x *exchange) error {
 		return err
 	}
 	return readOne(x, func(ctx context.Context, c engine.Call, _ string) (*wire.MetadataSchema, error) {
-		return x.server.engine.MetadataSchema(ctx, c, id)
+		return x.server.engine.Domain.MetadataSchema(ctx, c, id)
 	})
 }
 
@@ -54,7 +54,7 @@ func putMetadataSchema(x *exchange) error {
 		return err
 	}
 	return putOne(x, func(ctx context.Context, c engine.Call, _ string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
-		return x.server.engine.PutMetadataSchema(ctx, c, id, req)
+		return x.server.engine.Campaigns.PutMetadataSchema(ctx, c, id, req)
 	})
 }
 
@@ -64,6 +64,6 @@ func deleteMetadataSchema(x *exchange) error {
 		return err
 	}
 	return deleteOne(x, func(ctx context.Context, c engine.Call, _ string) error {
-		return x.server.engine.DeleteMetadataSchema(ctx, c, id)
+		return x.server.engine.Campaigns.DeleteMetadataSchema(ctx, c, id)
 	})
 }

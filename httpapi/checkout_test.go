@@ -109,7 +109,7 @@ func TestCheckoutKeyCannotReadCustomers(t *testing.T) {
 	n := startReal(t)
 	n.prepareAnn()
 	key, limits := n.key(`{"role":"CHECKOUT"}`), staff.KeyLimits(staff.Checkout, nil)
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.access <= accessToken || r.access >= accessClient || !r.access.allows(engine.RoleCheckout) || !limits.May(r.area, r.right()) {
 			continue
 		}

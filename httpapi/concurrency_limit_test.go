@@ -13,6 +13,10 @@ import (
 func TestProjectsShareConcurrencyLimit(t *testing.T) {
 	const places = 4
 	n := start(t, Limits{Requests: places})
+	outlet, _ := n.server.engine.Access.InProject(n.engine.admin, n.setUp(post, "/management/v1/projects", `{"name":"Outlet"}`)["id"])
+	n.engine.outlet = outlet.Project
+	n.wantResponse(n.as("outlet", post, "/v1/vouchers/X", tenPercentCode), 200)
+
 	began, end := make(chan bool, places), make(chan struct{})
 	n.engine.onRedeem = func(context.Context, *wire.RedeemRequest, *wire.RedeemResponse) error {
 		began <- true

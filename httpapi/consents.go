@@ -12,7 +12,7 @@ func updateConsents(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.UpdateConsents(x.ctx, x.call, customer, input))
+	return x.respondEmpty(x.server.engine.Customers.UpdateConsents(x.ctx, x.call, customer, input))
 }
 
 // publicUpdateConsents handles PUT /client/v1/customers/{customerId}/consents.
@@ -21,7 +21,7 @@ func publicUpdateConsents(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.PublicUpdateConsents(x.ctx, x.call, x.shopper, customer, input))
+	return x.respondEmpty(x.server.engine.Access.PublicUpdateConsents(x.ctx, x.call, x.shopper, customer, input))
 }
 
 // consents reads the customer ID and a body such as {"newsletter": true}.

@@ -21,7 +21,7 @@ func (x *exchange) consistency() error {
 	default:
 		return rejectField(wire.KeyInvalidQueryParams, "consistency", "consistency has the unknown value "+strconv.Quote(given)+"; valid values: strong, stale")
 	}
-	age, known := x.server.engine.DataAge()
+	age, known := x.server.calls.dataAge()
 	if !known {
 		return reject(wire.KeyUnavailable, "This node has not caught up with the cluster since it started, so its replication lag is unknown")
 	}
@@ -39,7 +39,7 @@ func (x *exchange) validationConsistency(req *wire.RedeemRequest) {
 		return
 	}
 
-	if age, known := x.server.engine.DataAge(); known {
+	if age, known := x.server.calls.dataAge(); known {
 		x.useLocalState(age)
 	}
 }

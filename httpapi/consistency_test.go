@@ -74,7 +74,7 @@ func TestStaleValidations(t *testing.T) {
 		{post, "/v1/validations?dry=true&", redeemBody},
 		{post, "/v1/vouchers/X/validate?", "{}"},
 		{post, "/v1/promotions/validation?", "{}"},
-		{post, "/v1/prices?", "{}"},
+		{post, "/v1/prices?", pricesBody},
 		{post, "/v1/promotions/tiers/promo_1/validation?", "{}"},
 		{post, "/client/v1/validations?", redeemBody},
 		{get, "/client/v1/validate?code=X&", ""},
@@ -82,6 +82,10 @@ func TestStaleValidations(t *testing.T) {
 	} {
 		t.Run(r.prefix, func(t *testing.T) {
 			n := start(t, Limits{})
+			n.allowPages()
+			n.setUp(post, "/v1/campaigns", `{"name":"Sale","campaign_type":"PROMOTION"}`)
+			tier := n.setUp(post, "/v1/promotions/Sale/tiers", `{"name":"t","action":{"discount":{"type":"AMOUNT","amount_off":5}}}`)
+			r.prefix = strings.Replace(r.prefix, "promo_1", tier["id"], 1)
 
 			for _, c := range []struct {
 				name, query string
@@ -108,6 +112,7 @@ func TestReservationsAndRedemptionsAreNeverStale(t *testing.T) {
 	const session = `{"session":{"type":"LOCK"}}`
 
 	n := start(t, Limits{})
+	n.allowPages()
 	n.engine.setAge(time.Second)
 
 	for _, r := range []struct{ method, prefix, body string }{
@@ -115,13 +120,13 @@ func TestReservationsAndRedemptionsAreNeverStale(t *testing.T) {
 		{post, "/v1/validations?dry=true&", reserveBody},
 		{post, "/v1/vouchers/X/validate?", session},
 		{post, "/v1/promotions/validation?", session},
-		{post, "/client/v1/validations?", reserveBody},
-		{get, "/client/v1/validate?code=X&session_type=LOCK&", ""},
+		{post, "/client/v1/validations?", `{"session":{"type":"LOCK"},` + saleBody[1:]},
+		{get, "/client/v1/validate?code=X&session_type=LOCK&amount=1000&customer[source_id]=ann&", ""},
 		{get, "/client/v1/promotions/validation?session_type=LOCK&", ""},
 		{post, "/v1/redemptions?", redeemBody},
 		{post, "/v1/redemptions?dry=true&", redeemBody},
 		{post, "/v1/vouchers/X/redemption?", "{}"},
-		{post, "/client/v1/redemptions?", redeemBody},
+		{post, "/client/v1/redemptions?", saleBody},
 	} {
 		n.wantAge(r.prefix, n.withKey(r.method, r.prefix+"consistency=stale", r.body), "")
 	}
@@ -132,7 +137,7 @@ func TestStaleValidationsSurviveRescheduling(t *testing.T) {
 	for _, r := range []struct{ line, body string }{
 		{"POST /v1/validations", redeemBody},
 		{"POST /v1/promotions/validation", "{}"},
-		{"POST /v1/prices", "{}"},
+		{"POST /v1/prices", pricesBody},
 	} {
 		t.Run(r.line, func(t *testing.T) {
 			n, conns := startInLoop(t, Limits{}, 1)
@@ -152,6 +157,7 @@ func TestStaleValidationsSurviveRescheduling(t *testing.T) {
 
 func TestBrowsersCanReadDataAge(t *testing.T) {
 	n := start(t, Limits{})
+	n.allowPages()
 
 	a := n.page(post, "/client/v1/validations?consistency=stale", redeemBody)
 	if exposed := a.header.Get("Access-Control-Expose-Headers"); !strings.Contains(exposed, headerDataAge) {

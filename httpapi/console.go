@@ -126,10 +126,10 @@ func (s *Server) serveIndex(x *exchange, of *site, depth int) error {
 	}
 	frames := "'none'"
 	if of.framed {
-		if s.engine.SendsMail() {
+		if s.engine.Access.SendsMail() {
 			body = bytes.Replace(body, []byte(`name="sends-mail" content=""`), []byte(`name="sends-mail" content="yes"`), 1)
 		}
-		frames = strings.Join(append([]string{"'self'"}, s.engine.PublicOrigins()...), " ")
+		frames = strings.Join(append([]string{"'self'"}, s.engine.Access.PublicOrigins()...), " ")
 	}
 	if added := s.console.languages[of.index]; added != nil {
 		body = bytes.Replace(body, []byte(languagesTag), added, 1)

@@ -34,7 +34,7 @@ func (s *Server) crossOrigin(next fasthttp.RequestHandler) fasthttp.RequestHandl
 		h := &ctx.Response.Header
 		h.Add(fasthttp.HeaderVary, fasthttp.HeaderOrigin)
 		origin := ctx.Request.Header.Peek(fasthttp.HeaderOrigin)
-		if len(origin) > 0 && s.engine.OriginAllowed(0, origin) {
+		if len(origin) > 0 && s.engine.Access.OriginAllowed(0, origin) {
 			h.SetBytesV(fasthttp.HeaderAccessControlAllowOrigin, origin)
 			h.Set(fasthttp.HeaderAccessControlAllowCredentials, "true")
 			h.Set(fasthttp.HeaderAccessControlExposeHeaders, crossOriginExposed)

@@ -18,5 +18,5 @@ func listCustomers(x *exchange) error {
 	}
 	filter.StartingAfter = q.instant("starting_after")
 	filter.After, filter.Before = q.created()
-	return handleQuery(x, q, filter, x.server.engine.Customers)
+	return handleQuery(x, q, filter, x.server.engine.Customers.Customers)
 }

@@ -16,7 +16,7 @@ type demoService interface {
 
 func demoRoutes() []route {
 	return []route{
-		{method: get, path: "/v1/demo", name: "demo.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getDemo},
+		{method: get, path: "/v1/demo", name: "demo.get", access: accessRead, area: staff.Offers, data: dataNone, priority: priorityNormal, barrier: barrierInHandler, body: bodyNone, handle: getDemo},
 		{method: post, path: "/v1/demo/flash-sale", name: "demo.flash_sale", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalBlocks, priority: priorityNormal, body: bodyNone, handle: startDemoSale},
 	}
 }
@@ -26,7 +26,8 @@ func getDemo(x *exchange) error {
 	if x.server.demo == nil {
 		return x.json(&wire.Demo{Object: "demo"})
 	}
-	return x.respond(x.server.demo.Status(x.ctx, x.call))
+
+	return x.afterBarrier(func(x *exchange) error { return x.respond(x.server.demo.Status(x.ctx, x.call)) })
 }
 
 // startDemoSale handles POST /v1/demo/flash-sale.

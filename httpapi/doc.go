@@ -1,6 +1,6 @@
 // Package httpapi serves the engine over HTTP, with the paths, fields, statuses and error keys of
 // Voucherify's v1 API plus Scrip's extensions. It handles authentication, limits and encoding.
-// Business logic, Raft and storage are behind the Engine interface.
+// Business logic, Raft and storage are behind engine.Services.
 //
 // Invariants:
 //
@@ -13,8 +13,8 @@
 //   - H3 Credentials are checked before the body is read. At most 16 KiB of an unauthenticated
 //     request is read.
 //   - H4 The table in routes.go defines routing, permissions, the treatment of personal data,
-//     approvals, priorities, limits and metric labels. A test compares it with docs/openapi.yaml in
-//     both directions.
+//     approvals, priorities, the read barrier, limits and metric labels. A test compares it with
+//     docs/openapi.yaml in both directions.
 //   - H5 A panic, even in a stream writer, fails one request (500, outcome unknown) and never the
 //     process.
 //   - H6 A truncated transfer never appears complete. A truncated upload is an error although

@@ -25,7 +25,9 @@ func (x *exchange) startDownload(contentType string, write func(st *stream, w io
 	return x.stream(x.server.base, exportLifeMax, contentType, true, func(st *stream, w *bufio.Writer) error {
 		p := &pacedWriter{progressWriter: progressWriter{st, w}}
 		defer p.releaseSlot()
-		return write(st, p)
+
+		// The file can show changes that were applied after the stream began.
+		return st.server.calls.barrier.EndRequest(st.ctx, &st.call, write(st, p))
 	})
 }
 
@@ -73,13 +75,13 @@ func exportCampaignCSV(x *exchange) error {
 		return err
 	}
 	// Fail early: the status cannot change once streaming starts.
-	c, err := x.server.engine.Campaign(x.ctx, x.call, id)
+	c, err := x.server.engine.Campaigns.Campaign(x.ctx, x.call, id)
 	if err != nil {
 		return err
 	}
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+c.ID+`.csv"`)
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
-		return st.server.engine.ExportCSV(st.ctx, st.call, c.ID, sheet(w))
+		return st.server.calls.exportCSV(st.ctx, st.call, c.ID, sheet(w))
 	})
 }
 
@@ -91,7 +93,7 @@ func exportAllCSV(x *exchange) error {
 	}
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="codes.csv"`)
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
-		return st.server.engine.ExportCSV(st.ctx, st.call, "", sheet(w))
+		return st.server.calls.exportCSV(st.ctx, st.call, "", sheet(w))
 	})
 }
 
@@ -115,12 +117,12 @@ func exportRejectsCSV(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	job, err := x.server.engine.AsyncAction(x.ctx, x.call, id)
+	job, err := x.server.engine.Bulk.AsyncAction(x.ctx, x.call, id)
 	if err != nil {
 		return err
 	}
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+job.ID+`-rejects.csv"`)
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
-		return st.server.engine.RejectsCSV(st.ctx, st.call, job.ID, sheet(w))
+		return st.server.engine.Bulk.RejectsCSV(st.ctx, st.call, job.ID, sheet(w))
 	})
 }

@@ -114,7 +114,7 @@ func TestDryRunsChangeNothing(t *testing.T) {
 
 	before := n.shopState()
 
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.method == get && r.access != accessChange && r.priority != priorityBySession {
 			continue
 		}
@@ -165,7 +165,7 @@ func (n *team) shopState() (state string) {
 func TestFastRoutesNeedNoDryCheck(t *testing.T) {
 	t.Parallel()
 
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.fast && !r.ignoresDry() && !r.decodesDry {
 			t.Errorf("%s: the fast path skips checkDryRun", r.name)
 		}
@@ -218,7 +218,7 @@ func TestDryFlagInBatchesAndCommands(t *testing.T) {
 	const payment = `{"redeemables":[{"object":"voucher","id":"CARD-0001"}],"order":{"amount":100}}`
 
 	n := startTeam(t, "null")
-	caller, _ := n.e.Authenticate([]byte("first"), []byte(goodToken))
+	caller, _ := n.e.Access.Authenticate([]byte("first"), []byte(goodToken))
 	before := n.want(200, "first", get, "/v1/vouchers/CARD-0001", "")
 
 	for _, name := range []string{"dry", "dry_run", "dryRun"} {

@@ -77,7 +77,7 @@ func (l *eventLoop) serve(b *readBatch) {
 	}
 	b.help = false
 	if b.size > 1 {
-		b.wave = l.server.engine.BeginWave()
+		b.wave = l.server.engine.Redemption.BeginWave()
 	}
 	b.ended.Store(false)
 	b.refs.Store(2) // the worker and the timer, which may fire first

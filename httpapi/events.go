@@ -32,13 +32,13 @@ func listEvents(x *exchange) error {
 		return q.err
 	}
 	if from != 0 {
-		at, err := x.server.engine.EventsFrom(x.ctx, x.call, from)
+		at, err := x.server.engine.Reports.EventsFrom(x.ctx, x.call, from)
 		if err != nil {
 			return err
 		}
 		cursor = at
 	}
-	return x.respond(x.server.engine.Events(x.ctx, x.call, cursor, int(limit)))
+	return x.respond(x.server.engine.Events.Events(x.ctx, x.call, cursor, int(limit)))
 }
 
 // streamEvents handles GET /v1/events/stream with server-sent events. It starts at the next event
@@ -65,11 +65,11 @@ func streamEvents(x *exchange) error {
 	start := ""
 	if cursor != "" {
 		// Validate the cursor early: the status cannot change once streaming starts.
-		if _, err := x.server.engine.Events(x.ctx, x.call, cursor, 1); err != nil {
+		if _, err := x.server.engine.Events.Events(x.ctx, x.call, cursor, 1); err != nil {
 			return err
 		}
 	} else if from != fromBeginning {
-		now, err := x.server.engine.EventsNow(x.ctx, x.call)
+		now, err := x.server.engine.Reports.EventsNow(x.ctx, x.call)
 		if err != nil {
 			return err
 		}
@@ -93,9 +93,9 @@ func (st *stream) follow(w *bufio.Writer, cursor, start string, tests bool) erro
 		beats.Go(func() { out.beat(st.ctx, st.server.limits.Heartbeat) })
 		if tests {
 			// out records the error
-			beats.Go(func() { _ = st.server.engine.FollowTestEvents(st.ctx, st.call, out.event) })
+			beats.Go(func() { _ = st.server.engine.Events.FollowTestEvents(st.ctx, st.call, out.event) })
 		}
-		err = st.server.engine.FollowEvents(st.ctx, st.call, cursor, out.event)
+		err = st.server.calls.followEvents(st.ctx, st.call, cursor, out.event)
 	}
 	ended := st.ctx.Err() != nil
 	st.cancel()

@@ -61,6 +61,7 @@ type exchange struct {
 	minimal       bool      // Prefer: return=minimal
 	dry           bool      // a dry run was requested; see also route.decodesDry
 	parsedQuery   *query    // tracks the query parameters the handler read
+	awaitsFences  bool      // between BeginRequest and EndRequest
 	reachedEngine bool      // the engine counts the redemption's outcome
 	fileName      string    // multipart file name
 	campaignPart  []byte    // multipart campaign field
@@ -224,7 +225,7 @@ func (x *exchange) fail(err error) {
 		c.Inc()
 	}
 	if x.route.redeems && !x.reachedEngine {
-		x.server.engine.RedemptionRefused(e.Key)
+		x.server.calls.redemptionRefused(e.Key)
 	}
 	if x.route.access == accessToken {
 		if body, err := oauthError(&e); err == nil {

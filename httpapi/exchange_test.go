@@ -29,10 +29,10 @@ func TestContentTypes(t *testing.T) {
 	f("multipart/form-data; boundary=x", 415)
 	n.wantError(n.as("user", "POST", "/v1/redemptions", redeemBody, "Content-Encoding", "gzip"), 415, wire.KeyUnsupportedMediaType)
 	// Without a body there is nothing to have a type.
-	if a := n.as("user", "POST", "/v1/vouchers", "", "Content-Type", "text/plain"); a.status != 200 {
+	if a := n.as("user", "POST", "/v1/campaigns/spring/vouchers", "", "Content-Type", "text/plain"); a.status != 200 {
 		t.Errorf("an empty body: %d %s", a.status, a.body)
 	}
-	if a := n.as("user", "POST", "/v1/vouchers", " \r\n "); a.status != 200 {
+	if a := n.as("user", "POST", "/v1/campaigns/spring/vouchers", " \r\n "); a.status != 200 {
 		t.Errorf("a blank body: %d %s", a.status, a.body)
 	}
 }
@@ -92,7 +92,8 @@ func TestIdempotencyKeys(t *testing.T) {
 	long := strings.Repeat("k", wire.KeyCharsMax)
 	f("POST", "/v1/redemptions", redeemBody, "key 1/ä", "key 1/ä")
 	f("POST", "/v1/redemptions", redeemBody, long, long)
-	f("POST", "/v1/vouchers/A/balance", `{"amount":1}`, "k", "k")
+	n.setUp(post, "/v1/vouchers/CARD", `{"gift":{"amount":100}}`)
+	f("POST", "/v1/vouchers/CARD/balance", `{"amount":1}`, "k", "k")
 	f("POST", "/v1/validations", redeemBody, "k", "") // changes nothing
 	f("GET", "/v1/vouchers/A", "", "k", "")
 	f("POST", "/v1/redemptions", redeemBody, "undefined", "") // everybody's key is nobody's

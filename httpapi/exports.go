@@ -27,7 +27,7 @@ func exportOrders(x *exchange) error {
 		return err
 	}
 	req.ExportedObject = "order"
-	return x.respond(x.server.engine.CreateExport(x.ctx, x.call, req))
+	return x.respond(x.server.engine.Bulk.CreateExport(x.ctx, x.call, req))
 }
 
 // exportCampaignTransactions handles POST /v1/campaigns/{campaignId}/transactions/export.
@@ -44,7 +44,7 @@ func exportLedger(x *exchange, code, campaign string) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.ExportTransactions(x.ctx, x.call, code, campaign, req))
+	return x.respond(x.server.engine.Bulk.ExportTransactions(x.ctx, x.call, code, campaign, req))
 }
 
 // resolveExportURL makes result.url absolute, since clients fetch it verbatim.
@@ -72,7 +72,7 @@ func listExports(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	list, err := x.server.engine.Exports(x.ctx, x.call, page)
+	list, err := x.server.engine.Bulk.Exports(x.ctx, x.call, page)
 	if err != nil {
 		return err
 	}
@@ -97,14 +97,14 @@ func getExport(x *exchange) error {
 	if token != "" {
 		return downloadExport(x, id)
 	}
-	return x.respond(x.server.engine.Export(x.ctx, x.call, id))
+	return x.respond(x.server.engine.Bulk.Export(x.ctx, x.call, id))
 }
 
 const contentLines = "application/x-ndjson"
 
 // downloadExport serves the file, honoring Range so that downloads can resume.
 func downloadExport(x *exchange, id string) error {
-	file, err := x.server.engine.ExportFile(x.ctx, x.call, id)
+	file, err := x.server.engine.Bulk.ExportFile(x.ctx, x.call, id)
 	if err != nil {
 		return err
 	}

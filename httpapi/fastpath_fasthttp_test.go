@@ -9,13 +9,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // startPlain serves with fasthttp alone. Its answers are what the fast path must answer too.
-func startPlain(t *testing.T) *testServer {
+func startPlain(t *testing.T, e *engine.Engine) *testServer {
 	t.Helper()
-	n := start(t, Limits{})
+	n, serve := startFake(t, Limits{}, e)
+	serve()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -69,7 +71,10 @@ func spoil(rng *rand.Rand, raw string) string {
 // fasthttp do not agree where a request ends or whether it is one.
 func TestFastPathParsesLikeFasthttp(t *testing.T) {
 	rng := suite.Rand(t)
-	fast, plain := start(t, Limits{}), startPlain(t)
+	e := openFixture(t)
+	fast, serve := startFake(t, Limits{}, e)
+	serve()
+	plain := startPlain(t, e)
 	for range 500 {
 		raw := spoil(rng, mixed(rng.IntN(5))+mixed(rng.IntN(5))+mixed(rng.IntN(5)))
 		if got, want := fast.all(raw), plain.all(raw); got != want {

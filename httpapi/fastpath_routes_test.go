@@ -6,22 +6,27 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 )
 
 func TestFastRoutesMatchTheRouter(t *testing.T) {
 	n := start(t, Limits{})
-	call := func(path string) (status int, calls string) {
+	for _, id := range []string{"a/b", "a+b", "a:b", "..", "import", "ä"} {
+		n.setUp(post, "/v1/orders", `{"source_id":"`+id+`","amount":1000}`)
+	}
+
+	call := func(path string) (status int, order string) {
 		a := n.readAnswer(readerOf(n.send(numbered(0, "PUT "+path, `{"status":"PAID"}`))))
-		return a.status, n.engine.took()
+		fields := a.fields(t)
+
+		return a.status, fields["source_id"] + fields["resource_id"]
 	}
 
 	for _, id := range []string{"o1", "a%2Fb", "a+b", "a:b", "%zz", "..", "import", "ä", "o1/", "o1/changes", "", "o1#x", strings.Repeat("x", 5000)} {
-		status, calls := call("/v1/orders/" + id)
-		wantStatus, wantCalls := call("/v1/orders/" + id + "?")
-		if status != wantStatus || calls != wantCalls {
-			t.Errorf("%.20q: %d %q, want %d %q", id, status, calls, wantStatus, wantCalls)
+		status, order := call("/v1/orders/" + id)
+		wantStatus, wantOrder := call("/v1/orders/" + id + "?")
+		if status != wantStatus || order != wantOrder {
+			t.Errorf("%.20q: %d %q, want %d %q", id, status, order, wantStatus, wantOrder)
 		}
 	}
 }
@@ -34,8 +39,8 @@ func TestCheckoutStaysInTheEventLoop(t *testing.T) {
 
 	for i, r := range []struct{ line, body string }{
 		{"POST /v1/qualifications", "{}"},
-		{"POST /v1/prices", "{}"},
-		{"POST /v1/prices?consistency=stale", "{}"},
+		{"POST /v1/prices", pricesBody},
+		{"POST /v1/prices?consistency=stale", pricesBody},
 		{"POST /v1/validations", redeemBody},
 		{"POST /v1/validations?consistency=stale", redeemBody},
 		{"POST /v1/promotions/validation?consistency=stale", "{}"},
@@ -59,5 +64,3 @@ func TestCheckoutStaysInTheEventLoop(t *testing.T) {
 		n.wantNumbers(in, i, i+1)
 	}
 }
-
-var _ asyncReserver = (*engine.Engine)(nil)

@@ -14,5 +14,5 @@ func deleteVoucher(x *exchange) error {
 		return err
 	}
 
-	return deleteOne(x, x.server.engine.DeleteVoucher)
+	return deleteOne(x, x.server.engine.Vouchers.DeleteVoucher)
 }

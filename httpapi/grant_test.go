@@ -3,7 +3,6 @@ package httpapi
 import (
 	"context"
 	"encoding/json"
-	"log/slog"
 	"net/http"
 	"slices"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/dev/datadir"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -127,7 +125,7 @@ var givesNothing = map[string]string{
 
 // Without it a new route lets a marketer give money away, as some did.
 func TestEveryValueGrantingRouteIsListed(t *testing.T) {
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.access != accessChange && r.access != accessAdmin || r.right() != staff.Change {
 			continue
 		}
@@ -142,14 +140,6 @@ func TestEveryValueGrantingRouteIsListed(t *testing.T) {
 	}
 }
 
-// realEngine takes the name of a role for a session, as the fake does.
-type realEngine struct{ *engine.Engine }
-
-func (e realEngine) StaffCaller(token []byte) (engine.Caller, bool) {
-	role, err := staff.ParseRole(string(token))
-	return engine.Caller{Project: e.Default().Caller.Project, Role: engine.RoleAdmin, Staff: role}, err == nil
-}
-
 // realServer serves a real engine in memory.
 type realServer struct {
 	*testServer
@@ -158,7 +148,8 @@ type realServer struct {
 
 func startReal(t *testing.T) *realServer {
 	t.Helper()
-	n, serve := startWith(t, Limits{}, realEngine{openReal(t)})
+	n, serve := startWith(t, Limits{}, openReal(t))
+	n.server.calls.staffCaller = roleOrSession(n.server.engine)
 	serve()
 	return &realServer{n, map[string]string{}}
 }
@@ -178,17 +169,8 @@ func (c noonClock) UnixMilli() int64 { return c.Now().UnixMilli() }
 func openReal(t *testing.T) *engine.Engine {
 	t.Helper()
 	suite.Parallel(t)
-	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), HeartbeatTimeout: 50 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
-		Clock: newNoonClock(), AppID: "first", AppToken: goodToken, Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
-	if err != nil {
-		t.Fatal(err)
-	}
-	suite.Cleanup(t, func() {
-		if err := e.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	return e
+
+	return openEngine(t)
 }
 
 // ask sends a request as a role of the staff, or with the key that who names.

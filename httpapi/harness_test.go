@@ -16,6 +16,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +24,7 @@ import (
 // waitMax ends a test that hangs; no test's verdict depends on it.
 var waitMax = await.Max()
 
-// testServer is a running Server with its fake engine.
+// testServer is a running Server. Its engine is nil if it has no fake.
 type testServer struct {
 	t       *testing.T
 	engine  *fake
@@ -32,6 +33,8 @@ type testServer struct {
 	client  *http.Client
 	metrics *prometheus.Registry
 	log     *logBuffer
+
+	publicKey map[string]string // set by allowPages
 }
 
 // start serves on a port of the loopback until the test ends.
@@ -46,14 +49,19 @@ func start(t *testing.T, limits Limits) *testServer {
 // serves once serve is called.
 func startLater(t *testing.T, limits Limits) (n *testServer, serve func()) {
 	t.Helper()
-	e := newFake()
+	return startFake(t, limits, openFixture(t))
+}
+
+// startFake is startLater for an engine that is open.
+func startFake(t *testing.T, limits Limits, e *engine.Engine) (n *testServer, serve func()) {
+	t.Helper()
 	n, serve = startWith(t, limits, e)
-	n.engine = e
+	n.engine = installFake(n.server)
 	return n, serve
 }
 
-// startWith is startLater for any engine.
-func startWith(t *testing.T, limits Limits, e Engine) (n *testServer, serve func()) {
+// startWith is startFake without the fake.
+func startWith(t *testing.T, limits Limits, e *engine.Engine) (n *testServer, serve func()) {
 	t.Helper()
 	n = &testServer{
 		t: t, metrics: prometheus.NewRegistry(), log: new(logBuffer),

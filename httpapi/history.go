@@ -1,17 +1,10 @@
 package httpapi
 
 import (
-	"context"
 	"io"
 
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-type historyService interface {
-	ImportHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.Accepted, error)
-	TryHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.ImportReport, error)
-}
 
 // importHistoryCSV handles POST /v1/history/importCSV, importing another system's orders or
 // redemptions.
@@ -23,12 +16,12 @@ func importHistoryCSV(x *exchange) error {
 		return q.err
 	case !x.dry:
 		return x.receive(func(file io.Reader) (*wire.Accepted, error) {
-			return x.server.engine.ImportHistory(x.server.base, x.call, hints, file)
+			return x.server.engine.Bulk.ImportHistory(x.ctx, x.call, hints, file)
 		})
 	}
 	var report *wire.ImportReport
 	err := x.readUpload(func(file io.Reader) (err error) {
-		report, err = x.server.engine.TryHistory(x.server.base, x.call, hints, file)
+		report, err = x.server.engine.Bulk.TryHistory(x.ctx, x.call, hints, file)
 		return err
 	})
 	if err != nil {

@@ -93,7 +93,7 @@ func (x *exchange) toleratesOwnFields(req any) bool {
 }
 
 func (x *exchange) followsVoucherify() bool {
-	return x.server.engine.Defaults(x.call) == wire.DefaultsVoucherify
+	return x.server.engine.Domain.WhoseDefaults(x.call) == wire.DefaultsVoucherify
 }
 
 // checkIgnoredInBatch applies checkIgnored to each item, which fails on its own.

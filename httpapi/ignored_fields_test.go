@@ -110,7 +110,7 @@ func TestVoucherifyProjectsListIgnoredFields(t *testing.T) {
 func TestEveryRouteChecksUnknownFields(t *testing.T) {
 	n := startPlantedShop(t)
 
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.body != bodyJSON || r.access <= accessToken || r.access >= accessClient {
 			continue
 		}

@@ -4,5 +4,5 @@ package httpapi
 func listAsyncActions(x *exchange) error {
 	q := x.query()
 	page := q.page().Between(0, q.instant("end_date"))
-	return handleQuery(x, q, page, x.server.engine.AsyncActions)
+	return handleQuery(x, q, page, x.server.engine.Bulk.AsyncActions)
 }

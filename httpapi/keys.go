@@ -10,6 +10,6 @@ func listKeys(x *exchange) error {
 	q, p := x.query(), engine.Page{}
 	q.filters(&p)
 	return wholeList(x, q, func() (*wire.List[wire.APIKey], error) {
-		return x.server.engine.FilteredKeys(x.ctx, x.call, p.Filters)
+		return x.server.engine.Access.FilteredKeys(x.ctx, x.call, p.Filters)
 	})
 }

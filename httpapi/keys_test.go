@@ -14,13 +14,14 @@ import (
 func TestKeysAndRoutes(t *testing.T) {
 	t.Parallel()
 	n := start(t, Limits{})
+	n.stopAtBarrier()
 	keys := map[string]staff.Limits{"checkout": staff.KeyLimits(staff.Checkout, nil), "checkout try": staff.KeyLimits(staff.Checkout, []string{"try"})}
 	for _, a := range staff.Areas() {
 		for _, scope := range []string{a.String(), a.String() + ":read"} {
 			keys["admin "+scope] = staff.KeyLimits(0, []string{scope})
 		}
 	}
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.access <= accessToken || r.access >= accessClient {
 			continue
 		}
@@ -47,6 +48,11 @@ func TestScopedKeysObtainNoCodes(t *testing.T) {
 			t.Errorf("%s with %q: %d %s", path, key, a.status, a.body)
 		}
 	}
+	n.setUp(post, "/v1/vouchers/SPRING-7KQ2", tenPercentCode)
+	sale := `{"redeemables":[{"object":"voucher","id":"SPRING-7KQ2"}],"customer":{"source_id":"ann","email":"ann@shop.example"},"order":{"amount":1000}}`
+	n.redeemForReal(sale)
+	n.wantResponse(n.as("admin", get, "/v1/vouchers/SPRING-7KQ2/redemption", ""), 200, "ann@shop.example")
+
 	const hold = `{"redeemables":[{"object":"voucher","id":"SPRING-7KQ2"}],"session":{"type":"LOCK"}}`
 	f("user try", "/v1/validations", hold, 403)
 	f("user try", "/v1/vouchers/SPRING-7KQ2/validate", `{"session":{"type":"LOCK"}}`, 403)
@@ -64,6 +70,7 @@ func TestScopedKeysObtainNoCodes(t *testing.T) {
 // Without it a stolen key opens from anywhere.
 func TestKeysAreRestrictedToNetworks(t *testing.T) {
 	n := start(t, Limits{})
+	key := n.setUp(post, "/v1/keys", `{"role":"USER","networks":["127.0.0.0/8","::1/128"]}`)
 	f := func(proxies, forwarded string, status int) {
 		t.Helper()
 		n.server.UseProxies(nil)
@@ -71,7 +78,7 @@ func TestKeysAreRestrictedToNetworks(t *testing.T) {
 			n.server.UseProxies([]netip.Prefix{netip.MustParsePrefix(proxies)})
 		}
 		for path, body := range map[string]string{"/v1/redemptions": `{"redeemables":[{"object":"voucher","id":"X"}]}`, "/v1/vouchers/X/redemption": `{}`} { // on the fast path, and beside it
-			a := n.as("user bound", "POST", path, body, "X-Forwarded-For", forwarded)
+			a := n.as(key["app_id"], "POST", path, body, "X-App-Token", key["app_token"], "X-Forwarded-For", forwarded)
 			if a.status != status {
 				t.Errorf("%s from %q, proxies %q: %d %s", path, forwarded, proxies, a.status, a.body)
 			}

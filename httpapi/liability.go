@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"io"
 
 	"github.com/valyala/fasthttp"
@@ -12,15 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type liabilityService interface {
-	OwedCards(ctx context.Context, c engine.Call, q engine.OwedCardsQuery) (*wire.OwedCards, error)
-	// OwedCardsCSV writes the cards to w as it reads them.
-	OwedCardsCSV(ctx context.Context, c engine.Call, q engine.OwedCardsQuery, w io.Writer) error
-	DiscountCosts(ctx context.Context, c engine.Call, q engine.ReportQuery) (*wire.DiscountCosts, error)
-	OrderChanges(ctx context.Context, c engine.Call, order string) (*wire.List[wire.OrderChanged], error)
-}
-
-func liabilityRoutes() []route {
+func liabilityRoutes(e *engine.Services) []route {
 	return []route{
 		{method: get, path: "/v1/liability/cards", name: "liability.cards", access: accessRead, area: staff.Liability, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOwedCards},
 		{method: get, path: "/v1/liability/cards.csv", name: "liability.export", access: accessRead, area: staff.Liability, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportOwedCards},
@@ -41,7 +32,7 @@ func listOwedCards(x *exchange) error {
 	filter := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
 	x.redaction.codes = !x.seesListedCodes()
-	return handleQuery(x, q, filter, x.server.engine.OwedCards)
+	return handleQuery(x, q, filter, x.server.engine.Reports.OwedCards)
 }
 
 // exportOwedCards handles GET /v1/liability/cards.csv.
@@ -59,12 +50,12 @@ func exportOwedCards(x *exchange) error {
 		filter.Mask = lastFour
 	}
 	// Fail early: the status cannot change once streaming starts.
-	if _, err := x.server.engine.OwedCards(x.ctx, x.call, filter); err != nil {
+	if _, err := x.server.engine.Reports.OwedCards(x.ctx, x.call, filter); err != nil {
 		return err
 	}
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="gift-cards.csv"`)
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
-		return st.server.engine.OwedCardsCSV(st.ctx, st.call, filter, sheet(w))
+		return st.server.engine.Reports.OwedCardsCSV(st.ctx, st.call, filter, sheet(w))
 	})
 }
 
@@ -78,7 +69,7 @@ func getDiscountCosts(x *exchange) error {
 		report.Number = int(q.number("page", 1, pageNumberMax, 1))
 	}
 
-	return handleQuery(x, q, report, x.server.engine.DiscountCosts)
+	return handleQuery(x, q, report, x.server.engine.Reports.DiscountCosts)
 }
 
 // listOrderChanges handles GET /v1/orders/{orderId}/changes.
@@ -88,6 +79,6 @@ func listOrderChanges(x *exchange) error {
 		return err
 	}
 	return wholeList(x, x.query(), func() (*wire.List[wire.OrderChanged], error) {
-		return x.server.engine.OrderChanges(x.ctx, x.call, order)
+		return x.server.engine.Orders.OrderChanges(x.ctx, x.call, order)
 	})
 }

@@ -14,7 +14,7 @@ import (
 func listPrograms(x *exchange) error {
 	q := x.query()
 	filter := engine.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
-	return handleQuery(x, q, filter, x.server.engine.Campaigns)
+	return handleQuery(x, q, filter, x.server.engine.Campaigns.Campaigns)
 }
 
 // listMembers handles GET /v1/loyalties/{campaignId}/members.
@@ -23,7 +23,7 @@ func listMembers(x *exchange) error {
 	q.unsupported("ids")
 	filter := engine.VoucherQuery{Page: q.page("code", "updated_at"), Customer: q.text("customer"), Code: q.text("code")}
 	filter.After, filter.Before = q.created()
-	return handleNestedQuery(x, q, filter, x.server.engine.Members)
+	return handleNestedQuery(x, q, filter, x.server.engine.Loyalty.Members)
 }
 
 // memberParams reads the optional program and the member from the path.
@@ -40,17 +40,17 @@ func getMember(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.Member(x.ctx, x.call, program, member))
+	return x.respond(x.server.engine.Loyalty.Member(x.ctx, x.call, program, member))
 }
 
-func putOfMember[Q, T any](put func(e Engine, ctx context.Context, c engine.Call, program, member string, req *Q) (*T, error)) handler {
+func putOfMember[Q, T any](put func(ctx context.Context, c engine.Call, program, member string, req *Q) (*T, error)) handler {
 	return func(x *exchange) error {
 		program, member, err := x.memberParams()
 		if err != nil {
 			return err
 		}
 		return handleBody(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) {
-			return put(x.server.engine, ctx, c, program, member, req)
+			return put(ctx, c, program, member, req)
 		})
 	}
 }
@@ -60,10 +60,10 @@ func listMemberTransactions(x *exchange) error {
 	if args := x.query().args; string(args.Peek("order")) == "1" {
 		args.Del("order")
 	}
-	return listOfMember(Engine.MemberTransactions)(x)
+	return listOfMember(x.server.engine.Loyalty.MemberTransactions)(x)
 }
 
-func listOfMember[T any](list func(Engine, context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
+func listOfMember[T any](list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error {
 		program, member, err := x.memberParams()
 		if err != nil {
@@ -74,15 +74,15 @@ func listOfMember[T any](list func(Engine, context.Context, engine.Call, string,
 		if q.err != nil {
 			return q.err
 		}
-		return x.respond(list(x.server.engine, x.ctx, x.call, program, member, page))
+		return x.respond(list(x.ctx, x.call, program, member, page))
 	}
 }
 
 // listTransactionsOf lists the transactions of all cards in a campaign or program.
-func listTransactionsOf(list func(Engine, context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) handler {
+func listTransactionsOf(list func(context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) handler {
 	return func(x *exchange) error {
 		q := x.query()
-		return handleNestedQuery(x, q, q.pageAfterID("id"), bind2(x, list))
+		return handleNestedQuery(x, q, q.pageAfterID("id"), list)
 	}
 }
 
@@ -97,7 +97,7 @@ func listPointsExpiration(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.PointsExpiration(x.ctx, x.call, program, member, page))
+	return x.respond(x.server.engine.Vouchers.PointsExpiration(x.ctx, x.call, program, member, page))
 }
 
 // changePendingPoints handles POST
@@ -108,19 +108,19 @@ func changePendingPoints(x *exchange) error {
 		return err
 	}
 	return x.handlePendingPoints(func(program, member, id string) (*wire.PointsChanged, error) {
-		return x.server.engine.ChangePendingPoints(x.ctx, x.call, program, member, id, req.Points, false)
+		return x.server.engine.Loyalty.ChangePendingPoints(x.ctx, x.call, program, member, id, req.Points, false)
 	})
 }
 
 func cancelPendingPoints(x *exchange) error {
 	return x.handlePendingPoints(func(program, member, id string) (*wire.PointsChanged, error) {
-		return x.server.engine.ChangePendingPoints(x.ctx, x.call, program, member, id, wire.Opt[int64]{}, true)
+		return x.server.engine.Loyalty.ChangePendingPoints(x.ctx, x.call, program, member, id, wire.Opt[int64]{}, true)
 	})
 }
 
 func activatePendingPoints(x *exchange) error {
 	return x.handlePendingPoints(func(program, member, id string) (*wire.PointsChanged, error) {
-		return x.server.engine.ActivatePendingPoints(x.ctx, x.call, program, member, id)
+		return x.server.engine.Loyalty.ActivatePendingPoints(x.ctx, x.call, program, member, id)
 	})
 }
 

@@ -12,19 +12,19 @@ const loyaltyTierID = "loyaltyTierId"
 // createLoyaltyTiers handles POST /v1/loyalties/{campaignId}/tiers, which takes an array.
 func createLoyaltyTiers(x *exchange) error {
 	return putOne(x, func(ctx context.Context, c engine.Call, program string, req *[]wire.LoyaltyTierCreate) (*[]wire.LoyaltyTier, error) {
-		tiers, err := x.server.engine.CreateLoyaltyTiers(ctx, c, program, *req)
+		tiers, err := x.server.engine.Loyalty.CreateLoyaltyTiers(ctx, c, program, *req)
 		return &tiers, err
 	})
 }
 
-func listOfTier[T any](list func(Engine, context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
+func listOfTier[T any](list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error {
 		q, page := x.catalogPage()
 		if q.err != nil {
 			return q.err
 		}
 		return readWithin(x, loyaltyTierID, func(ctx context.Context, c engine.Call, program, id string) (*wire.List[T], error) {
-			return list(x.server.engine, ctx, c, program, id, page)
+			return list(ctx, c, program, id, page)
 		})
 	}
 }
@@ -35,5 +35,5 @@ func listMemberTiers(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.MemberTiers(x.ctx, x.call, member))
+	return x.respond(x.server.engine.Loyalty.MemberTiers(x.ctx, x.call, member))
 }

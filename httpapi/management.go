@@ -10,35 +10,18 @@ import (
 
 // Cross-project operations are under /management/v1, as in Voucherify.
 
-type manager interface {
-	// AuthenticateManagement must not retain its arguments.
-	AuthenticateManagement(id, token []byte) (engine.Caller, bool)
-	// InProject scopes c to another project, if it has access.
-	InProject(c engine.Caller, ref string) (engine.Caller, bool)
-	Projects(ctx context.Context, c engine.Call) (*wire.List[wire.ManagedProject], error)
-	ManagedProject(ctx context.Context, c engine.Call) (*wire.ManagedProject, error)
-	CreateProject(ctx context.Context, c engine.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error)
-	UpdateManagedProject(ctx context.Context, c engine.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error)
-	ManagedUsers(ctx context.Context, c engine.Call) (*wire.List[wire.ManagedUser], error)
-	ManagedUser(ctx context.Context, c engine.Call, ref string) (*wire.ManagedUser, error)
-	UpdateManagedUser(ctx context.Context, c engine.Call, ref string, req *wire.ManagedUserPut) (*wire.ManagedUser, error)
-	InviteManagedUser(ctx context.Context, c engine.Call, req *wire.ManagedUserInvite) error
-	ManagedStacking(ctx context.Context, c engine.Call) (*wire.ManagedStacking, error)
-	UpdateManagedStacking(ctx context.Context, c engine.Call, req *wire.StackingRulesUpdate) (*wire.ManagedStacking, error)
-}
-
 // headerProject selects a signed-in user's project. The default is the first.
 const headerProject = "X-Scrip-Project"
 
-func managementRoutes() []route {
+func managementRoutes(e *engine.Services) []route {
 	const project, rules, users = "/management/v1/projects/{projectId}", "/stacking-rules", "/users"
 	return []route{
-		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Projects)},
-		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateProject)},
-		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: withoutInput(Engine.ManagedProject)},
-		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.UpdateManagedProject)},
+		{method: get, path: "/management/v1/projects", name: "projects.list", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(e.Access.Projects)},
+		{method: post, path: "/management/v1/projects", name: "projects.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Access.CreateProject)},
+		{method: get, path: project, name: "projects.get", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyNone, handle: withoutInput(e.Access.ManagedProject)},
+		{method: put, path: project, name: "projects.update", access: accessAdmin, area: staff.Project, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Access.UpdateManagedProject)},
 		{method: post, path: "/management/v1/projects/users/invite", name: "team.invite_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: inviteUser},
-		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.ManagedUsers)},
+		{method: get, path: project + users, name: "team.users", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(e.Access.ManagedUsers)},
 		{method: get, path: project + users + "/{userId}", name: "team.user", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getUser},
 		{method: put, path: project + users + "/{userId}", name: "team.update_user", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateUser},
 		{method: get, path: project + rules, name: "project.stacking_list", access: accessAdmin, area: staff.Project, data: dataNone, priority: priorityReport, body: bodyNone, handle: listStacking},
@@ -51,7 +34,7 @@ func managementRoutes() []route {
 
 // enterProject scopes the caller to project ref.
 func (x *exchange) enterProject(ref string) error {
-	caller, ok := x.server.engine.InProject(x.call.Caller, ref)
+	caller, ok := x.server.engine.Access.InProject(x.call.Caller, ref)
 	if !ok {
 		e := reject(wire.KeyNotFound, "Cannot find project with id "+ref)
 		e.ResourceID, e.ResourceType = ref, "project"
@@ -76,7 +59,7 @@ func inviteUser(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.InviteManagedUser(x.ctx, x.call, req))
+	return x.respondEmpty(x.server.engine.Access.InviteManagedUser(x.ctx, x.call, req))
 }
 
 // getUser handles GET /management/v1/projects/{projectId}/users/{userId}.
@@ -85,7 +68,7 @@ func getUser(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.ManagedUser(x.ctx, x.call, id))
+	return x.respond(x.server.engine.Access.ManagedUser(x.ctx, x.call, id))
 }
 
 // updateUser handles PUT /management/v1/projects/{projectId}/users/{userId}.
@@ -95,7 +78,7 @@ func updateUser(x *exchange) error {
 		return err
 	}
 	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
-		return x.server.engine.UpdateManagedUser(ctx, c, id, req)
+		return x.server.engine.Access.UpdateManagedUser(ctx, c, id, req)
 	})
 }
 
@@ -105,7 +88,7 @@ func (x *exchange) stacking() (*wire.ManagedStacking, error) {
 	if err != nil {
 		return nil, err
 	}
-	rules, err := x.server.engine.ManagedStacking(x.ctx, x.call)
+	rules, err := x.server.engine.Access.ManagedStacking(x.ctx, x.call)
 	if err == nil && id != "" && id != rules.ID {
 		err = reject(wire.KeyNotFound, "Cannot find stacking rules with id "+id)
 	}
@@ -137,7 +120,7 @@ func updateStacking(x *exchange) error {
 	if _, err := x.stacking(); err != nil {
 		return err
 	}
-	return handleBody(x, x.server.engine.UpdateManagedStacking)
+	return handleBody(x, x.server.engine.Access.UpdateManagedStacking)
 }
 
 // deleteStacking restores the default rules.
@@ -145,7 +128,7 @@ func deleteStacking(x *exchange) error {
 	if _, err := x.stacking(); err != nil {
 		return err
 	}
-	if _, err := x.server.engine.UpdateManagedStacking(x.ctx, x.call, nil); err != nil {
+	if _, err := x.server.engine.Access.UpdateManagedStacking(x.ctx, x.call, nil); err != nil {
 		return err
 	}
 	return x.noContent()

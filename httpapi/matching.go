@@ -1,9 +1,6 @@
 package httpapi
 
 import (
-	"context"
-	"time"
-
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,9 +10,7 @@ func previewMatching(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	ctx, end := x.scanContext()
-	defer end()
-	return x.respond(x.server.engine.PreviewMatching(ctx, x.call, req))
+	return x.respond(x.server.engine.Bulk.PreviewMatching(x.ctx, x.call, req))
 }
 
 // changeMatching handles POST /v1/vouchers/bulk/matching.
@@ -28,17 +23,7 @@ func changeMatching(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	ctx, end := x.scanContext()
-	defer end()
-	return x.respond(x.server.engine.ChangeMatching(ctx, x.call, req))
-}
-
-// scanTimeout limits a scan of all codes. A million take 15 s of CPU time.
-const scanTimeout = 2 * time.Minute
-
-// scanContext returns a context for scans that can exceed RequestTimeout.
-func (x *exchange) scanContext() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(x.server.base, scanTimeout)
+	return x.respond(x.server.engine.Bulk.ChangeMatching(x.ctx, x.call, req))
 }
 
 // matchingChange decodes the request, rejecting filters whose match counts could reveal masked

@@ -48,10 +48,10 @@ func TestMetricsHaveFiniteLabels(t *testing.T) {
 	if before != after || sum != 60 {
 		t.Errorf("%d series, then %d; %v requests", before, after, sum)
 	}
-	if more := after - idle; more != 2*ofRoute || idle > len(routes())*ofRoute/4 {
+	if more := after - idle; more != 2*ofRoute || idle > len(allRoutes())*ofRoute/4 {
 		t.Errorf("%d series, and %d more with the first requests of two routes", idle, more)
 	}
-	if _, err := New(Config{Engine: newFake(), Registerer: n.metrics}); err == nil {
+	if _, err := New(Config{Engine: openEngine(t), Registerer: n.metrics}); err == nil {
 		t.Error("two servers share one registry's metrics")
 	}
 }

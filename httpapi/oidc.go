@@ -103,7 +103,7 @@ func completeSSO(x *exchange) error {
 			}
 			return nil, x.providerFailed(p, err)
 		}
-		return x.server.engine.EnterStaff(ctx, c, from, identity)
+		return x.server.engine.Access.EnterStaff(ctx, c, from, identity)
 	})
 }
 

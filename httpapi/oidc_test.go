@@ -2,12 +2,14 @@ package httpapi
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/dev/oidctest"
 	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it a forged or foreign answer of the provider lets somebody in, or a group without a role.
@@ -35,9 +37,14 @@ func TestSingleSignOn(t *testing.T) {
 		if disturb != nil {
 			disturb(&cookie, &state)
 		}
-		n.engine.took()
 		status, response, _ = n.asStaff("", http.MethodPost, "/staff/v1/provider/session", `{"code":"`+code+`","state":"`+state+`"}`, "Cookie", cookieProvider+"="+cookie)
-		if got := n.engine.took(); status != want || got != saw {
+
+		got := ""
+		if status == http.StatusOK {
+			user := parse[wire.StaffSession](t, response).Member
+			got = fmt.Sprint(user.Email, " ", user.Name, " ", user.Role)
+		}
+		if status != want || got != saw {
 			t.Errorf("%v: %d %q %s", claims, status, got, response)
 		}
 		return response
@@ -49,13 +56,13 @@ func TestSingleSignOn(t *testing.T) {
 		}
 		return all
 	}
-	f(mia(), "good", nil, 200, "EnterStaff mia@shop.example Mia support")
-	f(mia("email_verified", true, "groups", []string{"shop"}), "good", nil, 200, "EnterStaff mia@shop.example Mia till")
+	f(mia(), "good", nil, 200, "mia@shop.example Mia support")
+	f(mia("email_verified", true, "groups", []string{"shop"}), "good", nil, 200, "mia@shop.example Mia till")
 	f(mia("email_verified", false), "good", nil, 403, "")
 	f(mia("email_verified", "false"), "good", nil, 403, "") // AWS Cognito writes texts
 	f(mia("email_verified", 0), "good", nil, 403, "")
-	f(mia("email_verified", "true"), "good", nil, 200, "EnterStaff mia@shop.example Mia support")
-	f(mia("groups", "shop"), "good", nil, 200, "EnterStaff mia@shop.example Mia till")
+	f(mia("email_verified", "true"), "good", nil, 200, "mia@shop.example Mia support")
+	f(mia("groups", "shop"), "good", nil, 200, "mia@shop.example Mia till")
 	many := f(mia("groups", nil, "_claim_names", map[string]any{"groups": "src1"}, "_claim_sources", map[string]any{"src1": map[string]any{"endpoint": "https://graph.example/groups"}}), "good", nil, 403, "") // Entra ID, beyond 200
 	if !strings.Contains(many, "omitted your groups") {
 		t.Errorf("who is in too many groups is told %s", many)
@@ -68,8 +75,8 @@ func TestSingleSignOn(t *testing.T) {
 	f(mia("exp", 1), "good", nil, 503, "")
 	f(mia(), "bad", nil, 503, "")
 	c.SetUserInfo(map[string]any{"email": "mia@shop.example", "email_verified": true, "groups": []string{"shop"}})
-	f(map[string]any{"name": "Mia"}, "good", nil, 200, "EnterStaff mia@shop.example Mia till")
-	f(mia("groups", nil), "good", nil, 200, "EnterStaff mia@shop.example Mia till")
+	f(map[string]any{"name": "Mia"}, "good", nil, 200, "mia@shop.example Mia till")
+	f(mia("groups", nil), "good", nil, 200, "mia@shop.example Mia till")
 	f(mia("groups", []string{"others"}), "good", nil, 403, "") // the ID token has a say before
 	c.SetUserInfo(map[string]any{"email": "mia@shop.example", "groups": []string{"shop"}, "sub": "8"})
 	f(map[string]any{"name": "Mia"}, "good", nil, 503, "")

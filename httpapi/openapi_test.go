@@ -22,7 +22,7 @@ func TestRoutesMatchOpenAPI(t *testing.T) {
 			described[method+" "+path] = op
 		}
 	}
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		op := described[r.method+" "+r.path]
 		if op == nil {
 			t.Errorf("%s %s is served, but docs/openapi.yaml does not describe it", r.method, r.path)

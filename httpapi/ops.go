@@ -17,6 +17,7 @@ import (
 	"github.com/valyala/fasthttp/fasthttpadaptor"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,10 +36,6 @@ type OpsConfig struct {
 	// SampleContention makes a request for /debug/pprof/mutex or /debug/pprof/block with the parameter
 	// seconds enable that profile for so long. Leave it unset if the program sets those rates itself.
 	SampleContention bool
-	// Engine, if set, is passed to Operate, which must then not be called again.
-	//
-	// Deprecated: Call Ops.Operate, which lets the server start before the engine is open.
-	Engine Engine
 }
 
 // Ops serves the ops port: /livez, /readyz, /status, /audit, /digests, /metrics, /clock, /cluster,
@@ -50,7 +47,9 @@ type OpsConfig struct {
 // It also serves during startup, which can take minutes. Until Operate is called it reports live
 // but not ready, and serves metrics and profiles.
 type Ops struct {
-	engine     operations
+	engine     *engine.Services
+	node       operatedNode
+	status     func() engine.Status
 	opened     chan struct{} // closed by Operate
 	waitReason atomic.Pointer[string]
 	token      atomic.Pointer[tokenSum] // nil: no token required
@@ -68,6 +67,18 @@ type Ops struct {
 	cancel   context.CancelFunc
 	stopping context.Context
 	stop     context.CancelFunc
+}
+
+// operatedNode is the engine's node. Tests replace it, since they cannot cause most of its states.
+type operatedNode interface {
+	Live() bool
+	Ready() (bool, []string)
+	Backup(ctx context.Context, dir string) (engine.BackupInfo, error)
+	ClockStatus() engine.ClockStatus
+	AcceptClock(at wire.Time) (engine.ClockStatus, error)
+	ClusterStatus(ctx context.Context) (engine.ClusterStatus, error)
+	SafeToStop(ctx context.Context, node string) error
+	ChangeCluster(ctx context.Context, change engine.ClusterChange) error
 }
 
 // NewOps returns an ops server. Call Serve to start it.
@@ -102,15 +113,13 @@ func NewOps(c OpsConfig) (*Ops, error) {
 		SecureErrorLogMessage: true,
 		CloseOnShutdown:       true,
 	}
-	if c.Engine != nil {
-		o.Operate(c.Engine)
-	}
 	return o, nil
 }
 
 // Operate attaches the opened engine. It must be called only once.
-func (o *Ops) Operate(engine Engine) {
-	o.engine = engine
+func (o *Ops) Operate(e *engine.Engine) {
+	o.engine = e.Services()
+	o.node, o.status = o.engine.Node, o.engine.Status
 	close(o.opened)
 }
 
@@ -223,7 +232,7 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 	case path == "/readyz":
 		o.readyz(ctx)
 	case path == "/status":
-		o.json(ctx, fasthttp.StatusOK, o.engine.Status())
+		o.json(ctx, fasthttp.StatusOK, o.status())
 	case path == "/audit":
 		o.audit(ctx)
 	case path == "/digests":
@@ -239,7 +248,7 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 
 // digests compares state digests, waiting for every node.
 func (o *Ops) digests(ctx *fasthttp.RequestCtx) {
-	all, err := o.engine.Digests(o.stopping)
+	all, err := o.engine.Node.Digests(o.stopping)
 	if err != nil {
 		o.text(ctx, fasthttp.StatusServiceUnavailable, err.Error()+"\n")
 		return
@@ -248,7 +257,7 @@ func (o *Ops) digests(ctx *fasthttp.RequestCtx) {
 }
 
 func (o *Ops) livez(ctx *fasthttp.RequestCtx) {
-	if !o.engine.Live() {
+	if !o.node.Live() {
 		o.text(ctx, fasthttp.StatusServiceUnavailable, "not live\n")
 		return
 	}
@@ -260,19 +269,20 @@ func (o *Ops) livez(ctx *fasthttp.RequestCtx) {
 // A full disk or memory budget does not fail it. All nodes may be equally full, and removing them
 // all would also stop reads, validations and actionable errors.
 func (o *Ops) readyz(ctx *fasthttp.RequestCtx) {
-	ready, reasons := o.engine.Ready()
+	ready, reasons := o.node.Ready()
 	status, response := fasthttp.StatusOK, "ok\n"
 	if !ready {
 		status, response = fasthttp.StatusServiceUnavailable, "not ready\n"
 	}
 	if ctx.QueryArgs().Has("verbose") {
-		if reason := o.engine.RefusesChanges(); ready && reason != "" {
-			response += "- writes are rejected, including redemptions: " + reason + "\n"
+		node := o.status()
+		if ready && node.Refuses != "" {
+			response += "- writes are rejected, including redemptions: " + node.Refuses + "\n"
 		}
 		for _, reason := range reasons[:min(len(reasons), readinessReasonsMax)] {
 			response += "- " + reason + "\n"
 		}
-		if stored := o.engine.Status().Backup; stored != nil && stored.Warnings != nil {
+		if stored := node.Backup; stored != nil && stored.Warnings != nil {
 			for _, warning := range *stored.Warnings {
 				response += "- the backup is at risk: " + warning + "\n"
 			}
@@ -310,7 +320,7 @@ func (o *Ops) backup(ctx *fasthttp.RequestCtx) {
 	} else if !bucket {
 		dir = filepath.Clean(dir)
 	}
-	info, err := o.engine.Backup(o.base, dir)
+	info, err := o.node.Backup(o.base, dir)
 	if err != nil {
 		e, known := toWireError(err)
 		if !known {
@@ -328,7 +338,7 @@ func (o *Ops) backup(ctx *fasthttp.RequestCtx) {
 // from the operator's clock as an independent check.
 func (o *Ops) clock(ctx *fasthttp.RequestCtx) {
 	if ctx.IsGet() || ctx.IsHead() {
-		o.json(ctx, fasthttp.StatusOK, o.engine.ClockStatus())
+		o.json(ctx, fasthttp.StatusOK, o.node.ClockStatus())
 		return
 	}
 	if !o.allowWrite(ctx, "GET, HEAD, POST") {
@@ -339,7 +349,7 @@ func (o *Ops) clock(ctx *fasthttp.RequestCtx) {
 		o.fail(ctx, wire.KeyInvalidQueryParams, "at must be the current time, such as 2026-11-24T09:00:00Z")
 		return
 	}
-	status, err := o.engine.AcceptClock(wire.Time(at))
+	status, err := o.node.AcceptClock(wire.Time(at))
 	if err != nil {
 		e, _ := toWireError(err)
 		o.json(ctx, e.Code, &e)

@@ -26,11 +26,11 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 			return
 		}
 		if action == "" {
-			status, err := o.engine.ClusterStatus(o.base)
+			status, err := o.node.ClusterStatus(o.base)
 			o.respond(ctx, status, err)
 			return
 		}
-		o.respond(ctx, map[string]bool{"safe": true}, o.engine.SafeToStop(o.base, node))
+		o.respond(ctx, map[string]bool{"safe": true}, o.node.SafeToStop(o.base, node))
 		return
 	}
 	if !o.allowWrite(ctx, "POST") {
@@ -42,7 +42,7 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 		return
 	}
 	change := engine.ClusterChange{Bytes: bytes, Do: strings.TrimPrefix(action, "/"), Node: node, New: string(ctx.QueryArgs().Peek("new"))}
-	err = o.engine.ChangeCluster(o.base, change)
+	err = o.node.ChangeCluster(o.base, change)
 	if err == nil {
 		o.log.Info("an operator changed the cluster", "do", change.Do, "node", change.Node, "new", change.New, "bytes", change.Bytes)
 	}

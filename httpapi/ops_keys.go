@@ -1,8 +1,11 @@
 package httpapi
 
 import (
+	"context"
+
 	"github.com/valyala/fasthttp"
 
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +17,7 @@ func (o *Ops) signingKey(ctx *fasthttp.RequestCtx) {
 	if !o.allowWrite(ctx, "POST") {
 		return
 	}
-	if err := o.engine.ChangeSigningKey(o.base); err != nil {
+	if err := o.engine.Request(o.base, new(engine.Call), o.engine.Access.ChangeSigningKey); err != nil {
 		e, _ := toWireError(err)
 		o.json(ctx, e.Code, &e)
 		return
@@ -28,7 +31,12 @@ func (o *Ops) staffLink(ctx *fasthttp.RequestCtx) {
 	if !o.allowWrite(ctx, "POST") {
 		return
 	}
-	link, err := o.engine.StaffLink(o.base, string(ctx.QueryArgs().Peek("email")), ctx.QueryArgs().GetBool("new"))
+
+	var link *wire.StaffLink
+	err := o.engine.Request(o.base, new(engine.Call), func(fresh context.Context) (err error) {
+		link, err = o.engine.Access.StaffLink(fresh, string(ctx.QueryArgs().Peek("email")), ctx.QueryArgs().GetBool("new"))
+		return err
+	})
 	if err != nil {
 		e, _ := toWireError(err)
 		o.json(ctx, e.Code, &e)

@@ -10,21 +10,20 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/valyala/fasthttp"
 
-	scrip "github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// startOps serves operators' paths beside a fake engine.
-func startOps(t *testing.T) (*testServer, *fake, *Ops) {
+// startOps serves operators' paths for a real engine with a fake node.
+func startOps(t *testing.T) (*testServer, *fakeNode, *Ops) {
 	t.Helper()
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(prometheus.NewGauge(prometheus.GaugeOpts{Name: "scrip_test_gauge", Help: "x"}))
-	engine := newFake()
 	ops, err := NewOps(OpsConfig{Gatherer: reg, SampleContention: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	ops.Operate(engine)
+	node := operateFakeNode(t, ops)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +40,7 @@ func startOps(t *testing.T) (*testServer, *fake, *Ops) {
 			t.Error(err)
 		}
 	})
-	return n, engine, ops
+	return n, node, ops
 }
 
 // Without this a long start looks like a dead process, and a supervisor ends it again and again.
@@ -68,10 +67,11 @@ func TestOpsPortDuringStartup(t *testing.T) {
 	f("/status", 503, "starting, and is waiting for its place")
 	f("/backup", 503, "starting")
 	f("/metrics", 200, "")
-	ops.Operate(newFake())
+	ops.Operate(openEngine(t, func(c *engine.Config) { c.Version = "test" }))
 	f("/readyz", 200, "ok")
 	f("/status", 200, `"version":"test"`)
-	f("/digests", 200, `"group":"catalog","index":0,"equal":true`)
+	f("/digests", 200, `"group":"catalog"`)
+	f("/digests", 200, `"equal":true`)
 }
 
 // Without this whoever reaches the operators' port lets herself into the console, or probes and scrapers stop.
@@ -91,7 +91,7 @@ func TestOpsRequiresToken(t *testing.T) {
 	}
 	ops.Guard("open sesame")
 	f("/debug/pprof/cmdline", "", 401) // while the engine opens
-	ops.Operate(newFake())
+	ops.Operate(openEngine(t))
 	for _, path := range []string{"/livez", "/readyz", "/readyz?verbose", "/metrics"} {
 		f(path, "", 200)
 	}
@@ -107,7 +107,7 @@ func TestOpsRequiresToken(t *testing.T) {
 // Without this probes get another answer than the node's state, or operators'
 // paths stop answering without anybody noticing.
 func TestOperations(t *testing.T) {
-	n, engine, _ := startOps(t)
+	n, node, _ := startOps(t)
 	f := func(method, path string, status int, want string) {
 		t.Helper()
 		if a := n.as("", method, path, ""); a.status != status || !strings.Contains(a.body, want) {
@@ -125,14 +125,14 @@ func TestOperations(t *testing.T) {
 	f("POST", "/livez", 405, "")
 
 	// A balancer that takes all full nodes out answers nobody.
-	engine.refuses = "The disk is almost full"
+	node.refuses = "The disk is almost full"
 	f("GET", "/readyz", 200, "ok\n")
 	f("GET", "/readyz?verbose", 200, "ok\n- writes are rejected, including redemptions: The disk is almost full\n")
 
-	engine.refuses, engine.backup = "", &scrip.KeptBackup{Warnings: &[]string{"it belongs to another cluster"}}
+	node.refuses, node.backup = "", &engine.KeptBackup{Warnings: &[]string{"it belongs to another cluster"}}
 	f("GET", "/readyz?verbose", 200, "ok\n- the backup is at risk: it belongs to another cluster\n")
 
-	engine.live, engine.ready, engine.reasons = false, false, []string{"group shard-0 has no leader"}
+	node.live, node.ready, node.reasons = false, false, []string{"group shard-0 has no leader"}
 	f("GET", "/livez", 503, "not live")
 	f("GET", "/readyz", 503, "not ready\n")
 	f("GET", "/readyz?verbose", 503, "- group shard-0 has no leader")
@@ -141,12 +141,12 @@ func TestOperations(t *testing.T) {
 // Without this a page in an operator's browser fills the disk, or a backup goes
 // where nobody meant it to go.
 func TestBackupOnOpsPort(t *testing.T) {
-	n, engine, _ := startOps(t)
+	n, node, _ := startOps(t)
 	f := func(method, query string, status int, want string, headers ...string) {
 		t.Helper()
-		engine.took()
+		node.took()
 		a := n.as("", method, "/backup"+query, "", headers...)
-		if got := engine.took(); a.status != status || got != want {
+		if got := node.took(); a.status != status || got != want {
 			t.Errorf("%s %s: %d %s, engine saw %q", method, query, a.status, a.body, got)
 		}
 	}
@@ -157,19 +157,19 @@ func TestBackupOnOpsPort(t *testing.T) {
 	f("POST", "?to=", 400, "")
 	f("POST", "", 400, "")
 	f("POST", "?to=/x", 403, "", "Origin", "http://evil.example")
-	engine.err = reject(wire.KeyDiskFull, "")
+	node.err = reject(wire.KeyDiskFull, "")
 	f("POST", "?to=/x", 503, "Backup /x")
 }
 
 // Without this a clock that jumped cannot be accepted without a restart, or a page in
 // an operator's browser accepts one.
 func TestClockOnOpsPort(t *testing.T) {
-	n, engine, _ := startOps(t)
+	n, node, _ := startOps(t)
 	f := func(method, query string, status int, want, body string, headers ...string) {
 		t.Helper()
-		engine.took()
+		node.took()
 		a := n.as("", method, "/clock"+query, "", headers...)
-		if got := engine.took(); a.status != status || got != want || !strings.Contains(a.body, body) {
+		if got := node.took(); a.status != status || got != want || !strings.Contains(a.body, body) {
 			t.Errorf("%s %s: %d %s, engine saw %q", method, query, a.status, a.body, got)
 		}
 	}
@@ -180,57 +180,62 @@ func TestClockOnOpsPort(t *testing.T) {
 	f("POST", "", 400, "", "the current time")
 	f("DELETE", "?at=2026-11-24T09:00:00Z", 405, "", "")
 	f("POST", "?at=2026-11-24T09:00:00Z", 403, "", "", "Origin", "http://evil.example")
-	engine.err = reject(wire.KeyInvalidQueryParams, "correct the clock")
+	node.err = reject(wire.KeyInvalidQueryParams, "correct the clock")
 	f("POST", "?at=2026-11-24T09:00:00Z", 400, "AcceptClock 2026-11-24T09:00:00.000Z", "correct the clock")
+}
+
+// wantOnlyPOST checks that neither a GET nor a page in a browser can call path.
+func (n *testServer) wantOnlyPOST(path string) {
+	n.t.Helper()
+
+	n.wantResponse(n.as("", get, path, ""), 405)
+	n.wantResponse(n.as("", post, path, "", "Origin", "http://page"), 403)
 }
 
 // Without this a page in an operator's browser ends every bearer token.
 func TestSigningKeyOnOpsPort(t *testing.T) {
-	n, engine, _ := startOps(t)
-	f := func(method string, status int, want string, headers ...string) {
-		t.Helper()
-		engine.took()
-		a := n.as("", method, "/signing-key", "", headers...)
-		if got := engine.took(); a.status != status || !strings.HasPrefix(got, want) || want == "" && got != "" {
-			t.Errorf("%s: %d %s, engine saw %q", method, a.status, a.body, got)
-		}
+	n, _, ops := startOps(t)
+
+	token, err := ops.engine.Access.OAuthToken([]byte("first"), []byte(goodToken), "")
+	check(t, err)
+
+	n.wantOnlyPOST("/signing-key")
+	if _, valid := ops.engine.Access.AuthenticateBearer([]byte(token.AccessToken)); !valid {
+		t.Error("a rejected request revoked the token")
 	}
-	f("GET", 405, "")
-	f("POST", 403, "", "Origin", "http://page")
-	f("POST", 200, "ChangeSigningKey")
+
+	n.wantResponse(n.as("", post, "/signing-key", ""), 200)
+	if _, valid := ops.engine.Access.AuthenticateBearer([]byte(token.AccessToken)); valid {
+		t.Error("the token is still valid")
+	}
 }
 
 // Without this who has lost the last key of a cluster has to stop it, or a page in an operator's browser
 // makes one.
 func TestAPIKeyOnOpsPort(t *testing.T) {
-	n, engine, _ := startOps(t)
-	f := func(method string, status int, want string, headers ...string) {
-		t.Helper()
-		engine.took()
-		a := n.as("", method, "/access-key?name=way+in&role=ADMIN", "", headers...)
-		if got := engine.took(); a.status != status || got != want {
-			t.Errorf("%s: %d %s, engine saw %q", method, a.status, a.body, got)
-		}
+	n, _, ops := startOps(t)
+
+	const path = "/access-key?name=way+in&role=ADMIN"
+	n.wantOnlyPOST(path)
+	n.wantResponse(n.as("", post, path, ""), 200, `"name":"way in"`, `"role":"ADMIN"`, `"app_token"`)
+
+	keys, err := ops.engine.Access.Keys(t.Context(), ops.engine.Campaigns.Default())
+	check(t, err)
+
+	if len(keys.Data) != 2 {
+		t.Errorf("keys = %d, want the first and the new one", len(keys.Data))
 	}
-	f("GET", 405, "")
-	f("POST", 403, "", "Origin", "http://page")
-	f("POST", 200, "OperatorKey way in ADMIN")
 }
 
 // Without this nobody gets back in whose whole team has lost its passwords, or a page in an
 // operator's browser makes an owner.
 func TestStaffLinkOnOpsPort(t *testing.T) {
-	n, engine, _ := startOps(t)
-	f := func(method, query string, status int, want string, headers ...string) {
-		t.Helper()
-		engine.took()
-		a := n.as("", method, "/staff-link"+query, "", headers...)
-		if got := engine.took(); a.status != status || got != want || status == 200 && !strings.Contains(a.body, `"token"`) {
-			t.Errorf("%s%s: %d %s, engine saw %q", method, query, a.status, a.body, got)
-		}
-	}
-	f("GET", "?email=a@b.example", 405, "")
-	f("POST", "?email=a@b.example", 403, "", "Origin", "http://page")
-	f("POST", "?email=a@b.example", 200, "StaffLink a@b.example false")
-	f("POST", "?email=a@b.example&new=true", 200, "StaffLink a@b.example true")
+	n, _, _ := startOps(t)
+
+	const path = "/staff-link?email=a@b.example"
+	n.wantOnlyPOST(path + "&new=true")
+
+	n.wantResponse(n.as("", post, path, ""), 404)
+	n.wantResponse(n.as("", post, path+"&new=true", ""), 200, `"token"`)
+	n.wantResponse(n.as("", post, path, ""), 200, `"token"`)
 }

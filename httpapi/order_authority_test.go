@@ -58,7 +58,7 @@ var routesWithoutOrders = []string{
 
 // A route that records redemptions or their reversals must be in one of the two lists.
 func TestOrderRequestsCoverAllRoutes(t *testing.T) {
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		isCheckoutWrite := r.access == accessChange && slices.Contains([]staff.Area{staff.Redeem, staff.RedeemMany, staff.RollBack, staff.Sold}, r.area)
 		isGuarded := r.access == accessChange && r.area == staff.Redemptions
 
@@ -103,7 +103,7 @@ func startCardShop(t *testing.T) *cardShop {
 		s.sessions[name] = key["app_id"] + " " + key["app_token"]
 	}
 
-	entry, err := s.e.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	entry, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func (s *cardShop) sendStatus(who string, request orderRequest, status string, i
 // carryOut runs a queue command with a key, and reports whether it succeeded.
 func (s *cardShop) carryOut(who string, command *wire.Command) bool {
 	id, token, _ := strings.Cut(s.sessions[who], " ")
-	caller, isKey := s.e.Authenticate([]byte(id), []byte(token))
+	caller, isKey := s.e.Access.Authenticate([]byte(id), []byte(token))
 
 	return isKey && s.server.CarryOut(s.t.Context(), caller, command.OrderID, command) == nil
 }

@@ -24,7 +24,7 @@ func TestOrderNumberIsNeverAnID(t *testing.T) {
 
 		s.get("/v1/orders/"+name, jsonFields{"status": "CREATED", "total_amount": "900"})
 
-		for _, r := range routes() {
+		for _, r := range allRoutes() {
 			if strings.Contains(r.path, "{orderId}") {
 				path := strings.NewReplacer("{orderId}", id, "{cardNumber}", "1").Replace(r.path)
 				body := map[string]string{"orders.returns": `{"items":[{"line":0}]}`, "orders.change": `{"order":{"amount":5}}`}[r.name]

@@ -175,7 +175,7 @@ func TestCashierCannotReturnARecordedOrder(t *testing.T) {
 	s := startRecommendedShop(t)
 	s.record("")
 
-	cashier, err := s.e.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	cashier, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
 	if err != nil {
 		t.Fatal(err)
 	}

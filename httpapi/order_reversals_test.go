@@ -58,7 +58,7 @@ func TestReversalsByOrderCoverAllRequests(t *testing.T) {
 func TestCashierReversesOnlyOwnOrders(t *testing.T) {
 	n := startTeam(t, "null")
 
-	cashier, err := n.e.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	cashier, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
 	if err != nil {
 		t.Fatal(err)
 	}

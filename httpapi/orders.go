@@ -13,7 +13,9 @@ func putOrder(x *exchange) error {
 		return err
 	}
 	return x.runBlocking(func(x *exchange) error {
-		return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
+		return x.afterBarrier(func(x *exchange) error {
+			return x.respond(x.server.engine.Orders.PutOrder(x.ctx, x.call, req))
+		})
 	})
 }
 
@@ -27,18 +29,14 @@ func updateOrder(x *exchange) error {
 	if err := x.checkDecoded(req, req.Decode(x.body)); err != nil {
 		return err
 	}
-	return x.runBlocking(func(x *exchange) error { return x.writeUpdatedOrder(id, req) })
+	return x.runBlocking(func(x *exchange) error {
+		return x.afterBarrier(func(x *exchange) error { return x.writeUpdatedOrder(id, req) })
+	})
 }
 
 // writeUpdatedOrder updates an order and writes the response.
 func (x *exchange) writeUpdatedOrder(id string, req *wire.OrderPut) error {
-	// A type that embeds the engine may override UpdateOrder.
-	lender, isEngine := x.server.engine.(*engine.Engine)
-	if !isEngine {
-		return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
-	}
-
-	updated, err := lender.UpdateOrderBorrowed(x.ctx, x.call, id, req)
+	updated, err := x.server.engine.Orders.UpdateOrderBorrowed(x.ctx, x.call, id, req)
 	if err != nil {
 		return err
 	}
@@ -69,7 +67,7 @@ func changeOrder(x *exchange) error {
 	}
 	req.Dry = x.dry || req.Dry
 	out := new(wire.RedeemResponse)
-	if err := x.server.engine.ChangeOrder(x.ctx, x.call, id, req, out); err != nil {
+	if err := x.server.engine.OrderChanges.ChangeOrder(x.ctx, x.call, id, req, out); err != nil {
 		return err
 	}
 	out.Parent.IdempotencyKey = x.call.Key
@@ -87,12 +85,12 @@ func listOrders(x *exchange) error {
 		Status:   q.oneOf("status", wire.OrderCreated, wire.OrderPaid, wire.OrderCanceled, wire.OrderFulfilled),
 	}
 	filter.After, filter.Before = q.created()
-	return handleQuery(x, q, filter, x.server.engine.Orders)
+	return handleQuery(x, q, filter, x.server.engine.Orders.Orders)
 }
 
 // listBeyondLimit handles GET /v1/sold-beyond-limit.
 func listBeyondLimit(x *exchange) error {
 	q := x.query()
 	filter := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
-	return handleQuery(x, q, filter, x.server.engine.BeyondLimit)
+	return handleQuery(x, q, filter, x.server.engine.Redemption.BeyondLimit)
 }

@@ -60,7 +60,7 @@ type query struct {
 // query validates the query string. Unknown parameters are ignored, except unsupported or
 // misspelled filters, which would silently widen a list.
 func (x *exchange) query() *query {
-	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Zone(x.call) }}
+	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Domain.ProjectZone(&x.call) }}
 	x.parsedQuery = q
 	repeats := min(len(q.args.PeekMulti("fix")), wire.FixesMax) + min(len(q.args.PeekMulti("map")), mapParamsMax)
 	if q.args.Len()-repeats > queryParamsMax {

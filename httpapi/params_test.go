@@ -3,10 +3,14 @@ package httpapi
 import (
 	"context"
 	"fmt"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,14 +39,13 @@ func TestCodesInPathsAreDecodedOnce(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(raw, want string) {
 		t.Helper()
-		n.engine.took()
 		conn := n.send("GET /v1/vouchers/" + raw + " HTTP/1.1\r\nConnection: close\r\n" + authHeaders + "\r\n")
 		a := n.readAnswer(readerOf(conn))
-		if got := n.engine.took(); got != strings.TrimSpace("Voucher "+want) || a.status != 200 {
-			t.Errorf("%s: %d, engine saw %q", raw, a.status, got)
+		if got := a.fields(t)["resource_id"]; got != want || a.status != 404 {
+			t.Errorf("%s: %d, code %q", raw, a.status, got)
 		}
 	}
-	f("A", "A")
+	f("B", "B")
 	f("A%2FB", "A/B")
 	f("A%252FB", "A%2FB")
 	f("A+B", "A+B")
@@ -82,7 +85,7 @@ func TestQueriesAreStrict(t *testing.T) {
 		}
 	}
 	first, second := n.as("admin", "GET", "/v1/keys?page=1", ""), n.as("admin", "GET", "/v1/keys?page=2", "")
-	if !strings.Contains(first.body, "key_1") || second.status != 200 || strings.Contains(second.body, "key_1") {
+	if !strings.Contains(first.body, `"app_id":"first"`) || second.status != 200 || strings.Contains(second.body, `"app_id":"first"`) {
 		t.Errorf("a list of one page has %s, then %s", first.body, second.body)
 	}
 	n.engine.took()
@@ -133,35 +136,68 @@ func TestListFiltersAreNotIgnored(t *testing.T) {
 // Without this a parameter is read and goes nowhere.
 func TestQueriesReachTheEngine(t *testing.T) {
 	n := start(t, Limits{})
-	f := func(path, want string) {
-		t.Helper()
-		n.engine.took()
-		if a := n.as("viewer", "GET", path, ""); a.status != 200 {
-			t.Errorf("%s: %d %s", path, a.status, a.body)
-		}
-		if got := n.engine.took(); got != want {
-			t.Errorf("%s:\n got %s\nwant %s", path, got, want)
+
+	ann := n.setUp(post, "/v1/customers", `{"source_id":"ann","name":"Ann B"}`)["id"]
+	bob := n.setUp(post, "/v1/customers", `{"source_id":"bob","name":"Bob"}`)["id"]
+	gifts := n.setUp(post, "/v1/campaigns", `{"name":"Gift cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":100}}}`)["id"]
+	sale := n.setUp(post, "/v1/campaigns", `{"name":"Sale","campaign_type":"PROMOTION"}`)["id"]
+	code := n.setUp(post, "/v1/campaigns/spring/vouchers/A%2FB", `{"category":"k"}`)["id"]
+	n.setUp(post, "/v1/publications", `{"customer":{"source_id":"ann"},"voucher":{"code":"A/B"}}`)
+	redemption := n.redeemForReal(`{"redeemables":[{"object":"voucher","id":"A/B"}],"customer":{"source_id":"ann"},"order":{"source_id":"o2","amount":1000,"status":"PAID"}}`)
+
+	now := newNoonClock().Now().UTC()
+	past, future := now.Add(-time.Hour).Format(time.RFC3339), now.Add(30*time.Minute).Format(time.RFC3339)
+	today, tomorrow := now.Format(time.DateOnly), now.AddDate(0, 0, 1).Format(time.DateOnly)
+	pastWithOffset := now.Add(-time.Hour).In(time.FixedZone("", 2*60*60)).Format(time.RFC3339)
+
+	for _, c := range []struct{ id, finds, misses string }{
+		{redemption, "/v1/redemptions?limit=100&page=1&order=-created_at&unknown=1", "/v1/redemptions?limit=100&page=2"},
+		{redemption, "/v1/redemptions?result=SUCCESS", "/v1/redemptions?result=FAILURE"},
+		{redemption, "/v1/redemptions?status=SUCCEEDED", "/v1/redemptions?status=ROLLED_BACK"},
+		{redemption, "/v1/redemptions?campaign=spring", "/v1/redemptions?campaign=Sale"},
+		{redemption, "/v1/redemptions?customer=ann", "/v1/redemptions?customer=bob"},
+		{redemption, "/v1/redemptions?voucher=A%2FB", "/v1/redemptions?voucher=A"},
+		{redemption, "/v1/redemptions?order_id=o2", "/v1/redemptions?order_id=o1"},
+		{redemption, "/v1/redemptions?created_at[after]=" + pastWithOffset, "/v1/redemptions?created_at[after]=" + future},
+		{redemption, "/v1/redemptions?created_at%5Bbefore%5D=" + tomorrow, "/v1/redemptions?created_at%5Bbefore%5D=" + today},
+		{code, "/v1/vouchers?campaign_id=spring", "/v1/vouchers?campaign_id=" + gifts},
+		{code, "/v1/vouchers?holder_id=" + ann, "/v1/vouchers?holder_id=" + bob},
+		{code, "/v1/vouchers?category=k", "/v1/vouchers?category=other"},
+		{code, "/v1/vouchers?code=A%2FB", "/v1/vouchers?code=A"},
+		{`"o2"`, "/v1/orders?customer_id=" + ann, "/v1/orders?customer_id=" + bob},
+		{`"o2"`, "/v1/orders?status=PAID", "/v1/orders?status=CREATED"},
+		{gifts, "/v1/campaigns?campaign_type=GIFT_VOUCHERS", "/v1/campaigns?campaign_type=PROMOTION"},
+		{sale, "/v1/campaigns?campaign_type=PROMOTION", "/v1/campaigns?campaign_type=GIFT_VOUCHERS"},
+		{sale, "/v1/campaigns?filters[junction]=or&[filters][name][conditions][$is][0]=A&[filters][name][conditions][$is][1]=Sale", "/v1/campaigns?[filters][name][conditions][$is][0]=A"},
+		{gifts, "/v1/campaigns?order=name&limit=1", "/v1/campaigns?order=-name&limit=1"},
+		{gifts, "/v1/campaigns?search=Gift%20cards", "/v1/campaigns?search=Sale"},
+		{`"o2"`, "/v1/orders?updated_at[before]=" + future, "/v1/orders?updated_at[before]=" + past},
+		{ann, "/v1/customers?name=Ann%20B", "/v1/customers?name=Bob"},
+		{ann, "/v1/customers?starting_after=" + future, "/v1/customers?starting_after=" + past},
+	} {
+		n.wantResponse(n.as("viewer", get, c.finds, ""), 200, c.id)
+
+		if a := n.wantResponse(n.as("viewer", get, c.misses, ""), 200); strings.Contains(a.body, c.id) {
+			t.Errorf("%s lists %s", c.misses, c.id)
 		}
 	}
-	const jan, feb = "2026-01-01T00:00:00.000Z", "2026-01-31T23:00:00.000Z" // the fake's days begin early
-	f("/v1/redemptions?limit=100&page=10000&result=SUCCESS&status=ROLLED_BACK&campaign=c&customer=u&voucher=v&order_id=o&order=-created_at&unknown=1"+
-		"&created_at[after]=2026-01-01T02:00:00+02:00&created_at%5Bbefore%5D=2026-02-01",
-		"Redemptions {Page:{Limit:100 Number:10000 Cursor: StartingAfter: Order:-created_at Filters:} Result:SUCCESS Status:ROLLED_BACK Campaign:c Customer:u Voucher:v Order:o WithRollbacks:false After:"+jan+" Before:"+feb+"}")
-	f("/v1/vouchers?cursor=abc&campaign_id=c&holder_id=h&category=k&code=A%2FB",
-		"Vouchers {Page:{Limit:10 Number:0 Cursor:abc StartingAfter: Order: Filters:} Campaign:c Customer:h Category:k Code:A/B After: Before: ReadOut:}")
-	f("/v1/orders?customer_id=u&status=PAID",
-		"Orders {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Customer:u Status:PAID After: Before:}")
-	f("/v1/campaigns?campaign_type=GIFT_VOUCHERS",
-		"Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:GIFT_VOUCHERS ValidAfter: ValidBefore:}")
-	f("/v1/campaigns?campaign_type=PROMOTION",
-		"Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:PROMOTION ValidAfter: ValidBefore:}")
-	f("/v1/campaigns?filters[junction]=or&[filters][name][conditions][$is][0]=A&[filters][name][conditions][$is][1]=B&updated_at[before]="+jan+"&order=-name",
-		`Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order:-name Filters:[{"updated_at":{"conditions":{"$before":["`+jan+`"]}}},`+
-			`{"junction":"or","name":{"conditions":{"$is":["A","B"]}}}]} CampaignType: ValidAfter: ValidBefore:}`)
-	f("/v1/campaigns?search=A%20B",
-		`Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:{"$search":"A B"}} CampaignType: ValidAfter: ValidBefore:}`)
-	f("/v1/customers?starting_after="+jan+"&name=Ann%20B",
-		"Customers {Page:{Limit:10 Number:1 Cursor: StartingAfter:"+jan+" Order: Filters:} Email: Name:Ann B City: Segment: After: Before:}")
+
+	first := n.setUp(get, "/v1/vouchers?limit=1", "")
+	if next := n.as("viewer", get, "/v1/vouchers?limit=1&cursor="+url.QueryEscape(first["next_cursor"]), ""); first["next_cursor"] == "" || strings.Contains(next.body, code) {
+		t.Errorf("the page after %q has the newest code: %s", first["next_cursor"], next.body)
+	}
+}
+
+func TestQueryDatesAreInTheProjectsTimeZone(t *testing.T) {
+	n := start(t, Limits{})
+
+	x := &exchange{server: n.server, route: new(route), http: new(fasthttp.RequestCtx), call: engine.Call{Caller: n.engine.admin}}
+	x.http.URI().SetQueryString("created_at[after]=2026-01-01T02:00:00+02:00&created_at%5Bbefore%5D=2026-02-01")
+
+	after, before := x.query().created()
+	if got, want := after.String()+" "+before.String(), "2026-01-01T00:00:00.000Z 2026-01-31T23:00:00.000Z"; got != want {
+		t.Errorf("range = %s, want %s", got, want)
+	}
 }
 
 // Without this a caller who tries a request out redeems it. The first line goes
@@ -190,8 +226,9 @@ func TestSimulationsAreRequestedInBodyOrQuery(t *testing.T) {
 	for _, path := range []string{"batch", "r_1/rollback", "r_1/rollbacks"} { // what is only done is not done then
 		n.wantError(n.as("user", "POST", "/v1/redemptions/"+path+"?dry=true", "{}"), 400, wire.KeyNotSupported)
 	}
+	sale := n.redeemForReal(`{"redeemables":[{"object":"voucher","id":"A"}],"order":{"items":[{"product_id":"x","price":500}]}}`)
 	for query, more := range map[string]string{"?dry=true": "", "?dry=false": `,"dry":true`} {
-		a := n.as("user", "POST", "/v1/redemptions/r_1/returns"+query, `{"items":[{"product_id":"x"}]`+more+"}")
+		a := n.as("user", "POST", "/v1/redemptions/"+sale+"/returns"+query, `{"items":[{"product_id":"x"}]`+more+"}")
 		if a.status != 200 || !strings.Contains(a.body, `"dry":true`) {
 			t.Errorf("a return with %s: %d %s", query, a.status, a.body)
 		}

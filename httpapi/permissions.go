@@ -27,8 +27,8 @@ func (r *route) right() staff.Right {
 func (x *exchange) authorizeScopedKey() error {
 	c := &x.call.Caller
 	if c.Bound {
-		if addr := x.client(); !x.server.engine.OpensFrom(*c, addr) {
-			x.server.engine.Denied(nil, *c)
+		if addr := x.client(); !x.server.engine.Access.OpensFrom(*c, addr) {
+			x.server.calls.denied(nil, *c)
 			from := "an address that the proxy did not forward"
 			if addr.IsValid() {
 				from = addr.String()
@@ -37,7 +37,7 @@ func (x *exchange) authorizeScopedKey() error {
 		}
 	}
 	if !c.Limits.May(x.route.area, x.route.right()) {
-		x.server.engine.Denied(nil, *c)
+		x.server.calls.denied(nil, *c)
 		return reject(wire.KeyForbidden, "The API key requires the scope "+x.route.area.String())
 	}
 	redeems := c.May(staff.Redeem, staff.Change)
@@ -61,7 +61,7 @@ func (x *exchange) authorizeRollback(redemption string) error {
 	if x.call.Caller.Staff != staff.Till {
 		return nil
 	}
-	r, err := x.server.engine.Redemption(x.ctx, x.call, redemption)
+	r, err := x.server.engine.Orders.Redemption(x.ctx, x.call, redemption)
 	switch {
 	case err != nil:
 		return err
@@ -70,7 +70,7 @@ func (x *exchange) authorizeRollback(redemption string) error {
 	case clock.Since(time.UnixMilli(int64(r.Redemption.Date))) >= posRollbackWindow:
 		return reject(wire.KeyForbidden, "It was redeemed more than two minutes ago: ask support to roll it back")
 	}
-	own, err := x.server.engine.StaffSession(x.ctx, x.call)
+	own, err := x.server.engine.Access.StaffSession(x.ctx, x.call)
 	if err == nil && r.Redemption.Channel.ID != own.Member.ID {
 		err = reject(wire.KeyForbidden, "Another user redeemed it: ask support to roll it back")
 	}

@@ -1,24 +1,15 @@
 package httpapi
 
 import (
-	"context"
 	"io"
 
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/staff"
-	"github.com/scrip-engine/scrip/wire"
 )
 
-type pinService interface {
-	EndPINWait(ctx context.Context, c engine.Call, code string) (*wire.Voucher, error)
-	MayReadPINs(ctx context.Context, c engine.Call, job string) error
-	// PINsCSV streams a job's generated PINs to w.
-	PINsCSV(ctx context.Context, c engine.Call, job string, w io.Writer) error
-}
-
-func pinRoutes() []route {
+func pinRoutes(e *engine.Services) []route {
 	return []route{
 		// Support handles locked-out cardholders.
 		{method: del, path: "/v1/vouchers/{code}/pin-wait", name: "vouchers.end_pin_wait", access: accessChange, area: staff.Goodwill, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: endPINWait},
@@ -32,7 +23,7 @@ func endPINWait(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.EndPINWait(x.ctx, x.call, code))
+	return x.respond(x.server.engine.Vouchers.EndPINWait(x.ctx, x.call, code))
 }
 
 // exportPINsCSV handles GET /v1/async-actions/{asyncActionId}/pins.csv, for card printers.
@@ -45,16 +36,16 @@ func exportPINsCSV(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	job, err := x.server.engine.AsyncAction(x.ctx, x.call, id)
+	job, err := x.server.engine.Bulk.AsyncAction(x.ctx, x.call, id)
 	if err != nil {
 		return err
 	}
-	if err := x.server.engine.MayReadPINs(x.ctx, x.call, job.ID); err != nil {
+	if err := x.server.engine.Bulk.MayReadPINs(x.ctx, x.call, job.ID); err != nil {
 		return err
 	}
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+job.ID+`-pins.csv"`)
 	x.http.Response.Header.Set(fasthttp.HeaderCacheControl, "no-store")
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
-		return st.server.engine.PINsCSV(st.ctx, st.call, job.ID, sheet(w))
+		return st.server.engine.Bulk.PINsCSV(st.ctx, st.call, job.ID, sheet(w))
 	})
 }

@@ -16,52 +16,29 @@ import (
 // The customer portal at /my identifies the customer only by a session cookie or, in a frame
 // without cookies, a link token.
 
-type portalService interface {
-	PortalLink(ctx context.Context, c engine.Call, idOrSource string, req *wire.PortalLinkCreate) (*wire.PortalLink, error)
-	// PortalCaller must not retain its argument.
-	PortalCaller(token []byte) (engine.Caller, bool)
-	EnterPortal(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error)
-	CustomerDevice(email string) string
-	// SendsMail reports whether email delivery is configured.
-	SendsMail() bool
-	SendPortalCode(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error)
-	PortalSession(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.PortalSession, error)
-	// LeavePortal revokes this session, or all of the customer's if everywhere is set.
-	LeavePortal(ctx context.Context, c engine.Call, s engine.Shopper, everywhere bool) error
-	Wallet(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.Wallet, error)
-	Claim(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalClaim) (*wire.Publication, error)
-	AddCard(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error)
-	PortalHistory(ctx context.Context, c engine.Call, s engine.Shopper, id string, p engine.Page) (*wire.List[wire.Transaction], error)
-	PortalRedemptions(ctx context.Context, c engine.Call, s engine.Shopper, p engine.Page) (*wire.List[wire.RedemptionEntry], error)
-	PortalProfile(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.CustomerAnswer, error)
-	PortalExport(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.PortalExport, error)
-	PortalConsents(ctx context.Context, c engine.Call, s engine.Shopper, input map[string]bool) error
-	DeletePortalCustomer(ctx context.Context, c engine.Call, s engine.Shopper) error
-}
-
 const (
 	cookiePortal = "__Host-scrip-my"
 	// cookieCustomerDevice marks a browser from which a customer has signed in.
 	cookieCustomerDevice = "__Host-scrip-my-device"
 )
 
-func portalRoutes() []route {
+func portalRoutes(e *engine.Services) []route {
 	return []route{
 		{method: post, path: "/v1/customers/{customerId}/portal-link", name: "customers.portal_link", access: accessChange, area: staff.Access, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: createPortalLink},
 
 		{method: post, path: "/portal/v1/session", name: "portal.enter", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: portalSignIn},
 		{method: post, path: "/portal/v1/codes", name: "portal.send_code", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: sendPortalCode},
-		{method: get, path: "/portal/v1/session", name: "portal.session", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PortalSession)},
+		{method: get, path: "/portal/v1/session", name: "portal.session", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(e.Access.PortalSession)},
 		{method: del, path: "/portal/v1/session", name: "portal.leave", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalSignOut},
-		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, data: dataOwn, priority: priorityBrowse, body: bodyNone, handle: portalHandler(Engine.Wallet)},
+		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, data: dataOwn, priority: priorityBrowse, body: bodyNone, handle: portalHandler(e.Access.Wallet)},
 		{method: post, path: "/portal/v1/claims", name: "portal.claim", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: claim},
 		{method: post, path: "/portal/v1/cards", name: "portal.add_card", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: addCard},
 		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalHistory},
 		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalRedemptions},
-		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PortalProfile)},
+		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(e.Access.PortalProfile)},
 		{method: put, path: "/portal/v1/profile", name: "portal.update_profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: publicCustomer},
 		{method: del, path: "/portal/v1/profile", name: "portal.delete", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deletePortalCustomer},
-		{method: get, path: "/portal/v1/consents", name: "portal.consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(Engine.PublicConsents)},
+		{method: get, path: "/portal/v1/consents", name: "portal.consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(e.Access.PublicConsents)},
 		{method: put, path: "/portal/v1/consents", name: "portal.update_consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: updatePortalConsents},
 		{method: get, path: "/portal/v1/export", name: "portal.export", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: exportPortal},
 	}
@@ -76,7 +53,7 @@ func (x *exchange) authenticateCustomer() error {
 	}
 	caller, ok := engine.Caller{}, false
 	if plausible(token) && isSameOrigin(h) {
-		caller, ok = x.server.engine.PortalCaller(token)
+		caller, ok = x.server.engine.Access.PortalCaller(token)
 	}
 	if !ok {
 		return reject(wire.KeyUnauthorized, "You are not signed in")
@@ -86,9 +63,9 @@ func (x *exchange) authenticateCustomer() error {
 }
 
 // portalHandler adapts an engine getter to a portal handler.
-func portalHandler[T any](show func(Engine, context.Context, engine.Call, engine.Shopper) (*T, error)) func(*exchange) error {
+func portalHandler[T any](show func(context.Context, engine.Call, engine.Shopper) (*T, error)) func(*exchange) error {
 	return func(x *exchange) error {
-		out, err := show(x.server.engine, x.ctx, x.call, x.shopper)
+		out, err := show(x.ctx, x.call, x.shopper)
 		if err != nil {
 			return err
 		}
@@ -103,7 +80,7 @@ func createPortalLink(x *exchange) error {
 		return err
 	}
 	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
-		return x.server.engine.PortalLink(ctx, c, id, req)
+		return x.server.engine.Access.PortalLink(ctx, c, id, req)
 	})
 }
 
@@ -133,13 +110,13 @@ func enterPortal(x *exchange) error {
 	}
 	shopper := x.anonymousShopper()
 	shopper.Token = string(x.http.Request.Header.Cookie(cookiePortal))
-	token, session, err := x.server.engine.EnterPortal(x.ctx, x.call, shopper, req)
+	token, session, err := x.server.engine.Access.EnterPortal(x.ctx, x.call, shopper, req)
 	if err != nil {
 		return err
 	}
 	x.setCookie(cookiePortal, token, clock.Until(time.UnixMilli(int64(session.ExpiresAt))))
 	if session.Email != "" {
-		x.setCookie(cookieCustomerDevice, x.server.engine.CustomerDevice(session.Email), deviceCookieTTL)
+		x.setCookie(cookieCustomerDevice, x.server.engine.Access.CustomerDevice(session.Email), deviceCookieTTL)
 	}
 	return x.json(session)
 }
@@ -150,7 +127,7 @@ func sendPortalCode(x *exchange) error {
 		return err
 	}
 	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
-		return x.server.engine.SendPortalCode(ctx, c, x.anonymousShopper(), req)
+		return x.server.engine.Access.SendPortalCode(ctx, c, x.anonymousShopper(), req)
 	})
 }
 
@@ -165,7 +142,7 @@ func portalSignOut(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	if err := x.server.engine.LeavePortal(x.ctx, x.call, x.shopper, everywhere); err != nil {
+	if err := x.server.engine.Access.LeavePortal(x.ctx, x.call, x.shopper, everywhere); err != nil {
 		return err
 	}
 	x.setCookie(cookiePortal, "", 0)
@@ -175,14 +152,14 @@ func portalSignOut(x *exchange) error {
 // claim handles POST /portal/v1/claims.
 func claim(x *exchange) error {
 	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalClaim) (*wire.Publication, error) {
-		return x.server.engine.Claim(ctx, c, x.shopper, req)
+		return x.server.engine.Access.Claim(ctx, c, x.shopper, req)
 	})
 }
 
 // addCard handles POST /portal/v1/cards.
 func addCard(x *exchange) error {
 	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalCardAdd) (*wire.IDRef, error) {
-		card, err := x.server.engine.AddCard(ctx, c, x.shopper, req)
+		card, err := x.server.engine.Access.AddCard(ctx, c, x.shopper, req)
 		x.declined = err != nil
 		return card, err
 	})
@@ -203,7 +180,7 @@ func portalHistory(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.PortalHistory(x.ctx, x.call, x.shopper, id, p))
+	return x.respond(x.server.engine.Access.PortalHistory(x.ctx, x.call, x.shopper, id, p))
 }
 
 // portalRedemptions handles GET /portal/v1/redemptions.
@@ -213,12 +190,12 @@ func portalRedemptions(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.PortalRedemptions(x.ctx, x.call, x.shopper, p))
+	return x.respond(x.server.engine.Access.PortalRedemptions(x.ctx, x.call, x.shopper, p))
 }
 
 // deletePortalCustomer handles DELETE /portal/v1/profile.
 func deletePortalCustomer(x *exchange) error {
-	if err := x.server.engine.DeletePortalCustomer(x.ctx, x.call, x.shopper); err != nil {
+	if err := x.server.engine.Access.DeletePortalCustomer(x.ctx, x.call, x.shopper); err != nil {
 		return err
 	}
 	x.setCookie(cookiePortal, "", 0)
@@ -231,12 +208,12 @@ func updatePortalConsents(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.PortalConsents(x.ctx, x.call, x.shopper, input))
+	return x.respondEmpty(x.server.engine.Access.PortalConsents(x.ctx, x.call, x.shopper, input))
 }
 
 // exportPortal handles GET /portal/v1/export.
 func exportPortal(x *exchange) error {
-	out, err := x.server.engine.PortalExport(x.ctx, x.call, x.shopper)
+	out, err := x.server.engine.Access.PortalExport(x.ctx, x.call, x.shopper)
 	if err != nil {
 		return err
 	}

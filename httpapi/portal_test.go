@@ -5,12 +5,28 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it another site acts for a customer whose browser has her cookie, a key reads her page, or
 // any site shows it in a frame.
 func TestCustomerPortal(t *testing.T) {
 	n := start(t, Limits{})
+	n.allowPages()
+	n.setUp(post, "/v1/customers", `{"source_id":"ann","email":"ann@shop.example"}`)
+	card := n.setUp(post, "/v1/vouchers/CARD-0001-0002-0003", `{"gift":{"amount":100},"pin":"483920"}`)["id"]
+	offer := n.setUp(post, "/v1/campaigns", `{"name":"Welcome","type":"AUTO_UPDATE","claimable":true,`+tenPercent+`}`)["id"]
+
+	signIn := func(customer string) []*http.Cookie {
+		t.Helper()
+		_, link, _ := strings.Cut(n.setUp(post, "/v1/customers/"+customer+"/portal-link", `{}`)["path"], "#")
+		a := n.wantResponse(n.as("", post, "/portal/v1/session", `{"token":"`+link+`"}`, headerStaff, "1"), 200)
+
+		return (&http.Response{Header: a.header}).Cookies()
+	}
+	token := signIn("ann")[0].Value
+
 	f := func(want int, method, path string, header ...string) *http.Response {
 		t.Helper()
 		req, err := http.NewRequestWithContext(t.Context(), method, "http://"+n.addr+path, strings.NewReader("{}"))
@@ -31,8 +47,8 @@ func TestCustomerPortal(t *testing.T) {
 		}
 		return res
 	}
-	cookie, own := cookiePortal+"=ann", headerStaff
-	for _, r := range portalRoutes() {
+	cookie, own := cookiePortal+"="+token, headerStaff
+	for _, r := range portalRoutes(n.server.engine) {
 		if r.access != accessCustomer {
 			continue
 		}
@@ -43,30 +59,34 @@ func TestCustomerPortal(t *testing.T) {
 		f(401, r.method, path, "Cookie", cookieSession+"=owner", own, "1")
 		f(401, r.method, path, "X-App-Id", "admin", "X-App-Token", "secret", own, "1")
 	}
-	reaches := func(method, path string, want int, saw string) {
+	reaches := func(method, path, body string, status int, want ...string) {
 		t.Helper()
-		n.engine.took()
-		f(want, method, "/portal/v1/"+path, headerCustomerToken, "ann", own, "1") // a frame has no cookie
-		if got := n.engine.took(); got != saw {
-			t.Errorf("%s %s: %s", method, path, got)
-		}
+		n.wantResponse(n.as("", method, "/portal/v1/"+path, body, headerCustomerToken, token, own, "1"), status, want...) // a frame has no cookie
 	}
-	reaches("POST", "codes", 200, "SendPortalCode")
-	reaches("GET", "session", 200, "PortalSession")
-	reaches("DELETE", "session?everywhere=true", 204, "LeavePortal true")
-	reaches("GET", "wallet", 200, "Wallet")
-	reaches("POST", "claims", 200, "Claim")
-	reaches("POST", "cards", 200, "AddCard")
-	reaches("GET", "codes/v_1/transactions?limit=3", 200, "PortalHistory v_1 3")
-	reaches("GET", "redemptions?limit=3", 200, "PortalRedemptions 3")
-	reaches("GET", "profile", 200, "PortalProfile")
-	reaches("DELETE", "profile", 204, "DeletePortalCustomer")
-	reaches("PUT", "consents", 204, "PortalConsents map[]")
-	reaches("GET", "export", 200, "PortalExport")
+	reaches("POST", "codes", `{"email":"ann@shop.example"}`, 200, `"object":"portal_ticket"`)
+	reaches("GET", "session", "", 200, `"object":"portal_session"`)
+	reaches("POST", "claims", `{"campaign_id":"`+offer+`"}`, 200, `"object":"publication"`)
+	reaches("POST", "cards", `{"code":"CARD-0001-0002-0003","pin":"483920"}`, 200, card)
+	reaches("GET", "wallet", "", 200, "CARD-0001-0002-0003")
+	reaches("GET", "codes/"+card+"/transactions?limit=3", "", 200, `"data_ref":"data"`)
+	reaches("GET", "redemptions?limit=3", "", 200, `"data_ref":"redemptions"`)
+	reaches("GET", "profile", "", 200, "ann@shop.example")
+	reaches("PUT", "consents", "{}", 204)
+	reaches("GET", "export", "", 200, `"object":"customer_export"`)
 	f(200, "GET", "/portal/v1/wallet", "Cookie", cookie, own, "1")
+
+	elsewhere := signIn("ann")[0].Value
+	reaches("DELETE", "session?everywhere=true", "", 204)
+	f(401, "GET", "/portal/v1/wallet", headerCustomerToken, elsewhere, own, "1")
+
 	f(403, "POST", "/portal/v1/session")
-	in := f(200, "POST", "/portal/v1/session", own, "1")
-	if c := in.Cookies(); len(c) != 1 || c[0].Name != cookiePortal || !c[0].HttpOnly || !c[0].Secure || c[0].SameSite != http.SameSiteStrictMode {
+	n.setUp(post, "/v1/customers", `{"source_id":"bob"}`)
+	cookies := signIn("bob")
+	token = cookies[0].Value
+	reaches("DELETE", "profile", "", 204)
+	n.wantError(n.as("admin", get, "/v1/customers/bob", ""), 404, wire.KeyNotFound)
+
+	if c := cookies; len(c) != 1 || c[0].Name != cookiePortal || !c[0].HttpOnly || !c[0].Secure || c[0].SameSite != http.SameSiteStrictMode {
 		t.Errorf("%v", c)
 	}
 	if policy := f(200, "GET", "/my/").Header.Get("Content-Security-Policy"); !strings.Contains(policy, "frame-ancestors 'self' "+goodOrigin) {

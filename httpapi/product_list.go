@@ -8,5 +8,5 @@ func listProducts(x *exchange) error {
 		q.addFilter(&page, map[string]any{"$identifier": identifiers})
 	}
 
-	return handleQuery(x, q, page, x.server.engine.Products)
+	return handleQuery(x, q, page, x.server.engine.Campaigns.Products)
 }

@@ -9,7 +9,7 @@ func listCampaignStacks(x *exchange) error {
 		return err
 	}
 	return wholeList(x, x.query(), func() (*wire.List[wire.PromotionStack], error) {
-		return x.server.engine.CampaignStacks(x.ctx, x.call, campaign)
+		return x.server.engine.Campaigns.CampaignStacks(x.ctx, x.call, campaign)
 	})
 }
 
@@ -17,5 +17,5 @@ func listCampaignStacks(x *exchange) error {
 func listStacks(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at")
-	return handleQuery(x, q, page, x.server.engine.PromotionStacks)
+	return handleQuery(x, q, page, x.server.engine.Campaigns.PromotionStacks)
 }

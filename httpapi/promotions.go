@@ -12,7 +12,7 @@ func listCampaignTiers(x *exchange) error {
 		return err
 	}
 	return wholeList(x, x.query(), func() (*wire.List[wire.PromotionTier], error) {
-		return x.server.engine.CampaignTiers(x.ctx, x.call, campaign)
+		return x.server.engine.Campaigns.CampaignTiers(x.ctx, x.call, campaign)
 	})
 }
 
@@ -23,7 +23,7 @@ func listTiers(x *exchange) error {
 	if available := q.oneOf("is_available", "true", "false"); available != "" {
 		query.Available = wire.Some(available == "true")
 	}
-	return handleQuery(x, q, query, x.server.engine.PromotionTiers)
+	return handleQuery(x, q, query, x.server.engine.Campaigns.PromotionTiers)
 }
 
 // redeemTier handles the legacy POST /v1/promotions/tiers/{promotionTierId}/redemption.
@@ -47,7 +47,9 @@ func validatePromotions(x *exchange) error {
 
 	x.validationConsistency(&req)
 
-	return x.respond(x.server.engine.ValidatePromotions(x.ctx, x.call, &req))
+	return x.afterBarrier(func(x *exchange) error {
+		return x.respond(x.server.engine.Qualification.ValidatePromotions(x.ctx, x.call, &req))
+	})
 }
 
 // validateTier handles the legacy POST /v1/promotions/tiers/{promotionTierId}/validation.
@@ -69,5 +71,7 @@ func validateTier(x *exchange) error {
 
 	x.validationConsistency(&req)
 
-	return x.respond(x.server.engine.ValidateTier(x.ctx, x.call, id, &req))
+	return x.afterBarrier(func(x *exchange) error {
+		return x.respond(x.server.engine.Redemption.ValidateTier(x.ctx, x.call, id, &req))
+	})
 }

@@ -25,7 +25,7 @@ func (x *exchange) authenticatePublic() error {
 	appID, token := h.Peek("X-Client-Application-Id"), h.Peek("X-Client-Token")
 	caller, ok := engine.Caller{}, false
 	if plausible(appID) && plausible(token) {
-		caller, ok = x.server.engine.AuthenticatePublic(appID, token)
+		caller, ok = x.server.engine.Access.AuthenticatePublic(appID, token)
 	}
 	if !ok {
 		return x.server.unauthorizedError(appID)
@@ -33,8 +33,8 @@ func (x *exchange) authenticatePublic() error {
 	origin := h.Peek(fasthttp.HeaderOrigin)
 	// browsers omit Origin in this case
 	sameSite := len(origin) == 0 && bytes.Equal(h.Peek("Sec-Fetch-Site"), []byte("same-origin"))
-	if !sameSite && !x.server.engine.OriginAllowed(caller.Project, origin) {
-		x.server.engine.Denied(nil, caller)
+	if !sameSite && !x.server.engine.Access.OriginAllowed(caller.Project, origin) {
+		x.server.calls.denied(nil, caller)
 		return rejectField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
 	}
 	x.call.Caller = caller
@@ -78,12 +78,14 @@ func publicValidate(x *exchange) error {
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
 		x.validationConsistency(&req)
 
-		var out wire.ValidationResponse
-		if err := x.server.engine.PublicValidate(x.ctx, x.call, x.shopper, &req, &out); err != nil {
-			return err
-		}
-		x.declined = !out.Valid || len(out.Inapplicable) > 0
-		return x.write(&out)
+		return x.afterBarrier(func(x *exchange) error {
+			var out wire.ValidationResponse
+			if err := x.server.engine.Access.PublicValidate(x.ctx, x.call, x.shopper, &req, &out); err != nil {
+				return err
+			}
+			x.declined = !out.Valid || len(out.Inapplicable) > 0
+			return x.write(&out)
+		})
 	})
 }
 
@@ -110,12 +112,14 @@ func publicValidateVoucher(x *exchange) error {
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
 		x.validationConsistency(&req)
 
-		out, err := x.server.engine.PublicValidateVoucher(x.ctx, x.call, x.shopper, code, &req)
-		if err != nil {
-			return err
-		}
-		x.declined = !out.Valid
-		return x.write(out)
+		return x.afterBarrier(func(x *exchange) error {
+			out, err := x.server.engine.Access.PublicValidateVoucher(x.ctx, x.call, x.shopper, code, &req)
+			if err != nil {
+				return err
+			}
+			x.declined = !out.Valid
+			return x.write(out)
+		})
 	})
 }
 
@@ -136,7 +140,9 @@ func publicValidatePromotions(x *exchange) error {
 
 	x.validationConsistency(&req)
 
-	return x.respond(x.server.engine.PublicValidatePromotions(x.ctx, x.call, x.shopper, &req))
+	return x.afterBarrier(func(x *exchange) error {
+		return x.respond(x.server.engine.Access.PublicValidatePromotions(x.ctx, x.call, x.shopper, &req))
+	})
 }
 
 // publicRedeem handles POST /client/v1/redemptions.
@@ -180,7 +186,7 @@ func (x *exchange) redeemPublic(pair *redeemPair) error {
 		return err
 	}
 	x.reachedEngine = true
-	if err := x.server.engine.PublicRedeem(x.ctx, x.call, x.shopper, &pair.req, &pair.out); err != nil {
+	if err := x.server.engine.Access.PublicRedeem(x.ctx, x.call, x.shopper, &pair.req, &pair.out); err != nil {
 		return err
 	}
 	pair.echoKey(x.call.Key)

@@ -26,7 +26,7 @@ func publicPublish(x *exchange) error {
 	if campaign == "" {
 		return rejectField(wire.KeyInvalidQueryParams, "campaign", "campaign is missing")
 	}
-	return x.respond(x.server.engine.PublicPublish(x.ctx, x.call, x.shopper, campaign, req))
+	return x.respond(x.server.engine.Access.PublicPublish(x.ctx, x.call, x.shopper, campaign, req))
 }
 
 // publicQualify handles POST /client/v1/qualifications.
@@ -38,7 +38,7 @@ func publicQualify(x *exchange) error {
 	if err := x.acquireOrderMemory(&req.Cart); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.PublicQualify(x.ctx, x.call, x.shopper, req))
+	return x.respond(x.server.engine.Access.PublicQualify(x.ctx, x.call, x.shopper, req))
 }
 
 // publicTiers handles GET /client/v1/promotions/tiers.
@@ -51,7 +51,7 @@ func publicTiers(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.PublicPromotionTiers(x.ctx, x.call, x.shopper, page))
+	return x.respond(x.server.engine.Access.PublicPromotionTiers(x.ctx, x.call, x.shopper, page))
 }
 
 // publicPage parses pagination without cursors or filters.
@@ -68,7 +68,7 @@ func publicVouchers(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.PublicVouchers(x.ctx, x.call, x.shopper, filter))
+	return x.respond(x.server.engine.Access.PublicVouchers(x.ctx, x.call, x.shopper, filter))
 }
 
 // publicCustomer handles POST /client/v1/customers.
@@ -77,7 +77,7 @@ func publicCustomer(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.PublicCustomer(x.ctx, x.call, x.shopper, req))
+	return x.respond(x.server.engine.Access.PublicCustomer(x.ctx, x.call, x.shopper, req))
 }
 
 // publicTrack handles POST /client/v1/events.
@@ -86,5 +86,5 @@ func publicTrack(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.PublicTrack(x.ctx, x.call, x.shopper, req))
+	return x.respond(x.server.engine.Access.PublicTrack(x.ctx, x.call, x.shopper, req))
 }

@@ -36,7 +36,7 @@ func (x *exchange) publish(req *wire.PublicationCreate) error {
 	if err := x.authorizePublish(req); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.Publish(x.ctx, x.call, req))
+	return x.respond(x.server.engine.Publications.Publish(x.ctx, x.call, req))
 }
 
 // voucherTypes maps voucher_type parameter values to voucher types.
@@ -72,7 +72,7 @@ func (x *exchange) publications(q *query, filter *engine.PublicationQuery) error
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.Publications(x.ctx, x.call, *filter))
+	return x.respond(x.server.engine.Publications.Publications(x.ctx, x.call, *filter))
 }
 
 // listRedeemables handles GET /v1/customers/{customerId}/redeemables.
@@ -80,7 +80,7 @@ func listRedeemables(x *exchange) error {
 	q := x.query()
 	filter := engine.WalletQuery{Page: q.pageAfterID("id"), Campaign: q.text("campaign")}
 	filter.After, filter.Before = q.created()
-	return handleNestedQuery(x, q, filter, x.server.engine.Redeemables)
+	return handleNestedQuery(x, q, filter, x.server.engine.Publications.Redeemables)
 }
 
 // listActivities handles GET /v1/customers/{customerId}/activities and …/activity.
@@ -89,7 +89,7 @@ func listActivities(x *exchange) error {
 	filter := engine.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
 		After: q.instant("start_date"), Before: q.instant("end_date"), Category: q.oneOf("category", wire.ActivityAction, wire.ActivityEffect),
 		CampaignType: q.oneOf("campaign_type", wire.CampaignDiscountCoupons, wire.CampaignGiftVouchers, wire.CampaignLoyaltyProgram, wire.CampaignPromotion, wire.CampaignReferralProgram)}
-	return handleNestedQuery(x, q, filter, x.server.engine.Activities)
+	return handleNestedQuery(x, q, filter, x.server.engine.Publications.Activities)
 }
 
 // pageAfterID is like page but accepts starting_after_id as the cursor.

@@ -34,7 +34,7 @@ func runQualification(x *exchange, scenario string) (*wire.Qualification, error)
 	if err := x.acquireOrderMemory(&req.Cart); err != nil {
 		return nil, err
 	}
-	found, err := x.server.engine.Qualify(x.ctx, x.call, req)
+	found, err := x.server.engine.Qualification.Qualify(x.ctx, x.call, req)
 	if err != nil {
 		return nil, err
 	}

@@ -35,7 +35,7 @@ func (s *Server) withReadiness(next fasthttp.RequestHandler) fasthttp.RequestHan
 func (s *Server) ready(ctx *fasthttp.RequestCtx) {
 	status, response := fasthttp.StatusServiceUnavailable, "not ready\n"
 	if s.shutdownPhase.Load() != phaseDraining { // else the engine may be closed
-		if ready, _ := s.engine.Ready(); ready {
+		if ready, _ := s.calls.ready(); ready {
 			status, response = fasthttp.StatusOK, "ok\n"
 		}
 	}

@@ -23,16 +23,15 @@ func TestAPIReadinessProbe(t *testing.T) {
 				t.Errorf("%s: %d %q, %v", what, res.StatusCode, got, err)
 			}
 		}
-		n.engine.ready, n.engine.reasons = true, nil
 		_, leave := n.busy()
 		if a := n.readAnswer(readerOf(n.send(rawRead))); a.status == http.StatusOK {
 			t.Errorf("there is room: the test has lost its subject")
 		}
 		f("the server is full", "GET", http.StatusOK, "ok\n")
 		f("the server is full", "HEAD", http.StatusOK, "")
-		n.engine.ready, n.engine.reasons = false, []string{"shard-0: no leader is known here"}
+		n.engine.unready = true
 		f("it is not ready", "GET", http.StatusServiceUnavailable, "not ready\n")
-		n.engine.ready = true
+		n.engine.unready = false
 		leave()
 		if err := n.server.Drain(context.Background()); err != nil {
 			t.Fatal(err)

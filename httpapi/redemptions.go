@@ -26,11 +26,11 @@ func redeem(x *exchange) error {
 	switch {
 	case err != nil:
 	case x.onBehalfOf != nil: // a queue command
-		err = x.server.engine.Redeem(x.ctx, x.call, &x.pair.req, &x.pair.out)
+		err = x.server.calls.checkout.Redeem(x.ctx, x.call, &x.pair.req, &x.pair.out)
 	default:
 		var pending bool
 		blocking := x.fast == nil // on the fast path, x may be reused as soon as it is submitted
-		pending, err = x.server.engine.RedeemLater(x.ctx, x.call, &x.pair.req, &x.pair.out, x)
+		pending, err = x.server.calls.checkout.RedeemLater(x.ctx, x.call, &x.pair.req, &x.pair.out, x)
 		if pending && blocking {
 			return <-x.result
 		}
@@ -91,11 +91,6 @@ func validate(x *exchange) error {
 	return x.schedule(validationPriority(req), runValidation)
 }
 
-// asyncReserver is an Engine that can reserve without blocking.
-type asyncReserver interface {
-	ReserveLater(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.ValidationResponse, to engine.Answered)
-}
-
 // pendingReservation is an exchange that waits for ReserveLater.
 type pendingReservation exchange
 
@@ -119,9 +114,8 @@ func (p *pendingReservation) Answered(result error) {
 }
 
 func runValidation(x *exchange) error {
-	reserver, async := x.server.engine.(asyncReserver)
-	if async && x.fast != nil && validationPriority(&x.validation.req) == priorityCheckout {
-		reserver.ReserveLater(x.ctx, x.call, &x.validation.req, &x.validation.out, (*pendingReservation)(x))
+	if x.fast != nil && validationPriority(&x.validation.req) == priorityCheckout {
+		x.server.calls.checkout.ReserveLater(x.ctx, x.call, &x.validation.req, &x.validation.out, (*pendingReservation)(x))
 		return errPending
 	}
 
@@ -139,25 +133,12 @@ func (x *exchange) recycleValidation() {
 	x.validation = nil
 }
 
-// validationLender is an Engine that can render a validation into reused memory.
-type validationLender interface {
-	ValidateBorrowed(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.ValidationResponse, use func() error) error
-}
-
 // writeValidation validates the request and writes the response.
 func (x *exchange) writeValidation(pair *validatePair) error {
-	if lender, ok := x.server.engine.(validationLender); ok {
-		err := lender.ValidateBorrowed(x.ctx, x.call, &pair.req, &pair.out, func() error { return x.writeCart(&pair.req, &pair.out) })
-		pair.out = wire.ValidationResponse{}
+	err := x.server.calls.checkout.ValidateBorrowed(x.ctx, x.call, &pair.req, &pair.out, func() error { return x.writeCart(&pair.req, &pair.out) })
+	pair.out = wire.ValidationResponse{} // it is borrowed
 
-		return err
-	}
-
-	if err := x.server.engine.Validate(x.ctx, x.call, &pair.req, &pair.out); err != nil {
-		return err
-	}
-
-	return x.writeCart(&pair.req, &pair.out)
+	return err
 }
 
 // explain handles POST /v1/explain.
@@ -169,7 +150,7 @@ func explain(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.Explain(x.ctx, x.call, &req))
+	return x.respond(x.server.engine.Redemption.Explain(x.ctx, x.call, &req))
 }
 
 // getProspect handles GET /v1/prospects/{offerId}, reporting decline reasons that apply to any
@@ -181,14 +162,14 @@ func getProspect(x *exchange) error {
 		return q.err
 	}
 	return readOne(x, func(ctx context.Context, c engine.Call, id string) (*wire.ExplainedRedeemable, error) {
-		return x.server.engine.Prospect(ctx, c, id, customer)
+		return x.server.engine.Qualification.Prospect(ctx, c, id, customer)
 	})
 }
 
 // find handles POST /v1/find. POST keeps codes out of URLs.
 func find(x *exchange) error {
 	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.FindRequest) (*wire.List[wire.Found], error) {
-		return x.server.engine.Find(ctx, c, req.Text)
+		return x.server.engine.Reports.Find(ctx, c, req.Text)
 	})
 }
 
@@ -218,7 +199,7 @@ func redeemNamed(x *exchange, object, id string) error {
 	}
 	x.reachedEngine = true
 	x.call.SingleRedemption = true
-	if err := x.server.engine.Redeem(x.ctx, x.call, &pair.req, &pair.out); err != nil {
+	if err := x.server.calls.checkout.Redeem(x.ctx, x.call, &pair.req, &pair.out); err != nil {
 		return err
 	}
 	if len(pair.out.Redemptions) != 1 {
@@ -281,7 +262,7 @@ func validateVoucher(x *exchange) error {
 	return x.schedule(validationPriority(&req), func(x *exchange) error {
 		x.validationConsistency(&req)
 
-		out, err := x.server.engine.ValidateVoucher(x.ctx, x.call, code, &req)
+		out, err := x.server.calls.checkout.ValidateVoucher(x.ctx, x.call, code, &req)
 		if err != nil {
 			return err
 		}
@@ -318,7 +299,7 @@ func rollBackOne(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	done, err := x.server.engine.Rollback(x.ctx, x.call, id, req)
+	done, err := x.server.engine.Orders.Rollback(x.ctx, x.call, id, req)
 	if err != nil {
 		return err
 	}
@@ -330,7 +311,7 @@ func rollBackOne(x *exchange) error {
 
 // rollBackAll handles POST /v1/redemptions/{redemptionId}/rollbacks.
 func rollBackAll(x *exchange) error {
-	return x.serveRollbacks(x.authorizeRollback, x.server.engine.Rollbacks)
+	return x.serveRollbacks(x.authorizeRollback, x.server.engine.Orders.Rollbacks)
 }
 
 // serveRollbacks echoes the idempotency key on the parent, if any.
@@ -361,7 +342,7 @@ func (x *exchange) serveRollbacks(authorize func(id string) error, rollBack reve
 
 // returnItems handles POST /v1/redemptions/{redemptionId}/returns.
 func returnItems(x *exchange) error {
-	return x.serveReturn(x.authorizeRollback, x.server.engine.Return)
+	return x.serveReturn(x.authorizeRollback, x.server.engine.Orders.Return)
 }
 
 func (x *exchange) serveReturn(authorize func(id string) error, record reversal[wire.ReturnRequest, wire.Return]) error {
@@ -408,5 +389,5 @@ func listRedemptions(x *exchange) error {
 	}
 	filter.WithRollbacks = q.oneOf("with_rollbacks", "true", "false") == "true"
 	filter.After, filter.Before = q.created()
-	return handleQuery(x, q, filter, x.server.engine.Redemptions)
+	return handleQuery(x, q, filter, x.server.engine.Reports.Redemptions)
 }

@@ -22,7 +22,7 @@ func listRefusals(x *exchange) error {
 	filter.After, filter.Before = q.created()
 	filter.WithValidations = q.oneOf("with_validations", "true", "false") == "true"
 	q.byCursor()
-	return handleQuery(x, q, filter, x.server.engine.Refusals)
+	return handleQuery(x, q, filter, x.server.engine.Reports.Refusals)
 }
 
 // countRefusals handles GET /v1/refusals/counts.
@@ -36,5 +36,5 @@ func countRefusals(x *exchange) error {
 		Step:      q.oneOf("step", "minute", "hour", "day"),
 	}
 	filter.After, filter.Before = q.created()
-	return handleQuery(x, q, filter, x.server.engine.RefusalCounts)
+	return handleQuery(x, q, filter, x.server.engine.Reports.RefusalCounts)
 }

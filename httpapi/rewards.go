@@ -11,7 +11,7 @@ import (
 // assignToProgram handles POST /v1/rewards/{rewardId}/assignments.
 func assignToProgram(x *exchange) error {
 	return putOne(x, func(ctx context.Context, c engine.Call, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
-		return x.server.engine.AssignReward(ctx, c, req.Campaign, reward, req)
+		return x.server.engine.Loyalty.AssignReward(ctx, c, req.Campaign, reward, req)
 	})
 }
 
@@ -31,7 +31,7 @@ func assignRewards(x *exchange) error {
 		if call.Key != "" {
 			call.Key += "\x00" + req.Reward
 		}
-		assignment, err := x.server.engine.AssignReward(x.ctx, call, program, req.Reward, req)
+		assignment, err := x.server.engine.Loyalty.AssignReward(x.ctx, call, program, req.Reward, req)
 		if err != nil {
 			return err
 		}
@@ -53,7 +53,7 @@ func listMemberRewards(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.respond(x.server.engine.MemberRewards(x.ctx, x.call, member, affordable, page))
+	return x.respond(x.server.engine.Loyalty.MemberRewards(x.ctx, x.call, member, affordable, page))
 }
 
 // redeemReward spends points of a member for a reward.
@@ -73,7 +73,7 @@ func redeemReward(x *exchange) error {
 		return err
 	}
 	x.reachedEngine = true
-	out, err := x.server.engine.RedeemReward(x.ctx, x.call, program, member, req)
+	out, err := x.server.engine.Loyalty.RedeemReward(x.ctx, x.call, program, member, req)
 	if err != nil {
 		return err
 	}

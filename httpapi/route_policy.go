@@ -61,6 +61,26 @@ const (
 	priorityBySession
 )
 
+// barrierPolicy states how a route reflects all acknowledged writes on a node that lags
+// (docs/adr/0065). A route that declares none waits for the read barrier.
+type barrierPolicy uint8
+
+const (
+	// barrierFirst runs the handler within exchange.afterBarrier.
+	barrierFirst barrierPolicy = iota
+	// barrierInHandler marks handlers that call exchange.afterBarrier themselves: after the body has
+	// shown whether the request may be stale, after leaving the event loop, or for each part of a batch.
+	barrierInHandler
+	// barrierInService marks routes whose service waits when it must. A checkout waits unless the shard
+	// verifies what it read, and a signed link catches up before it is rejected.
+	barrierInService
+	// barrierNoQuorum marks views of this node that operators need without a quorum.
+	barrierNoQuorum
+	// barrierNoState marks routes that depend on no acknowledged write, apart from credentials. Those
+	// are checked again by each request that uses them.
+	barrierNoState
+)
+
 // anyFilter is the unmaskedFilter of a list whose permission covers all its fields.
 const anyFilter = "*"
 

@@ -14,7 +14,7 @@ import (
 func TestEveryRouteDeclaresItsPolicy(t *testing.T) {
 	t.Parallel()
 
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if problem := policyProblem(&r); problem != "" {
 			t.Errorf("%s: %s; see route_policy.go", r.name, problem)
 		}
@@ -27,6 +27,10 @@ func TestEveryRouteDeclaresItsPolicy(t *testing.T) {
 			t.Errorf("%s: redemptions need priorityCheckout", r.name)
 		case transfers && r.priority != priorityNormal:
 			t.Errorf("%s: transfers need priorityNormal, because they wait for the client", r.name)
+		case r.barrier == barrierFirst && r.fast && r.priority != priorityBrowse:
+			t.Errorf("%s: the barrier would block the event loop: declare barrierInHandler", r.name)
+		case r.barrier != barrierFirst && (r.scans || r.body.upload()):
+			t.Errorf("%s: scans and uploads get their timeout from barrierFirst", r.name)
 		}
 	}
 }

@@ -28,7 +28,7 @@ func TestRoutesKeepTheirDataPolicy(t *testing.T) {
 	walkers := n.walkers()
 
 	var reads, writes, removals, signOut []route
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		switch {
 		case r.name == "staff.sign_out":
 			signOut = append(signOut, r)
@@ -75,7 +75,7 @@ func (n *team) walkers() []walker {
 
 	for _, role := range slices.Backward(staff.Roles()) {
 		name := role.String()
-		entry, err := n.e.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: role})
+		entry, err := n.e.Access.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: role})
 		if err != nil {
 			n.t.Fatal(err)
 		}
@@ -160,7 +160,7 @@ func TestRoutesKeepTheirApprovalPolicy(t *testing.T) {
 	asking := walker{name: "ravi", headers: []string{wire.HeaderAsk, "please"}}
 
 	queued := 0
-	for _, r := range slices.Backward(routes()) { // dependent objects before those they need
+	for _, r := range slices.Backward(allRoutes()) { // dependent objects before those they need
 		if r.approval == 0 {
 			continue
 		}

@@ -18,7 +18,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 	r := router.New()
 	r.RedirectTrailingSlash = false
 	r.RedirectFixedPath = false
-	table := routes()
+	table := routes(s.engine)
 	for i := range table {
 		line := &table[i]
 		if line.limit == 0 {
@@ -28,6 +28,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 			}
 		}
 		line.idName, line.managed = idName(line.path), strings.HasPrefix(line.path, "/management/")
+		line.handle = line.guardedHandler()
 		line.metrics = s.metrics.route(line.name, line.redeems)
 		r.Handle(line.method, line.path, s.serve(line))
 		if line.method == fasthttp.MethodGet && line.access != accessChange { // HEAD must have no side effects

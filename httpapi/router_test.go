@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"regexp"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -14,40 +14,46 @@ import (
 func TestTrailingSlashIsIgnored(t *testing.T) {
 	t.Parallel()
 	n := start(t, Limits{})
-	for _, r := range routes() {
-		c, ok := calls[r.name]
-		if !ok {
-			continue
-		}
-		path, query, _ := strings.Cut(c.path, "?")
-		if query != "" {
-			query = "?" + query
-		}
+	n.stopAtBarrier()
+
+	for _, r := range allRoutes() {
+		path := n.samplePath(&r)
+		want := n.as("admin", r.method, path, "").status
+
 		for _, same := range []string{path + "/", "/" + path, "//" + path + "/", strings.Replace(path, "/v1/", "/v1//", 1)} {
-			n.engine.took()
-			a := n.as("admin", r.method, same+query, c.body)
-			if got := n.engine.took(); a.status != c.status || got != c.want {
-				t.Errorf("%s %s: status %d, engine saw %q; want %d, %q (%s)", r.method, same+query, a.status, got, c.status, c.want, a.body)
+			a := n.as("admin", r.method, same, "")
+			if got := n.lastRoute(); a.status != want || got != r.name {
+				t.Errorf("%s %s: status %d from %s, want %d from %s", r.method, same, a.status, got, want, r.name)
 			}
 		}
 	}
+}
+
+// lastRoute returns the route in the latest line of the access log, and empties the log.
+func (n *testServer) lastRoute() string {
+	n.log.mu.Lock()
+	defer n.log.mu.Unlock()
+	defer n.log.buf.Reset()
+
+	lines := strings.Split(n.log.buf.String(), `"route":"`)
+	name, _, _ := strings.Cut(lines[len(lines)-1], `"`)
+
+	return name
 }
 
 // Without this a code that ends in a slash is taken for another, or a path in which the
 // code is missing creates one that is named like an action.
 func TestSignificantSlashes(t *testing.T) {
 	n := start(t, Limits{})
-	f := func(method, path, want string) {
-		t.Helper()
-		if a := n.as("user", method, path, ""); a.status != 200 || n.engine.took() != want {
-			t.Errorf("%s %s: %d %s", method, path, a.status, a.body)
-		}
-	}
-	f("GET", "/v1/vouchers/A%2F", "Voucher A/")
-	f("GET", "/v1/vouchers/A%2F/", "Voucher A/")
-	f("GET", "/v1/vouchers/A%2f%2f/?x=/", "Voucher A//")
-	f("POST", "/v1/vouchers/%2F%2F/redemption/", "Redeem //")
-	f("POST", "/v1/vouchers/", "CreateVoucher") // the SDKs' way to draw a code
+	n.createCode("A/")
+	n.createCode("A//")
+
+	n.wantResponse(n.as("user", get, "/v1/vouchers/A%2F", ""), 200, `"code":"A/"`)
+	n.wantResponse(n.as("user", get, "/v1/vouchers/A%2F/", ""), 200, `"code":"A/"`)
+	n.wantResponse(n.as("user", get, "/v1/vouchers/A%2f%2f/?x=/", ""), 200, `"code":"A//"`)
+	n.wantResponse(n.as("user", post, "/v1/vouchers/%2F%2F/redemption/", ""), 200, `"code":"//"`)
+	n.wantResponse(n.as("user", post, "/v1/vouchers/", tenPercentCode), 200, `"object":"voucher"`) // the SDKs' way to draw a code
+	n.engine.took()
 
 	missing := func(method, path string) {
 		t.Helper()
@@ -67,18 +73,33 @@ func TestSignificantSlashes(t *testing.T) {
 // Without this a monitor or a cache that asks with HEAD is told that the method is not
 // allowed, or keeps a stream open that it will not read.
 func TestHeadWorksWhereGetDoes(t *testing.T) {
-	n := start(t, Limits{})
-	for _, r := range routes() {
-		if r.method != "GET" || r.access == accessChange || r.access == accessStaff || r.access == accessCustomer { // publications/create makes one; no key is a person
+	n := startPlantedShop(t)
+	n.allowPages()
+
+	for _, r := range allRoutes() {
+		if r.method != get || r.access == accessChange { // publications/create makes one
 			continue
 		}
-		path := regexp.MustCompile(`\{[a-zA-Z]+\}`).ReplaceAllString(r.path, "x")
-		call := func() answer { return n.as("admin", "HEAD", path, "") }
+
+		path, who, headers := walkPaths.Replace(r.path), "olga", []string(nil)
 		if r.access == accessClient {
-			call = func() answer { return n.page("HEAD", path+"?code=x", "") }
+			path = strings.Replace(path, "/validate", "/validate?code=x", 1)
+			who, headers = "", []string{"X-Client-Application-Id", n.publicKey["app_id"], "X-Client-Token", n.publicKey["app_token"], "Origin", goodOrigin}
 		}
-		if a := call(); a.status != 200 || a.body != "" || a.header.Get("Content-Type") == "" {
-			t.Errorf("HEAD %s: %d %v", path, a.status, a.header)
+
+		want := http.StatusOK
+		if r.name != "events.stream" { // never ends
+			want, _ = n.send(who, get, path, "", headers...)
+		}
+
+		if status, body := n.send(who, http.MethodHead, path, "", headers...); status != want || body != "" {
+			t.Errorf("HEAD %s: status = %d, want %d without a body: %s", path, status, want, body)
+		}
+	}
+
+	for _, path := range []string{"/v1/vouchers", "/v1/codes.csv", "/v1/events/stream"} {
+		if a := n.as("first", http.MethodHead, path, ""); a.header.Get("Content-Type") == "" {
+			t.Errorf("HEAD %s has no content type", path)
 		}
 	}
 }

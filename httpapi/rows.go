@@ -23,7 +23,7 @@ func importRowsOrDryRun(kind string, format engine.ImportFormat) handler {
 		}
 		var report *wire.ImportReport
 		err := x.readUpload(func(file io.Reader) (err error) {
-			report, err = x.server.engine.TryRows(x.server.base, x.call, kind, format, file)
+			report, err = x.server.engine.Bulk.TryRows(x.ctx, x.call, kind, format, file)
 			return err
 		})
 		if err != nil {
@@ -39,7 +39,7 @@ func updateRows(kind string) handler {
 
 func (x *exchange) importRows(kind string, format engine.ImportFormat) error {
 	return x.receive(func(file io.Reader) (*wire.Accepted, error) {
-		return x.server.engine.ImportRows(x.server.base, x.call, kind, format, file)
+		return x.server.engine.Bulk.ImportRows(x.ctx, x.call, kind, format, file)
 	})
 }
 
@@ -50,6 +50,6 @@ func updateMetadata(kind string) handler {
 		if err != nil {
 			return err
 		}
-		return x.respond(x.server.engine.ChangeMetadata(x.ctx, x.call, kind, req))
+		return x.respond(x.server.engine.Bulk.ChangeMetadata(x.ctx, x.call, kind, req))
 	}
 }

@@ -9,6 +9,6 @@ func listSavedFilters(x *exchange) error {
 	q := x.query()
 	project := q.text("project")
 	return wholeList(x, q, func() (*wire.List[wire.SavedFilter], error) {
-		return x.server.engine.SavedFilters(x.ctx, x.call, project)
+		return x.server.engine.Access.SavedFilters(x.ctx, x.call, project)
 	})
 }

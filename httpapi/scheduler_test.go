@@ -86,8 +86,10 @@ func TestValidationsWithoutASessionTimeOutInTheQueue(t *testing.T) {
 	n, serve := startLater(t, Limits{})
 	n.server.scheduler.browse, _ = closedGate(0)
 	serve()
+	n.allowPages()
+	n.engine.took()
 
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.priority != priorityBySession {
 			continue
 		}
@@ -100,7 +102,7 @@ func TestValidationsWithoutASessionTimeOutInTheQueue(t *testing.T) {
 			path, body = path+"?code=X", ""
 		}
 
-		a := n.as("user", r.method, path, body, "X-Client-Application-Id", "page", "X-Client-Token", goodToken, "Origin", goodOrigin)
+		a := n.as("user", r.method, path, body, "X-Client-Application-Id", n.publicKey["app_id"], "X-Client-Token", n.publicKey["app_token"], "Origin", goodOrigin)
 		n.wantError(a, 429, wire.KeyTooManyRequests)
 	}
 

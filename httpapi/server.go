@@ -32,7 +32,7 @@ const DefaultDocsURL = "https://github.com/scrip-engine/scrip/blob/main/docs/"
 
 // Config configures a Server. Engine is required.
 type Config struct {
-	Engine Engine
+	Engine *engine.Engine
 	// Logger gets errors, slow requests and, at level debug, every request.
 	Logger *slog.Logger
 	// Registerer receives the server's metrics. If nil, they are not exported.
@@ -57,7 +57,8 @@ type Config struct {
 
 // Server serves the public API. Create one with New.
 type Server struct {
-	engine   Engine
+	engine   *engine.Services
+	calls    engineCalls
 	log      *slog.Logger
 	logLimit loglimit.Lines // rate-limits repeated log lines
 	limits   Limits
@@ -97,8 +98,6 @@ type Server struct {
 	console   console
 	buffers   sync.Pool // *requestBuffer
 	pools     pools
-	// reusesBodies is set for *engine.Engine, which keeps no part of a redemption request (H1).
-	reusesBodies bool
 
 	fastRoutes fastRouter
 	blocking   workerpool.Pool   // see exchange.runBlocking
@@ -125,7 +124,8 @@ func New(c Config) (*Server, error) {
 	}
 	limits := c.Limits.withDefaults()
 	s := &Server{
-		engine: c.Engine, log: c.Logger, tracer: c.Tracer, demo: c.Demo, limits: limits, help: helpLinks(c.DocsURL),
+		engine: c.Engine.Services(), calls: newEngineCalls(c.Engine.Services()),
+		log: c.Logger, tracer: c.Tracer, demo: c.Demo, limits: limits, help: helpLinks(c.DocsURL),
 		concurrency:   newConcurrencyLimit(limits.Requests),
 		scheduler:     newScheduler(limits.RequestTimeout / 2),
 		memory:        memoryLimit{max: limits.LargeBytes, waitMax: limits.LargeWaitMax},
@@ -138,7 +138,6 @@ func New(c Config) (*Server, error) {
 		replayRoutes:  map[string]*route{},
 		loops:         eventLoops{noIOUring: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
 	}
-	_, s.reusesBodies = c.Engine.(*engine.Engine)
 	s.UseProxies(c.Proxies)
 	s.UseProvider(c.Provider)
 	files, err := web.Files()

@@ -177,7 +177,7 @@ func TestShutdownGivesUpOnAReader(t *testing.T) {
 
 // Without this a process that is told to stop while it starts serves on.
 func TestShutdownBeforeServe(t *testing.T) {
-	server, err := New(Config{Engine: newFake()})
+	server, err := New(Config{Engine: openEngine(t)})
 	if err != nil {
 		t.Fatal(err)
 	}

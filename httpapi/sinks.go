@@ -8,25 +8,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type sinkService interface {
-	Sinks(ctx context.Context, c engine.Call) (*wire.List[wire.Sink], error)
-	Sink(ctx context.Context, c engine.Call, id string) (*wire.Sink, error)
-	CreateSink(ctx context.Context, c engine.Call, req *wire.SinkPut) (*wire.Sink, error)
-	UpdateSink(ctx context.Context, c engine.Call, id string, req *wire.SinkPut) (*wire.Sink, error)
-	DeleteSink(ctx context.Context, c engine.Call, id string) error
-	ReplaySink(ctx context.Context, c engine.Call, id string, req *wire.SinkReplay) (*wire.Sink, error)
-}
-
-func sinkRoutes() []route {
+func sinkRoutes(e *engine.Services) []route {
 	const all = "/management/v1/projects/{projectId}/sinks"
 	const item = all + "/{sinkId}"
 	return []route{
-		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Sinks)},
-		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateSink)},
+		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(e.Events.Sinks)},
+		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Events.CreateSink)},
 		{method: get, path: item, name: "sinks.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getSink},
-		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: handleSinkChange(Engine.UpdateSink)},
+		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: handleSinkChange(e.Events.UpdateSink)},
 		{method: del, path: item, name: "sinks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteSink},
-		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: handleSinkChange(Engine.ReplaySink)},
+		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: handleSinkChange(e.Events.ReplaySink)},
 	}
 }
 
@@ -36,14 +27,14 @@ func getSink(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	out, err := x.server.engine.Sink(x.ctx, x.call, id)
+	out, err := x.server.engine.Events.Sink(x.ctx, x.call, id)
 	if err != nil {
 		return err
 	}
 	return x.json(out)
 }
 
-func handleSinkChange[Q any](f func(e Engine, ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) handler {
+func handleSinkChange[Q any](f func(ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) handler {
 	return func(x *exchange) error {
 		id, err := x.pathParam("sinkId")
 		if err != nil {
@@ -53,7 +44,7 @@ func handleSinkChange[Q any](f func(e Engine, ctx context.Context, c engine.Call
 		if err != nil {
 			return err
 		}
-		out, err := f(x.server.engine, x.ctx, x.call, id, req)
+		out, err := f(x.ctx, x.call, id, req)
 		if err != nil {
 			return err
 		}
@@ -67,5 +58,5 @@ func deleteSink(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.DeleteSink(x.ctx, x.call, id))
+	return x.respondEmpty(x.server.engine.Events.DeleteSink(x.ctx, x.call, id))
 }

@@ -16,34 +16,6 @@ import (
 // Console users call the regular API with a session cookie. To prevent CSRF, it counts only with a
 // custom header that other sites cannot set.
 
-type staffService interface {
-	// StaffCaller must not retain its argument.
-	StaffCaller(token []byte) (engine.Caller, bool)
-	SignIn(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffSignIn) (*engine.Entry, error)
-	UseStaffLink(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffLinkUse) (*engine.Entry, error)
-	EnterStaff(ctx context.Context, c engine.Call, from engine.Visitor, who *engine.Identity) (*engine.Entry, error)
-	ResetStaffPassword(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffReset) error
-	SignOut(ctx context.Context, c engine.Call) error
-	StaffSession(ctx context.Context, c engine.Call) (*wire.StaffSession, error)
-	StaffSessions(ctx context.Context, c engine.Call) (*wire.List[wire.StaffSession], error)
-	EndStaffSession(ctx context.Context, c engine.Call, id string) error
-	SavedFilters(ctx context.Context, c engine.Call, project string) (*wire.List[wire.SavedFilter], error)
-	PutSavedFilter(ctx context.Context, c engine.Call, req *wire.SavedFilterPut) (*wire.SavedFilter, error)
-	DeleteSavedFilter(ctx context.Context, c engine.Call, id string) error
-	StaffMembers(ctx context.Context, c engine.Call) (*wire.List[wire.StaffMember], error)
-	InviteStaff(ctx context.Context, c engine.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error)
-	LinkStaff(ctx context.Context, c engine.Call, id string) (*wire.StaffLink, error)
-	UpdateStaff(ctx context.Context, c engine.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error)
-	DeleteStaff(ctx context.Context, c engine.Call, id string) error
-	ChangeStaffPassword(ctx context.Context, c engine.Call, req *wire.StaffPassword) error
-	SetStaffLanguage(ctx context.Context, c engine.Call, req *wire.StaffLanguage) error
-	BeginSecondFactor(ctx context.Context, c engine.Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error)
-	ConfirmSecondFactor(ctx context.Context, c engine.Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error)
-	mailService
-	auditor
-	nodeWatcher
-}
-
 const (
 	// headerStaff is the CSRF header. Its value is ignored.
 	headerStaff = "X-Scrip-Console"
@@ -54,30 +26,30 @@ const (
 	deviceCookieTTL = 180 * 24 * time.Hour
 )
 
-func staffRoutes() []route {
-	return append(mailRoutes(), []route{
+func staffRoutes(e *engine.Services) []route {
+	return append(mailRoutes(e), []route{
 		{method: post, path: "/staff/v1/session", name: "staff.sign_in", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: signIn},
-		{method: get, path: "/staff/v1/session", name: "staff.session", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: withoutInput(Engine.StaffSession)},
+		{method: get, path: "/staff/v1/session", name: "staff.session", access: accessStaff, data: dataOwn, priority: priorityNormal, barrier: barrierNoQuorum, body: bodyNone, handle: withoutInput(e.Access.StaffSession)},
 		{method: del, path: "/staff/v1/session", name: "staff.sign_out", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: signOut},
 		{method: post, path: "/staff/v1/links", name: "staff.use_link", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: useStaffLink},
-		{method: post, path: "/staff/v1/provider", name: "staff.provider", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: beginSSO},
+		{method: post, path: "/staff/v1/provider", name: "staff.provider", access: accessPublic, data: dataOwn, priority: priorityNormal, barrier: barrierNoState, body: bodyJSON, handle: beginSSO},
 		{method: post, path: "/staff/v1/provider/session", name: "staff.provider_session", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: completeSSO},
 		{method: post, path: "/staff/v1/resets", name: "staff.reset", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: resetStaffPassword},
 		{method: get, path: "/staff/v1/sessions", name: "staff.sessions", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: listStaffSessions},
-		{method: del, path: "/staff/v1/sessions/{sessionId}", name: "staff.end_session", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.EndStaffSession)},
+		{method: del, path: "/staff/v1/sessions/{sessionId}", name: "staff.end_session", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deleteByID(e.Access.EndStaffSession)},
 		{method: get, path: "/staff/v1/filters", name: "staff.filters", access: accessStaff, data: dataOwn, priority: priorityReport, body: bodyNone, handle: listSavedFilters},
-		{method: put, path: "/staff/v1/filters", name: "staff.save_filter", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.PutSavedFilter)},
-		{method: del, path: "/staff/v1/filters/{filterId}", name: "staff.forget_filter", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.DeleteSavedFilter)},
+		{method: put, path: "/staff/v1/filters", name: "staff.save_filter", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Access.PutSavedFilter)},
+		{method: del, path: "/staff/v1/filters/{filterId}", name: "staff.forget_filter", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deleteByID(e.Access.DeleteSavedFilter)},
 		{method: put, path: "/staff/v1/password", name: "staff.password", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: changeStaffPassword},
 		{method: put, path: "/staff/v1/language", name: "staff.language", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: setStaffLanguage},
 		{method: post, path: "/staff/v1/second-factor", name: "staff.begin_second_factor", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: beginSecondFactor},
-		{method: put, path: "/staff/v1/second-factor", name: "staff.confirm_second_factor", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.ConfirmSecondFactor)},
+		{method: put, path: "/staff/v1/second-factor", name: "staff.confirm_second_factor", access: accessStaff, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Access.ConfirmSecondFactor)},
 		{method: get, path: "/staff/v1/members", name: "team.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: listStaffMembers},
-		{method: post, path: "/staff/v1/members", name: "team.invite", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.InviteStaff)},
-		{method: put, path: "/staff/v1/members/{staffId}", name: "team.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(Engine.UpdateStaff)},
-		{method: del, path: "/staff/v1/members/{staffId}", name: "team.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteByID(Engine.DeleteStaff)},
-		{method: post, path: "/staff/v1/members/{staffId}/link", name: "team.link", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byID(Engine.LinkStaff)},
-		{method: get, path: "/staff/v1/nodes", name: "nodes.list", access: accessAdmin, area: staff.Nodes, data: dataNone, priority: priorityNormal, body: bodyNone, handle: unpaged(Engine.Nodes)},
+		{method: post, path: "/staff/v1/members", name: "team.invite", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Access.InviteStaff)},
+		{method: put, path: "/staff/v1/members/{staffId}", name: "team.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Access.UpdateStaff)},
+		{method: del, path: "/staff/v1/members/{staffId}", name: "team.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteByID(e.Access.DeleteStaff)},
+		{method: post, path: "/staff/v1/members/{staffId}/link", name: "team.link", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byID(e.Access.LinkStaff)},
+		{method: get, path: "/staff/v1/nodes", name: "nodes.list", access: accessAdmin, area: staff.Nodes, data: dataNone, priority: priorityNormal, barrier: barrierNoQuorum, body: bodyNone, handle: unpaged(e.Reports.Nodes)},
 		{method: get, path: "/staff/v1/audit", name: "audit.list", access: accessAdmin, area: staff.Audit, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listAudit},
 	}...)
 }
@@ -87,7 +59,7 @@ func (s *Server) staffCaller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	if !plausible(token) || !isSameOrigin(h) {
 		return engine.Caller{}, false
 	}
-	return s.engine.StaffCaller(token)
+	return s.calls.staffCaller(token)
 }
 
 // isSameOrigin is the CSRF check.
@@ -129,12 +101,12 @@ func (x *exchange) visitor() engine.Visitor {
 
 // signIn handles POST /staff/v1/session.
 func signIn(x *exchange) error {
-	return startSession(x, x.server.engine.SignIn)
+	return startSession(x, x.server.engine.Access.SignIn)
 }
 
 // useStaffLink handles POST /staff/v1/links.
 func useStaffLink(x *exchange) error {
-	return startSession(x, x.server.engine.UseStaffLink)
+	return startSession(x, x.server.engine.Access.UseStaffLink)
 }
 
 // startSession authenticates a user and sets the session cookies.
@@ -173,7 +145,7 @@ func resetStaffPassword(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.ResetStaffPassword(x.ctx, x.call, x.visitor(), req))
+	return x.respondEmpty(x.server.engine.Access.ResetStaffPassword(x.ctx, x.call, x.visitor(), req))
 }
 
 // setCookie sets a Secure, HttpOnly, SameSite=Strict cookie. A non-positive duration deletes it.
@@ -195,7 +167,7 @@ func (x *exchange) setCookie(name, value string, ttl time.Duration) {
 
 // signOut handles DELETE /staff/v1/session.
 func signOut(x *exchange) error {
-	if err := x.server.engine.SignOut(x.ctx, x.call); err != nil {
+	if err := x.server.engine.Access.SignOut(x.ctx, x.call); err != nil {
 		return err
 	}
 	x.setCookie(cookieSession, "", 0)
@@ -205,7 +177,7 @@ func signOut(x *exchange) error {
 // listStaffSessions handles GET /staff/v1/sessions.
 func listStaffSessions(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.StaffSession], error) {
-		return x.server.engine.StaffSessions(x.ctx, x.call)
+		return x.server.engine.Access.StaffSessions(x.ctx, x.call)
 	})
 }
 
@@ -215,7 +187,7 @@ func changeStaffPassword(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.ChangeStaffPassword(x.ctx, x.call, req))
+	return x.respondEmpty(x.server.engine.Access.ChangeStaffPassword(x.ctx, x.call, req))
 }
 
 // setStaffLanguage handles PUT /staff/v1/language.
@@ -224,7 +196,7 @@ func setStaffLanguage(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.SetStaffLanguage(x.ctx, x.call, req))
+	return x.respondEmpty(x.server.engine.Access.SetStaffLanguage(x.ctx, x.call, req))
 }
 
 // beginSecondFactor handles POST /staff/v1/second-factor.
@@ -233,7 +205,7 @@ func beginSecondFactor(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	f, err := x.server.engine.BeginSecondFactor(x.ctx, x.call, req)
+	f, err := x.server.engine.Access.BeginSecondFactor(x.ctx, x.call, req)
 	if err != nil {
 		return err
 	}
@@ -246,6 +218,6 @@ func beginSecondFactor(x *exchange) error {
 // listStaffMembers handles GET /staff/v1/members.
 func listStaffMembers(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.StaffMember], error) {
-		return x.server.engine.StaffMembers(x.ctx, x.call)
+		return x.server.engine.Access.StaffMembers(x.ctx, x.call)
 	})
 }

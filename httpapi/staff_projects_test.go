@@ -30,7 +30,7 @@ func (n *team) inviteAdmin(name, project string) {
 func (n *team) signInAdmin(name string) {
 	n.t.Helper()
 
-	entry, err := n.e.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: staff.Admin})
+	entry, err := n.e.Access.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: staff.Admin})
 	if err != nil {
 		n.t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestInvitationOpensOnlyItsProject(t *testing.T) {
 	n.want(404, "mia", get, "/v1/vouchers", "", headerProject, n.ids["LATER"])
 	n.want(404, "mia", get, "/staff/v1/filters?project={FIRST}", "")
 
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if r.access != accessRead && r.access != accessChange && r.access != accessAdmin {
 			continue
 		}

@@ -5,7 +5,10 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/staff"
 )
 
@@ -36,12 +39,41 @@ func (n *testServer) asStaff(role, method, path, body string, header ...string) 
 	return res.StatusCode, string(text), res
 }
 
+// enter returns a session token of a user with the role.
+func (n *testServer) enter(role staff.Role) string {
+	n.t.Helper()
+
+	who := &engine.Identity{Email: role.String() + "@shop.example", Role: role}
+	entry, err := n.server.engine.Access.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, who)
+	check(n.t, err)
+
+	return entry.Token
+}
+
+// invite creates a user with goodPassword, and returns a session token.
+func (n *testServer) invite(email, role string) string {
+	n.t.Helper()
+
+	link := n.setUp(post, "/staff/v1/members", `{"email":"`+email+`","role":"`+role+`"}`)
+	status, body, response := n.asStaff("", post, "/staff/v1/links", `{"token":"`+link["token"]+`","password":"`+goodPassword+`"}`)
+
+	for _, cookie := range response.Cookies() {
+		if cookie.Name == cookieSession {
+			return cookie.Value
+		}
+	}
+
+	n.t.Fatalf("no session: %d %s", status, body)
+	return ""
+}
+
 // Every cell of the table of rights, for every route: without it a page hides what the API
 // grants, or a new route is open to all who have signed in.
 func TestRolesAndRoutes(t *testing.T) {
 	t.Parallel()
 	n := start(t, Limits{})
-	for _, r := range routes() {
+	n.stopAtBarrier()
+	for _, r := range allRoutes() {
 		if r.access <= accessToken || r.access == accessClient || r.access == accessCustomer {
 			continue
 		}
@@ -64,19 +96,32 @@ func TestRolesAndRoutes(t *testing.T) {
 
 // Without it shop staff could take back any sale of the past, by asking the API.
 func TestPOSRollbackWindow(t *testing.T) {
-	n := start(t, Limits{})
-	f := func(role, redemption string, want int) {
-		t.Helper()
-		for _, act := range []string{"rollback", "rollbacks"} {
-			if got, response, _ := n.asStaff(role, "POST", "/v1/redemptions/"+redemption+"/"+act, `{}`); got != want {
-				t.Errorf("%s %s: %d %s", role, act, got, response)
+	for _, action := range []string{"rollback", "rollbacks"} {
+		t.Run(action, func(t *testing.T) {
+			past := clock.NewFake(time.Now().Add(-time.Hour))
+			n, serve := startWith(t, Limits{}, openEngine(t, func(c *engine.Config) { c.Clock = past }))
+			serve()
+
+			n.setUp(post, "/v1/vouchers/SPRING", tenPercentCode)
+			till, support := n.enter(staff.Till), n.enter(staff.Support)
+
+			as := func(session, path, body string) answer {
+				status, text, response := n.asStaff(session, post, path, body)
+				return answer{status, response.Header, text}
 			}
-		}
+
+			const redeem, sale = "/v1/vouchers/SPRING/redemption", `{"order":{"amount":1000}}`
+			old := n.wantResponse(as(till, redeem, sale), 200).fields(t)["id"]
+			past.Advance(time.Hour)
+			own := n.wantResponse(as(till, redeem, sale), 200).fields(t)["id"]
+			byKey := n.setUp(post, redeem, sale)["id"]
+
+			n.wantResponse(as(till, "/v1/redemptions/"+old+"/"+action, "{}"), http.StatusForbidden)
+			n.wantResponse(as(till, "/v1/redemptions/"+byKey+"/"+action, "{}"), http.StatusForbidden)
+			n.wantResponse(as(till, "/v1/redemptions/"+own+"/"+action, "{}"), http.StatusOK)
+			n.wantResponse(as(support, "/v1/redemptions/"+old+"/"+action, "{}"), http.StatusOK)
+		})
 	}
-	f("till", "r_of_yesterday", http.StatusForbidden)
-	f("till", "r_of_the_shop", http.StatusForbidden) // by a key
-	f("till", "r_1", http.StatusOK)
-	f("support", "r_of_yesterday", http.StatusOK)
 }
 
 // Without it a till cannot redeem the codes of a sale together, or redeems for many sales at once.
@@ -98,30 +143,46 @@ func TestPOSTakesOneSaleAtATime(t *testing.T) {
 // Without it a route of the people could call another method, or be open to a key.
 func TestStaffRoutes(t *testing.T) {
 	n := start(t, Limits{})
-	f := func(method, path, body, want string, status int) {
+	session := n.invite("mia@shop.example", "analyst")
+
+	f := func(method, path, body string, status int, want ...string) map[string]string {
 		t.Helper()
-		n.engine.took()
-		if got, response, _ := n.asStaff("analyst", method, path, body); got != status || n.engine.took() != want {
-			t.Errorf("%s %s: %d %s", method, path, got, response)
-		}
 		if a := n.as("admin", method, path, body); a.status != http.StatusForbidden {
 			t.Errorf("%s %s with a key: %d", method, path, a.status)
 		}
+
+		got, text, response := n.asStaff(session, method, path, body)
+
+		return n.wantResponse(answer{got, response.Header, text}, status, want...).fields(t)
 	}
-	f("GET", "/staff/v1/session", "", "StaffSession", 200)
-	f("DELETE", "/staff/v1/session", "", "SignOut", 204)
-	f("POST", "/staff/v1/links", `{"token":"t"}`, "UseStaffLink t", 200)
-	f("POST", "/staff/v1/resets", `{"email":"a@b.example"}`, "ResetStaffPassword a@b.example", 204)
-	f("GET", "/staff/v1/sessions", "", "StaffSessions", 200)
-	f("DELETE", "/staff/v1/sessions/sts_1", "", "EndStaffSession sts_1", 204)
-	f("GET", "/staff/v1/filters?project=proj_1", "", "SavedFilters proj_1", 200)
-	f("PUT", "/staff/v1/filters", `{"name":"Off","list":"codes"}`, "PutSavedFilter Off", 200)
-	f("DELETE", "/staff/v1/filters/flt_1", "", "DeleteSavedFilter flt_1", 204)
-	f("PUT", "/staff/v1/language", `{"language":"de"}`, "SetStaffLanguage de", 204)
-	f("PUT", "/staff/v1/password", `{}`, "ChangeStaffPassword", 204)
-	f("POST", "/staff/v1/second-factor", `{}`, "BeginSecondFactor", 200)
-	f("POST", "/staff/v1/second-factor", `{"remove":true}`, "BeginSecondFactor remove", 204)
-	f("PUT", "/staff/v1/second-factor", `{"code":"1"}`, "ConfirmSecondFactor 1", 200)
+	const password = `"password":"` + goodPassword + `"`
+
+	f("GET", "/staff/v1/session", "", 200, `"object":"staff_session"`, "mia@shop.example")
+	f("POST", "/staff/v1/resets", `{"email":"a@b.example"}`, 204)
+
+	link := n.setUp(post, "/staff/v1/members", `{"email":"tom@shop.example","role":"support"}`)
+	f("POST", "/staff/v1/links", `{"token":"`+link["token"]+`",`+password+`}`, 200, "tom@shop.example")
+
+	other := f("POST", "/staff/v1/session", `{"email":"mia@shop.example",`+password+`}`, 200)["id"]
+	f("GET", "/staff/v1/sessions", "", 200, other)
+	f("DELETE", "/staff/v1/sessions/"+other, "", 204)
+
+	project := n.setUp(get, "/v1/project", "")["id"]
+	filter := f("PUT", "/staff/v1/filters", `{"name":"Off","list":"codes"}`, 200, `"name":"Off"`)["id"]
+	f("GET", "/staff/v1/filters?project="+project, "", 200, filter)
+	f("DELETE", "/staff/v1/filters/"+filter, "", 204)
+
+	f("PUT", "/staff/v1/language", `{"language":"de"}`, 204)
+	f("GET", "/staff/v1/session", "", 200, `"language":"de"`)
+
+	secret := f("POST", "/staff/v1/second-factor", `{`+password+`}`, 200, `"object":"staff_second_factor"`)["secret"]
+	code := staff.AuthenticatorCode(secret, newNoonClock().UnixMilli())
+	f("PUT", "/staff/v1/second-factor", `{"secret":"`+secret+`","code":"`+code+`",`+password+`}`, 200, `"object":"staff_backup_codes"`)
+	f("POST", "/staff/v1/second-factor", `{"remove":true,`+password+`}`, 204)
+
+	f("PUT", "/staff/v1/password", `{"current":"`+goodPassword+`","password":"eight lamps in the harbour"}`, 204)
+	f("DELETE", "/staff/v1/session", "", 204)
+	f("GET", "/staff/v1/session", "", 401)
 }
 
 // Without it a page of another site redeems codes with the cookie of somebody who has signed in.
@@ -145,8 +206,9 @@ func TestCookiesRequireSameOrigin(t *testing.T) {
 // Without it a cookie could be read by a script, or sent by another site.
 func TestSignInLeavesASafeCookie(t *testing.T) {
 	n := start(t, Limits{})
-	status, response, res := n.asStaff("", http.MethodPost, "/staff/v1/session", `{"email":"a@b.example","password":"p"}`, "Cookie", cookieDevice+"=known", "User-Agent", "browser")
-	if status != 200 || n.engine.took() != "SignIn a@b.example p browser known" {
+	session := n.invite("a@b.example", "support")
+	status, response, res := n.asStaff("", http.MethodPost, "/staff/v1/session", `{"email":"a@b.example","password":"`+goodPassword+`"}`, "Cookie", cookieDevice+"=known", "User-Agent", "browser")
+	if status != 200 || !strings.Contains(response, `"browser"`) {
 		t.Fatalf("%d %s", status, response)
 	}
 	for _, c := range res.Cookies() {
@@ -160,7 +222,7 @@ func TestSignInLeavesASafeCookie(t *testing.T) {
 	if status, _, _ = n.asStaff("", http.MethodPost, "/staff/v1/session", `{}`, headerStaff, ""); status != 403 {
 		t.Errorf("a form of another site signs somebody in: %d", status)
 	}
-	if _, _, res = n.asStaff("owner", http.MethodDelete, "/staff/v1/session", ""); res.StatusCode != 204 || len(res.Cookies()) != 1 || res.Cookies()[0].Value != "" {
+	if _, _, res = n.asStaff(session, http.MethodDelete, "/staff/v1/session", ""); res.StatusCode != 204 || len(res.Cookies()) != 1 || res.Cookies()[0].Value != "" {
 		t.Errorf("%d %+v", res.StatusCode, res.Cookies())
 	}
 }
@@ -203,24 +265,25 @@ func TestRedactionByRole(t *testing.T) {
 // Without it a hidden code is found character by character.
 func TestHiddenCodesAreNotGuessed(t *testing.T) {
 	n := start(t, Limits{})
-	f := func(role, query string, status int, saw string) {
+	id := n.setUp(post, "/v1/vouchers/SPRING-7KQ2", tenPercentCode)["id"]
+
+	f := func(role, query string, status int, finds bool) {
 		t.Helper()
-		n.engine.took()
 		got, response, _ := n.asStaff(role, http.MethodGet, "/v1/vouchers?"+query, "")
-		if requested := n.engine.took(); got != status || !strings.Contains(requested, saw) {
-			t.Errorf("%s as %s: %d %s, the engine saw %q", query, role, got, response, requested)
+		if got != status || strings.Contains(response, id) != finds {
+			t.Errorf("%s as %s: %d %s", query, role, got, response)
 		}
 	}
-	f("owner", "search=G-7KQ2", 200, `$search`)
-	f("support", "search=SPRING-7KQ2+", 200, "Code:SPRING-7KQ2 ")
-	f("support", "search=G-7KQ2", 200, "Code:G-7KQ2 ")
-	f("support", "search=7kq2", 200, `"$ends_with":["7KQ2"]`)
-	f("support", "order=code", 403, "")
-	f("support", "filters[code][conditions][$starts_with]=S", 403, "")
-	f("support", "filters[status][conditions][$is]=ACTIVE&filters[junction]=and", 200, "ACTIVE")
-	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}}}`, 200, "ACTIVE")
-	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}},"code":{"conditions":{"$starts_with":["S"]}}}`, 403, "")
-	f("support", "filters[source_id][conditions][$contains]=17", 403, "")
+	f("owner", "search=G-7KQ2", 200, true)
+	f("support", "search=SPRING-7KQ2+", 200, true)
+	f("support", "search=G-7KQ2", 200, false)
+	f("support", "search=7kq2", 200, true)
+	f("support", "order=code", 403, false)
+	f("support", "filters[code][conditions][$starts_with]=S", 403, false)
+	f("support", "filters[status][conditions][$is]=active&filters[junction]=and", 200, true)
+	f("support", `filters={"status":{"conditions":{"$is":["active"]}}}`, 200, true)
+	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}},"code":{"conditions":{"$starts_with":["S"]}}}`, 403, false)
+	f("support", "filters[source_id][conditions][$contains]=17", 403, false)
 	if got, response, _ := n.asStaff("support", http.MethodGet, "/v1/orders?filters[source_id][conditions][$contains]=17", ""); got != 200 {
 		t.Errorf("a part of an order's number: %d %s", got, response)
 	}
@@ -265,6 +328,9 @@ func TestSupportAssignsCodes(t *testing.T) {
 		}
 		return response
 	}
+	n.setUp(post, "/v1/customers", `{"source_id":"ann"}`)
+	n.setUp(post, "/v1/vouchers/SPRING-7KQ2", tenPercentCode)
+
 	const own = `{"customer":{"source_id":"ann"},"campaign":{"name":"spring"}}`
 	if response := f("support", own, 200); strings.Contains(response, "…") {
 		t.Errorf("the code is hidden from who reads it out: %s", response)

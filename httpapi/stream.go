@@ -42,6 +42,9 @@ func (x *exchange) stream(base context.Context, life time.Duration, contentType 
 		x.http.Response.Header.SetContentType(contentType)
 		return nil
 	}
+	if err := x.endRequest(nil); err != nil { // the status cannot change once streaming starts
+		return err
+	}
 	if err := s.acquireStream(x.call.Caller.Key); err != nil {
 		return err
 	}
@@ -57,7 +60,7 @@ func (x *exchange) stream(base context.Context, life time.Duration, contentType 
 		return err
 	}
 	st := &stream{server: s, call: x.call, route: x.route.name, conn: x.http.Conn(), download: download}
-	st.ctx, st.cancel = context.WithTimeout(base, life)
+	st.ctx, st.cancel = context.WithTimeout(s.engine.ContinueRequest(base, x.ctx), life)
 	sent := x.route.metrics.sentCounter()
 	st.bytesSent = func(n int) { sent.Add(float64(n)) }
 	s.metrics.streams.Inc()

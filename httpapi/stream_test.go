@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -149,14 +151,32 @@ func TestExportStreams(t *testing.T) {
 	if sheet, err := io.ReadAll(n.open("/v1/campaigns/spring/codes.csv?for=spreadsheet").Body); err != nil || string(sheet) != "\ufeffCode\n'007\n" {
 		t.Errorf("%q, %v", sheet, err)
 	}
-	if sheet, err := io.ReadAll(n.open("/v1/async-actions/job_1/rejects.csv?for=spreadsheet").Body); err != nil || string(sheet) != "\ufeffrow,code,reason,details\n1,'=1+1,invalid_code,-5\n" {
+
+	job := "/v1/async-actions/" + n.importRejected(`[{"code":"=1+1","redemption":{"quantity":-5}}]`)
+	if sheet, err := io.ReadAll(n.open(job + "/rejects.csv?for=spreadsheet").Body); err != nil || !strings.HasPrefix(string(sheet), "\ufeffrow,code,reason,details\n1,'=1+1,") {
 		t.Errorf("rejected rows: %q, %v", sheet, err)
 	}
 	if all, err := io.ReadAll(n.open("/v1/codes.csv").Body); err != nil || string(all) != "Code\n007\n" {
 		t.Errorf("%q, %v", all, err)
 	}
-	n.engine.err = reject(wire.KeyNotFound, "")
 	n.wantError(n.as("viewer", "GET", "/v1/campaigns/none/codes.csv", ""), 404, wire.KeyNotFound)
+}
+
+// importRejected imports codes into the real engine, and returns the finished job's ID.
+func (n *testServer) importRejected(codes string) string {
+	n.t.Helper()
+
+	e := n.server.engine
+	request := &engine.ImportRequest{Campaign: "spring", Format: engine.FormatJSON, ByJob: true}
+	job, _, err := e.Bulk.ImportFile(n.t.Context(), e.Campaigns.Default(), request, strings.NewReader(codes))
+	check(n.t, err)
+
+	await.Until(n.t, "the import has ended", func() bool {
+		status := n.setUp(get, "/v1/async-actions/"+job.AsyncActionID, "")["status"]
+		return status == "DONE" || status == "FAILED"
+	})
+
+	return job.AsyncActionID
 }
 
 // Without this a client takes half an export for all codes: fasthttp ends a
@@ -264,13 +284,25 @@ func TestEventsResume(t *testing.T) {
 			}
 		}
 	}
-	f("/v1/events/stream", "", "now", "id: now", "")
-	f("/v1/events/stream?from=now", "", "now", "id: now", "")
-	f("/v1/events/stream?from=now", "c2", "c2")
+	position := func() string {
+		cursor, err := n.server.engine.Reports.EventsNow(t.Context(), n.server.engine.Campaigns.Default())
+		check(t, err)
+
+		return cursor
+	}
+	c1 := position()
+	n.createCode("B")
+	c2 := position()
+	n.createCode("C")
+	now := position()
+
+	f("/v1/events/stream", "", now, "id: "+now, "")
+	f("/v1/events/stream?from=now", "", now, "id: "+now, "")
+	f("/v1/events/stream?from=now", c2, c2)
 	f("/v1/events/stream?from=beginning", "", "")
-	f("/v1/events/stream?from=beginning", "c2", "c2")
-	f("/v1/events/stream?cursor=c1", "", "c1")
-	f("/v1/events/stream?cursor=c1", "c2", "c2")
+	f("/v1/events/stream?from=beginning", c2, c2)
+	f("/v1/events/stream?cursor="+c1, "", c1)
+	f("/v1/events/stream?cursor="+c1, c2, c2)
 	n.wantError(n.as("viewer", "GET", "/v1/events/stream?cursor=c1&from=now", ""), 400, wire.KeyInvalidQueryParams)
 	n.wantError(n.as("viewer", "GET", "/v1/events/stream?from=start", ""), 400, wire.KeyInvalidQueryParams)
 	n.wantError(n.as("viewer", "GET", "/v1/events/stream?cursor=broken", ""), 400, wire.KeyInvalidQueryParams)
@@ -329,10 +361,10 @@ func TestOneKeyLeavesRoomForStreams(t *testing.T) {
 	n := start(t, Limits{StreamsPerKey: 1, Heartbeat: 5 * time.Millisecond})
 	first := n.open("/v1/events/stream")
 	n.wantError(n.as("user", "GET", "/v1/events/stream", ""), 503, wire.KeyCapacity)
-	if err := n.server.acquireStream(9); err != nil {
+	if err := n.server.acquireStream(n.engine.admin.Key + 1); err != nil {
 		t.Errorf("another key: %v", err)
 	}
-	n.server.releaseStream(9)
+	n.server.releaseStream(n.engine.admin.Key + 1)
 	if err := first.Body.Close(); err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,7 @@ func (x *exchange) authorizeScopedToken() error {
 		return nil
 	}
 
-	x.server.engine.Denied(nil, caller)
+	x.server.calls.denied(nil, caller)
 
 	return reject(wire.KeyForbidden, "The token requires the scope "+needed.String())
 }

@@ -52,7 +52,7 @@ func TestScopedTokenOpensOnlyItsRoutes(t *testing.T) {
 	for _, scope := range append(slices.Clone(tokenScopes), "campaigns async-actions exports") {
 		bearer, granted := n.bearer(scope), strings.Fields(scope)
 
-		for _, r := range routes() {
+		for _, r := range allRoutes() {
 			takesKeys := r.access == accessRead || r.access == accessChange || r.access == accessAdmin
 			if !takesKeys {
 				continue
@@ -109,7 +109,7 @@ func TestTokenForValidationsCreatesNoCard(t *testing.T) {
 }
 
 func TestScopedTokensNeedNoAdminRoute(t *testing.T) {
-	for _, r := range routes() {
+	for _, r := range allRoutes() {
 		if (r.access == accessAdmin || r.area == staff.Access) && r.scopes() != 0 {
 			t.Errorf("%s is open to the scope %s", r.name, r.scopes())
 		}

@@ -25,16 +25,18 @@ func TestLegacyActionsNameTheirReplacement(t *testing.T) {
 	f("/v1/vouchers/disable/", "POST /v1/vouchers/{code}/disable") // as the PHP client writes it
 
 	// A code of that name, issued by an earlier release, is one like others.
-	reach := func(method, path, want string) {
+	reach := func(method, path, route string) {
 		t.Helper()
-		if a := n.as("user", method, path, ""); a.status >= 300 || n.engine.took() != want {
-			t.Errorf("%s %s: %d %s", method, path, a.status, a.body)
+
+		a := n.as("user", method, path, "")
+		if fields, got := a.fields(t), n.lastRoute(); got != route || fields["key"] == wire.KeyNotSupported {
+			t.Errorf("%s %s: route = %s, want %s: %s", method, path, got, route, a.body)
 		}
 	}
-	reach("GET", "/v1/vouchers/publish", "Voucher publish")
-	reach("DELETE", "/v1/vouchers/publish", "DeleteVoucher publish")
-	reach("POST", "/v1/vouchers/publish/redemption", "Redeem publish")
-	reach("POST", "/v1/vouchers/enable/disable", "SetVoucherEnabled enable false")
+	reach("GET", "/v1/vouchers/publish", "vouchers.get")
+	reach("DELETE", "/v1/vouchers/publish", "vouchers.delete")
+	reach("POST", "/v1/vouchers/publish/redemption", "vouchers.redeem")
+	reach("POST", "/v1/vouchers/enable/disable", "vouchers.disable")
 }
 
 func TestUnsupportedRequestsNameTheCause(t *testing.T) {

@@ -59,7 +59,7 @@ func (x *exchange) importFile(req *engine.ImportRequest) error {
 				return err
 			}
 		}
-		job, report, err = x.server.engine.ImportFile(x.server.base, x.call, req, file)
+		job, report, err = x.server.calls.importFile(x.ctx, x.call, req, file)
 		return err
 	})
 	switch {

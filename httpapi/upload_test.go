@@ -47,7 +47,7 @@ func TestUploads(t *testing.T) {
 		t.Helper()
 		n.engine.took()
 		a := n.as("user", "POST", path, body, "Content-Type", contentType)
-		if got := n.engine.took(); a.status != 202 || got != want || !strings.Contains(a.body, "aa_1") {
+		if got := n.engine.took(); a.status != 202 || got != want+"; Served" || !strings.Contains(a.body, "aa_1") {
 			t.Errorf("%s as %s: %d %s, engine saw %q", path, contentType, a.status, a.body, got)
 		}
 	}

@@ -10,21 +10,21 @@ import (
 func listRules(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at", "name").Between(q.instant("start_date"), q.instant("end_date"))
-	return handleQuery(x, q, page, x.server.engine.ValidationRules)
+	return handleQuery(x, q, page, x.server.engine.Campaigns.ValidationRules)
 }
 
 // listAssignments handles GET /v1/validation-rules/{ruleId}/assignments.
 func listAssignments(x *exchange) error {
 	q := x.query()
 	page := q.page()
-	return handleNestedQuery(x, q, page, x.server.engine.ValidationRuleAssignments)
+	return handleNestedQuery(x, q, page, x.server.engine.Campaigns.ValidationRuleAssignments)
 }
 
 // listAllAssignments handles GET /v1/validation-rules-assignments.
 func listAllAssignments(x *exchange) error {
 	q := x.query()
 	query := engine.AssignmentQuery{Rule: q.text("rule"), Related: q.text("related_object_id"), Page: q.page()}
-	return handleQuery(x, q, query, x.server.engine.RuleAssignments)
+	return handleQuery(x, q, query, x.server.engine.Campaigns.RuleAssignments)
 }
 
 // testRule handles POST /v1/validation-rules/{ruleId}/test.
@@ -41,7 +41,7 @@ func testRule(x *exchange) error {
 		// anything else could probe customer data
 		return reject(wire.KeyForbidden, x.callerLabel()+" can only test saved rules, on orders sent in the request")
 	}
-	return x.respond(x.server.engine.TestValidationRule(x.ctx, x.call, id, req))
+	return x.respond(x.server.engine.Reports.TestValidationRule(x.ctx, x.call, id, req))
 }
 
 // validateRule handles the legacy POST /v1/validation-rules/{ruleId}/validation.
@@ -54,7 +54,7 @@ func validateRule(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	tested, err := x.server.engine.TestValidationRule(x.ctx, x.call, id, &wire.ValidationRuleTest{Samples: []wire.RuleSample{*sample}})
+	tested, err := x.server.engine.Reports.TestValidationRule(x.ctx, x.call, id, &wire.ValidationRuleTest{Samples: []wire.RuleSample{*sample}})
 	if err != nil {
 		return err
 	}

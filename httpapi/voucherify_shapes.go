@@ -49,7 +49,7 @@ func (x *exchange) applyVoucherifyShape() {
 		return
 	}
 	change := voucherifyShape(x.route.name)
-	if change == nil || x.call.Caller.Staff != 0 || x.server.engine.Defaults(x.call) != wire.DefaultsVoucherify {
+	if change == nil || x.call.Caller.Staff != 0 || x.server.engine.Domain.WhoseDefaults(x.call) != wire.DefaultsVoucherify {
 		return
 	}
 	body, err := reshaped(res.Body(), change)

@@ -28,7 +28,7 @@ func createVoucherAs(x *exchange, code string) error {
 	if code, err = resolveCode(code, req.Code); err != nil {
 		return err
 	}
-	return x.respond(x.server.engine.CreateVoucher(x.ctx, x.call, code, req))
+	return x.respond(x.server.engine.Vouchers.CreateVoucher(x.ctx, x.call, code, req))
 }
 
 func newVoucher(x *exchange) (*wire.VoucherCreate, error) {
@@ -67,7 +67,7 @@ func listVouchers(x *exchange) error {
 	filter.Campaign = cmp.Or(filter.Campaign, q.text("campaign_id"))
 	filter.Customer = cmp.Or(filter.Customer, q.text("holder_id"))
 	filter.After, filter.Before = q.created()
-	return handleQuery(x, q, filter, x.server.engine.Vouchers)
+	return handleQuery(x, q, filter, x.server.engine.Vouchers.Vouchers)
 }
 
 // releaseSession handles DELETE /v1/vouchers/{code}/sessions/{sessionKey}.
@@ -80,26 +80,26 @@ func releaseSession(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.ReleaseSession(x.ctx, x.call, code, session))
+	return x.respondEmpty(x.server.engine.Redemption.ReleaseSession(x.ctx, x.call, code, session))
 }
 
 // listTransactions handles GET /v1/vouchers/{code}/transactions.
 func listTransactions(x *exchange) error {
 	q := x.query()
 	page := q.pageAfterID("id")
-	return handleNestedQuery(x, q, page, x.server.engine.Transactions)
+	return handleNestedQuery(x, q, page, x.server.engine.Vouchers.Transactions)
 }
 
 // liability handles GET /v1/liability.
 func liability(x *exchange) error {
 	q := x.query()
 	filter := engine.LiabilityQuery{Campaign: q.text("campaign"), From: q.instant("from"), To: q.instant("to")}
-	return handleQuery(x, q, filter, x.server.engine.Liability)
+	return handleQuery(x, q, filter, x.server.engine.Reports.Liability)
 }
 
-func listOfCode[T any](read func(Engine, context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) handler {
+func listOfCode[T any](read func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error {
 		q := x.query()
-		return handleNestedQuery(x, q, q.page(), bind2(x, read))
+		return handleNestedQuery(x, q, q.page(), read)
 	}
 }

@@ -1,29 +1,17 @@
 package httpapi
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type webhookService interface {
-	Webhooks(ctx context.Context, c engine.Call) (*wire.List[wire.Webhook], error)
-	Webhook(ctx context.Context, c engine.Call, id string) (*wire.Webhook, error)
-	CreateWebhook(ctx context.Context, c engine.Call, req *wire.WebhookPut) (*wire.Webhook, error)
-	UpdateWebhook(ctx context.Context, c engine.Call, id string, req *wire.WebhookPut) (*wire.Webhook, error)
-	DeleteWebhook(ctx context.Context, c engine.Call, id string) error
-	WebhookDeliveries(ctx context.Context, c engine.Call, id string) (*wire.List[wire.WebhookDelivery], error)
-	SendWebhookAgain(ctx context.Context, c engine.Call, id, event string) (*wire.WebhookDelivery, error)
-}
-
-func webhookRoutes() []route {
+func webhookRoutes(e *engine.Services) []route {
 	const all = "/management/v1/projects/{projectId}/webhooks"
 	const item = all + "/{webhookId}"
 	return []route{
-		{method: get, path: all, name: "webhooks.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(Engine.Webhooks)},
-		{method: post, path: all, name: "webhooks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(Engine.CreateWebhook)},
+		{method: get, path: all, name: "webhooks.list", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityReport, body: bodyNone, handle: unpaged(e.Events.Webhooks)},
+		{method: post, path: all, name: "webhooks.create", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: withBody(e.Events.CreateWebhook)},
 		{method: get, path: item, name: "webhooks.get", access: accessAdmin, area: staff.Access, data: dataNone, priority: priorityNormal, body: bodyNone, handle: getWebhook},
 		{method: put, path: item, name: "webhooks.update", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: updateWebhook},
 		{method: del, path: item, name: "webhooks.delete", access: accessAdmin, area: staff.Access, data: dataNone, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: deleteWebhook},
@@ -46,7 +34,7 @@ func withWebhook[R any](x *exchange, f func(id string) (*R, error)) error {
 
 // getWebhook handles GET /management/v1/projects/{projectId}/webhooks/{webhookId}.
 func getWebhook(x *exchange) error {
-	return withWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.Webhook(x.ctx, x.call, id) })
+	return withWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.Events.Webhook(x.ctx, x.call, id) })
 }
 
 // updateWebhook handles PUT /management/v1/projects/{projectId}/webhooks/{webhookId}.
@@ -55,7 +43,9 @@ func updateWebhook(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return withWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.UpdateWebhook(x.ctx, x.call, id, req) })
+	return withWebhook(x, func(id string) (*wire.Webhook, error) {
+		return x.server.engine.Events.UpdateWebhook(x.ctx, x.call, id, req)
+	})
 }
 
 // deleteWebhook handles DELETE /management/v1/projects/{projectId}/webhooks/{webhookId}.
@@ -64,7 +54,7 @@ func deleteWebhook(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.respondEmpty(x.server.engine.DeleteWebhook(x.ctx, x.call, id))
+	return x.respondEmpty(x.server.engine.Events.DeleteWebhook(x.ctx, x.call, id))
 }
 
 // listDeliveries handles GET /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries.
@@ -74,7 +64,7 @@ func listDeliveries(x *exchange) error {
 		return err
 	}
 	return wholeList(x, x.query(), func() (*wire.List[wire.WebhookDelivery], error) {
-		return x.server.engine.WebhookDeliveries(x.ctx, x.call, id)
+		return x.server.engine.Events.WebhookDeliveries(x.ctx, x.call, id)
 	})
 }
 
@@ -86,6 +76,6 @@ func redeliverWebhook(x *exchange) error {
 		return err
 	}
 	return withWebhook(x, func(id string) (*wire.WebhookDelivery, error) {
-		return x.server.engine.SendWebhookAgain(x.ctx, x.call, id, event)
+		return x.server.engine.Events.SendWebhookAgain(x.ctx, x.call, id, event)
 	})
 }

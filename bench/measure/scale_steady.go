@@ -169,7 +169,7 @@ func (r *scaleRun) compareInProcess(ctx context.Context, dir string, more *popul
 // attributed to redemptions.
 func (r *scaleRun) afterSnapshot(ctx context.Context, e *engine.Engine, p *population) error {
 	snapshots := func() (at []uint64) {
-		for _, g := range e.Status().Groups {
+		for _, g := range e.Services().Status().Groups {
 			at = append(at, g.ImageIndex)
 		}
 		return at

@@ -81,6 +81,9 @@ func Open(cfg Config) (*Engine, error) {
 	}, nil
 }
 
+// Status returns the node's status.
+func (e *Engine) Status() engine.Status { return e.Services().Status() }
+
 // nodeConfig returns the node settings, some of which only tests set.
 func nodeConfig(c *Config) *node.Config { return privateField[node.Config](c, "node") }
 

@@ -26,7 +26,7 @@ func TestDaysUseTimeZoneOfNewDirectory(t *testing.T) {
 	if rows := w.refusalCounts(RefusalCountQuery{Step: "day", Operation: wire.OperationRedemption}).Data; len(rows) != 1 || rows[0].Time.String() != begins {
 		t.Errorf("refusals by day: %+v", rows)
 	}
-	if at := wire.Day(2027, 1, 16).In(w.Zone(w.c), false).String(); at != begins {
+	if at := wire.Day(2027, 1, 16).In(w.domain.ProjectZone(&w.c), false).String(); at != begins {
 		t.Errorf("a day of a question begins at %s", at)
 	}
 	for all := 0; all == 0; { // lists follow with a delay

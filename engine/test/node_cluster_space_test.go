@@ -49,7 +49,7 @@ func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 	disks[0].free.Store(1 << 10)
 	for _, w := range []*world{a, b, c} { // c has room, and can do nothing alone
 		w.until(ctx, "changes are refused", func(s *ClusterStatus) bool {
-			return strings.HasSuffix(nodeNamed(s, "c").Refuses, "free space on a, b") && strings.HasSuffix(w.RefusesChanges(), "free space on a, b")
+			return strings.HasSuffix(nodeNamed(s, "c").Refuses, "free space on a, b") && strings.HasSuffix(w.Status().Refuses, "free space on a, b")
 		})
 	}
 	for _, w := range []*world{a, b, c} {

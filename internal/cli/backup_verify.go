@@ -77,7 +77,7 @@ func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *resto
 	if err != nil {
 		return nil, fmt.Errorf("the restored directory cannot be opened: %w", err)
 	}
-	s := e.Status()
+	s := e.Services().Status()
 	out = &restoreResult{At: info.At, Campaigns: s.Campaigns, Seconds: time.Since(began).Seconds()}
 	for _, shard := range s.Shards {
 		out.Codes, out.Records = out.Codes+int(shard.Codes), out.Records+int(shard.Records)

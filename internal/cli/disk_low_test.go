@@ -16,7 +16,7 @@ func TestTheDefaultOfDiskLowIsTheEngines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := server.ByteSize(e.Status().DiskLowBytes).String()
+	want := server.ByteSize(e.Services().Status().DiskLowBytes).String()
 	if err := e.Close(); err != nil {
 		t.Fatal(err)
 	}

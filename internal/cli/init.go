@@ -25,8 +25,8 @@ func (c *initCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	_, created := e.FirstKey()
-	status := e.Status()
+	_, created := e.Services().FirstKey()
+	status := e.Services().Status()
 	if err := errors.Join(e.Close(), server.RestoreOwner(c.Data, c.Data)); err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func (c *restoreCmd) reconcile(a *app, out *reconciliation) (err error) {
 				return err
 			}
 		}
-		if s := e.Status(); s.DiskFreeBytes < s.DiskLowBytes {
+		if s := e.Services().Status(); s.DiskFreeBytes < s.DiskLowBytes {
 			return c.diskIsLow(s.DiskFreeBytes, 0)
 		}
 		if !c.Yes && !a.confirm(fmt.Sprintf("Restore the %d missing entries?", missing)) {

@@ -206,7 +206,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 	if err != nil {
 		return nil, key, err
 	}
-	if drawn, ok := e.FirstKey(); ok && key.AppID == "" {
+	if drawn, ok := e.Services().FirstKey(); ok && key.AppID == "" {
 		// Stray files kept firstCredentials from treating the directory as new.
 		key.AppID, key.AppToken = drawn.AppID, drawn.AppToken
 		if err := SaveCredentials(s.Data, key, os.Rename); err != nil {

@@ -96,7 +96,7 @@ func (s *story) packAll(dir, kept, folder string, p *part) {
 func wantLogTail(t *testing.T, n *node) {
 	const commandsMin = 8
 
-	groups := n.engine.Status().Groups
+	groups := n.engine.Services().Status().Groups
 	shard := groups[len(groups)-1]
 
 	if shard.ImageIndex == 0 || shard.Applied < shard.ImageIndex+commandsMin {
@@ -159,7 +159,7 @@ func (s *story) past(dir, kept string, began time.Time, ago string, steps []step
 		since := wire.Time(time.Now().UnixMilli())
 
 		eventually(s.T, "the backup", func() bool {
-			backup := n.engine.Status().Backup
+			backup := n.engine.Services().Status().Backup
 			return backup != nil && backup.Until >= since
 		})
 	}
@@ -183,7 +183,7 @@ func (s *story) archive(dir string, now time.Time) {
 	defer n.stop()
 
 	eventually(s.T, "the archive", func() bool { return archived(s.T, dir) > before })
-	eventually(s.T, "retired codes", func() bool { return n.engine.Status().Shards[0].RetiredCodes > 0 })
+	eventually(s.T, "retired codes", func() bool { return n.engine.Services().Status().Shards[0].RetiredCodes > 0 })
 }
 
 // archived counts the files of the archive.

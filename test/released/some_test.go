@@ -20,7 +20,7 @@ func TestDirectoriesWithSeveralLogs(t *testing.T) {
 		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)
 
 		n := open(t, dir, r.stopped.Add(time.Second), nil)
-		if logs := len(n.engine.Status().Shards); logs != 1 {
+		if logs := len(n.engine.Services().Status().Shards); logs != 1 {
 			t.Fatalf("logs = %d, want 1", logs)
 		}
 
@@ -33,7 +33,7 @@ func TestDirectoriesWithSeveralLogs(t *testing.T) {
 func wantServedFormat(t *testing.T, n *node) {
 	t.Helper()
 
-	for _, g := range n.engine.Status().Groups {
+	for _, g := range n.engine.Services().Status().Groups {
 		if g.ActiveVersion < catalog.Format8 {
 			t.Errorf("%s serves in format %d", g.Name, g.ActiveVersion)
 		}

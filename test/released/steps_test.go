@@ -172,7 +172,7 @@ func settle(t *testing.T, n *node, answer []byte) {
 func viewed(t *testing.T, n *node) {
 	t.Helper()
 	eventually(t, "the views", func() bool {
-		for _, s := range n.engine.Status().Shards {
+		for _, s := range n.engine.Services().Status().Shards {
 			if s.ViewSeq < s.Records {
 				return false
 			}

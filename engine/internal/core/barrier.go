@@ -9,8 +9,8 @@ import (
 )
 
 // A request reads state only after one barrier across all logs, unless the shard verifies that state
-// when it applies the command (docs/adr/0065). The generated methods of package engine enclose each
-// request in BeginRequest and EndRequest, so features need no code for this.
+// when it applies the command (docs/adr/0065). The route policy of httpapi and the methods of
+// engine.Engine enclose each request in BeginRequest and EndRequest, so features need no code for this.
 
 // barrierWaitMax bounds the wait of a request without a deadline, such as an upload.
 const barrierWaitMax = 10 * time.Second
@@ -37,6 +37,16 @@ func (co *Core) BeginRequest(ctx context.Context, c *Call) (context.Context, err
 	}
 
 	return context.WithValue(ctx, passedBarrier{co}, true), nil
+}
+
+// ContinueRequest returns ctx as a new context for a request. If the previous one had passed the
+// barrier, so has the result.
+func (co *Core) ContinueRequest(ctx, previous context.Context) context.Context {
+	if !co.HasPassedBarrier(previous) {
+		return ctx
+	}
+
+	return context.WithValue(ctx, passedBarrier{co}, true)
 }
 
 // EndRequest returns a request's error, once every change that its response can show is fenced.
