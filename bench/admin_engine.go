@@ -12,21 +12,21 @@ import (
 
 type engineAdmin struct{ e *engine.Engine }
 
-// NewEngineAdmin returns the API of an engine.
+// NewEngineAdmin returns the API of a standalone engine. It does not wait for the read barrier.
 func NewEngineAdmin(e *engine.Engine) Admin { return &engineAdmin{e} }
 
 func (a *engineAdmin) CreateCampaign(ctx context.Context, req *wire.CampaignCreate) error {
-	_, err := a.e.CreateCampaign(ctx, a.e.Default(), req)
+	_, err := a.e.Services().Campaigns.CreateCampaign(ctx, a.e.Default(), req)
 	return err
 }
 
 func (a *engineAdmin) Import(ctx context.Context, campaign string, csv io.Reader) (*wire.AsyncResult, error) {
-	job, err := a.e.Import(ctx, a.e.Default(), campaign, engine.FormatCSV, csv)
+	job, err := a.e.Services().Bulk.Import(ctx, a.e.Default(), campaign, engine.FormatCSV, csv)
 	return a.wait(ctx, job, err)
 }
 
 func (a *engineAdmin) Generate(ctx context.Context, campaign string, count int64) (*wire.AsyncResult, error) {
-	job, err := a.e.Generate(ctx, a.e.Default(), campaign, count, new(wire.GenerateRequest))
+	job, err := a.e.Services().Bulk.Generate(ctx, a.e.Default(), campaign, count, new(wire.GenerateRequest))
 	return a.wait(ctx, job, err)
 }
 
@@ -34,7 +34,9 @@ func (a *engineAdmin) wait(ctx context.Context, job *wire.Accepted, err error) (
 	if err != nil {
 		return nil, err
 	}
-	return awaitJob(ctx, func() (*wire.AsyncAction, error) { return a.e.AsyncAction(ctx, a.e.Default(), job.AsyncActionID) })
+	return awaitJob(ctx, func() (*wire.AsyncAction, error) {
+		return a.e.Services().Bulk.AsyncAction(ctx, a.e.Default(), job.AsyncActionID)
+	})
 }
 
 // jobPollInterval is 1% of the shortest measured job.
@@ -62,7 +64,7 @@ func awaitJob(ctx context.Context, poll func() (*wire.AsyncAction, error)) (*wir
 }
 
 func (a *engineAdmin) codes(ctx context.Context, campaign string) (*wire.List[wire.Voucher], error) {
-	return a.e.Vouchers(ctx, a.e.Default(), engine.VoucherQuery{Page: engine.Page{Limit: 1, Number: 1}, Campaign: campaign})
+	return a.e.Services().Vouchers.Vouchers(ctx, a.e.Default(), engine.VoucherQuery{Page: engine.Page{Limit: 1, Number: 1}, Campaign: campaign})
 }
 
 func (a *engineAdmin) CountCodes(ctx context.Context, campaign string) (int64, error) {
@@ -85,7 +87,7 @@ func (a *engineAdmin) SomeCode(ctx context.Context, campaign string) (code strin
 }
 
 func (a *engineAdmin) Voucher(ctx context.Context, code string) (*wire.Voucher, error) {
-	return a.e.Voucher(ctx, a.e.Default(), code)
+	return a.e.Services().Vouchers.Voucher(ctx, a.e.Default(), code)
 }
 
 func (a *engineAdmin) page(ctx context.Context, campaign, cursor string, limit int) (*wire.List[wire.RedemptionEntry], error) {
@@ -93,7 +95,7 @@ func (a *engineAdmin) page(ctx context.Context, campaign, cursor string, limit i
 	if cursor == "" {
 		p.Number = 1
 	}
-	return a.e.Redemptions(ctx, a.e.Default(), engine.RedemptionQuery{Page: p, Campaign: campaign})
+	return a.e.Services().Reports.Redemptions(ctx, a.e.Default(), engine.RedemptionQuery{Page: p, Campaign: campaign})
 }
 
 func (a *engineAdmin) Count(ctx context.Context, campaign string) (int64, error) {

@@ -20,7 +20,7 @@ type Target struct {
 	Key     Credentials `json:"-"`
 	// Admin sets up and audits; nil for a target that redeems nothing.
 	Admin Admin `json:"-"`
-	// Engine is called in process if Address is empty.
+	// Engine is called in process if Address is empty. It must be standalone.
 	Engine *engine.Engine `json:"-"`
 	// Durability describes the guarantee behind a successful response.
 	Durability string `json:"durability"`

@@ -147,7 +147,7 @@ func (c *engineCaller) callBatch(ctx context.Context, call engine.Call, op *Op, 
 		c.fill(&it.RedeemRequest, op, uint64(i))
 		it.IdempotencyKey = c.key(op.Key + uint64(i))
 	}
-	if err := c.engine.RedeemBatch(ctx, call, &c.batch, &c.results); err != nil {
+	if err := c.engine.Services().Redemption.RedeemBatch(ctx, call, &c.batch, &c.results); err != nil {
 		c.classifyError(op, v, err)
 		return
 	}

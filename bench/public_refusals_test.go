@@ -25,9 +25,9 @@ func BenchmarkPublicRefusals(b *testing.B) {
 	w, ctx := newWorld(b), context.Background()
 	c := w.engine.Default()
 	const origin = "https://shop.example"
-	_, err := w.engine.UpdateProject(ctx, c, &wire.ProjectUpdate{PublicKeys: wire.Some(wire.PublicKeysUpdate{Origins: wire.Some([]string{origin})})})
+	_, err := w.engine.Services().Access.UpdateProject(ctx, c, &wire.ProjectUpdate{PublicKeys: wire.Some(wire.PublicKeysUpdate{Origins: wire.Some([]string{origin})})})
 	must(b, err)
-	key, err := w.engine.CreateKey(ctx, c, &wire.APIKeyCreate{Role: "CLIENT"})
+	key, err := w.engine.Services().Access.CreateKey(ctx, c, &wire.APIKeyCreate{Role: "CLIENT"})
 	must(b, err)
 	for code, change := range map[string]func(*wire.VoucherCreate){
 		"EXPIRED": func(v *wire.VoucherCreate) { v.ExpirationDate = 1 },

@@ -3,29 +3,126 @@ package engine
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/engine/internal/automation"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/events"
-	"github.com/scrip-engine/scrip/engine/internal/loyalty"
-	"github.com/scrip-engine/scrip/engine/internal/migrate"
-	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/wire"
 )
 
-// These declarations adapt a name or signature. Plain forwarders are listed in api.txt.
+// Call carries the caller and per-request options of an operation.
+type Call = core.Call
 
-// RestoreTo creates a data directory from any backup, with point-in-time restore for continuous
-// backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
-// the latest point before the damage. The directory opens in read-only recovery mode until
-// Config.EndRecovery is set.
-//
-// Writes after the restore point are lost (P2), except erasures: those listed in the backup or in
-// cfg.Erasures are reapplied before any request is served.
-func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
-	return node.RestoreTo(ctx, cfg, migrate.MergeRestored(renumberers...))
+// Caller identifies an authenticated client or the embedding program. It may be copied.
+type Caller = core.Caller
+
+// Default returns a Call with full access to the default project, for embedding programs.
+func (e *Engine) Default() Call { return e.campaigns.Default() }
+
+// CreateVoucher issues a voucher, generating the code if it is empty.
+func (e *Engine) CreateVoucher(ctx context.Context, c Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Voucher, error) {
+		return e.vouchers.CreateVoucher(ctx, c, code, req)
+	})
 }
 
-// UpgradeChange is a difference in behaviour that CheckUpgrade reports.
-type UpgradeChange = migrate.Change
+// Validate returns the result that redeeming the request would have now. It guarantees nothing for
+// later unless the request has a session, which reserves the applicable codes.
+func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	return e.redemption.Validate(ctx, c, req, out) // waits for the barrier itself
+}
 
-// renumberers cover all documents of the catalog that refer to records by sequence.
-var renumberers = []core.Renumber{loyalty.Renumber, automation.Renumber, events.Renumber}
+// Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
+func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	return e.redemption.Redeem(ctx, c, req, out) // waits for the barrier unless the shard verifies what it read
+}
+
+// EndSession releases all of a session's reservations. It succeeds even if there are none.
+func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
+	return e.services.Request(ctx, &c, func(ctx context.Context) error {
+		return e.redemption.EndSession(ctx, c, key)
+	})
+}
+
+// Order reads an order by its id or source id.
+func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalculated, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.OrderCalculated, error) {
+		return e.orders.Order(ctx, c, ref)
+	})
+}
+
+// PutOrder creates an order, or changes the one that has the id or source id of the request.
+func (e *Engine) PutOrder(ctx context.Context, c Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.OrderCalculated, error) {
+		return e.orders.PutOrder(ctx, c, req)
+	})
+}
+
+// UpdateOrder applies a partial update. Metadata is merged by key. The status CANCELED cancels the
+// order.
+func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.OrderCalculated, error) {
+		return e.orders.UpdateOrder(ctx, c, ref, req)
+	})
+}
+
+// ChangeOrder changes a redeemed or paid order's items, amount or codes, without releasing its usage to
+// other orders in between. ref is an ID or source ID. It fills out on success.
+func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	return e.services.Request(ctx, &c, func(ctx context.Context) error {
+		return e.orderchange.ChangeOrder(ctx, c, ref, req, out)
+	})
+}
+
+// Return records returned items, reports the customer's refund, and atomically credits gift cards
+// and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
+// order without refunding anything twice.
+//
+// Amounts are computed from stored records, and the shard accepts them only if no other return has
+// intervened.
+func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Return, error) {
+		return e.orders.Return(ctx, c, id, req)
+	})
+}
+
+// ReturnFromOrder is Return for an order's ID or source ID.
+func (e *Engine) ReturnFromOrder(ctx context.Context, c Call, ref string, req *wire.ReturnRequest) (*wire.Return, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Return, error) {
+		return e.orders.ReturnFromOrder(ctx, c, ref, req)
+	})
+}
+
+// Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
+// back a parent reverses all its children. Without an idempotency key, a retry fails with
+// already_rolled_back, unless the order's cancellation made the rollback.
+func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Rollback, error) {
+		return e.orders.Rollback(ctx, c, id, req)
+	})
+}
+
+// Rollbacks is Rollback with a result for each reversed redemption. For a redemption without a parent, it
+// undoes the purchase like the rollback of a parent.
+func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.RollbacksResponse, error) {
+		return e.orders.Rollbacks(ctx, c, id, req)
+	})
+}
+
+// RollBackOrder is Rollbacks for all active redemptions of an order, given its ID or source ID. Each
+// redemption request is rolled back atomically, the newest first. A retry continues with the rest.
+func (e *Engine) RollBackOrder(ctx context.Context, c Call, ref string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.RollbacksResponse, error) {
+		return e.orders.RollBackOrder(ctx, c, ref, req)
+	})
+}
+
+// afterBarrier is Services.Request for a function with a result.
+func afterBarrier[T any](ctx context.Context, e *Engine, c *Call, serve func(context.Context) (*T, error)) (*T, error) {
+	ctx, err := e.core.BeginRequest(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+
+	result, err := serve(ctx)
+
+	return result, e.core.EndRequest(ctx, c, err)
+}

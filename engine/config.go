@@ -49,7 +49,7 @@ type Config struct {
 
 	// EndRecovery takes a restored directory out of recovery mode.
 	EndRecovery bool
-	// Reconcile opens a restored directory only for Engine.Reconcile. It stays in recovery mode,
+	// Reconcile opens a restored directory only for scrip reconcile. It stays in recovery mode,
 	// and no scheduled work runs.
 	Reconcile bool
 	// Restoring opens a directory whose restore has not finished. Only RestoreConfig.Complete may set it.

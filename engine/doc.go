@@ -16,6 +16,10 @@
 //
 // # Structure
 //
+// The supported API is [Open], [Config] and the methods of [Engine], apart from [Engine.Services]: enough
+// to issue a code, check out and refund. All other declarations exist for Scrip's own server and
+// commands, and can change in any release.
+//
 // This package is a facade without business logic. It connects the packages in engine/internal,
 // whose import order internal/lint enforces. docs/concepts/architecture.md describes them.
 package engine

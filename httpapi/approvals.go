@@ -63,7 +63,7 @@ func (x *exchange) handleWithApproval() error {
 	return x.afterBarrier(func(x *exchange) error { return x.server.engine.Access.Ask(x.ctx, x.call) })
 }
 
-// Repeat implements engine.Repeater by replaying an approved request.
+// Repeat replays an approved request for the engine.
 func (s *Server) Repeat(ctx context.Context, c engine.Call, again *engine.Repeat) (id string, err error) {
 	line := s.replayRoutes[again.Route]
 	if line == nil {

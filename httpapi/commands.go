@@ -44,7 +44,7 @@ func isForCommands(path string) bool {
 	return false
 }
 
-// CarryOut implements engine.Carrier. It executes cmd with the caller's permissions.
+// CarryOut executes a queued command with the caller's permissions.
 func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string, cmd *wire.Command) error {
 	as, known := commandRequests[cmd.Type]
 	if !known {

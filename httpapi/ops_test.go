@@ -219,7 +219,7 @@ func TestAPIKeyOnOpsPort(t *testing.T) {
 	n.wantOnlyPOST(path)
 	n.wantResponse(n.as("", post, path, ""), 200, `"name":"way in"`, `"role":"ADMIN"`, `"app_token"`)
 
-	keys, err := ops.engine.Access.Keys(t.Context(), ops.engine.Campaigns.Default())
+	keys, err := ops.engine.Access.FilteredKeys(t.Context(), ops.engine.Campaigns.Default(), "")
 	check(t, err)
 
 	if len(keys.Data) != 2 {

@@ -20,10 +20,10 @@ import (
 func (w *world) askTopUp(c Call) string {
 	w.t.Helper()
 	c.Ask = &Ask{Again: Repeat{Body: `{"amount":500}`}}
-	_, err := w.ChangeBalance(w.t.Context(), c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](500)})
+	_, err := afterBarrier(w.core, w.vouchers.ChangeBalance)(w.t.Context(), c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](500)})
 	w.wants(err, wire.KeyReleaseRequired)
 	var waits *wire.Error
-	if err = w.Ask(w.t.Context(), c); !errors.As(err, &waits) || waits.Key != wire.KeyReleaseRequested {
+	if err = afterBarrier(w.core, w.access.Ask)(w.t.Context(), c); !errors.As(err, &waits) || waits.Key != wire.KeyReleaseRequested {
 		w.t.Fatal(err)
 	}
 	return waits.ResourceID
@@ -35,7 +35,7 @@ func (w *world) topUp(ctx context.Context, c Call, again *Repeat) (string, error
 	if err := json.Unmarshal([]byte(again.Body), req); err != nil {
 		return "", err
 	}
-	_, err := w.ChangeBalance(ctx, c, "CARD", req)
+	_, err := afterBarrier(w.core, w.vouchers.ChangeBalance)(ctx, c, "CARD", req)
 	return "", err
 }
 
@@ -46,12 +46,12 @@ func TestApprovedRequestRunsOnce(t *testing.T) {
 	a := c.lead(0)
 	olga, ravi, ivo := a.member("olga@shop.example", staff.Owner), a.member("ravi@shop.example", staff.Admin), a.member("ivo@shop.example", staff.Admin)
 	a.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
-	_, err := a.UpdateProject(c.ctx, olga, &wire.ProjectUpdate{Releases: wire.Some(wire.ReleasesUpdate{CardAbove: wire.Some[int64](1000)})})
+	_, err := afterBarrier(a.core, a.access.UpdateProject)(c.ctx, olga, &wire.ProjectUpdate{Releases: wire.Some(wire.ReleasesUpdate{CardAbove: wire.Some[int64](1000)})})
 	a.ok(err)
 	done := func(w *world, id string, want int64) {
 		t.Helper()
 		c.until("the request is done", func() bool {
-			r, err := w.Request(c.ctx, ivo, id)
+			r, err := afterBarrier(w.core, w.access.Request)(c.ctx, ivo, id)
 			return err == nil && r.Status == wire.RequestDone
 		})
 		if got := w.shop().Voucher("CARD").Gift.Balance.Value; got != want {
@@ -59,14 +59,14 @@ func TestApprovedRequestRunsOnce(t *testing.T) {
 		}
 	}
 	for _, w := range c.nodes {
-		w.RepeatBy(w.topUp)
+		w.access.RepeatBy(w.topUp)
 	}
 	id := a.askTopUp(ivo)
 	var all sync.WaitGroup
 	var agreed [2]atomic.Int32
 	for i := range 6 {
 		all.Go(func() {
-			if _, err := c.nodes[i%3].ReleaseRequest(c.ctx, []Call{olga, ravi}[i%2], id); err == nil {
+			if _, err := afterBarrier(c.nodes[i%3].core, c.nodes[i%3].access.ReleaseRequest)(c.ctx, []Call{olga, ravi}[i%2], id); err == nil {
 				agreed[i%2].Add(1)
 			} else if !core.IsKey(err, wire.KeyOutdatedCopy) {
 				t.Error(err)
@@ -81,20 +81,20 @@ func TestApprovedRequestRunsOnce(t *testing.T) {
 
 	for i, gives := range []bool{false, true} {
 		old := c.lead(i)
-		old.RepeatBy(func(ctx context.Context, call Call, again *Repeat) (_ string, err error) {
+		old.access.RepeatBy(func(ctx context.Context, call Call, again *Repeat) (_ string, err error) {
 			if gives {
 				_, err = old.topUp(ctx, call, again)
 			}
 			return "", errors.Join(errors.New("the node ends here"), fmt.Errorf("%v", err))
 		})
 		id := old.askTopUp(ivo)
-		_, err := old.ReleaseRequest(c.ctx, olga, id)
+		_, err := afterBarrier(old.core, old.access.ReleaseRequest)(c.ctx, olga, id)
 		old.wants(err, wire.KeyOutcomeUnknown)
 		next := c.lead(2)
 		c.stop(i)
 		done(next, id, 2000+500*int64(i))
 		back := c.start(i)
-		back.RepeatBy(back.topUp)
+		back.access.RepeatBy(back.topUp)
 	}
 }
 
@@ -103,12 +103,12 @@ func TestApprovalRequestsClose(t *testing.T) {
 	w := newWorld(t, 1)
 	olga, ravi := w.member("olga@shop.example", staff.Owner), w.member("ravi@shop.example", staff.Admin)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
-	_, err := w.UpdateProject(t.Context(), olga, &wire.ProjectUpdate{Releases: wire.Some(wire.ReleasesUpdate{CardAbove: wire.Some[int64](0)})})
+	_, err := w.access.UpdateProject(t.Context(), olga, &wire.ProjectUpdate{Releases: wire.Some(wire.ReleasesUpdate{CardAbove: wire.Some[int64](0)})})
 	w.ok(err)
 	const day = 24 * 3600 * 1000
 	old := w.askTopUp(ravi)
 	w.advance(10 * day)
-	_, err = w.ReleaseRequest(t.Context(), w.member("olga@shop.example", staff.Owner), old)
+	_, err = w.access.ReleaseRequest(t.Context(), w.member("olga@shop.example", staff.Owner), old)
 	w.wants(err, wire.KeyOutdatedCopy)
 	if w.askTopUp(w.member("ravi@shop.example", staff.Admin)) == old {
 		t.Error("who asks again gets the request that has expired")
@@ -116,13 +116,13 @@ func TestApprovalRequestsClose(t *testing.T) {
 	w.advance(30 * day)
 	ravi = w.member("ravi@shop.example", staff.Admin)
 	w.askTopUp(ravi)
-	_, err = w.Request(t.Context(), ravi, old)
+	_, err = w.access.Request(t.Context(), ravi, old)
 	w.wants(err, wire.KeyNotFound)
 	for i := range 50 {
 		ravi.Key, ravi.Ask = fmt.Sprint("key-", i), new(Ask)
-		_, err = w.ChangeBalance(t.Context(), ravi, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1)})
+		_, err = w.vouchers.ChangeBalance(t.Context(), ravi, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1)})
 		w.wants(err, wire.KeyReleaseRequired)
-		err = w.Ask(t.Context(), ravi)
+		err = w.access.Ask(t.Context(), ravi)
 	}
 	w.wants(err, wire.KeyForbidden)
 }
@@ -131,11 +131,11 @@ func TestApprovalRequestsClose(t *testing.T) {
 func (w *world) keptFile(req wire.ExportCreate) (string, []string) {
 	w.t.Helper()
 	req.ExportedObject, req.Parameters = "voucher", wire.ExportParameters{CampaignID: "Club", Fields: []string{"code"}}
-	x, err := w.CreateExport(w.t.Context(), w.c, &req)
+	x, err := w.bulk.CreateExport(w.t.Context(), w.c, &req)
 	w.ok(err)
 	var file *ExportFile
 	await.Until(w.t, "the file", func() bool {
-		file, err = w.ExportFile(w.t.Context(), w.c, x.ID)
+		file, err = w.bulk.ExportFile(w.t.Context(), w.c, x.ID)
 		return err == nil
 	})
 	var text strings.Builder
@@ -200,16 +200,16 @@ func TestReservedCodesAreNotAssigned(t *testing.T) {
 	if _, again := w.keptFile(wire.ExportCreate{KeptID: id}); len(again) != len(backup)-1 {
 		t.Errorf("the first file has %d codes now, and had %d", len(again), len(backup))
 	}
-	w.ok(w.FreeKeptCodes(t.Context(), w.c, "Club", id))
+	w.ok(w.vouchers.FreeKeptCodes(t.Context(), w.c, "Club", id))
 	w.ok(take("after"))
-	files, err := w.Exports(t.Context(), w.c, Page{Limit: 10})
+	files, err := w.bulk.Exports(t.Context(), w.c, Page{Limit: 10})
 	w.ok(err)
 	for _, x := range files.Data {
 		if first := x.KeptID == id; x.Campaign != "Club" || x.Kept != (x.KeptID != "" && !first) || (x.Purpose == "Agency") != first {
 			t.Errorf("a file cannot be told from the others: %+v", x)
 		}
 	}
-	now, err := w.KeptCodes(t.Context(), w.c, "Club")
+	now, err := w.vouchers.KeptCodes(t.Context(), w.c, "Club")
 	if w.ok(err); now.Free != int64(len(backup)-2) || now.Kept != 1 || len(now.Files) != 1 {
 		t.Errorf("after the first file was given up: %+v", now)
 	}

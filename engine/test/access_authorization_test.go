@@ -3,17 +3,22 @@ package test
 import (
 	"context"
 	"io"
+	"os"
+	"path"
+	"path/filepath"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // asksNobody are the methods that have a Call and are for everybody: the ways in, and what is no secret.
-var asksNobody = map[string]bool{"EnterStaff": true, "ResetStaffPassword": true, "SendPortalCode": true, "OwnProject": true, "Zone": true, "Defaults": true}
+var asksNobody = map[string]bool{"EnterStaff": true, "ResetStaffPassword": true, "SendPortalCode": true, "OwnProject": true, "WhoseDefaults": true}
 
 // Without it a new method forgets to ask who calls, and whoever has any key of the project reads or changes what is not hers.
 func TestEveryMethodAuthorizesCaller(t *testing.T) {
@@ -26,9 +31,8 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 		"Prices":               &wire.PricesRequest{Order: &wire.Order{Items: []wire.OrderItem{{SourceID: "x"}}}},
 		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
 	}
-	engine := reflect.ValueOf(w.Engine)
-	for i := range engine.NumMethod() {
-		name, method := engine.Type().Method(i).Name, engine.Method(i)
+	for name, method := range calledMethods(t, w.Engine.Engine) {
+		name = path.Ext(name)[1:]
 		if asksNobody[name] || !takes[Call](method.Type()) {
 			continue
 		}
@@ -74,6 +78,67 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 			t.Errorf("%s asks for other things than who calls: say in said what it wants", name)
 		}
 	}
+}
+
+// calledMethods returns the methods of Engine, and those of the services that other packages call, by
+// their qualified names.
+func calledMethods(t *testing.T, e *engine.Engine) map[string]reflect.Value {
+	methods := map[string]reflect.Value{}
+	for method, value := range reflect.ValueOf(e).Methods() {
+		methods["Engine."+method.Name] = value
+	}
+
+	source := sourceOf(t, "httpapi", "bench", "internal/cli", "internal/demo", "internal/server")
+	source = strings.ReplaceAll(source, ".calls.checkout.", ".Redemption.")
+
+	selectors := map[string]bool{}
+	for _, selector := range regexp.MustCompile(`\.[A-Z]\w*\.[A-Z]\w*`).FindAllString(source, -1) {
+		selectors[selector[1:]] = true
+	}
+
+	for field, service := range reflect.ValueOf(e.Services()).Elem().Fields() {
+		if !field.IsExported() {
+			continue
+		}
+
+		for method, value := range service.Methods() {
+			if name := field.Name + "." + method.Name; selectors[name] {
+				methods[name] = value
+			}
+		}
+	}
+
+	if len(methods) < 350 {
+		t.Fatalf("found %d methods, want at least 350: do handlers name the services differently?", len(methods))
+	}
+
+	return methods
+}
+
+// sourceOf returns the concatenated files of packages, without their tests.
+func sourceOf(t *testing.T, dirs ...string) string {
+	var source strings.Builder
+
+	for _, dir := range dirs {
+		files, err := filepath.Glob(filepath.Join("../..", dir, "*.go"))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, file := range files {
+			if strings.HasSuffix(file, "_test.go") {
+				continue
+			}
+
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			source.Write(text)
+		}
+	}
+
+	return source.String()
 }
 
 func takes[T any](method reflect.Type) bool {

@@ -22,9 +22,9 @@ func TestDeletedCardReportsOnlyActualSpending(t *testing.T) {
 				w.shop().Redeem(code, fmt.Sprintf(`,"order":{"amount":%d}`, tc.spent))
 			}
 			if tc.deleted == "code" {
-				w.ok(w.DeleteVoucher(t.Context(), w.forced(), code))
+				w.ok(w.vouchers.DeleteVoucher(t.Context(), w.forced(), code))
 			} else {
-				_, err := w.DeleteCampaign(t.Context(), w.forced(), "Presents")
+				_, err := w.campaigns.DeleteCampaign(t.Context(), w.forced(), "Presents")
 				w.ok(err)
 			}
 			same(t, "spent_card_amount", w.comesBack(w.c, redemption, `{"items":[{"line":1}],"dry":true}`).SpentCardAmount.Value, tc.spent)

@@ -29,7 +29,7 @@ func newRejectedCardMail(t *testing.T, reply string) rejectedCardMail {
 	w.ok(w.orderAs(w.c, bobs("17", "PAID", present(1, 5000, forAnn))))
 	await.Until(t, "the first attempt", func() bool {
 		w.access.UseMailer(smtp) // wakes the sender
-		queue, err := w.Mails(t.Context(), w.c)
+		queue, err := w.access.Mails(t.Context(), w.c)
 		w.ok(err)
 		return len(queue.Data) == 1 && queue.Data[0].Error != ""
 	})
@@ -38,7 +38,7 @@ func newRejectedCardMail(t *testing.T, reply string) rejectedCardMail {
 
 func (w rejectedCardMail) card() wire.SoldCard {
 	w.t.Helper()
-	cards, err := w.SoldCards(w.t.Context(), w.c, "17")
+	cards, err := w.automation.SoldCards(w.t.Context(), w.c, "17")
 	w.ok(err)
 	return cards.Data[0]
 }
@@ -48,7 +48,7 @@ func (w rejectedCardMail) correctAddress() {
 }
 
 func (w rejectedCardMail) resend() {
-	_, err := w.SendCard(w.t.Context(), w.c, "17", "1")
+	_, err := w.automation.SendCard(w.t.Context(), w.c, "17", "1")
 	w.ok(err)
 }
 
@@ -61,7 +61,7 @@ func (w rejectedCardMail) drain(change func(rejectedCardMail)) string {
 	await.Until(w.t, "the email to be queued", func() bool { return w.automation.Round(w.t.Context()) == nil })
 	await.Until(w.t, "the queue to drain", func() bool {
 		w.access.UseMailer(w.cfg.Mail)
-		queue, err := w.Mails(w.t.Context(), w.c)
+		queue, err := w.access.Mails(w.t.Context(), w.c)
 		w.ok(err)
 		for _, m := range queue.Data {
 			if m.State == wire.MailWaiting {
@@ -85,7 +85,7 @@ func TestCardEmailAfterRejection(t *testing.T) {
 		w.resend()
 	}
 	canceled := func(w rejectedCardMail) { w.ok(w.orderAs(w.c, `{"source_id":"17","status":"CANCELED"}`)) }
-	deleted := func(w rejectedCardMail) { w.ok(w.DeleteVoucher(w.t.Context(), w.forced(), w.card().Code)) }
+	deleted := func(w rejectedCardMail) { w.ok(w.vouchers.DeleteVoucher(w.t.Context(), w.forced(), w.card().Code)) }
 	for _, tc := range []struct {
 		name, reply string
 		change      func(rejectedCardMail)

@@ -232,7 +232,7 @@ func TestResoldPhysicalCardIsNotPaidTwice(t *testing.T) {
 // Without it the card in the recipient's mail is worth nothing after a restore.
 func TestASoldCardHasItsCodeAgainAfterARestore(t *testing.T) {
 	w, _ := cardShop(t, 1)
-	_, err := w.Backup(t.Context(), "before")
+	_, err := w.node.Backup(t.Context(), "before")
 	w.ok(err)
 	order := bobs("17", "PAID", present(1, 5000, ""))
 	w.writeOrder(order)
@@ -281,7 +281,7 @@ func TestReturnedCardIsReversedOnceInDailyTotals(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	f := func(want string) {
 		t.Helper()
-		sums, err := w.DaySums(t.Context(), w.c, "")
+		sums, err := w.reports.DaySums(t.Context(), w.c, "")
 		w.ok(err)
 		all := sums.Total[0]
 		same(t, "cards sold and undone", fmt.Sprint(all.CardsSold, all.SoldAmount, all.CardsCanceled, all.CanceledAmount), want)
@@ -307,7 +307,7 @@ func TestUndoneCardIsReversedOnceInDailyTotals(t *testing.T) {
 	totalsAre := func(want string) {
 		t.Helper()
 
-		sums, err := w.DaySums(t.Context(), w.c, "")
+		sums, err := w.reports.DaySums(t.Context(), w.c, "")
 		w.ok(err)
 		same(t, "cards sold and undone", fmt.Sprint(sums.Total[0].CardsSold, sums.Total[0].CardsCanceled), want)
 	}

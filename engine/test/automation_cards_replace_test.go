@@ -14,14 +14,14 @@ import (
 
 func (w *world) replaceCard(code string) *wire.Voucher {
 	w.t.Helper()
-	next, err := w.ReplaceCard(w.t.Context(), w.c, code, &wire.CardReplacement{Reason: "lost on the train"})
+	next, err := w.automation.ReplaceCard(w.t.Context(), w.c, code, &wire.CardReplacement{Reason: "lost on the train"})
 	w.ok(err)
 	return next
 }
 
 func (w *world) owed() wire.CurrencyLiability {
 	w.t.Helper()
-	owed, err := w.Liability(w.t.Context(), w.c, LiabilityQuery{})
+	owed, err := w.reports.Liability(w.t.Context(), w.c, LiabilityQuery{})
 	w.ok(err)
 	return owed.Data[0]
 }
@@ -35,10 +35,12 @@ func TestALostCardIsReplacedOnce(t *testing.T) {
 	var errs [4]error
 	var clerks sync.WaitGroup
 	for i := range all {
-		clerks.Go(func() { all[i], errs[i] = w.ReplaceCard(t.Context(), w.c, "LOST", new(wire.CardReplacement)) })
+		clerks.Go(func() {
+			all[i], errs[i] = w.automation.ReplaceCard(t.Context(), w.c, "LOST", new(wire.CardReplacement))
+		})
 	}
 	clerks.Wait()
-	noted, err := w.Audit(t.Context(), w.c, AuditQuery{Event: "voucher.balance_changed"})
+	noted, err := w.access.Audit(t.Context(), w.c, AuditQuery{Event: "voucher.balance_changed"})
 	w.ok(err)
 	same(t, "changes of balances that the audit log has at once", len(noted.Data), 2)
 	w.passDays()
@@ -62,7 +64,7 @@ func TestALostCardIsReplacedOnce(t *testing.T) {
 	w.shop().Ledger(next.Code, 5000)
 	same(t, "what is owed", w.owed(), wire.CurrencyLiability{Currency: "CHF", Issued: 5000, Added: 5000, Removed: 5000, Closing: 5000, AddedReplaced: 5000, RemovedReplaced: 5000})
 
-	_, err = w.ChangeBalance(t.Context(), w.c, "LOST", &wire.BalanceChange{Amount: wire.Some[int64](700)})
+	_, err = w.vouchers.ChangeBalance(t.Context(), w.c, "LOST", &wire.BalanceChange{Amount: wire.Some[int64](700)})
 	w.ok(err)
 	w.shop().Ledger(w.replaceCard("LOST").Code, 700)
 	w.shop().Ledger(next.Code, 5000)
@@ -94,7 +96,7 @@ func TestIrreplaceableCardIsUnchanged(t *testing.T) {
 		t.Helper()
 		made, err := w.CreateVoucher(t.Context(), w.c, "", bootstraptest.Decode[wire.VoucherCreate](t, body))
 		w.ok(err)
-		_, err = w.ReplaceCard(t.Context(), c, made.Code, new(wire.CardReplacement))
+		_, err = w.automation.ReplaceCard(t.Context(), c, made.Code, new(wire.CardReplacement))
 		w.wants(err, key)
 		same(t, "it is on", w.shop().Voucher(made.Code).Active, true)
 	}
@@ -116,7 +118,7 @@ func TestSalesGoodwillAndReplacementsAreSeparate(t *testing.T) {
 	cards := w.cardsAre("17", "DELIVERED 5000, DELIVERED 2000")
 	add := func(c Call, amount int64, goodwill bool) {
 		t.Helper()
-		_, err := w.ChangeBalance(t.Context(), c, "BLANK", &wire.BalanceChange{Amount: wire.Some(amount), Reason: "late", Goodwill: goodwill})
+		_, err := w.vouchers.ChangeBalance(t.Context(), c, "BLANK", &wire.BalanceChange{Amount: wire.Some(amount), Reason: "late", Goodwill: goodwill})
 		w.ok(err)
 	}
 	add(w.member("sam@shop.example", staff.Support), 100, false)
@@ -129,7 +131,7 @@ func TestSalesGoodwillAndReplacementsAreSeparate(t *testing.T) {
 	same(t, "what is owed", w.owed(), wire.CurrencyLiability{Currency: "USD", Issued: 5000, Added: 12123, Removed: 17000, Closing: 123,
 		IssuedSold: 5000, AddedSold: 2000, AddedGoodwill: 120, AddedReplaced: 10000, RemovedCanceled: 7000, RemovedReplaced: 10000})
 
-	life, err := w.Timeline(t.Context(), w.c, last.Code, Page{Limit: 10})
+	life, err := w.reports.Timeline(t.Context(), w.c, last.Code, Page{Limit: 10})
 	w.ok(err)
 	var whys []string
 	for _, e := range life.Data {
@@ -188,7 +190,7 @@ func TestRefundReachesReplacementCard(t *testing.T) {
 	w.reopen() // whether the money has moved or not
 	f(3600)
 
-	w.ok(w.DeleteVoucher(t.Context(), w.c, cards[1]))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, cards[1]))
 	w.passDays()
 	w.reopen()
 	w.givesBack(paid["late"])
@@ -205,7 +207,7 @@ func TestReactivatedCardKeepsRefunds(t *testing.T) {
 	next := w.replaceCard("FOUND")
 	f := func(on bool, redemption string, want int64) {
 		t.Helper()
-		_, err := w.SetVoucherEnabled(t.Context(), w.c, "FOUND", on)
+		_, err := w.vouchers.SetVoucherEnabled(t.Context(), w.c, "FOUND", on)
 		w.ok(err)
 		w.givesBack(redemption)
 		w.settle()
@@ -213,7 +215,7 @@ func TestReactivatedCardKeepsRefunds(t *testing.T) {
 		w.shop().Ledger(next.Code, 3000)
 	}
 	f(true, first, 1000)
-	_, err := w.ChangeBalance(t.Context(), w.c, "FOUND", &wire.BalanceChange{Amount: wire.Some[int64](500)})
+	_, err := w.vouchers.ChangeBalance(t.Context(), w.c, "FOUND", &wire.BalanceChange{Amount: wire.Some[int64](500)})
 	w.ok(err)
 	f(false, second, 2500)
 }

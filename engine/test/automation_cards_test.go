@@ -51,7 +51,7 @@ func (w *world) writeOrder(body string) {
 // cardsAre wants the cards of an order as "DELIVERED 5000, ENDED 0": status and balance.
 func (w *world) cardsAre(order, want string) []wire.SoldCard {
 	w.t.Helper()
-	list, err := w.SoldCards(w.t.Context(), w.c, order)
+	list, err := afterBarrier(w.core, w.automation.SoldCards)(w.t.Context(), w.c, order)
 	w.ok(err)
 	var got []string
 	for _, k := range list.Data {
@@ -80,7 +80,7 @@ func TestPaidOrderIssuesCardsOnce(t *testing.T) {
 		first := w.cardsAre("17", "DELIVERED 5000, DELIVERED 5000")
 		w.writeOrder(bobs("17", "PAID", lines...))
 		w.passDays()
-		w.ok(w.DeleteVoucher(t.Context(), w.forced(), first[1].Code))
+		w.ok(w.vouchers.DeleteVoucher(t.Context(), w.forced(), first[1].Code))
 		w.ok(w.Close())
 		w.Engine = open(t, w.fs, in.serves, func(c *Config) { c.Clock = w.clock })
 		w.writeOrder(`{"source_id":"17","status":"FULFILLED"}`)
@@ -139,7 +139,7 @@ func TestRefundVoidsUnspentBalance(t *testing.T) {
 	w.writeOrder(bobs("17", "PAID", present(1, 5000, forAnn)))
 	code := w.cardsAre("17", "DELIVERED 5000")[0].Code
 	w.shop().Redeem(code, `,"order":{"amount":3000}`)
-	_, err := w.ChangeBalance(t.Context(), w.c, code, &wire.BalanceChange{Amount: wire.Some[int64](700)})
+	_, err := w.vouchers.ChangeBalance(t.Context(), w.c, code, &wire.BalanceChange{Amount: wire.Some[int64](700)})
 	w.ok(err)
 	w.shop().Validate(code, `,"order":{"amount":2500},"session":{"type":"LOCK"}`)
 	w.writeOrder(`{"source_id":"17","status":"CANCELED"}`)
@@ -166,13 +166,13 @@ func TestCardsFollowTheLinesOfTheirOrder(t *testing.T) {
 	w.cardsAre("17", "ENDED 0, DELIVERED 5000, DELIVERED 2000")
 	same(t, "mails", len(in.to("")), 1)
 	for range 2 {
-		_, err := w.SendCard(t.Context(), w.shop().Keyed("again"), "17", "2")
+		_, err := w.automation.SendCard(t.Context(), w.shop().Keyed("again"), "17", "2")
 		w.ok(err)
 	}
 	w.settle()
 	same(t, "mails to the corrected address", len(in.to("dora@customer.example")), 2)
 	for number, key := range map[string]string{"1": wire.KeyInvalidOrder, "3": wire.KeyInvalidOrder, "4": wire.KeyNotFound, "0": wire.KeyNotFound} {
-		_, err := w.SendCard(t.Context(), w.c, "17", number)
+		_, err := w.automation.SendCard(t.Context(), w.c, "17", number)
 		w.wants(err, key)
 	}
 }
@@ -256,7 +256,7 @@ func TestInvalidCardSalesAreRejected(t *testing.T) {
 
 	w.shop().TenPercent("Ten", "", "")
 	product := func(c Call, card string) error {
-		_, err := w.PutProduct(t.Context(), c, "present", bootstraptest.Decode[wire.ProductPut](t, `{"gift_card":`+card+`}`))
+		_, err := w.campaigns.PutProduct(t.Context(), c, "present", bootstraptest.Decode[wire.ProductPut](t, `{"gift_card":`+card+`}`))
 		return err
 	}
 	refused(product(w.c, `{"campaign":"Ten","min_amount":1,"max_amount":2}`), "gift_card.campaign")
@@ -342,7 +342,7 @@ func TestAPlasticCardIsActivatedOnce(t *testing.T) {
 	w.shop().Add("Presents", "TWICE", `{}`)
 	till := w.member("tim@shop.example", staff.Till)
 	activate := func(code, receipt string, amount int64) (*wire.SoldCard, error) {
-		return w.ActivateCard(t.Context(), till, code, &wire.CardActivation{Amount: amount, SourceID: receipt})
+		return w.automation.ActivateCard(t.Context(), till, code, &wire.CardActivation{Amount: amount, SourceID: receipt})
 	}
 	refused := func(receipt string, amount int64, key string) {
 		t.Helper()
@@ -385,14 +385,14 @@ func TestErasureRemovesDeliveryOptions(t *testing.T) {
 	w, in := cardShop(t, 1)
 	w.writeOrder(bobs("17", "PAID", present(1, 5000, forAnn+`,"message":"<script>secret</script>","deliver_at":"2027-01-16"`), present(1, 1000, `"channel":"event","message":"secret"`)))
 	name := strings.TrimPrefix(w.cardsAre("17", "SCHEDULED 5000, DELIVERED 1000")[0].PageURL, "https://codes.example/gift-cards/")
-	page, err := w.CardPage(t.Context(), name, "de")
+	page, err := w.automation.CardPage(t.Context(), name, "de")
 	if w.ok(err); !strings.Contains(page, "&lt;script&gt;secret") || !strings.Contains(page, "Von Bob") {
 		t.Errorf("the page: %s", page)
 	}
-	_, err = w.CardPage(t.Context(), strings.Replace(name, "_1_", "_2_", 1), "")
+	_, err = w.automation.CardPage(t.Context(), strings.Replace(name, "_1_", "_2_", 1), "")
 	w.wants(err, wire.KeyNotFound)
 
-	w.ok(w.DeleteCustomer(t.Context(), w.c, "bob"))
+	w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "bob"))
 	w.passHours(24)
 	w.settle()
 	code := w.cardsAre("17", "DELIVERED 5000, DELIVERED 1000")[0].Code
@@ -400,12 +400,12 @@ func TestErasureRemovesDeliveryOptions(t *testing.T) {
 	for _, d := range w.eventsOf(wire.EventCardDue) {
 		same(t, "what a sink gets", string(d.Metadata), "{}")
 	}
-	page, err = w.CardPage(t.Context(), name, "")
+	page, err = w.automation.CardPage(t.Context(), name, "")
 	if w.ok(err); strings.Contains(page, "secret") || strings.Contains(page, "Bob") || !strings.Contains(page, code) {
 		t.Errorf("the page: %s", page)
 	}
 	w.writeOrder(`{"source_id":"17","status":"CANCELED"}`)
-	_, err = w.CardPage(t.Context(), name, "")
+	_, err = w.automation.CardPage(t.Context(), name, "")
 	w.wants(err, wire.KeyNotFound)
 }
 
@@ -416,7 +416,7 @@ func TestTheMailOfAnErasedBuyerIsDropped(t *testing.T) {
 	w.ok(w.orderAs(w.c, bobs("17", "PAID", present(1, 5000, forAnn))))
 	waiting := func() int { return w.core.Catalog.View().CountDocuments(w.c.Caller.Project, catalog.DocumentMail) }
 	await.Until(t, "the mail", func() bool { return waiting() == 1 })
-	w.ok(w.DeleteCustomer(t.Context(), w.c, "bob"))
+	w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "bob"))
 	same(t, "mails", waiting(), 0)
 }
 

@@ -60,7 +60,7 @@ func (w *world) annPaysByCard(origin string) (redemption string) {
 func (w *world) updateCampaign(name, body string) *wire.Campaign {
 	w.t.Helper()
 
-	campaign, err := w.UpdateCampaign(w.t.Context(), w.c, name, bootstraptest.Decode[wire.CampaignUpdate](w.t, body))
+	campaign, err := w.campaigns.UpdateCampaign(w.t.Context(), w.c, name, bootstraptest.Decode[wire.CampaignUpdate](w.t, body))
 	w.ok(err)
 
 	return campaign
@@ -68,18 +68,18 @@ func (w *world) updateCampaign(name, body string) *wire.Campaign {
 
 // cardEndings make the card CARD unusable.
 var cardEndings = map[string]func(*world){
-	"deleted card": func(w *world) { w.ok(w.DeleteVoucher(w.t.Context(), w.c, "CARD")) },
+	"deleted card": func(w *world) { w.ok(w.vouchers.DeleteVoucher(w.t.Context(), w.c, "CARD")) },
 	"deleted campaign": func(w *world) {
-		_, err := w.DeleteCampaign(w.t.Context(), w.c, "Cards")
+		_, err := w.campaigns.DeleteCampaign(w.t.Context(), w.c, "Cards")
 		w.ok(err)
 	},
 	"replaced card, whose replacement is deleted": func(w *world) {
-		_, err := w.ChangeBalance(w.t.Context(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1)})
+		_, err := w.vouchers.ChangeBalance(w.t.Context(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1)})
 		w.ok(err)
-		w.ok(w.DeleteVoucher(w.t.Context(), w.forced(), w.replaceCard("CARD").Code))
+		w.ok(w.vouchers.DeleteVoucher(w.t.Context(), w.forced(), w.replaceCard("CARD").Code))
 	},
 	"expired card": func(w *world) {
-		_, err := w.UpdateVoucher(w.t.Context(), w.c, "CARD", &wire.VoucherUpdate{ExpirationDate: wire.Some(wire.Time(epoch + anHour))})
+		_, err := w.vouchers.UpdateVoucher(w.t.Context(), w.c, "CARD", &wire.VoucherUpdate{ExpirationDate: wire.Some(wire.Time(epoch + anHour))})
 		w.ok(err)
 		w.passHours(2)
 	},
@@ -177,7 +177,7 @@ func TestRefundNamesTheReplacementOrTheExtension(t *testing.T) {
 	same(t, "expiration", w.shop().Voucher("CARD").ExpirationDate, back.Date+wire.Time(90*24*anHour))
 	same(t, "mentions the extension", strings.Contains(back.Redemptions[0].Notice, "is now valid until"), true)
 
-	w.ok(w.DeleteVoucher(t.Context(), w.forced(), "CARD"))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.forced(), "CARD"))
 
 	first := w.returnLine("pot", redemption, 0).Redemptions[0].Replacement
 	if first == nil {
@@ -211,7 +211,7 @@ func TestForcedDeletionForfeitsAnEarlierRefund(t *testing.T) {
 
 	cardEndings["expired card"](w)
 	w.returnLine("pot", redemption, 0)
-	w.ok(w.DeleteVoucher(t.Context(), w.forced(), "CARD"))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.forced(), "CARD"))
 	w.settle()
 
 	same(t, "liability", w.owed().Closing, 0)
@@ -226,7 +226,7 @@ func TestCanceledSaleReachesTheReplacementOfADeletedCard(t *testing.T) {
 
 	code := w.cardsAre("sale", "DELIVERED 5000")[0].Code
 	redemption := w.paidByCard(code, "goods")
-	w.ok(w.DeleteVoucher(t.Context(), w.forced(), code))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.forced(), code))
 
 	replacement := w.returnLine("pot", redemption, 0).Redemptions[0].Replacement
 	w.writeOrder(`{"source_id":"sale","status":"CANCELED"}`)

@@ -18,7 +18,7 @@ import (
 
 func (w *world) hasTreats() {
 	w.t.Helper()
-	_, err := w.PutMetadataSchema(w.t.Context(), w.c, "", bootstraptest.Decode[wire.MetadataSchemaPut](w.t,
+	_, err := afterBarrier(w.core, w.campaigns.PutMetadataSchema)(w.t.Context(), w.c, "", bootstraptest.Decode[wire.MetadataSchemaPut](w.t,
 		`{"related_object":"customer","properties":{"offers":{"type":"boolean","optional":true}}}`))
 	w.ok(err)
 	w.shop().TenPercent("Treats", `,"type":"AUTO_UPDATE"`, "")
@@ -34,7 +34,7 @@ func treatShop(t *testing.T, shards int) (*world, *inbox) {
 
 func (w *world) automateAs(c Call, body string) error {
 	w.t.Helper()
-	_, err := w.UpdateAutomations(w.t.Context(), c, bootstraptest.Decode[wire.AutomationsUpdate](w.t, body))
+	_, err := afterBarrier(w.core, w.automation.UpdateAutomations)(w.t.Context(), c, bootstraptest.Decode[wire.AutomationsUpdate](w.t, body))
 	return err
 }
 
@@ -81,7 +81,7 @@ func TestBirthdayIssuesOneCodePerYear(t *testing.T) {
 		w.knows("hal", "1990-01-25", agrees)
 		w.shop().Customer(`{"source_id":"nowhere","birthdate":"1990-01-15","metadata":{"offers":true}}`)
 		w.automate(`"birthday":{"campaign":"Treats"}`)
-		w.ok(w.DeleteCustomer(t.Context(), w.c, "eve"))
+		w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "eve"))
 		w.after(5, in, "")
 		w.after(1, in, "ann")
 		m, told := in.to("")[0], w.eventsOf(wire.EventBirthday)[0]
@@ -139,7 +139,7 @@ func TestAutomationIssuesCodeAfterOrder(t *testing.T) {
 	order("bob", `"status":"CANCELED"`)
 	order("ann", `"status":"CREATED"`)
 	order("ann", `"status":"FULFILLED"`)
-	w.ok(w.DeleteCustomer(t.Context(), w.c, "eve"))
+	w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "eve"))
 	w.passDays()
 	order("finn", `"status":"PAID"`)
 	w.after(21, in, "")
@@ -185,7 +185,7 @@ func TestExpiryReminderIsSentOnce(t *testing.T) {
 		w.shop().Add("Treats", name, `{"holder_id":"`+name+`"`+ends)
 	}
 	w.shop().Redeem("used", `,"customer":{"source_id":"used"},"order":{"amount":100}`)
-	_, err := w.SetVoucherEnabled(t.Context(), w.c, "off", false)
+	_, err := w.vouchers.SetVoucherEnabled(t.Context(), w.c, "off", false)
 	w.ok(err)
 	w.shop().Create("card", `{"holder_id":"card","gift":{"amount":2550}`+ends)
 	w.shop().Create("empty", `{"holder_id":"empty","gift":{"amount":0}`+ends)
@@ -263,7 +263,7 @@ func TestBudgetAlertsAtThresholds(t *testing.T) {
 	take(299, "")
 	take(200, "olga")
 	w.after(24, in, "")
-	w.ok(w.SetStaffLanguage(t.Context(), olga, &wire.StaffLanguage{Language: "de"}))
+	w.ok(w.access.SetStaffLanguage(t.Context(), olga, &wire.StaffLanguage{Language: "de"}))
 	w.rollBack(take(900, "olga"))
 	take(600, "")
 	var steps []int64
@@ -314,7 +314,7 @@ func TestOneClickUnsubscribe(t *testing.T) {
 	name := strings.TrimPrefix(in.to("")[0].Stop, "https://codes.example/stop/")
 	page := func(stops bool, want string) {
 		t.Helper()
-		html, err := w.StopPage(t.Context(), name, "de", stops)
+		html, err := w.automation.StopPage(t.Context(), name, "de", stops)
 		if w.ok(err); !strings.Contains(html, want) {
 			t.Errorf("want %q in %s", want, html)
 		}
@@ -323,16 +323,16 @@ func TestOneClickUnsubscribe(t *testing.T) {
 	order(2)
 	bob := w.shop().Customer(`{"source_id":"bob"}`).ID
 	_, signature, _ := strings.Cut(name, "_")
-	_, err := w.StopPage(t.Context(), strings.TrimPrefix(bob, "cust_")+"_"+signature, "", true)
+	_, err := w.automation.StopPage(t.Context(), strings.TrimPrefix(bob, "cust_")+"_"+signature, "", true)
 	w.wants(err, wire.KeyNotFound)
 	page(true, "Erledigt")
 	order(2)
-	ann, err := w.Customer(t.Context(), w.c, "ann")
+	ann, err := w.customers.Customer(t.Context(), w.c, "ann")
 	w.ok(err)
 	same(t, "her metadata", string(ann.Metadata), `{"offers":false,"size":"M"}`)
-	w.ok(w.DeleteCustomer(t.Context(), w.c, "ann"))
+	w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "ann"))
 	page(true, "Erledigt")
-	_, err = w.Customer(t.Context(), w.c, ann.ID)
+	_, err = w.customers.Customer(t.Context(), w.c, ann.ID)
 	w.wants(err, wire.KeyNotFound)
 }
 
@@ -346,7 +346,7 @@ func TestAnAutomationReportsWhyItGaveNoCode(t *testing.T) {
 	w.automate(`"birthday":{"campaign":"One","channel":"event"}`)
 	w.after(1, in, "")
 	same(t, "events", len(w.eventsOf(wire.EventBirthday)), 1)
-	a, err := w.Automations(t.Context(), w.c)
+	a, err := w.automation.Automations(t.Context(), w.c)
 	if w.ok(err); !strings.Contains(a.Birthday.Error, "All codes of the campaign One are assigned") || a.AfterOrder != nil {
 		t.Errorf("%+v", a.Birthday)
 	}

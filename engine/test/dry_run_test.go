@@ -14,7 +14,7 @@ func TestDryRunsFailWhenWritesDo(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	id := w.shop().Redeem("TEN", twoMugs).ID
-	w.Drain()
+	w.node.Drain()
 	w.changes("o-1", `{"order":`+items(goodsLine("mug", 3, 500))+`}`, wire.KeyDraining)
 	for _, dry := range []bool{true, false} {
 		_, err := w.shop().Try("", "TEN", fmt.Sprintf(`,"dry":%t,"order":{"amount":100}`, dry))

@@ -8,20 +8,20 @@ import (
 
 func (w *world) key(body string) *wire.APIKey {
 	w.t.Helper()
-	k, err := w.CreateKey(w.t.Context(), w.c, bootstraptest.Decode[wire.APIKeyCreate](w.t, body))
+	k, err := w.access.CreateKey(w.t.Context(), w.c, bootstraptest.Decode[wire.APIKeyCreate](w.t, body))
 	w.ok(err)
 	return k
 }
 
 // opens reports whether a key's secret lets anybody in.
 func (w *world) opens(k *wire.APIKey, secret string) bool {
-	_, ok := w.Authenticate([]byte(k.AppID), []byte(secret))
+	_, ok := w.access.Authenticate([]byte(k.AppID), []byte(secret))
 	return ok
 }
 
 func (w *world) rotate(k *wire.APIKey) (secret string) {
 	w.t.Helper()
-	next, err := w.RotateKey(w.t.Context(), w.c, k.ID)
+	next, err := w.access.RotateKey(w.t.Context(), w.c, k.ID)
 	w.ok(err)
 	return next.Secret
 }
@@ -29,9 +29,9 @@ func (w *world) rotate(k *wire.APIKey) (secret string) {
 // member is a call of somebody of the team, who has signed in.
 func (w *world) member(email string, role staff.Role) Call {
 	w.t.Helper()
-	in, err := w.EnterStaff(w.t.Context(), Call{}, Visitor{}, &Identity{Email: email, Role: role})
+	in, err := afterBarrier(w.core, w.access.EnterStaff)(w.t.Context(), Call{}, Visitor{}, &Identity{Email: email, Role: role})
 	w.ok(err)
-	caller, ok := w.StaffCaller([]byte(in.Token))
+	caller, ok := w.access.StaffCaller([]byte(in.Token))
 	if !ok {
 		w.t.Fatal("the session does not open")
 	}

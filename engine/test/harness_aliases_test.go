@@ -1,8 +1,12 @@
 package test
 
-import "github.com/scrip-engine/scrip/engine"
+import (
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/engine/internal/access"
+	"github.com/scrip-engine/scrip/engine/internal/bulk"
+)
 
-// Short names for the public API.
+// Short names for common types and values.
 
 type (
 	Answered          = engine.Answered
@@ -23,14 +27,14 @@ type (
 	ClusterStatus     = engine.ClusterStatus
 	Config            = engine.Config
 	CustomerQuery     = engine.CustomerQuery
-	ExportFile        = engine.ExportFile
+	ExportFile        = bulk.ExportFile
 	Identity          = engine.Identity
 	ImportRequest     = engine.ImportRequest
 	KeptBackup        = engine.KeptBackup
 	KnownCredits      = engine.KnownCredits
 	KnownRedemption   = engine.KnownRedemption
 	LiabilityQuery    = engine.LiabilityQuery
-	Mail              = engine.Mail
+	Mail              = access.Mail
 	OrderQuery        = engine.OrderQuery
 	OwedCardsQuery    = engine.OwedCardsQuery
 	Page              = engine.Page

@@ -113,7 +113,7 @@ func (w *world) settle() {
 func (w *world) eventsOf(kind string) (all []wire.EventData) {
 	w.t.Helper()
 	for cursor, more := "", true; more; {
-		page, err := w.Events(w.t.Context(), w.c, cursor, 100)
+		page, err := afterBarrier(w.core, w.events.Events)(w.t.Context(), w.c, cursor, 100)
 		w.ok(err)
 		for _, ev := range page.Data {
 			if ev.Type == kind {
@@ -151,14 +151,14 @@ func (w *world) orderAs(c Call, body string) error {
 
 func (w *world) setProject(body string) {
 	w.t.Helper()
-	_, err := w.UpdateProject(w.t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](w.t, body))
+	_, err := w.access.UpdateProject(w.t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](w.t, body))
 	w.ok(err)
 }
 
 func (w *world) keyWith(scopes string) Call {
 	w.t.Helper()
 	k := w.key(`{"name":"shop","role":"USER","scopes":` + scopes + `}`)
-	caller, ok := w.Authenticate([]byte(k.AppID), []byte(k.Secret))
+	caller, ok := w.access.Authenticate([]byte(k.AppID), []byte(k.Secret))
 	if !ok {
 		w.t.Fatal("the key does not open")
 	}

@@ -1,6 +1,7 @@
 package test
 
 import (
+	"context"
 	"reflect"
 	"time"
 
@@ -83,6 +84,34 @@ func Open(cfg Config) (*Engine, error) {
 
 // Status returns the node's status.
 func (e *Engine) Status() engine.Status { return e.Services().Status() }
+
+// afterBarrier returns a service's method enclosed in a request, as a route would call it. The method
+// must take a context first, and return an error last.
+func afterBarrier[F any](node *core.Core, method F) F {
+	fn := reflect.ValueOf(method)
+
+	return reflect.MakeFunc(fn.Type(), func(args []reflect.Value) (results []reflect.Value) {
+		var call Call
+		if len(args) > 1 {
+			call, _ = reflect.TypeAssert[Call](args[1])
+		}
+
+		ctx, err := node.BeginRequest(args[0].Interface().(context.Context), &call)
+		if err == nil {
+			args[0] = reflect.ValueOf(ctx)
+			results = fn.Call(args)
+			err, _ = reflect.TypeAssert[error](results[len(results)-1])
+			err = node.EndRequest(ctx, &call, err)
+		}
+
+		for i := len(results); i < fn.Type().NumOut(); i++ {
+			results = append(results, reflect.Zero(fn.Type().Out(i)))
+		}
+		results[len(results)-1] = reflect.ValueOf(&err).Elem()
+
+		return results
+	}).Interface().(F)
+}
 
 // nodeConfig returns the node settings, some of which only tests set.
 func nodeConfig(c *Config) *node.Config { return privateField[node.Config](c, "node") }

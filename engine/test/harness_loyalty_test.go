@@ -22,7 +22,7 @@ func (w *world) club(rules string) (card string) {
 func (w *world) earningRules(program, rules string) {
 	w.t.Helper()
 	w.advance(1) // what was paid in the same millisecond would earn by them
-	_, err := w.CreateEarningRules(w.t.Context(), w.c, program, *bootstraptest.Decode[[]wire.EarningRuleCreate](w.t, rules))
+	_, err := afterBarrier(w.core, w.loyalty.CreateEarningRules)(w.t.Context(), w.c, program, *bootstraptest.Decode[[]wire.EarningRuleCreate](w.t, rules))
 	w.ok(err)
 }
 

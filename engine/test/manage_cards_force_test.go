@@ -11,13 +11,13 @@ func TestDeletingMoneyNeedsForce(t *testing.T) {
 	t.Parallel()
 
 	for name, remove := range map[string]func(*world, Call) error{
-		"card": func(w *world, c Call) error { return w.DeleteVoucher(w.t.Context(), c, "CARD") },
+		"card": func(w *world, c Call) error { return w.vouchers.DeleteVoucher(w.t.Context(), c, "CARD") },
 		"campaign": func(w *world, c Call) error {
-			_, err := w.DeleteCampaign(w.t.Context(), c, "Cards")
+			_, err := w.campaigns.DeleteCampaign(w.t.Context(), c, "Cards")
 			return err
 		},
 		"matching codes": func(w *world, c Call) error {
-			_, err := w.ChangeMatching(w.t.Context(), w.c, &wire.MatchingChange{All: true, Delete: true, Force: c.Force})
+			_, err := w.bulk.ChangeMatching(w.t.Context(), w.c, &wire.MatchingChange{All: true, Delete: true, Force: c.Force})
 			if err == nil {
 				w.awaitJobs()
 			}
@@ -47,10 +47,10 @@ func TestDeletingACampaignOnSaleNeedsForce(t *testing.T) {
 
 	w, _ := cardShop(t, 1)
 
-	_, err := w.DeleteCampaign(t.Context(), w.c, "Presents")
+	_, err := w.campaigns.DeleteCampaign(t.Context(), w.c, "Presents")
 	w.wants(err, wire.KeyVoucherInUse)
 
-	_, err = w.DeleteCampaign(t.Context(), w.forced(), "Presents")
+	_, err = w.campaigns.DeleteCampaign(t.Context(), w.forced(), "Presents")
 	w.ok(err)
 }
 

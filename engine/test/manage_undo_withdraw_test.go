@@ -152,7 +152,7 @@ func TestCodesToDeleteDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 	_, budget := w.importMany()
 	w.openWith(budget)
 	req := bootstraptest.Decode[wire.MatchingChange](t, `{"campaign_id":"Sale","delete":true}`)
-	found, err := w.PreviewMatching(t.Context(), w.c, req)
+	found, err := w.bulk.PreviewMatching(t.Context(), w.c, req)
 	w.ok(err)
 	req.Selection = found.Selection
 	accepted, err := w.bulk.ChangeMatching(t.Context(), w.shop().Keyed("gone"), req)

@@ -319,7 +319,7 @@ func TestReconcileArchivesUnderPressure(t *testing.T) {
 	for _, wantKnown := range []bool{false, true} {
 		for i := range 20 {
 			row := KnownRedemption{Key: fmt.Sprint("key-", i), Code: saleCode, Order: fmt.Sprint("order-", i), OrderAmount: 900}
-			if known, err := r.Reconcile(t.Context(), &row, true); err != nil || known != wantKnown {
+			if known, err := r.bulk.Reconcile(t.Context(), &row, true); err != nil || known != wantKnown {
 				t.Fatalf("row %d: known = %t, %v; want %t", i, known, err, wantKnown)
 			}
 		}

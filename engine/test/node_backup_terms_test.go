@@ -19,7 +19,7 @@ func TestRestoreKeepsTheTermsOfSales(t *testing.T) {
 	var rules, sales []string
 
 	for _, code := range []string{"BEFORE", "AFTER"} {
-		rule, err := old.CreateValidationRule(ctx, old.c, bootstraptest.Decode[wire.ValidationRuleCreate](t, fmt.Sprintf(minimum, 10000)))
+		rule, err := old.campaigns.CreateValidationRule(ctx, old.c, bootstraptest.Decode[wire.ValidationRuleCreate](t, fmt.Sprintf(minimum, 10000)))
 		old.ok(err)
 
 		old.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":3000},"validation_rules":["`+rule.ID+`"]}`)
@@ -29,13 +29,13 @@ func TestRestoreKeepsTheTermsOfSales(t *testing.T) {
 	}
 
 	lower := func(w *world, rule string) {
-		_, err := w.UpdateValidationRule(ctx, w.c, rule, bootstraptest.Decode[wire.ValidationRuleUpdate](t, fmt.Sprintf(minimum, 1)))
+		_, err := w.campaigns.UpdateValidationRule(ctx, w.c, rule, bootstraptest.Decode[wire.ValidationRuleUpdate](t, fmt.Sprintf(minimum, 1)))
 		w.ok(err)
 	}
 
 	lower(old, rules[0])
 
-	_, err := old.Backup(ctx, "backup")
+	_, err := old.node.Backup(ctx, "backup")
 	old.ok(err)
 	old.keepIn(old.place("continuous")).round()
 

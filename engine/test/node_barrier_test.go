@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -17,24 +18,54 @@ import (
 
 const tenPercentForAll = `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`
 
-// OwnProject has no code for freshness, as a new feature would have none.
+// An embedding program has no route policy. Each method is called with empty arguments, apart from a code
+// that exists.
 func TestEveryMethodWaitsForTheBarrier(t *testing.T) {
 	c := newCluster(t, 3)
 	leader, follower := c.lead(0), c.nodes[2]
-	project := leader.core.Catalog.View().Project(leader.c.Caller.Project).ID
+	embedded := reflect.ValueOf(follower.Engine.Engine)
 
 	follower.core.Shards[0].State.BetweenEntries(func() {
 		leader.shop().Create("NEW", tenPercentForAll)
 
-		ctx, cancel := context.WithTimeout(c.ctx, 50*time.Millisecond)
-		defer cancel()
+		for i := range embedded.NumMethod() {
+			name := embedded.Type().Method(i).Name
+			if name == "Close" || name == "Default" || name == "Services" {
+				continue
+			}
 
-		if err := follower.OwnProject(ctx, follower.c, project); bootstraptest.KeyOf(err) != wire.KeyUnavailable {
-			t.Errorf("error on a lagging node = %v, want a timeout", err)
+			ctx, cancel := context.WithTimeout(c.ctx, 50*time.Millisecond)
+			err := callWithDefaults(ctx, embedded.Method(i), follower.c, bootstraptest.Request(t, "NEW", ""))
+			cancel()
+
+			if bootstraptest.KeyOf(err) != wire.KeyUnavailable {
+				t.Errorf("%s: error on a lagging node = %v, want a timeout", name, err)
+			}
 		}
 	})
 
-	follower.ok(follower.OwnProject(c.ctx, follower.c, project))
+	follower.ok(follower.Redeem(c.ctx, follower.c, bootstraptest.Request(t, "NEW", ""), new(wire.RedeemResponse)))
+}
+
+// callWithDefaults calls a method of Engine with req if it takes one, and with empty values otherwise.
+func callWithDefaults(ctx context.Context, method reflect.Value, c Call, req *wire.RedeemRequest) error {
+	args := []reflect.Value{reflect.ValueOf(ctx), reflect.ValueOf(c)}
+
+	for i := len(args); i < method.Type().NumIn(); i++ {
+		switch param := method.Type().In(i); {
+		case param == reflect.TypeOf(req):
+			args = append(args, reflect.ValueOf(req))
+		case param.Kind() == reflect.Pointer:
+			args = append(args, reflect.New(param.Elem()))
+		default:
+			args = append(args, reflect.Zero(param))
+		}
+	}
+
+	results := method.Call(args)
+	err, _ := reflect.TypeAssert[error](results[len(results)-1])
+
+	return err
 }
 
 func TestRequestWaitsForTheBarrierOnce(t *testing.T) {
@@ -48,7 +79,7 @@ func TestRequestWaitsForTheBarrierOnce(t *testing.T) {
 	c.net.Isolate("c", "a", "b")
 	defer c.net.Heal()
 
-	_, err = follower.Voucher(ctx, follower.c, "NEW")
+	_, err = afterBarrier(follower.core, follower.vouchers.Voucher)(ctx, follower.c, "NEW")
 	follower.ok(err)
 }
 
@@ -65,7 +96,7 @@ func TestResponseShowsOnlyFencedChanges(t *testing.T) {
 
 	reads := map[string]func(*cluster, *world){
 		"read": func(c *cluster, w *world) {
-			_, err := w.Campaign(c.ctx, w.c, "Sale")
+			_, err := afterBarrier(w.core, w.campaigns.Campaign)(c.ctx, w.c, "Sale")
 			w.ok(err)
 		},
 		"validation": func(_ *cluster, w *world) { w.shop().Validate("UNKNOWN", "") },
@@ -106,7 +137,7 @@ func TestCheckoutsWaitForTheBarrierDuringAnImport(t *testing.T) {
 		rows = append(rows, fmt.Sprint("product-", i))
 	}
 
-	_, err := leader.ImportRows(c.ctx, leader.c, wire.AsyncProductsImport, engine.FormatCSV, strings.NewReader(strings.Join(rows, "\n")))
+	_, err := afterBarrier(leader.core, leader.bulk.ImportRows)(c.ctx, leader.c, wire.AsyncProductsImport, engine.FormatCSV, strings.NewReader(strings.Join(rows, "\n")))
 	leader.ok(err)
 
 	fences := map[uint64]bool{}
@@ -139,14 +170,14 @@ func TestLaggingNodeRejectsARevokedBearerToken(t *testing.T) {
 	leader, follower := c.lead(0), c.nodes[1]
 	leader.shop().Create("TEN", tenPercentForAll)
 
-	key, err := leader.CreateKey(c.ctx, leader.c, &wire.APIKeyCreate{Name: "shop"})
+	key, err := afterBarrier(leader.core, leader.access.CreateKey)(c.ctx, leader.c, &wire.APIKeyCreate{Name: "shop"})
 	leader.ok(err)
 
-	token, err := leader.OAuthToken([]byte(key.AppID), []byte(key.Secret), "")
+	token, err := leader.access.OAuthToken([]byte(key.AppID), []byte(key.Secret), "")
 	leader.ok(err)
 	follower.ok(follower.core.Barrier(c.ctx, &follower.c))
 
-	caller, ok := follower.AuthenticateBearer([]byte(token.AccessToken))
+	caller, ok := follower.access.AuthenticateBearer([]byte(token.AccessToken))
 	if !ok {
 		t.Fatal("the token is not accepted")
 	}
@@ -159,7 +190,7 @@ func TestLaggingNodeRejectsARevokedBearerToken(t *testing.T) {
 	_, _, err = r.Decide(c.ctx)
 	follower.ok(err)
 
-	leader.ok(leader.RevokeToken(c.ctx, call, token.AccessToken))
+	leader.ok(afterBarrier(leader.core, leader.access.RevokeToken)(c.ctx, call, token.AccessToken))
 
 	reply, err := r.Propose(c.ctx)
 	follower.ok(err)

@@ -54,7 +54,7 @@ func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 	}
 	for _, w := range []*world{a, b, c} {
 		w.until(ctx, "the console shows the full disks and their effect", func(*ClusterStatus) bool {
-			nodes, err := w.Nodes(ctx, w.c)
+			nodes, err := w.reports.Nodes(ctx, w.c)
 			w.ok(err)
 
 			for _, n := range nodes.Data {

@@ -380,7 +380,7 @@ func auditOrders(w *world) {
 	stand := map[string]int64{}
 	q := RedemptionQuery{Page: Page{Limit: 100}}
 	for more := true; more; {
-		page, err := w.Redemptions(context.Background(), w.c, q)
+		page, err := w.reports.Redemptions(context.Background(), w.c, q)
 		w.ok(err)
 		for _, entry := range page.Data {
 			red := entry.Redemption
@@ -391,7 +391,7 @@ func auditOrders(w *world) {
 				stand[red.Voucher.Code]++
 			}
 			if red.ReplacedBy != "" {
-				next, err := w.Redemption(context.Background(), w.c, red.ReplacedBy)
+				next, err := w.orders.Redemption(context.Background(), w.c, red.ReplacedBy)
 				if w.ok(err); next.Redemption.Order.Amount != 120 {
 					w.t.Errorf("%s has the place of %s, and its order is not the changed one: %+v", red.ReplacedBy, red.ID, next.Redemption.Order)
 				}

@@ -70,7 +70,7 @@ func TestMergeFailsAnUnfinishedImport(t *testing.T) {
 			w := opened(old)
 			w.awaitJobs()
 
-			job, err := w.AsyncAction(t.Context(), w.c, recorded.Job)
+			job, err := w.bulk.AsyncAction(t.Context(), w.c, recorded.Job)
 			w.ok(err)
 
 			if job.Status != wire.AsyncFailed || !strings.Contains(jsonOf(t, job), "import the file again") {

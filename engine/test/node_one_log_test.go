@@ -120,24 +120,24 @@ func (w *world) audit() (lines []string) {
 		lines = append(lines, strings.Split(ofTheMoment.ReplaceAllString(jsonOf(w.t, v), ""), "},{")...)
 	}
 	for p, more := (Page{Limit: 100, Number: 1}), true; more; p.Number++ {
-		vouchers, err := w.Vouchers(ctx, c, VoucherQuery{Page: p})
+		vouchers, err := w.vouchers.Vouchers(ctx, c, VoucherQuery{Page: p})
 		add(vouchers, err)
-		redemptions, err := w.Redemptions(ctx, c, RedemptionQuery{Page: p})
+		redemptions, err := w.reports.Redemptions(ctx, c, RedemptionQuery{Page: p})
 		add(redemptions, err)
-		orders, err := w.Orders(ctx, c, OrderQuery{Page: p})
+		orders, err := w.orders.Orders(ctx, c, OrderQuery{Page: p})
 		add(orders, err)
-		add(w.Customers(ctx, c, CustomerQuery{Page: p}))
-		add(w.Publications(ctx, c, PublicationQuery{Page: p}))
-		add(w.AsyncActions(ctx, c, p))
+		add(w.customers.Customers(ctx, c, CustomerQuery{Page: p}))
+		add(w.publications.Publications(ctx, c, PublicationQuery{Page: p}))
+		add(w.bulk.AsyncActions(ctx, c, p))
 		more = vouchers.HasMore || redemptions.HasMore || orders.HasMore
 	}
-	campaigns, err := w.Campaigns(ctx, c, CampaignQuery{})
+	campaigns, err := w.campaigns.Campaigns(ctx, c, CampaignQuery{})
 	add(campaigns, err)
 	for _, one := range campaigns.Data {
-		add(w.CampaignTotals(ctx, c, one.ID))
+		add(w.reports.CampaignTotals(ctx, c, one.ID))
 	}
 	for cursor, more := "", true; more; {
-		events, err := w.Events(ctx, c, cursor, 100)
+		events, err := w.events.Events(ctx, c, cursor, 100)
 		w.ok(err)
 		for i := range events.Data {
 			add(&events.Data[i], nil)
@@ -189,7 +189,7 @@ func (w *twoDays) checkMerged() {
 	audit := w.audit()
 	w.hasRecordedFacts(audit)
 
-	_, err := w.Events(w.t.Context(), w.c, w.Cursor, 1)
+	_, err := w.events.Events(w.t.Context(), w.c, w.Cursor, 1)
 	w.wants(err, wire.KeyInvalidQueryParams)
 
 	w.knows(w.Answered)
@@ -242,7 +242,7 @@ func (w *twoDays) knows(answered []string) {
 			w.t.Errorf("a message in the archive is not known: %v", err)
 		}
 	}
-	found, err := w.Customers(w.t.Context(), w.c, CustomerQuery{Email: "MON-customer-3@example.com"})
+	found, err := w.customers.Customers(w.t.Context(), w.c, CustomerQuery{Email: "MON-customer-3@example.com"})
 	if w.ok(err); len(found.Data) != 1 {
 		w.t.Errorf("%d customers with her address", len(found.Data))
 	}
@@ -266,7 +266,7 @@ func (w *twoDays) goesOn() {
 		w.t.Errorf("%s is given out", next.Code)
 	}
 	w.limited("Scarce", `{"scope":"per_campaign","redemptions":1}`, "")
-	_, err := w.MergeCustomers(w.t.Context(), w.c, "MON-customer-0", &wire.CustomerMerge{From: "TUE-customer-1"})
+	_, err := w.customers.MergeCustomers(w.t.Context(), w.c, "MON-customer-0", &wire.CustomerMerge{From: "TUE-customer-1"})
 	w.ok(err)
 	w.advance(day + 1)
 	w.archiveAll()

@@ -44,7 +44,7 @@ func interruptPlan(t *testing.T, entries uint64) {
 	send := func(ctx context.Context, w *world, key, file string) error {
 		call := w.Default()
 		call.Key = key
-		_, err := w.ImportPromotions(ctx, call, new(wire.PlanImport), strings.NewReader(file))
+		_, err := afterBarrier(w.core, w.bulk.ImportPromotions)(ctx, call, new(wire.PlanImport), strings.NewReader(file))
 
 		return err
 	}

@@ -61,16 +61,16 @@ func TestRefundsAndTopUpsAreRestoredWithIDs(t *testing.T) {
 				continue
 			}
 			k := KnownCredits{ID: entry.ID, Source: string(entry.SourceID), Code: "CARD", Amount: entry.Details.Balance.Amount}
-			if exists, err := r.ReconcileCredits(ctx, &k, true); err != nil || exists != (i == 0 || run > 0) {
+			if exists, err := r.bulk.ReconcileCredits(ctx, &k, true); err != nil || exists != (i == 0 || run > 0) {
 				t.Errorf("run %d, %+v: %t, %v", run, k, exists, err)
 			}
 		}
 		for i := range known {
-			exists, err := r.Reconcile(ctx, &known[i], false)
+			exists, err := r.bulk.Reconcile(ctx, &known[i], false)
 			if err != nil || exists != (run > 0) {
 				t.Errorf("run %d, %+v: %t, %v", run, known[i], exists, err)
 			}
-			if _, err := r.Reconcile(ctx, &known[i], true); err != nil {
+			if _, err := r.bulk.Reconcile(ctx, &known[i], true); err != nil {
 				t.Errorf("run %d, %+v: %v", run, known[i], err)
 			}
 		}

@@ -30,7 +30,7 @@ func TestRowsOfAListAreDistinguished(t *testing.T) {
 	for run := range 2 { // the second finds everything
 		f := func(k KnownRedemption) {
 			t.Helper()
-			if exists, err := r.Reconcile(ctx, &k, true); err != nil || exists != (run > 0) {
+			if exists, err := r.bulk.Reconcile(ctx, &k, true); err != nil || exists != (run > 0) {
 				t.Errorf("run %d, %+v: %t, %v", run, k, exists, err)
 			}
 		}
@@ -44,18 +44,18 @@ func TestRowsOfAListAreDistinguished(t *testing.T) {
 			r = in(func(c *Config) { c.Reconcile = true })
 		}
 	}
-	if _, err := r.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-4", PaidNothing: true}, true); !errors.Is(err, ErrPaidNothing) {
+	if _, err := r.bulk.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-4", PaidNothing: true}, true); !errors.Is(err, ErrPaidNothing) {
 		t.Error(err)
 	}
-	if exists, err := r.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-1", Credits: 299}, true); exists || err == nil {
+	if exists, err := r.bulk.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-1", Credits: 299}, true); exists || err == nil {
 		t.Error("another amount counts as the same payment")
 	}
 	top := KnownCredits{Source: "t-1", Code: "CARD", Amount: 50}
-	if exists, err := r.ReconcileCredits(ctx, &top, true); exists || err != nil {
+	if exists, err := r.bulk.ReconcileCredits(ctx, &top, true); exists || err != nil {
 		t.Error(exists, err)
 	}
 	top.Amount = 60
-	if exists, err := r.ReconcileCredits(ctx, &top, true); exists || err == nil {
+	if exists, err := r.bulk.ReconcileCredits(ctx, &top, true); exists || err == nil {
 		t.Error("another amount counts as credited")
 	}
 	w.ok(r.Close())

@@ -38,12 +38,12 @@ func TestReconcileRestoresSpending(t *testing.T) {
 	f := func(k KnownRedemption, exists bool, errKey string) {
 		t.Helper()
 		for _, apply := range []bool{false, true} {
-			got, err := r.Reconcile(ctx, &k, apply)
+			got, err := r.bulk.Reconcile(ctx, &k, apply)
 			if bootstraptest.KeyOf(err) != errKey || got != exists {
 				t.Errorf("%+v: %t, %v", k, got, err)
 			}
 		}
-		if got, err := r.Reconcile(ctx, &k, false); errKey == "" && (!got || err != nil) {
+		if got, err := r.bulk.Reconcile(ctx, &k, false); errKey == "" && (!got || err != nil) {
 			t.Errorf("%+v is still missing: %t, %v", k, got, err)
 		}
 	}
@@ -104,7 +104,7 @@ func TestRedemptionsAfterRestoreAreFoundAfterNextRestore(t *testing.T) {
 		dir := "next-" + strconv.Itoa(i)
 		restored(dir)
 		next := in(dir, func(c *Config) { c.Reconcile = true })
-		_, err := next.Reconcile(ctx, &KnownRedemption{ID: lost.ID, Order: "o-1", Code: "CARD", OrderAmount: 300, Credits: 300}, true)
+		_, err := next.bulk.Reconcile(ctx, &KnownRedemption{ID: lost.ID, Order: "o-1", Code: "CARD", OrderAmount: 300, Credits: 300}, true)
 		w.ok(err)
 		w.ok(next.Close())
 		next = in(dir, goesOn)

@@ -61,7 +61,7 @@ func TestResendingWithoutAnOrderNumberRecreatesNoErasedCustomer(t *testing.T) {
 func (w *world) mustSendBatch(key, order string) {
 	var batch wire.BatchRequest
 	w.ok(batch.Decode([]byte(`{"redemptions":[{"idempotency_key":"` + key + `",` + lostCard + `,` + lostCustomer + `,"order":` + order + `}]}`)))
-	w.ok(w.RedeemBatch(w.t.Context(), w.c, &batch, new(wire.BatchResponse)))
+	w.ok(w.redemption.RedeemBatch(w.t.Context(), w.c, &batch, new(wire.BatchResponse)))
 }
 
 func TestResendingEveryOrderRecreatesNoErasedCustomer(t *testing.T) {

@@ -46,7 +46,7 @@ func (w *world) afterRestore(dir string, rows ...KnownRedemption) *world {
 
 	r := w.openIn(w.fs, dir, func(c *Config) { c.Reconcile = true })
 	for i := range rows {
-		_, err := r.Reconcile(w.t.Context(), &rows[i], true)
+		_, err := r.bulk.Reconcile(w.t.Context(), &rows[i], true)
 		w.ok(err)
 	}
 
@@ -102,10 +102,10 @@ func (w *world) books() string {
 	w.t.Helper()
 	w.ok(w.customers.AwaitViews(w.t.Context()))
 
-	lines := []string{w.jsonOf(w.order("o-1"), nil), w.jsonOf(w.Orders(w.t.Context(), w.c, OrderQuery{}))}
+	lines := []string{w.jsonOf(w.order("o-1"), nil), w.jsonOf(w.orders.Orders(w.t.Context(), w.c, OrderQuery{}))}
 
 	for _, campaign := range []string{"sale", "welcome"} {
-		summary, err := w.CampaignSummary(w.t.Context(), w.c, campaign)
+		summary, err := w.reports.CampaignSummary(w.t.Context(), w.c, campaign)
 		w.ok(err)
 
 		lines = append(lines, w.jsonOf(summary.Limits, nil))
@@ -323,7 +323,7 @@ func TestLostIDsFollowTheResentOrder(t *testing.T) {
 
 	r = w.openIn(w.fs, "restored", func(c *Config) { c.Reconcile = true })
 	for _, row := range append(rows, lostRow("CARD", nil)) {
-		if exists, err := r.Reconcile(t.Context(), &row, true); !exists || err != nil {
+		if exists, err := r.bulk.Reconcile(t.Context(), &row, true); !exists || err != nil {
 			t.Errorf("reconciling %s again: %t, %v", row.Code, exists, err)
 		}
 	}
@@ -348,7 +348,7 @@ func (w *world) hasCustomers(want int) {
 	w.t.Helper()
 	w.ok(w.customers.AwaitViews(w.t.Context()))
 
-	all, err := w.Customers(w.t.Context(), w.c, CustomerQuery{})
+	all, err := w.customers.Customers(w.t.Context(), w.c, CustomerQuery{})
 	if text := w.jsonOf(all, err); len(all.Data) != want {
 		w.t.Errorf("customers = %s, want %d", text, want)
 	}
@@ -386,7 +386,7 @@ func TestResendingRecreatesNoErasedCustomer(t *testing.T) {
 				to.ok(batch.Decode([]byte(`{"redemptions":[{"idempotency_key":"pay",` + lostCard + `,` + lostCustomer + `,"order":{` + order + `}}]}`)))
 
 				var out wire.BatchResponse
-				to.ok(to.RedeemBatch(to.t.Context(), to.c, &batch, &out))
+				to.ok(to.redemption.RedeemBatch(to.t.Context(), to.c, &batch, &out))
 
 				if err := out.Results[0].Error; err != nil {
 					to.t.Fatal(err)
@@ -465,7 +465,7 @@ func TestReconcilingRecreatesNoErasedCustomer(t *testing.T) {
 	w.ok(err)
 
 	r := w.openIn(w.fs, "restored", func(c *Config) { c.Reconcile = true })
-	_, err = r.Reconcile(t.Context(), new(lostRow("TEN", nil)), true)
+	_, err = r.bulk.Reconcile(t.Context(), new(lostRow("TEN", nil)), true)
 	w.ok(err)
 
 	r.usedTimes(map[string]int64{"TEN": 1})

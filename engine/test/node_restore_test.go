@@ -121,7 +121,7 @@ func (s *interruptedShop) restore(disk vfs.FS) {
 	cfg.FS = disk
 	cfg.Complete = func(*BackupInfo) error {
 		r := s.openIn(disk, cfg.Dir, func(c *Config) { c.Reconcile, c.Restoring = true, true })
-		_, err := r.Reconcile(s.t.Context(), &KnownRedemption{Code: "CARD", Order: "o-1", Credits: 300}, true)
+		_, err := r.bulk.Reconcile(s.t.Context(), &KnownRedemption{Code: "CARD", Order: "o-1", Credits: 300}, true)
 
 		return errors.Join(err, r.Close())
 	}

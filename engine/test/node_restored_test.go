@@ -35,7 +35,7 @@ func TestARestoredClusterLeavesTheOldNodesAlone(t *testing.T) {
 		return strings.Contains(log.String(), "rejected a peer connection") && strings.Contains(log.String(), "belongs to cluster "+cluster)
 	})
 	await.Until(t, "the list to have the new node alone", func() bool {
-		s, err := w.ClusterStatus(t.Context())
+		s, err := w.node.ClusterStatus(t.Context())
 		return err == nil && len(s.Nodes) == 1 && s.Nodes[0].State == NodeMember
 	})
 	if all := w.core.CatLog.Members().All; len(all) != 1 || strings.Contains(log.String(), "has not converged yet") {

@@ -58,7 +58,7 @@ func (w *world) oldestCodes() string {
 	query := VoucherQuery{}
 	query.Limit, query.Order = 100, "created_at"
 
-	list, err := w.Vouchers(w.t.Context(), w.c, query)
+	list, err := w.vouchers.Vouchers(w.t.Context(), w.c, query)
 	w.ok(err)
 
 	return withoutTimeOfRead(w.t, list)

@@ -81,14 +81,14 @@ func (m *endedMailing) reads() map[string]func() (any, error) {
 	ctx := m.t.Context()
 
 	return map[string]func() (any, error){
-		"by text":    func() (any, error) { return m.Voucher(ctx, m.c, "OLD-00000") },
-		"deleted":    func() (any, error) { return m.Voucher(ctx, m.c, "OLD-00002") },
-		"lookalike":  func() (any, error) { return m.Voucher(ctx, m.c, " OLD-00003 ") },
-		"redemption": func() (any, error) { return m.Redemption(ctx, m.c, m.redemption) },
-		"list":       func() (any, error) { return m.Vouchers(ctx, m.c, VoucherQuery{Campaign: "Mailing"}) },
-		"filter":     func() (any, error) { return m.Vouchers(ctx, m.c, VoucherQuery{Code: "OLD-00004"}) },
-		"wallet":     func() (any, error) { return m.Redeemables(ctx, m.c, "ann", WalletQuery{}) },
-		"free codes": func() (any, error) { return m.KeptCodes(ctx, m.c, "Mailing") },
+		"by text":    func() (any, error) { return m.vouchers.Voucher(ctx, m.c, "OLD-00000") },
+		"deleted":    func() (any, error) { return m.vouchers.Voucher(ctx, m.c, "OLD-00002") },
+		"lookalike":  func() (any, error) { return m.vouchers.Voucher(ctx, m.c, " OLD-00003 ") },
+		"redemption": func() (any, error) { return m.orders.Redemption(ctx, m.c, m.redemption) },
+		"list":       func() (any, error) { return m.vouchers.Vouchers(ctx, m.c, VoucherQuery{Campaign: "Mailing"}) },
+		"filter":     func() (any, error) { return m.vouchers.Vouchers(ctx, m.c, VoucherQuery{Code: "OLD-00004"}) },
+		"wallet":     func() (any, error) { return m.publications.Redeemables(ctx, m.c, "ann", WalletQuery{}) },
+		"free codes": func() (any, error) { return m.vouchers.KeptCodes(ctx, m.c, "Mailing") },
 		"decline": func() (any, error) {
 			return m.shop().Try("", "OLD-00005", `,"customer":{"source_id":"ann"}`+tenDollars)
 		},
@@ -96,7 +96,7 @@ func (m *endedMailing) reads() map[string]func() (any, error) {
 			return m.CreateVoucher(ctx, m.c, "OLD-00006", bootstraptest.Decode[wire.VoucherCreate](m.t, singleUseCode))
 		},
 		"events": func() (any, error) {
-			events, err := m.Events(ctx, m.c, "", 100)
+			events, err := m.events.Events(ctx, m.c, "", 100)
 			if err != nil {
 				return nil, err
 			}
@@ -110,7 +110,7 @@ func (m *endedMailing) reads() map[string]func() (any, error) {
 		},
 		"export": func() (any, error) {
 			var file strings.Builder
-			err := m.ExportCSV(ctx, m.c, "Mailing", &file)
+			err := m.bulk.ExportCSV(ctx, m.c, "Mailing", &file)
 
 			return file.String(), err
 		},
@@ -347,7 +347,7 @@ func TestJobGetsTheRoomOfDeadCodes(t *testing.T) {
 		name := fmt.Sprint("Week ", week)
 		w.shop().TenPercent(name, "", "")
 
-		_, err := w.Generate(t.Context(), w.c, name, codes, new(wire.GenerateRequest))
+		_, err := w.bulk.Generate(t.Context(), w.c, name, codes, new(wire.GenerateRequest))
 		w.awaitJobs()
 
 		return err
@@ -376,7 +376,7 @@ func TestBulkDeleteOfRetiredCodesLeavesRoomForCheckouts(t *testing.T) {
 
 	for _, name := range []string{"Old", "New"} {
 		w.shop().TenPercent(name, "", "")
-		_, err := w.Generate(t.Context(), w.c, name, codes, new(wire.GenerateRequest))
+		_, err := w.bulk.Generate(t.Context(), w.c, name, codes, new(wire.GenerateRequest))
 		w.ok(err)
 		w.awaitJobs()
 
@@ -387,14 +387,14 @@ func TestBulkDeleteOfRetiredCodesLeavesRoomForCheckouts(t *testing.T) {
 		}
 	}
 
-	job, err := w.ChangeMatching(t.Context(), w.c, &wire.MatchingChange{CampaignID: "Old", Delete: true})
+	job, err := w.bulk.ChangeMatching(t.Context(), w.c, &wire.MatchingChange{CampaignID: "Old", Delete: true})
 	w.ok(err)
 
 	if pressure := w.core.Shards[0].State.Pressure(); pressure.PermanentFull {
 		t.Errorf("the withdrawal filled the memory: %+v", pressure)
 	}
 
-	_, err = w.CancelJob(t.Context(), w.c, job.AsyncActionID)
+	_, err = w.bulk.CancelJob(t.Context(), w.c, job.AsyncActionID)
 	w.ok(err)
 	w.awaitJobs()
 
@@ -408,7 +408,7 @@ func TestBulkDeleteContinuesInTheRoomOfItsDeletedCodes(t *testing.T) {
 
 	w := newWorld(t, 1)
 	w.shop().TenPercent("Live", "", "")
-	_, err := w.Generate(t.Context(), w.c, "Live", 10*codes, new(wire.GenerateRequest))
+	_, err := w.bulk.Generate(t.Context(), w.c, "Live", 10*codes, new(wire.GenerateRequest))
 	w.ok(err)
 
 	w.shop().TenPercent("Leaked", "", "")
@@ -421,7 +421,7 @@ func TestBulkDeleteContinuesInTheRoomOfItsDeletedCodes(t *testing.T) {
 	w.ok(w.Close())
 	w = w.openDir("data", func(c *Config) { c.MemoryBudgetBytes = budget })
 
-	accepted, err := w.ChangeMatching(t.Context(), w.c, &wire.MatchingChange{CampaignID: "Leaked", Delete: true})
+	accepted, err := w.bulk.ChangeMatching(t.Context(), w.c, &wire.MatchingChange{CampaignID: "Leaked", Delete: true})
 	w.ok(err)
 
 	await.Until(t, "the deletion ends", func() bool {
@@ -456,7 +456,7 @@ func TestReconcileRevivesARetiredCode(t *testing.T) {
 
 	for _, wantKnown := range []bool{false, true} {
 		row := KnownRedemption{Key: "key", Code: "ONCE", Order: "order", OrderAmount: 900}
-		if known, err := r.Reconcile(t.Context(), &row, true); err != nil || known != wantKnown {
+		if known, err := r.bulk.Reconcile(t.Context(), &row, true); err != nil || known != wantKnown {
 			t.Fatalf("known = %t, %v; want %t", known, err, wantKnown)
 		}
 	}

@@ -48,7 +48,7 @@ func TestCrashAtEveryStepOfASettingsUpgrade(t *testing.T) {
 		t.Run(fmt.Sprint("crash ", i), func(t *testing.T) {
 			w := (&world{t: t, fs: crashes[i], clock: old.clock}).openDir("data")
 
-			notes, err := w.Audit(t.Context(), w.c, AuditQuery{Event: "project.upgraded"})
+			notes, err := w.access.Audit(t.Context(), w.c, AuditQuery{Event: "project.upgraded"})
 			w.ok(err)
 
 			format, balance := w.core.Shards[0].Log.ActiveVersion(), w.shop().Voucher("CARD").Gift.Balance.Value

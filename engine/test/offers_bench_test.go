@@ -116,7 +116,7 @@ func BenchmarkOwedCards(b *testing.B) {
 	w.shop().Campaign(fmt.Sprintf(`{"name":"Many","vouchers_count":%d,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`, cards))
 	w.awaitJobs()
 	for b.Loop() {
-		if err := e.OwedCardsCSV(context.Background(), call, OwedCardsQuery{}, io.Discard); err != nil {
+		if err := e.reports.OwedCardsCSV(context.Background(), call, OwedCardsQuery{}, io.Discard); err != nil {
 			b.Fatal(err)
 		}
 	}

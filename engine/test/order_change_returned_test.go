@@ -15,7 +15,7 @@ func TestAChangeAfterAReturnCostsWhatChanges(t *testing.T) {
 	const many = `,"redemption":{"quantity":null}}`
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20}`+many)
 	w.shop().Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1}`+many)
-	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
+	_, err := w.campaigns.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
 	w.ok(err)
 	w.shop().Create("MUG", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`+many)
 	w.shop().Create("SHIP", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"}`+many)
@@ -187,7 +187,7 @@ func TestDiscountStaysOnOriginalLine(t *testing.T) {
 	cheap, dear := goodsLine("shirt", 1, 5000), goodsLine("shirt", 1, 10000)
 	sold, err := w.tryStack("", "FIFTH", `,"order":{"source_id":"1","items":[`+dear+`]}`)
 	w.ok(err)
-	_, err = w.SetVoucherEnabled(t.Context(), w.c, "FIFTH", false)
+	_, err = w.vouchers.SetVoucherEnabled(t.Context(), w.c, "FIFTH", false)
 	w.ok(err)
 	w.changes("1", `{"order":`+items(cheap, dear)+`}`, "5000 0")
 	for line, want := range []int64{5000, 8000} {

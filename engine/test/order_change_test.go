@@ -359,7 +359,7 @@ func TestItemsAddedAfterASaleCameAtTheFullPrice(t *testing.T) {
 	first := []string{goodsLine("jacket", 1, 10000), goodsLine("jeans", 1, 6000)}
 	sold, err := w.tryStack("", "JANUARY", `,"order":{"source_id":"1","items":[`+strings.Join(first, ",")+`]}`)
 	w.ok(err)
-	_, err = w.SetVoucherEnabled(t.Context(), w.c, "JANUARY", false)
+	_, err = w.vouchers.SetVoucherEnabled(t.Context(), w.c, "JANUARY", false)
 	w.ok(err)
 	w.changes("1", `{"order":`+items(append(first, goodsLine("polo", 1, 5000))...)+`}`, "5000 0")
 	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"polo"}]}`))
@@ -379,7 +379,7 @@ func TestReportsHaveAChangedOrderOnce(t *testing.T) {
 	w.changes("1", `{"order":`+items(goodsLine("M", 1, 10000))+`}`, "0 0")
 	w.changes("1", `{"order":`+items(goodsLine("L", 1, 11000))+`}`, "800 0")
 	w.ok(w.customers.AwaitViews(t.Context()))
-	report, err := w.CampaignReport(t.Context(), w.c, "sale", ReportQuery{})
+	report, err := w.reports.CampaignReport(t.Context(), w.c, "sale", ReportQuery{})
 	w.ok(err)
 	if s := report.Total; s.DiscountAmount != 2200 || s.DiscountReturned != 0 || s.OrderAmount != 11000 || s.OrderReturned != 0 || s.Redeemed != 1 || s.RolledBack != 0 {
 		t.Errorf("%+v", s)

@@ -13,7 +13,7 @@ import (
 // back if another request than the first has added it.
 func TestAddedItemsAreFree(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
+	_, err := w.campaigns.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
 	w.ok(err)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	for code, effect := range map[string]string{"NEW": "ADD_NEW_ITEMS", "MISSING": "ADD_MISSING_ITEMS"} {

@@ -14,7 +14,7 @@ func fashion(t *testing.T) *world {
 	w.shop().Product(`{"source_id":"tee","price":2000}`)
 	w.shop().Product(`{"source_id":"clog","price":5000,"metadata":{"sale":true}}`)
 	for sku, product := range map[string]string{"tee-M": "tee", "tee-L": "tee", "clog-M": "clog"} {
-		_, err := w.PutSKU(t.Context(), w.c, product, "", bootstraptest.Decode[wire.SKUPut](t, `{"source_id":"`+sku+`"}`))
+		_, err := w.campaigns.PutSKU(t.Context(), w.c, product, "", bootstraptest.Decode[wire.SKUPut](t, `{"source_id":"`+sku+`"}`))
 		w.ok(err)
 	}
 	_, err := w.shop().Collection(`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`)

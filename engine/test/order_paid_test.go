@@ -277,7 +277,7 @@ func TestPaidAmountAfterReturnAndCancellation(t *testing.T) {
 // was left to pay at that moment, and the cards have theirs; or a change settles the difference first.
 func TestRefundsAddUpToWhatWasPaid(t *testing.T) {
 	w, rng := newWorld(t, 1), suite.Rand(t)
-	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":700}`))
+	_, err := w.campaigns.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":700}`))
 	w.ok(err)
 	for code, discount := range map[string]string{"TEN": `{"type":"PERCENT","percent_off":10}`, "OFF": `{"type":"AMOUNT","amount_off":700}`,
 		"CHEAP": `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":null}`, "MUG": `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`} {

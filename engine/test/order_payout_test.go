@@ -147,7 +147,7 @@ func TestFeeAndStoreCreditAreNotRefundedInCash(t *testing.T) {
 
 	same(t, "cash, fee and store credit of the events", fmt.Sprintf("%q", events), `["0 400 4000" "300 0 0"]`)
 
-	day, err := w.DaySums(t.Context(), w.c, "")
+	day, err := w.reports.DaySums(t.Context(), w.c, "")
 	w.ok(err)
 
 	total := day.Total[0]
@@ -191,7 +191,7 @@ func TestRefundsLowerACustomersSpend(t *testing.T) {
 		t.Helper()
 		w.ok(w.customers.AwaitViews(t.Context()))
 
-		customer, err := w.Customer(t.Context(), w.c, "ann")
+		customer, err := w.customers.Customer(t.Context(), w.c, "ann")
 		w.ok(err)
 		same(t, "spend", customer.Summary.Orders.TotalAmount, want)
 	}

@@ -13,7 +13,7 @@ func TestANewCardNamesTheOrderThatSoldIt(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	fritz := w.member("fritz@shop.example", staff.Finance)
 	w.writeOrder(bobs("bon-105", "PAID", present(1, 4000, "")))
-	cards, err := w.SoldCards(t.Context(), w.c, "bon-105")
+	cards, err := w.automation.SoldCards(t.Context(), w.c, "bon-105")
 	w.ok(err)
 	card := cards.Data[0].VoucherID
 
@@ -38,7 +38,7 @@ func TestRedemptionsAndRollbacksSumToNet(t *testing.T) {
 	id := w.shop().Redeem("TENTH", `,"order":{"source_id":"bon-1","items":[{"source_id":"bell","quantity":4,"price":1000}]}`).ID
 	listed := func(want int) []wire.RedemptionEntry {
 		t.Helper()
-		list, err := w.Redemptions(ctx, fritz, RedemptionQuery{Order: "bon-1", WithRollbacks: true})
+		list, err := w.reports.Redemptions(ctx, fritz, RedemptionQuery{Order: "bon-1", WithRollbacks: true})
 		w.ok(err)
 		if len(list.Data) != want {
 			t.Fatalf("%d entries, not %d", len(list.Data), want)
@@ -56,7 +56,7 @@ func TestRedemptionsAndRollbacksSumToNet(t *testing.T) {
 	if rest := listed(3)[0].Rollback.RestDiscount.Value; rest != 300 {
 		t.Errorf("the rollback has given %d back", rest)
 	}
-	if _, err := w.Redemptions(ctx, w.c, RedemptionQuery{Status: wire.StatusSucceeded, WithRollbacks: true}); !core.IsKey(err, wire.KeyInvalidQueryParams) {
+	if _, err := w.reports.Redemptions(ctx, w.c, RedemptionQuery{Status: wire.StatusSucceeded, WithRollbacks: true}); !core.IsKey(err, wire.KeyInvalidQueryParams) {
 		t.Errorf("rollbacks with a status: %v", err)
 	}
 }

@@ -88,7 +88,7 @@ func TestCodeChangesRecordActor(t *testing.T) {
 
 	red, err := w.orders.Redemption(t.Context(), sam, out.Redemptions[0].ID)
 	w.ok(err)
-	her, err := w.StaffSession(t.Context(), ida)
+	her, err := w.access.StaffSession(t.Context(), ida)
 	w.ok(err)
 	if got := red.Redemption.Channel.ID; got != her.Member.ID {
 		t.Errorf("the redemption names %q", got)
@@ -108,15 +108,15 @@ func TestCampaignChangesAndDeletionsRecordActor(t *testing.T) {
 	owner, ida := w.member("olga@shop.example", staff.Owner), w.member("ida@shop.example", staff.Admin)
 	w.shop().Create("GONE", `{"discount":{"type":"PERCENT","percent_off":50}}`)
 	w.ok(w.vouchers.DeleteVoucher(ctx, ida, "GONE"))
-	_, err := w.CreateCampaign(ctx, ida, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`))
+	_, err := w.campaigns.CreateCampaign(ctx, ida, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`))
 	w.ok(err)
-	_, err = w.UpdateCampaign(ctx, ida, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, `{"description":"of the summer"}`))
+	_, err = w.campaigns.UpdateCampaign(ctx, ida, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, `{"description":"of the summer"}`))
 	w.ok(err)
 	_, err = w.campaigns.SetCampaignEnabled(ctx, ida, "Sale", false)
 	w.ok(err)
-	_, err = w.DeleteCampaign(ctx, ida, "Sale")
+	_, err = w.campaigns.DeleteCampaign(ctx, ida, "Sale")
 	w.ok(err)
-	list, err := w.Events(ctx, owner, "", 100)
+	list, err := w.events.Events(ctx, owner, "", 100)
 	w.ok(err)
 	for _, kind := range []string{"voucher.deleted", "campaign.created", "campaign.updated", "campaign.disabled", "campaign.deleted"} {
 		if !slices.ContainsFunc(list.Data, func(ev wire.Event) bool { return ev.Type == kind && ev.By != nil && ev.By.Name == "ida@shop.example" }) {
@@ -170,7 +170,7 @@ func TestFullExportsAndAccessGrantsAreAudited(t *testing.T) {
 		_, err = w.access.CustomerToken(t.Context(), c, "ann", &wire.CustomerTokenCreate{})
 		w.ok(err)
 	}
-	list, err := w.Audit(t.Context(), owner, AuditQuery{Limit: 100})
+	list, err := w.access.Audit(t.Context(), owner, AuditQuery{Limit: 100})
 	w.ok(err)
 	got := []string{}
 	for _, a := range list.Data {
@@ -188,9 +188,9 @@ func TestFullExportsAndAccessGrantsAreAudited(t *testing.T) {
 func TestTeamMembersSeeActorOfManualAdjustments(t *testing.T) {
 	w := newWorld(t, 1)
 	w.member("olga@shop.example", staff.Owner)
-	in, err := w.EnterStaff(t.Context(), Call{}, Visitor{}, &Identity{Email: "ida@shop.example", Name: "Ida", Role: staff.Admin})
+	in, err := w.access.EnterStaff(t.Context(), Call{}, Visitor{}, &Identity{Email: "ida@shop.example", Name: "Ida", Role: staff.Admin})
 	w.ok(err)
-	ida, _ := w.StaffCaller([]byte(in.Token))
+	ida, _ := w.access.StaffCaller([]byte(in.Token))
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`)
 	_, err = w.vouchers.ChangeBalance(t.Context(), Call{Caller: ida}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](100)})
 	w.ok(err)

@@ -66,7 +66,7 @@ func (o *oldOrders) read() string {
 
 	for _, sale := range []*wire.RedeemResponse{o.returned, o.kept} {
 		add(o.orders.Order(o.t.Context(), o.c, sale.Order.ID))
-		add(o.Redemption(o.t.Context(), o.c, sale.Parent.ID))
+		add(o.orders.Redemption(o.t.Context(), o.c, sale.Parent.ID))
 	}
 
 	text, err := json.Marshal(responses)
@@ -140,7 +140,7 @@ func TestOrderLookupsCoverWhatTheViewsLack(t *testing.T) {
 			o.domain.Follow.Store(broken)
 			before := g.History.Stats().Probes
 
-			got, err := o.Redemption(t.Context(), o.c, rolledBack.ID)
+			got, err := o.orders.Redemption(t.Context(), o.c, rolledBack.ID)
 			o.ok(err)
 			if status := got.Redemption.Status; status != wire.StatusRolledBack {
 				t.Errorf("status = %s, want %s", status, wire.StatusRolledBack)

@@ -10,7 +10,7 @@ import (
 
 func (w *world) refusalCounts(q RefusalCountQuery) *wire.RefusalCounts {
 	w.t.Helper()
-	out, err := w.RefusalCounts(w.t.Context(), w.c, q)
+	out, err := w.reports.RefusalCounts(w.t.Context(), w.c, q)
 	w.ok(err)
 	return out
 }
@@ -20,7 +20,7 @@ func (w *world) refusalList(q RefusalQuery) *wire.List[wire.Refusal] {
 	if q.Limit == 0 {
 		q.Limit = 100
 	}
-	out, err := w.Refusals(w.t.Context(), w.c, q)
+	out, err := w.reports.Refusals(w.t.Context(), w.c, q)
 	w.ok(err)
 	return out
 }

@@ -60,7 +60,7 @@ func TestFailedValidationsAreListedAndErasedOnEveryNode(t *testing.T) {
 
 func TestExhaustedLimitPrecedesMinimumAmount(t *testing.T) {
 	w := newWorld(t, 1)
-	rule, err := w.CreateValidationRule(t.Context(), w.c, bootstraptest.Decode[wire.ValidationRuleCreate](t,
+	rule, err := w.campaigns.CreateValidationRule(t.Context(), w.c, bootstraptest.Decode[wire.ValidationRuleCreate](t,
 		`{"name":"minimum","rules":{"logic":"1","1":{"name":"order.amount","conditions":{"$more_than_or_equal":[3000]}}}}`))
 	w.ok(err)
 	w.shop().TenPercent("repair", `,"validation_rules":["`+rule.ID+`"],"limits":[{"scope":"per_customer_per_campaign","redemptions":1}]`, "")
@@ -74,7 +74,7 @@ func TestExhaustedLimitPrecedesMinimumAmount(t *testing.T) {
 	} {
 		cart := `,"customer":{"source_id":"` + c.customer + `"},"order":{"amount":2200}`
 		w.shop().Declined("REPAIR", cart, c.want)
-		explained, err := w.Explain(t.Context(), w.c, bootstraptest.Request(w.t, "REPAIR", cart))
+		explained, err := w.redemption.Explain(t.Context(), w.c, bootstraptest.Request(w.t, "REPAIR", cart))
 		w.ok(err)
 		logged := w.refusalList(RefusalQuery{}).Data[0].Key
 		if validated := w.declineKeyOf("REPAIR", cart); validated != c.want || explained.Key != c.want || logged != c.want {

@@ -20,8 +20,8 @@ func TestLiabilityIncludesErasedCustomersCards(t *testing.T) {
 	w.advance(day)
 	closing := wire.Time(w.clock.UnixMilli())
 	w.shop().Redeem("ANNS-CARD", `,"customer":{"source_id":"ann"},"order":{"amount":3750}`)
-	w.ok(w.DeleteCustomer(t.Context(), w.c, "ann"))
-	owed, err := w.OwedCards(t.Context(), w.c, OwedCardsQuery{To: closing})
+	w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "ann"))
+	owed, err := w.reports.OwedCards(t.Context(), w.c, OwedCardsQuery{To: closing})
 	w.ok(err)
 	if len(owed.Data) != 1 || owed.Data[0].Owed != 3750 {
 		t.Errorf("%+v", owed.Data)
@@ -41,7 +41,7 @@ func (k *clerk) askByCard(campaign string, to int64) {
 	maps.DeleteFunc(books, func(_ string, owed int64) bool { return owed == 0 })
 
 	var file strings.Builder
-	k.ok(k.OwedCardsCSV(ctx, k.c, q, &file))
+	k.ok(k.reports.OwedCardsCSV(ctx, k.c, q, &file))
 	rows, err := csv.NewReader(strings.NewReader(file.String())).ReadAll()
 	k.ok(err)
 	filed, sums := map[string]int64{}, map[string]int64{}
@@ -54,7 +54,7 @@ func (k *clerk) askByCard(campaign string, to int64) {
 	if !maps.Equal(filed, books) {
 		k.t.Fatalf("%q until %d, the file:\n got %v\nwant %v", campaign, to, filed, books)
 	}
-	report, err := k.Liability(ctx, k.c, LiabilityQuery{Campaign: campaign, To: q.To})
+	report, err := k.reports.Liability(ctx, k.c, LiabilityQuery{Campaign: campaign, To: q.To})
 	k.ok(err)
 	for _, l := range report.Data {
 		if sums[l.Currency] != l.Closing {
@@ -64,7 +64,7 @@ func (k *clerk) askByCard(campaign string, to int64) {
 
 	listed := map[string]int64{}
 	for more := true; more; {
-		page, err := k.OwedCards(ctx, k.c, q)
+		page, err := k.reports.OwedCards(ctx, k.c, q)
 		k.ok(err)
 		for _, c := range page.Data {
 			listed[c.Code] += c.Owed

@@ -178,7 +178,7 @@ func TestMaximumCostCoversPerCodeTerms(t *testing.T) {
 	f := func(campaign, code, terms, want string) {
 		t.Helper()
 		w.shop().Add(campaign, code, terms)
-		file, err := w.KeptCodes(t.Context(), w.c, campaign)
+		file, err := w.vouchers.KeptCodes(t.Context(), w.c, campaign)
 		w.ok(err)
 		got := fmt.Sprint(w.preflight(campaign, `{}`).Cost.Most.Or(-1), " ", file.FreeMost.Or(-1), " ", file.FreeOfManyUses)
 		for _, one := range file.OfManyUses {

@@ -64,7 +64,7 @@ func summarizeReport(report *wire.CampaignReport, err error) string {
 func TestLimitUsageReportsItsPeriod(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().TenPercent("Sale", `,"limits":[{"scope":"per_campaign","period":"month","redemptions":5}]`, "")
-	summary, err := w.CampaignSummary(t.Context(), w.c, "Sale")
+	summary, err := w.reports.CampaignSummary(t.Context(), w.c, "Sale")
 	w.ok(err)
 	start := time.Date(2027, time.January, 1, 0, 0, 0, 0, time.UTC)
 	if got := summary.Limits[0]; int64(got.From) != start.UnixMilli() || int64(got.Until) != start.AddDate(0, 1, 0).UnixMilli() {

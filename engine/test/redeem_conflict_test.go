@@ -56,13 +56,13 @@ func TestConflictIdentifiesOriginalRequest(t *testing.T) {
 	if consents := details(err); consents != "" {
 		t.Errorf("a key that may neither read redemptions nor roll them back is told %q", consents)
 	}
-	_, err = w.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"public_keys":{"origins":["https://shop.example"],"allow":["redeem"]}}`))
+	_, err = w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"public_keys":{"origins":["https://shop.example"],"allow":["redeem"]}}`))
 	w.ok(err)
 	k := w.key(`{"role":"CLIENT"}`)
 	page := Call{Key: "page"}
-	page.Caller, _ = w.AuthenticatePublic([]byte(k.AppID), []byte(k.Secret))
+	page.Caller, _ = w.access.AuthenticatePublic([]byte(k.AppID), []byte(k.Secret))
 	buys := func(amount string) error {
-		return w.PublicRedeem(t.Context(), page, Shopper{}, bootstraptest.Request(t, "OWN", `,"order":{"amount":`+amount+`,"source_id":"o-9"},"customer":{"source_id":"bob"}`), new(wire.RedeemResponse))
+		return w.access.PublicRedeem(t.Context(), page, Shopper{}, bootstraptest.Request(t, "OWN", `,"order":{"amount":`+amount+`,"source_id":"o-9"},"customer":{"source_id":"bob"}`), new(wire.RedeemResponse))
 	}
 	w.ok(buys("1000"))
 	if consents := details(buys("2000")); consents != "" {

@@ -18,7 +18,7 @@ func TestProspectReportsCartIndependentDeclines(t *testing.T) {
 	w.ok(w.customers.AwaitViews(t.Context()))
 	ask := func(id, customer string) *wire.ExplainedRedeemable {
 		t.Helper()
-		out, err := w.Prospect(t.Context(), w.c, id, customer)
+		out, err := w.qualification.Prospect(t.Context(), w.c, id, customer)
 		w.ok(err)
 		return out
 	}
@@ -62,12 +62,12 @@ func TestProspectReportsCartIndependentDeclines(t *testing.T) {
 	code := w.shop().Redeem("ONCE", sale).Voucher.ID
 	f(code, ann, wire.KeyQuantityExceeded)
 	f(code, "", "")
-	if _, err := w.Prospect(t.Context(), w.c, "ONCE", ""); !core.IsKey(err, wire.KeyNotFound) {
+	if _, err := w.qualification.Prospect(t.Context(), w.c, "ONCE", ""); !core.IsKey(err, wire.KeyNotFound) {
 		t.Errorf("the text of a code: %v", err)
 	}
 	narrow := w.c
 	narrow.Caller.Role, narrow.Caller.Limits = RoleCheckout, staff.KeyLimits(staff.Checkout, nil)
-	if _, err := w.Prospect(t.Context(), narrow, code, ann); !core.IsKey(err, wire.KeyForbidden) {
+	if _, err := w.qualification.Prospect(t.Context(), narrow, code, ann); !core.IsKey(err, wire.KeyForbidden) {
 		t.Errorf("who reads no customers asks for one: %v", err)
 	}
 }

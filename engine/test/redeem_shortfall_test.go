@@ -129,7 +129,7 @@ func TestSampleCartsHaveWhatACampaignIsFor(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shoeShop()
 	w.shop().Campaign(`{"name":"Winter","voucher":{"type":"DISCOUNT_VOUCHER","discount":` + offShoes + `}}`)
-	out, err := w.Preflight(t.Context(), w.c, "Winter", &wire.PreflightRequest{})
+	out, err := w.reports.Preflight(t.Context(), w.c, "Winter", &wire.PreflightRequest{})
 	w.ok(err)
 	first, last := out.Carts[0], out.Carts[len(out.Carts)-1]
 	if first.Lines[0].Name != "Socks" || lacksInWords(first.Lacks) != "not yet; item of Shoes" || last.DiscountAmount != 960 {

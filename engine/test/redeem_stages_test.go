@@ -70,7 +70,7 @@ func TestOrderChangeEvaluatesRules(t *testing.T) {
 func TestPromotionStackWithPINCard(t *testing.T) {
 	w := newWorld(t, 1)
 	tiers := w.promotion("Sale", "", off(100, ""), off(200, ""))
-	stack, err := w.CreatePromotionStack(t.Context(), w.c, "Sale", &wire.PromotionStackCreate{Name: "both", Tiers: &wire.StackTiers{IDs: []string{tiers[0].ID, tiers[1].ID}}})
+	stack, err := w.campaigns.CreatePromotionStack(t.Context(), w.c, "Sale", &wire.PromotionStackCreate{Name: "both", Tiers: &wire.StackTiers{IDs: []string{tiers[0].ID, tiers[1].ID}}})
 	w.ok(err)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"pin":"482913"}`)
 	req := bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"promotion_stack","id":"`+stack.ID+`"},{"object":"voucher","id":"CARD","pin":"482913"}],"order":{"amount":1000}}`)

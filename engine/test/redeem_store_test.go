@@ -17,13 +17,13 @@ import (
 // branch writes the branch with a source id.
 func (w *world) branch(source, more string) *wire.Branch {
 	w.t.Helper()
-	b, err := w.PutBranch(w.t.Context(), w.c, "", bootstraptest.Decode[wire.BranchPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
+	b, err := w.campaigns.PutBranch(w.t.Context(), w.c, "", bootstraptest.Decode[wire.BranchPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
 	w.ok(err)
 	return b
 }
 
 func (w *world) putTill(source, more string) (*wire.Till, error) {
-	return w.PutTill(w.t.Context(), w.c, "", bootstraptest.Decode[wire.TillPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
+	return w.campaigns.PutTill(w.t.Context(), w.c, "", bootstraptest.Decode[wire.TillPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
 }
 
 // till makes one with a key of its own, and returns the call of that.
@@ -32,7 +32,7 @@ func (w *world) till(name, branch string) Call {
 	k := w.key(`{"name":"` + name + `","role":"USER"}`)
 	_, err := w.putTill(name, fmt.Sprintf(`"name":%q,"branch_id":%q,"key_ids":[%q]`, name, branch, k.ID))
 	w.ok(err)
-	caller, _ := w.Authenticate([]byte(k.AppID), []byte(k.Secret))
+	caller, _ := w.access.Authenticate([]byte(k.AppID), []byte(k.Secret))
 	return Call{Caller: caller}
 }
 
@@ -59,7 +59,7 @@ func (w *world) saleAs(c Call) (*wire.Redemption, error) {
 func TestServerDeterminesCallerStore(t *testing.T) {
 	w := twoBranches(t, "")
 	one, cashier, other := w.till("One", "n"), w.member("kim@shop.example", staff.Till), w.member("lee@shop.example", staff.Till)
-	session, err := w.StaffSession(t.Context(), cashier)
+	session, err := w.access.StaffSession(t.Context(), cashier)
 	w.ok(err)
 	kim := fmt.Sprintf(`"member_ids":[%q]`, session.Member.ID)
 	_, err = w.putTill("Two", `"name":"Two","branch_id":"s",`+kim)
@@ -69,8 +69,8 @@ func TestServerDeterminesCallerStore(t *testing.T) {
 		r, err := w.saleAs(c)
 		got := bootstraptest.KeyOf(err)
 		if err == nil {
-			b, _ := w.Branch(t.Context(), w.c, r.BranchID)
-			till, _ := w.Till(t.Context(), w.c, r.TillID)
+			b, _ := w.campaigns.Branch(t.Context(), w.c, r.BranchID)
+			till, _ := w.campaigns.Till(t.Context(), w.c, r.TillID)
 			if got = "nowhere"; b != nil {
 				got = b.Name
 			}
@@ -142,13 +142,13 @@ func TestPerStoreBudgets(t *testing.T) {
 	rush(w.c, 0)
 	rush(north, 1)
 
-	_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t,
+	_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t,
 		`{"limits":[{"scope":"per_branch","period":"day","discount_amount":300},{"scope":"per_branch","branch_id":"s","period":"day","discount_amount":500}]}`))
 	w.ok(err)
 	w.reopen()
 	rush(south, 2)
 	rush(north, 0)
-	budgets, err := w.BranchBudgets(t.Context(), w.c, "Sale")
+	budgets, err := w.campaigns.BranchBudgets(t.Context(), w.c, "Sale")
 	w.ok(err)
 	var got []string
 	for _, b := range budgets.Data {
@@ -171,7 +171,7 @@ func TestCodesAreRestrictedToStores(t *testing.T) {
 	e := w.shop().Declined("SALE", `,"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
 	same(t, "the refusal", e.Field+": "+e.Details, "branch: This code is only valid at these stores: North")
 	change := func(body string) error {
-		_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, body))
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 		return err
 	}
 	w.wants(change(`{"branch_ids":["x"]}`), wire.KeyResourceNotFound)
@@ -184,7 +184,7 @@ func TestCodesAreRestrictedToStores(t *testing.T) {
 // Without this a node that is not upgraded yet gets a limit that it cannot count.
 func TestPerStoreLimitRequiresStore(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.CreateCampaign(t.Context(), w.c, bootstraptest.Decode[wire.CampaignCreate](t,
+	_, err := w.campaigns.CreateCampaign(t.Context(), w.c, bootstraptest.Decode[wire.CampaignCreate](t,
 		`{"name":"x","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}},"limits":[{"scope":"per_branch","redemptions":1}]}`))
 	w.wants(err, wire.KeyInvalidCampaignParams)
 }
@@ -212,7 +212,7 @@ func TestDailyTotalsByStoreAndRegister(t *testing.T) {
 	one, south := w.till("One", "n"), inBranch(w.c, "s")
 	sums := func(date string) *wire.DaySums {
 		t.Helper()
-		out, err := w.DaySums(t.Context(), w.c, date)
+		out, err := w.reports.DaySums(t.Context(), w.c, date)
 		w.ok(err)
 		return out
 	}
@@ -229,7 +229,7 @@ func TestDailyTotalsByStoreAndRegister(t *testing.T) {
 	w.advance((10*60+15)*60_000 - 1)
 	late, err := w.saleAs(w.c)
 	w.ok(err)
-	own, err := w.TillDay(t.Context(), one)
+	own, err := w.reports.TillDay(t.Context(), one)
 	w.ok(err)
 	const ofOne = "USD,2,1.00,9.00,2,50.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00"
 	w.dayIs(own, "till,North,One,"+ofOne, "branch,North,,"+ofOne, "project,,,"+ofOne)
@@ -254,7 +254,7 @@ func TestDailyTotalsByStoreAndRegister(t *testing.T) {
 		w.ok(w.fs.RemoveAll("data/views"))
 		w.Engine = open(t, w.fs, func(c *Config) { c.Clock = w.clock })
 	}
-	_, err = w.DaySums(t.Context(), w.c, "yesterday")
+	_, err = w.reports.DaySums(t.Context(), w.c, "yesterday")
 	w.wants(err, wire.KeyInvalidQueryParams)
 }
 
@@ -265,7 +265,7 @@ func TestAChangedOrderCountsAsItIsNow(t *testing.T) {
 	_, err := w.shop().TryAs(one, "SALE", `,"order":{"source_id":"o","items":[`+goodsLine("sock", 2, 500)+`]}`)
 	w.ok(err)
 	w.ok(w.ChangeOrder(t.Context(), one, "o", bootstraptest.Decode[wire.OrderChange](t, `{"order":`+items(goodsLine("sock", 1, 60))+`}`), new(wire.RedeemResponse)))
-	sums, err := w.DaySums(t.Context(), w.c, "")
+	sums, err := w.reports.DaySums(t.Context(), w.c, "")
 	w.ok(err)
 	const now = "USD,1,0.60,0.00,0,0.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00"
 	w.dayIs(sums, "till,North,One,"+now, "branch,North,,"+now, "project,,,"+now)
@@ -303,7 +303,7 @@ func TestCashierWithoutRegisterHasOwnTotals(t *testing.T) {
 	w.ok(err)
 	f := func(c Call, want string) {
 		t.Helper()
-		own, err := w.TillDay(t.Context(), c)
+		own, err := w.reports.TillDay(t.Context(), c)
 		w.ok(err)
 		var got []string
 		for _, r := range own.Total {
@@ -314,7 +314,7 @@ func TestCashierWithoutRegisterHasOwnTotals(t *testing.T) {
 	f(kim, "3 200 300 300")
 	f(lee, "2 200 0 0")
 	f(w.c, "")
-	all, err := w.DaySums(t.Context(), w.c, "")
+	all, err := w.reports.DaySums(t.Context(), w.c, "")
 	w.ok(err)
 	same(t, "rows of the shop, and its redemptions", fmt.Sprint(len(all.Tills), all.Total[0].Redemptions), "1 6")
 }
@@ -329,7 +329,7 @@ func TestTheWebShopHasABudgetOfItsOwn(t *testing.T) {
 			w.ok(err)
 		}
 		_, err := w.saleAs(inBranch(w.c, branch))
-		last, failed := w.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
+		last, failed := w.reports.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
 		w.ok(failed)
 		if bootstraptest.KeyOf(err) != wire.KeyBudgetExceeded || last.Data[0].BranchID != place {
 			t.Errorf("in %q: %v, %+v", branch, err, last.Data)

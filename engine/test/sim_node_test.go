@@ -181,7 +181,7 @@ func (n *simNode) checkReady() error {
 		return fmt.Errorf("%s: %w", n.id, errNodeDown)
 	}
 
-	if ready, reasons := process.Ready(); !ready {
+	if ready, reasons := process.node.Ready(); !ready {
 		return fmt.Errorf("%s is not ready: %q", n.id, reasons)
 	}
 

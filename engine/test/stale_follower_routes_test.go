@@ -257,7 +257,7 @@ func (w *staleWalk) authenticate(request *http.Request) {
 
 func (w *staleWalk) staffSession() (token string) {
 	w.onLeader(w.cluster, func(ctx context.Context, p *simProcess) error {
-		entry, err := p.EnterStaff(ctx, Call{}, Visitor{}, &Identity{Email: "olga@shop.example", Role: staff.Owner})
+		entry, err := afterBarrier(p.core, p.access.EnterStaff)(ctx, Call{}, Visitor{}, &Identity{Email: "olga@shop.example", Role: staff.Owner})
 		if err == nil {
 			token = entry.Token
 		}
@@ -272,7 +272,7 @@ func (w *staleWalk) portalSession() (token string) {
 	w.onLeader(w.cluster, func(ctx context.Context, p *simProcess) (err error) {
 		w.write(`given@visitor POST /customers {"source_id":"visitor#"}`)
 		_, link, _ := strings.Cut(w.write("given POST /customers/@visitor/portal-link {}").Fields["path"], "#")
-		token, _, err = p.EnterPortal(ctx, Call{}, Shopper{}, &wire.PortalEnter{Token: link})
+		token, _, err = afterBarrier(p.core, p.access.EnterPortal)(ctx, Call{}, Shopper{}, &wire.PortalEnter{Token: link})
 
 		return err
 	})

@@ -184,7 +184,7 @@ func (r *reconcileRow) classifyRefund(ctx context.Context, e *engine.Engine) err
 	}
 	refund := r.use
 	refund.BackOnly = true
-	there, err := e.Reconcile(ctx, &refund, false)
+	there, err := e.Services().Bulk.Reconcile(ctx, &refund, false)
 	if err == nil && !there {
 		r.Kind = kindRefund
 	}
@@ -217,7 +217,7 @@ func (g refundTotals) check(row *reconcileRow) error {
 
 func (r *reconcileRow) apply(ctx context.Context, e *engine.Engine, given refundTotals, change bool) (there bool, err error) {
 	if r.Kind == kindCredits {
-		return e.ReconcileCredits(ctx, &r.credits, change)
+		return e.Services().Bulk.ReconcileCredits(ctx, &r.credits, change)
 	}
 	use := r.use
 	if use.BackOnly {
@@ -225,7 +225,7 @@ func (r *reconcileRow) apply(ctx context.Context, e *engine.Engine, given refund
 			use.GivenBack = given[given.name(r)] + r.refundAmount
 		}
 	}
-	return e.Reconcile(ctx, &use, change)
+	return e.Services().Bulk.Reconcile(ctx, &use, change)
 }
 
 // replay replays rows in rounds, since a redemption may need funds from another's refund.

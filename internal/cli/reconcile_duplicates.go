@@ -52,7 +52,7 @@ func paddedOrder(ctx context.Context, e *engine.Engine, use *engine.KnownRedempt
 		}
 		// A refund of nothing is a lookup: it fails unless the redemption exists.
 		probe := engine.KnownRedemption{Project: use.Project, Code: use.Code, Order: number, BackOnly: true}
-		exists, err := e.Reconcile(ctx, &probe, false)
+		exists, err := e.Services().Bulk.Reconcile(ctx, &probe, false)
 		if err != nil && !errors.Is(err, messages.ErrUnknownRedemption) {
 			return "", err
 		}

@@ -34,23 +34,23 @@ func (s *demoShop) withApprovals(ctx context.Context, request func() error) erro
 		return err
 	}
 
-	return errors.Join(s.requireApprovals(ctx, false), s.e.DeleteStaff(ctx, s.call, first), s.e.DeleteStaff(ctx, s.call, second))
+	return errors.Join(s.requireApprovals(ctx, false), s.services.Access.DeleteStaff(ctx, s.call, first), s.services.Access.DeleteStaff(ctx, s.call, second))
 }
 
 func (s *demoShop) addAdmin(ctx context.Context, email string) (id string, err error) {
-	link, err := s.e.InviteStaff(ctx, s.call, &wire.StaffMemberCreate{Email: email, Role: staff.Admin.String()})
+	link, err := s.services.Access.InviteStaff(ctx, s.call, &wire.StaffMemberCreate{Email: email, Role: staff.Admin.String()})
 	if err != nil {
 		return "", err
 	}
 
-	_, err = s.e.UseStaffLink(ctx, s.call, engine.Visitor{}, &wire.StaffLinkUse{Token: link.Token, Password: rand.Text()})
+	_, err = s.services.Access.UseStaffLink(ctx, s.call, engine.Visitor{}, &wire.StaffLinkUse{Token: link.Token, Password: rand.Text()})
 
 	return link.Member.ID, err
 }
 
 func (s *demoShop) requireApprovals(ctx context.Context, required bool) error {
 	settings := wire.ReleasesUpdate{Campaigns: wire.Some(required)}
-	_, err := s.e.UpdateProject(ctx, s.call, &wire.ProjectUpdate{Releases: wire.Some(settings)})
+	_, err := s.services.Access.UpdateProject(ctx, s.call, &wire.ProjectUpdate{Releases: wire.Some(settings)})
 
 	return err
 }
@@ -58,12 +58,12 @@ func (s *demoShop) requireApprovals(ctx context.Context, required bool) error {
 // requestPlan requests approval of a week's plan. An approved change runs as its requester, so the
 // key remains, but its token is discarded.
 func (s *demoShop) requestPlan(ctx context.Context, week int) error {
-	key, err := s.e.CreateKey(ctx, s.call, &wire.APIKeyCreate{Name: "Merchandising", Role: engine.RoleUser})
+	key, err := s.services.Access.CreateKey(ctx, s.call, &wire.APIKeyCreate{Name: "Merchandising", Role: engine.RoleUser})
 	if err != nil {
 		return err
 	}
 
-	caller, ok := s.e.Authenticate([]byte(key.AppID), []byte(key.Secret))
+	caller, ok := s.services.Access.Authenticate([]byte(key.AppID), []byte(key.Secret))
 	if !ok {
 		return errors.New("the requester's key was rejected")
 	}
@@ -73,7 +73,7 @@ func (s *demoShop) requestPlan(ctx context.Context, week int) error {
 		return cmp.Or(err, errors.New("the plan was applied without approval"))
 	}
 
-	if err := s.e.Ask(ctx, call); !client.Is(err, wire.KeyReleaseRequested) {
+	if err := s.services.Access.Ask(ctx, call); !client.Is(err, wire.KeyReleaseRequested) {
 		return err
 	}
 

@@ -46,34 +46,46 @@ func LoadExample(ctx context.Context, e *engine.Engine) error {
 	if err := wire.Decode(demoCampaign, &campaign); err != nil {
 		return fmt.Errorf("example campaign: %w", err)
 	}
-	all, err := e.Campaigns(ctx, e.Default(), engine.CampaignQuery{Page: engine.Page{Limit: 2}})
-	if err != nil {
-		return err
-	}
-	if all.Total == 0 || all.Total == 1 && all.Data[0].Name == campaign.Name && all.Data[0].VouchersCount == 0 {
-		err = importDemo(ctx, e, &campaign)
-	}
+
+	err := e.Services().Request(ctx, new(e.Default()), func(ctx context.Context) error {
+		return importIfEmpty(ctx, e, &campaign)
+	})
 	if err != nil {
 		return fmt.Errorf("load the example campaign: %w", err)
 	}
 	return nil
 }
 
+// importIfEmpty imports the example unless the project has other campaigns, or codes.
+func importIfEmpty(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCreate) error {
+	all, err := e.Services().Campaigns.Campaigns(ctx, e.Default(), engine.CampaignQuery{Page: engine.Page{Limit: 2}})
+	if err != nil {
+		return err
+	}
+
+	wasInterrupted := all.Total == 1 && all.Data[0].Name == campaign.Name && all.Data[0].VouchersCount == 0
+	if all.Total > 0 && !wasInterrupted {
+		return nil
+	}
+
+	return importDemo(ctx, e, campaign)
+}
+
 func importDemo(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCreate) error {
 	call := e.Default()
 	call.Key = "demo-campaign"
-	if _, err := e.CreateCampaign(ctx, call, campaign); err != nil && !client.Is(err, wire.KeyDuplicateFound) {
+	if _, err := e.Services().Campaigns.CreateCampaign(ctx, call, campaign); err != nil && !client.Is(err, wire.KeyDuplicateFound) {
 		return err
 	}
 	call.Key = "demo-codes"
-	job, err := e.Import(ctx, call, campaign.Name, engine.FormatCSV, bytes.NewReader(demoCodes))
+	job, err := e.Services().Bulk.Import(ctx, call, campaign.Name, engine.FormatCSV, bytes.NewReader(demoCodes))
 	if err != nil {
 		return err
 	}
 	ticker := time.NewTicker(demoPoll)
 	defer ticker.Stop()
 	for {
-		action, err := e.AsyncAction(ctx, e.Default(), job.AsyncActionID)
+		action, err := e.Services().Bulk.AsyncAction(ctx, e.Default(), job.AsyncActionID)
 		switch {
 		case err != nil:
 			return err

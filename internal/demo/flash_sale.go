@@ -30,7 +30,7 @@ const (
 )
 
 // FlashSale redeems the sample shop's flash sale code on request, one sale at a time. It is safe for
-// concurrent use.
+// concurrent use. Status and Start rely on the read barrier of their routes.
 type FlashSale struct {
 	engine        *engine.Engine
 	log           *slog.Logger
@@ -64,7 +64,7 @@ func (s *FlashSale) Status(ctx context.Context, c engine.Call) (*wire.Demo, erro
 	if c.Caller.Project != system.Caller.Project {
 		return out, nil
 	}
-	code, err := s.engine.Voucher(ctx, system, saleCode)
+	code, err := s.engine.Services().Vouchers.Voucher(ctx, system, saleCode)
 	if client.IsNotFound(err) || err == nil && string(code.Metadata) != saleMarker {
 		return out, nil
 	}
@@ -78,11 +78,11 @@ func (s *FlashSale) Status(ctx context.Context, c engine.Call) (*wire.Demo, erro
 
 // integration names a configured destination that could receive the fake orders, if any.
 func (s *FlashSale) integration(ctx context.Context) (string, error) {
-	sinks, err := s.engine.Sinks(ctx, s.engine.Default())
+	sinks, err := s.engine.Services().Events.Sinks(ctx, s.engine.Default())
 	if err != nil {
 		return "", err
 	}
-	webhooks, err := s.engine.Webhooks(ctx, s.engine.Default())
+	webhooks, err := s.engine.Services().Events.Webhooks(ctx, s.engine.Default())
 	switch {
 	case err != nil:
 		return "", err
@@ -132,11 +132,11 @@ func (s *FlashSale) Start(ctx context.Context, c engine.Call) (*wire.Demo, error
 // and the audit log apply.
 func (s *FlashSale) restock(ctx context.Context, c engine.Call, id string) error {
 	c.Key = ""
-	campaign, err := s.engine.Campaign(ctx, c, id)
+	campaign, err := s.engine.Services().Campaigns.Campaign(ctx, c, id)
 	if err != nil {
 		return err
 	}
-	code, err := s.engine.Voucher(ctx, c, saleCode)
+	code, err := s.engine.Services().Vouchers.Voucher(ctx, c, saleCode)
 	if err != nil {
 		return err
 	}
@@ -145,7 +145,7 @@ func (s *FlashSale) restock(ctx context.Context, c engine.Call, id string) error
 		if l.Scope == wire.ScopePerCampaign && l.Redemptions.Set && l.Redemptions.Value < wanted {
 			limits := slices.Clone(campaign.Limits)
 			limits[i].Redemptions = wire.Some(wanted)
-			_, err := s.engine.UpdateCampaign(ctx, c, id, &wire.CampaignUpdate{Limits: wire.Some(limits)})
+			_, err := s.engine.Services().Campaigns.UpdateCampaign(ctx, c, id, &wire.CampaignUpdate{Limits: wire.Some(limits)})
 			return err
 		}
 	}
@@ -162,9 +162,16 @@ func (s *FlashSale) sell(ctx context.Context) error {
 			return ctx.Err()
 		case <-ticker.C:
 		}
-		if name, err := s.integration(ctx); err != nil || name != "" {
+
+		var destination string
+		err := s.engine.Services().Request(ctx, new(s.engine.Default()), func(ctx context.Context) (err error) {
+			destination, err = s.integration(ctx)
+			return err
+		})
+		if err != nil || destination != "" {
 			return err
 		}
+
 		order := &wire.Order{Amount: wire.Some(2000 + i%9*500)}
 		if err := s.engine.Redeem(ctx, s.engine.Default(), client.ForCode(saleCode, "", order), new(wire.RedeemResponse)); err != nil && !isDeclined(err) {
 			return err
@@ -182,9 +189,9 @@ func createFlashSale(ctx context.Context, e *engine.Engine) error {
 	if err := wire.Decode(body, &campaign); err != nil {
 		return err
 	}
-	if _, err := e.CreateCampaign(ctx, e.Default(), &campaign); err != nil {
+	if _, err := e.Services().Campaigns.CreateCampaign(ctx, e.Default(), &campaign); err != nil {
 		return err
 	}
-	_, err := e.AddVoucher(ctx, e.Default(), campaign.Name, saleCode, &wire.VoucherCreate{Metadata: wire.Raw(saleMarker)})
+	_, err := e.Services().Vouchers.AddVoucher(ctx, e.Default(), campaign.Name, saleCode, &wire.VoucherCreate{Metadata: wire.Raw(saleMarker)})
 	return err
 }

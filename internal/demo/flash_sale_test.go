@@ -46,7 +46,7 @@ func check(t *testing.T, err error) {
 func wantRedeemed(t *testing.T, s *FlashSale, want int64) {
 	t.Helper()
 	s.work.Wait()
-	code, err := s.engine.Voucher(t.Context(), s.engine.Default(), saleCode)
+	code, err := s.engine.Services().Vouchers.Voucher(t.Context(), s.engine.Default(), saleCode)
 	check(t, err)
 	if got := code.Redemption.RedeemedQuantity; got != want {
 		t.Errorf("%d redemptions, want %d", got, want)
@@ -92,19 +92,19 @@ func TestFlashSaleGuards(t *testing.T) {
 	defer receiver.Close()
 	var webhook wire.WebhookPut
 	check(t, wire.Decode([]byte(`{"target_url":"`+receiver.URL+`","events":["customer.deleted"],"active":false}`), &webhook))
-	_, err := s.engine.CreateWebhook(ctx, system, &webhook)
+	_, err := s.engine.Services().Events.CreateWebhook(ctx, system, &webhook)
 	check(t, err)
 	rejects(owner, wire.KeyForbidden, "webhook")
 	var sink wire.SinkPut
 	check(t, wire.Decode([]byte(`{"name":"orders","events":["customer.deleted"],"address":"nats://`+receiver.Listener.Addr().String()+`","active":false}`), &sink))
-	_, err = s.engine.CreateSink(ctx, system, &sink)
+	_, err = s.engine.Services().Events.CreateSink(ctx, system, &sink)
 	check(t, err)
 	rejects(owner, wire.KeyForbidden, "sink")
 
 	check(t, s.sell(ctx)) // a sale that began earlier stops
 	wantRedeemed(t, s, 0)
 
-	_, err = s.engine.UpdateVoucher(ctx, system, saleCode, &wire.VoucherUpdate{Metadata: wire.Some(wire.Raw(`{"scrip_demo":false}`))})
+	_, err = s.engine.Services().Vouchers.UpdateVoucher(ctx, system, saleCode, &wire.VoucherUpdate{Metadata: wire.Some(wire.Raw(`{"scrip_demo":false}`))})
 	check(t, err)
 	rejects(owner, wire.KeyNotFound, "") // the code alone does not make a project the demo
 }

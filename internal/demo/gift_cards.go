@@ -12,7 +12,7 @@ import (
 const cardProduct = "gift-card"
 
 func (s *demoShop) createCardProduct(ctx context.Context) error {
-	_, err := s.e.PutProduct(ctx, s.call, "", &wire.ProductPut{SourceID: cardProduct, Name: wire.Some("Bicicleta gift card"),
+	_, err := s.services.Campaigns.PutProduct(ctx, s.call, "", &wire.ProductPut{SourceID: cardProduct, Name: wire.Some("Bicicleta gift card"),
 		GiftCard: wire.Some(wire.ProductGiftCard{Campaign: "gift-cards", MinAmount: 1000, MaxAmount: 25000})})
 	return err
 }
@@ -35,7 +35,7 @@ func (s *demoShop) sellCards(ctx context.Context, order string) error {
 	ticker := time.NewTicker(demoPoll)
 	defer ticker.Stop()
 	for {
-		cards, err := s.e.SoldCards(ctx, s.call, order)
+		cards, err := s.services.Automation.SoldCards(ctx, s.call, order)
 		if err != nil || !slices.ContainsFunc(cards.Data, func(c wire.SoldCard) bool { return c.Status == wire.CardPending }) {
 			return err
 		}

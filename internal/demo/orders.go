@@ -63,7 +63,7 @@ func (s *demoShop) plan() {
 		return opened.AddDate(0, 0, Days-days).Add(hour * time.Hour)
 	}
 	s.at(ago(5, 16), func(ctx context.Context) error {
-		_, err := s.e.SetCampaignEnabled(ctx, s.call, "courier-crew", false)
+		_, err := s.services.Campaigns.SetCampaignEnabled(ctx, s.call, "courier-crew", false)
 		return err
 	})
 	s.at(ago(3, 10), s.goodwill)
@@ -98,11 +98,11 @@ func (s *demoShop) visitor(ctx context.Context) (*demoPerson, error) {
 	if n < 100 {
 		p.Phone = fmt.Sprintf("+120255501%02d", n) // fictional numbers
 	}
-	if _, err := s.e.PutCustomer(ctx, s.call, &p.Customer); err != nil {
+	if _, err := s.services.Customers.PutCustomer(ctx, s.call, &p.Customer); err != nil {
 		return nil, err
 	}
 	s.customers = append(s.customers, p)
-	welcome, err := s.e.Publish(ctx, s.call, &wire.PublicationCreate{
+	welcome, err := s.services.Publications.Publish(ctx, s.call, &wire.PublicationCreate{
 		Customer: &wire.Customer{SourceID: p.SourceID}, Campaign: &wire.PublishedCampaign{Name: "first-ride"}, Channel: "newsletter"})
 	if err != nil {
 		return nil, err
@@ -202,13 +202,13 @@ func (s *demoShop) earn(ctx context.Context, p *demoPerson, order string, amount
 		if !s.likely(0.35) {
 			return nil
 		}
-		card, err := s.e.AddMember(ctx, s.call, "spokes-club", &wire.PublicationCreate{Customer: &wire.Customer{SourceID: p.SourceID}})
+		card, err := s.services.Loyalty.AddMember(ctx, s.call, "spokes-club", &wire.PublicationCreate{Customer: &wire.Customer{SourceID: p.SourceID}})
 		if err != nil {
 			return err
 		}
 		p.club = card.Code
 	}
-	total, err := s.e.ChangePoints(ctx, s.call, "spokes-club", p.club, &wire.PointsChange{Points: wire.Some(amount / 100), SourceID: order, Reason: "order " + order})
+	total, err := s.services.Loyalty.ChangePoints(ctx, s.call, "spokes-club", p.club, &wire.PointsChange{Points: wire.Some(amount / 100), SourceID: order, Reason: "order " + order})
 	if err != nil || total.Balance < demoReward {
 		return err
 	}
@@ -223,11 +223,11 @@ func (s *demoShop) issueCard(ctx context.Context) error {
 		return err
 	}
 	faceValue := []int64{2500, 5000, 5000, 10000}[s.rng.IntN(4)]
-	card, err := s.e.AddVoucher(ctx, s.call, "gift-cards", "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(faceValue)}})
+	card, err := s.services.Vouchers.AddVoucher(ctx, s.call, "gift-cards", "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(faceValue)}})
 	if err != nil {
 		return err
 	}
-	_, err = s.e.Publish(ctx, s.call, &wire.PublicationCreate{Customer: &wire.Customer{SourceID: buyer.SourceID}, Voucher: &wire.PublishedVoucher{Code: card.Code}, Channel: "shop"})
+	_, err = s.services.Publications.Publish(ctx, s.call, &wire.PublicationCreate{Customer: &wire.Customer{SourceID: buyer.SourceID}, Voucher: &wire.PublishedVoucher{Code: card.Code}, Channel: "shop"})
 	buyer.card = card.Code // an assigned card belongs to its holder
 	return err
 }
@@ -236,7 +236,7 @@ func (s *demoShop) issueCard(ctx context.Context) error {
 func (s *demoShop) goodwill(ctx context.Context) error {
 	for _, p := range s.customers {
 		if p.card != "" {
-			_, err := s.e.ChangeBalance(ctx, s.call, p.card, &wire.BalanceChange{Amount: wire.Some[int64](1000), Reason: "the parcel came late"})
+			_, err := s.services.Vouchers.ChangeBalance(ctx, s.call, p.card, &wire.BalanceChange{Amount: wire.Some[int64](1000), Reason: "the parcel came late"})
 			return err
 		}
 	}

@@ -66,7 +66,7 @@ func (s *demoShop) schedulePlans() {
 }
 
 func (s *demoShop) importPlan(ctx context.Context, call engine.Call, week int) error {
-	project, err := s.e.Project(ctx, s.call)
+	project, err := s.services.Access.Project(ctx, s.call)
 	if err != nil {
 		return err
 	}
@@ -77,7 +77,7 @@ func (s *demoShop) importPlan(ctx context.Context, call engine.Call, week int) e
 	}
 
 	file := strings.NewReader(s.planFile(week, currency))
-	_, err = s.e.ImportPromotions(ctx, call, &wire.PlanImport{Name: fmt.Sprint("Week ", week)}, file)
+	_, err = s.services.Bulk.ImportPromotions(ctx, call, &wire.PlanImport{Name: fmt.Sprint("Week ", week)}, file)
 
 	return err
 }

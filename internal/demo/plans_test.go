@@ -49,21 +49,21 @@ func checkRegisterPrices(t *testing.T, e *engine.Engine) {
 func checkPendingPlan(t *testing.T, e *engine.Engine) {
 	t.Helper()
 
-	requests, err := e.Requests(t.Context(), e.Default())
+	requests, err := e.Services().Access.Requests(t.Context(), e.Default())
 	check(t, err)
 
 	if len(requests.Data) != 1 || requests.Data[0].Status != wire.RequestWaiting {
 		t.Errorf("requests = %+v, want one that is waiting", requests.Data)
 	}
 
-	project, err := e.Project(t.Context(), e.Default())
+	project, err := e.Services().Access.Project(t.Context(), e.Default())
 	check(t, err)
 
 	if project.Releases.Campaigns {
 		t.Error("the demo still requires approvals")
 	}
 
-	users, err := e.StaffMembers(t.Context(), e.Default())
+	users, err := e.Services().Access.StaffMembers(t.Context(), e.Default())
 	check(t, err)
 
 	if len(users.Data) != 0 {
@@ -76,7 +76,7 @@ func checkPromotionsWereUsed(t *testing.T, e *engine.Engine, now time.Time) {
 
 	var file bytes.Buffer
 	opened := wire.Time(now.AddDate(0, 0, -Days).UnixMilli())
-	check(t, e.ExportPromotions(t.Context(), e.Default(), opened, 0, &file))
+	check(t, e.Services().Plans.ExportPromotions(t.Context(), e.Default(), opened, 0, &file))
 
 	rows, err := csv.NewReader(&file).ReadAll()
 	check(t, err)

@@ -26,17 +26,17 @@ func (s *demoShop) createProducts(ctx context.Context) (ids []string, err error)
 		if err := json.Unmarshal(product.Metadata.Value, &label); err != nil {
 			return nil, err
 		}
-		if _, err := s.e.PutProduct(ctx, s.call, "", &product); err != nil {
+		if _, err := s.services.Campaigns.PutProduct(ctx, s.call, "", &product); err != nil {
 			return nil, err
 		}
-		if _, err := s.e.PutSKU(ctx, s.call, product.SourceID, "", &wire.SKUPut{SourceID: label.Barcode, SKU: product.Name, Price: product.Price}); err != nil {
+		if _, err := s.services.Campaigns.PutSKU(ctx, s.call, product.SourceID, "", &wire.SKUPut{SourceID: label.Barcode, SKU: product.Name, Price: product.Price}); err != nil {
 			return nil, err
 		}
 		s.products = append(s.products, demoProduct{product.SourceID, product.Price.Value})
 		groups[label.Group] = append(groups[label.Group], wire.CollectionItem{ID: product.SourceID, Object: wire.ObjectProduct})
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Collections)) {
-		created, err := s.e.CreateProductCollection(ctx, s.call, &wire.ProductCollectionCreate{Name: name, Products: groups[s.Collections[name]]})
+		created, err := s.services.Campaigns.CreateProductCollection(ctx, s.call, &wire.ProductCollectionCreate{Name: name, Products: groups[s.Collections[name]]})
 		if err != nil {
 			return nil, err
 		}

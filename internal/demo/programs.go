@@ -14,7 +14,7 @@ func (s *demoShop) createLoyaltyTiers(ctx context.Context, earningRule string) e
 
 	bonus := wire.Raw(fmt.Sprintf(`{%q:{"type":"MULTIPLY","multiplier":1.5}}`, earningRule))
 
-	_, err := s.e.CreateLoyaltyTiers(ctx, s.call, "spokes-club", []wire.LoyaltyTierCreate{
+	_, err := s.services.Loyalty.CreateLoyaltyTiers(ctx, s.call, "spokes-club", []wire.LoyaltyTierCreate{
 		{Name: "Commuter", Points: wire.TierPoints{From: wire.Some[int64](0), To: wire.Some(tourerFrom - 1)}},
 		{Name: "Tourer", Points: wire.TierPoints{From: wire.Some(tourerFrom)}, EarningRules: bonus},
 	})
@@ -34,7 +34,7 @@ func (s *demoShop) scheduleReferrals() {
 }
 
 func (s *demoShop) refer(ctx context.Context, referrer string, friend *wire.Customer, orderID string) error {
-	published, err := s.e.Publish(ctx, s.call, &wire.PublicationCreate{
+	published, err := s.services.Publications.Publish(ctx, s.call, &wire.PublicationCreate{
 		Customer: &wire.Customer{SourceID: referrer},
 		Campaign: &wire.PublishedCampaign{Name: "ride-together"},
 	})

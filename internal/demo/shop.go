@@ -42,12 +42,13 @@ type demoOffers struct {
 // demoShop simulates a shop on a fake clock.
 type demoShop struct {
 	demoOffers
-	e     *engine.Engine
-	call  engine.Call
-	clock *clock.Fake
-	now   time.Time // end of the simulation
-	rng   *rand.Rand
-	steps []demoStep // pending, in time order
+	e        *engine.Engine
+	services *engine.Services // of a standalone engine, which needs no read barrier
+	call     engine.Call
+	clock    *clock.Fake
+	now      time.Time // end of the simulation
+	rng      *rand.Rand
+	steps    []demoStep // pending, in time order
 
 	products  []demoProduct
 	customers []*demoPerson
@@ -68,7 +69,7 @@ const Days = 21
 // Seed simulates the shop in an empty engine, advancing its clock, past, to now.
 func Seed(ctx context.Context, e *engine.Engine, past *clock.Fake, now time.Time) error {
 	// A fixed seed keeps the demo consistent with the documentation.
-	s := &demoShop{e: e, call: e.Default(), clock: past, now: now, rng: rand.New(rand.NewPCG(3, 21))}
+	s := &demoShop{e: e, services: e.Services(), call: e.Default(), clock: past, now: now, rng: rand.New(rand.NewPCG(3, 21))}
 	return s.simulate(ctx)
 }
 
@@ -114,7 +115,7 @@ func (s *demoShop) simulate(ctx context.Context) error {
 	if err := wire.Decode(s.Earning, &rules); err != nil {
 		return err
 	}
-	created, err := s.e.CreateEarningRules(ctx, s.call, "spokes-club", rules)
+	created, err := s.services.Loyalty.CreateEarningRules(ctx, s.call, "spokes-club", rules)
 	if err != nil {
 		return err
 	}
@@ -132,7 +133,7 @@ func (s *demoShop) open(ctx context.Context) error {
 	if err := json.Unmarshal([]byte(text), &s.demoOffers); err != nil {
 		return err
 	}
-	if _, err := s.e.UpdateProject(ctx, s.call, &wire.ProjectUpdate{DisplayName: wire.Some(s.Name)}); err != nil {
+	if _, err := s.services.Access.UpdateProject(ctx, s.call, &wire.ProjectUpdate{DisplayName: wire.Some(s.Name)}); err != nil {
 		return err
 	}
 	if err := LoadExample(ctx, s.e); err != nil {
@@ -140,10 +141,10 @@ func (s *demoShop) open(ctx context.Context) error {
 	}
 	season := &wire.CampaignUpdate{DisplayName: wire.Some("Summer sale"), DisplayNames: wire.Some(wire.Raw(`{"de":"Sommeraktion"}`)),
 		ExpirationDate: wire.Some(wire.Time(s.now.AddDate(0, 0, 90).Truncate(24 * time.Hour).UnixMilli()))}
-	if _, err := s.e.UpdateCampaign(ctx, s.call, "summer-sale", season); err != nil {
+	if _, err := s.services.Campaigns.UpdateCampaign(ctx, s.call, "summer-sale", season); err != nil {
 		return err
 	}
-	if _, err := s.e.PutMetadataSchema(ctx, s.call, "", &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(s.Consents)}); err != nil {
+	if _, err := s.services.Campaigns.PutMetadataSchema(ctx, s.call, "", &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(s.Consents)}); err != nil {
 		return err
 	}
 	ids, err := s.createProducts(ctx)
@@ -155,7 +156,7 @@ func (s *demoShop) open(ctx context.Context) error {
 		if err := wire.Decode(body, &rule); err != nil {
 			return err
 		}
-		created, err := s.e.CreateValidationRule(ctx, s.call, &rule)
+		created, err := s.services.Campaigns.CreateValidationRule(ctx, s.call, &rule)
 		if err != nil {
 			return err
 		}
@@ -168,17 +169,17 @@ func (s *demoShop) open(ctx context.Context) error {
 }
 
 func (s *demoShop) createReward(ctx context.Context) error {
-	product, err := s.e.Product(ctx, s.call, "bottle")
+	product, err := s.services.Campaigns.Product(ctx, s.call, "bottle")
 	if err != nil {
 		return err
 	}
-	created, err := s.e.CreateReward(ctx, s.call, &wire.RewardPut{Name: string(product.Name), Parameters: &wire.RewardParameters{Product: &wire.RewardProduct{ID: product.ID}}})
+	created, err := s.services.Loyalty.CreateReward(ctx, s.call, &wire.RewardPut{Name: string(product.Name), Parameters: &wire.RewardParameters{Product: &wire.RewardProduct{ID: product.ID}}})
 	if err != nil {
 		return err
 	}
 	s.reward = created.ID
 	price := &wire.AssignmentParameters{Loyalty: wire.RewardPrice{Points: wire.Some[int64](demoReward)}}
-	_, err = s.e.AssignReward(ctx, s.call, "spokes-club", created.ID, &wire.RewardAssign{Parameters: price})
+	_, err = s.services.Loyalty.AssignReward(ctx, s.call, "spokes-club", created.ID, &wire.RewardAssign{Parameters: price})
 	return err
 }
 
@@ -188,7 +189,7 @@ func (s *demoShop) createCampaigns(ctx context.Context, rules *strings.Replacer)
 		if err := wire.Decode([]byte(rules.Replace(string(body))), &campaign); err != nil {
 			return err
 		}
-		created, err := s.e.CreateCampaign(ctx, s.call, &campaign)
+		created, err := s.services.Campaigns.CreateCampaign(ctx, s.call, &campaign)
 		if err != nil {
 			return fmt.Errorf("%s: %w", campaign.Name, err)
 		}
@@ -196,7 +197,7 @@ func (s *demoShop) createCampaigns(ctx context.Context, rules *strings.Replacer)
 			s.tier = created.Promotion.Tiers[0].ID
 		}
 		if code := s.Codes[campaign.Name]; code != "" {
-			if _, err := s.e.AddVoucher(ctx, s.call, campaign.Name, code, &wire.VoucherCreate{}); err != nil {
+			if _, err := s.services.Vouchers.AddVoucher(ctx, s.call, campaign.Name, code, &wire.VoucherCreate{}); err != nil {
 				return err
 			}
 		}

@@ -36,7 +36,7 @@ func (p counterProduct) skuID(size string) string { return p.id + "-" + size }
 
 func (s *demoShop) openStores(ctx context.Context) error {
 	for _, store := range stores {
-		if _, err := s.e.PutBranch(ctx, s.call, "", &store); err != nil {
+		if _, err := s.services.Campaigns.PutBranch(ctx, s.call, "", &store); err != nil {
 			return err
 		}
 	}
@@ -57,13 +57,13 @@ func (s *demoShop) createCounterProduct(ctx context.Context, p counterProduct) e
 		Price:    wire.Some(p.price),
 		Metadata: wire.Some(wire.Raw(fmt.Sprintf(`{"group":"counter","barcode":%q}`, p.barcode))),
 	}
-	if _, err := s.e.PutProduct(ctx, s.call, "", product); err != nil {
+	if _, err := s.services.Campaigns.PutProduct(ctx, s.call, "", product); err != nil {
 		return err
 	}
 
 	for _, size := range p.sizes {
 		sku := &wire.SKUPut{SourceID: p.skuID(size), SKU: wire.Some("Size " + size), Price: product.Price}
-		if _, err := s.e.PutSKU(ctx, s.call, p.id, "", sku); err != nil {
+		if _, err := s.services.Campaigns.PutSKU(ctx, s.call, p.id, "", sku); err != nil {
 			return err
 		}
 	}

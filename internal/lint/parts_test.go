@@ -16,14 +16,18 @@ var parts = []string{"engine/internal/core", "engine/internal/node",
 	"engine/internal/bootstrap", "engine/internal/publications", "engine/internal/qualification", "engine/internal/offerindex",
 	"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"}
 
+// serviceUsers are the packages that call the parts through engine.Services.
+var serviceUsers = []string{"httpapi", "bench", "internal/cli", "internal/demo", "internal/server"}
+
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or
 // has done now what else is done in the background.
 var forTests = map[string]string{
 	"engine/internal/core": "ErrInvalidCommand ErrOlderNodes RequireFormat",
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
-		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Keeper Listed MemberRecord MayVote MemberIn Named " +
+		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Keeper Listed MemberRecord MemoryBudget MayVote MemberIn Named " +
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased PurgeIfDue ReadErasures ReportBackup RetireAll RetireDead " +
 		"PlaceArchive ScanArchive WakePlacement WriteHistory",
+	"engine/internal/access":     "Mail SendMail",
 	"engine/internal/campaigns":  "AssignTierRule",
 	"engine/internal/domain":     "CustomerName FindCustomer ProjectCounts RefByText Slot WaitForReports",
 	"engine/internal/orders":     "Command FindPendingRollbacks FinishOrderWrite ItemReturn OrderToChange Redemption",
@@ -44,7 +48,7 @@ var forTests = map[string]string{
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.
 func TestNoUnusedEngineExports(t *testing.T) {
 	tr := repository(t)
-	report(t, checkParts(tr, exportData(t, tr, []string{"engine", baseTest})))
+	report(t, checkParts(tr, exportData(t, tr, append([]string{"engine", baseTest}, serviceUsers...))))
 }
 
 func checkParts(tr *tree, exports map[string]string) (found []finding) {
@@ -70,7 +74,8 @@ func usedByOthers(tr *tree, c *checker) map[types.Object]bool {
 	used, seen := map[types.Object]bool{}, map[string]bool{}
 	for _, f := range tr.files {
 		dir := f.dir()
-		if f.test || seen[dir] || !strings.HasPrefix(dir+"/", "engine/") {
+		isUser := strings.HasPrefix(dir+"/", "engine/") || slices.Contains(serviceUsers, dir)
+		if f.test || seen[dir] || !isUser {
 			continue
 		}
 		seen[dir] = true

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/demo"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/wire"
@@ -41,7 +42,7 @@ func (s *server) announce(ctx context.Context, p Process, sample *demo.Code) err
 	banner := Announcement{URL: localURL(s.apiLn.Addr()), OpsURL: localURL(s.opsLn.Addr()), AppID: key.AppID}
 	banner.Console = banner.URL + "/console/"
 	banner.Docs = banner.URL + "/docs"
-	if token, err := s.engine.FirstStaffLink(ctx); err != nil {
+	if token, err := s.firstStaffLink(ctx); err != nil {
 		s.log.Warn("cannot create the first sign-in link; the next start will retry", "error", err)
 	} else if banner.Welcome, err = s.welcome(p.PrintLink, banner.URL, token); err != nil {
 		return err
@@ -55,7 +56,7 @@ func (s *server) announce(ctx context.Context, p Process, sample *demo.Code) err
 	if sample != nil && key.AppToken != "" {
 		banner.AppToken = key.AppToken
 		banner.Try = CurlCommand(sample, banner.URL, key)
-		link, err := s.engine.PortalLink(ctx, s.engine.Default(), demo.Visitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
+		link, err := s.demoPortalLink(ctx)
 		switch {
 		case err == nil:
 			banner.Customer = banner.URL + link.Path
@@ -64,6 +65,28 @@ func (s *server) announce(ctx context.Context, p Process, sample *demo.Code) err
 		}
 	}
 	return p.Announce(banner)
+}
+
+func (s *server) firstStaffLink(ctx context.Context) (token string, err error) {
+	services := s.engine.Services()
+
+	err = services.Request(ctx, new(engine.Call), func(ctx context.Context) (err error) {
+		token, err = services.Access.FirstStaffLink(ctx)
+		return err
+	})
+
+	return token, err
+}
+
+func (s *server) demoPortalLink(ctx context.Context) (link *wire.PortalLink, err error) {
+	services, call := s.engine.Services(), s.engine.Default()
+
+	err = services.Request(ctx, &call, func(ctx context.Context) (err error) {
+		link, err = services.Access.PortalLink(ctx, call, demo.Visitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
+		return err
+	})
+
+	return link, err
 }
 
 // WelcomeFile holds the first sign-in link when stdout is not a terminal.

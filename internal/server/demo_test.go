@@ -46,11 +46,11 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	e := openDemo(t, dir)
 	c, ctx := e.Default(), t.Context()
 
-	campaigns, err := e.Campaigns(ctx, c, engine.CampaignQuery{Page: engine.Page{Limit: 100}})
+	campaigns, err := e.Services().Campaigns.Campaigns(ctx, c, engine.CampaignQuery{Page: engine.Page{Limit: 100}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p, err := e.Project(ctx, c); err != nil || p.DisplayName != "Bicicleta" {
+	if p, err := e.Services().Access.Project(ctx, c); err != nil || p.DisplayName != "Bicicleta" {
 		t.Errorf("the shop is %+v, %v", p, err)
 	}
 	kinds := map[string]int{}
@@ -72,12 +72,12 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 		}
 	}
 
-	if rewards, err := e.Assignments(ctx, c, "spokes-club", engine.Page{}); err != nil || len(rewards.Data) != 1 {
+	if rewards, err := e.Services().Loyalty.Assignments(ctx, c, "spokes-club", engine.Page{}); err != nil || len(rewards.Data) != 1 {
 		t.Errorf("members spend their points on %+v, %v", rewards, err)
 	}
 
 	oldest := func() (*wire.List[wire.RedemptionEntry], error) {
-		return e.Redemptions(ctx, c, engine.RedemptionQuery{Page: engine.Page{Limit: 100, Order: "created_at"}})
+		return e.Services().Reports.Redemptions(ctx, c, engine.RedemptionQuery{Page: engine.Page{Limit: 100, Order: "created_at"}})
 	}
 	redemptions, err := oldest()
 	for e := (*wire.Error)(nil); errors.As(err, &e) && e.Key == wire.KeyUnavailable; { // lists come a moment after the rest of a start
@@ -94,17 +94,17 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	if age := began.Sub(first); age < (demo.Days-2)*24*time.Hour || age > (demo.Days+1)*24*time.Hour {
 		t.Errorf("the first redemption was on %v", first)
 	}
-	if at := e.ClockStatus(); at.ReplicatedAheadSeconds > 0 {
+	if at := e.Services().Node.ClockStatus(); at.ReplicatedAheadSeconds > 0 {
 		t.Errorf("the shop lives in the future: %+v", at)
 	}
-	owed, err := e.Liability(ctx, c, engine.LiabilityQuery{})
+	owed, err := e.Services().Reports.Liability(ctx, c, engine.LiabilityQuery{})
 	if err != nil || len(owed.Data) != 1 {
 		t.Fatalf("%+v, %v", owed, err)
 	}
 	if l := owed.Data[0]; l.IssuedSold != 160000 || l.Redeemed == 0 || l.Closing != l.Opening+l.Issued+l.Added-l.Removed-l.Redeemed+l.Refunded-l.Deleted {
 		t.Errorf("%+v", l)
 	}
-	declines, err := e.Refusals(ctx, c, engine.RefusalQuery{Customer: demo.Visitor, Key: wire.KeyVoucherExpired, WithValidations: true})
+	declines, err := e.Services().Reports.Refusals(ctx, c, engine.RefusalQuery{Customer: demo.Visitor, Key: wire.KeyVoucherExpired, WithValidations: true})
 	if err != nil || declines.Total == 0 || declines.Data[0].Operation != wire.OperationValidation {
 		t.Errorf("the visitor's failed validation is missing: %+v, %v", declines, err)
 	}
@@ -134,7 +134,7 @@ func TestDirectoryWithDataGetsNothingAdded(t *testing.T) {
 		t.Fatal(err)
 	}
 	e = openDemo(t, dir)
-	all, err := e.Campaigns(t.Context(), e.Default(), engine.CampaignQuery{})
+	all, err := e.Services().Campaigns.Campaigns(t.Context(), e.Default(), engine.CampaignQuery{})
 	if err != nil || all.Total != 0 {
 		t.Errorf("%d campaigns, %v", all.Total, err)
 	}

@@ -98,7 +98,7 @@ func (s *server) applySettings() error {
 	}
 	s.level.Set(s.settings.logLevel())
 	s.hasMailServer.Store(mailer != nil)
-	s.engine.UseMailer(mailer)
+	s.engine.Services().Access.UseMailer(mailer)
 	s.api.UseProvider(provider)
 	s.api.UseProxies(s.settings.TrustedProxies)
 	s.webhooks.Allow(s.settings.WebhookNetworks)

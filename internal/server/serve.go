@@ -213,7 +213,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 			return nil, key, errors.Join(err, e.Close())
 		}
 	}
-	if _, opens := e.Authenticate([]byte(key.AppID), []byte(key.AppToken)); key.AppID != "" && !opens {
+	if _, opens := e.Services().Access.Authenticate([]byte(key.AppID), []byte(key.AppToken)); key.AppID != "" && !opens {
 		log.Warn("the key in the credentials file is no longer valid: stop the server "+
 			"and create another with scrip keys create --offline --role ADMIN", "app_id", key.AppID, "file", filepath.Join(s.Data, CredentialsFile))
 		key.revoked = true
@@ -256,9 +256,9 @@ func (s *server) start() error {
 		return err
 	}
 	s.serving = true
-	s.engine.ServesAt(localURL(s.apiLn.Addr()))
-	s.engine.CarryOut(s.api.CarryOut)
-	s.engine.RepeatBy(s.api.Repeat)
+	s.engine.Services().Access.ServesAt(localURL(s.apiLn.Addr()))
+	s.engine.Services().Events.CarryOut(s.api.CarryOut)
+	s.engine.Services().Access.RepeatBy(s.api.Repeat)
 	go func() { s.failed <- s.api.Serve(s.apiLn) }()
 	if s.tls != nil {
 		go func() { s.failed <- s.api.ServeTLS(s.tls.ln, s.tls.certificate) }()
@@ -279,7 +279,7 @@ func (s *server) delayShutdown() error {
 	over, half := time.NewTimer(s.settings.StopAfter), time.NewTimer(s.settings.StopAfter/2)
 	defer over.Stop()
 	defer half.Stop()
-	s.engine.Leave()
+	s.engine.Services().Node.Leave()
 	for {
 		select {
 		case <-half.C:
@@ -305,7 +305,7 @@ func (s *server) close() error {
 		s.flashSale.Close()
 	}
 	if s.engine != nil {
-		s.engine.Drain()
+		s.engine.Services().Node.Drain()
 	}
 	if s.api != nil {
 		errs = append(errs, s.api.Drain(ctx))

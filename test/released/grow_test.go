@@ -29,7 +29,7 @@ func TestStandaloneDirectoryConvertsToCluster(t *testing.T) {
 		settle(t, old, r.compare(t, old, &r.questions(t, "unfinished")[0], true).Answer)
 		added := open(t, filepath.Join(t.TempDir(), "added"), clock.Now(), one("b", "127.0.0.1:0", first))
 		eventually(t, "the new node to be a member", func() bool {
-			s, err := old.engine.ClusterStatus(t.Context())
+			s, err := old.engine.Services().Node.ClusterStatus(t.Context())
 			return err == nil && len(s.Nodes) == 2 && s.Nodes[0].State == engine.NodeMember && s.Nodes[1].State == engine.NodeMember
 		})
 		viewed(t, added)

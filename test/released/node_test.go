@@ -57,7 +57,7 @@ func open(t *testing.T, dir string, now time.Time, change func(*engine.Config)) 
 		t.Fatal(err)
 	}
 	eventually(t, "the engine to be ready", func() bool {
-		ready, _ := n.engine.Ready()
+		ready, _ := n.engine.Services().Node.Ready()
 		return ready
 	})
 	return n

@@ -31,7 +31,7 @@ func recordCluster(t *testing.T, folder string) {
 		nodes = append(nodes, open(t, filepath.Join(dir, name), time.Now(), func(cfg *engine.Config) { cfg.HeartbeatTimeout, cfg.Cluster = time.Second, c }))
 	}
 	eventually(t, "three members", func() bool {
-		s, err := nodes[0].engine.ClusterStatus(t.Context())
+		s, err := nodes[0].engine.Services().Node.ClusterStatus(t.Context())
 		if err != nil || len(s.Nodes) != len(clusterNames) {
 			return false
 		}
@@ -46,7 +46,7 @@ func recordCluster(t *testing.T, folder string) {
 	for _, n := range nodes {
 		viewed(t, n)
 	}
-	if _, err := nodes[0].engine.Backup(t.Context(), filepath.Join(dir, "backup")); err != nil {
+	if _, err := nodes[0].engine.Services().Node.Backup(t.Context(), filepath.Join(dir, "backup")); err != nil {
 		t.Fatal(err)
 	}
 	for _, n := range nodes {

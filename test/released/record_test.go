@@ -73,7 +73,7 @@ func (s *story) packAll(dir, kept, folder string, p *part) {
 	}
 
 	n := open(t, copied, time.Now(), nil)
-	if _, err := n.engine.Backup(t.Context(), backup); err != nil {
+	if _, err := n.engine.Services().Node.Backup(t.Context(), backup); err != nil {
 		t.Fatal(err)
 	}
 	n.stop()

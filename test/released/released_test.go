@@ -204,7 +204,7 @@ func (r *release) goesOn(t *testing.T, dir string) {
 	backup, copied := filepath.Join(t.TempDir(), "again"), filepath.Join(t.TempDir(), "copy")
 	n := open(t, dir, later, nil)
 	r.compareLast(t, n)
-	if _, err := n.engine.Backup(t.Context(), backup); err != nil {
+	if _, err := n.engine.Services().Node.Backup(t.Context(), backup); err != nil {
 		t.Fatal(err)
 	}
 	n.stop()

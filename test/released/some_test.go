@@ -1,6 +1,7 @@
 package released
 
 import (
+	"context"
 	"errors"
 	"path/filepath"
 	"sync"
@@ -40,13 +41,25 @@ func wantServedFormat(t *testing.T, n *node) {
 	}
 }
 
+// caughtUp returns the context of a request that has passed the read barrier.
+func (n *node) caughtUp(t *testing.T) context.Context {
+	t.Helper()
+
+	ctx, err := n.engine.Services().BeginRequest(t.Context(), new(engine.Call))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return ctx
+}
+
 // rollBackAll undoes the sales of some.txt, and checks that the cards have all their money again.
 func rollBackAll(t *testing.T, n *node) {
 	t.Helper()
 
 	admin := n.engine.Default()
 
-	sales, err := n.engine.Redemptions(t.Context(), admin, engine.RedemptionQuery{Page: engine.Page{Limit: 100}})
+	sales, err := n.engine.Services().Reports.Redemptions(n.caughtUp(t), admin, engine.RedemptionQuery{Page: engine.Page{Limit: 100}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +84,7 @@ func rollBackAll(t *testing.T, n *node) {
 	}
 
 	for _, code := range []string{"C-1", "C-2"} {
-		card, err := n.engine.Voucher(t.Context(), admin, code)
+		card, err := n.engine.Services().Vouchers.Voucher(n.caughtUp(t), admin, code)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -108,7 +121,7 @@ func TestClusters(t *testing.T) {
 		}
 		for _, n := range nodes {
 			eventually(t, "the node to be ready", func() bool {
-				ready, _ := n.engine.Ready()
+				ready, _ := n.engine.Services().Node.Ready()
 				return ready
 			})
 			wantServedFormat(t, n)

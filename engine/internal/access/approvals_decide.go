@@ -21,11 +21,11 @@ import (
 // applies the change, or the leader does after a crash. Both use one idempotency key, so it is
 // applied once (P3).
 
-// Repeater replays a stored API call and returns the ID from its response.
-type Repeater func(ctx context.Context, c core.Call, again *core.Repeat) (id string, err error)
+// repeater replays a stored API call and returns the ID from its response.
+type repeater func(ctx context.Context, c core.Call, again *core.Repeat) (id string, err error)
 
 // RepeatBy sets the function that applies approved changes. They wait until it is set.
-func (p *Service) RepeatBy(by Repeater) { p.repeater.Store(&by) }
+func (p *Service) RepeatBy(by repeater) { p.repeater.Store(&by) }
 
 // approvalPollInterval is how often the leader polls for unapplied approvals.
 const approvalPollInterval = 5 * time.Second

@@ -15,7 +15,7 @@ func TestKeyLastUsedTime(t *testing.T) {
 	w.OK(err)
 	used := func(on *world) wire.Time {
 		t.Helper()
-		all, err := on.access.Keys(t.Context(), on.Call)
+		all, err := on.access.FilteredKeys(t.Context(), on.Call, "")
 		on.OK(err)
 		for _, k := range all.Data {
 			if k.ID == key.ID {
@@ -56,7 +56,7 @@ func TestActsAsRecordsKeyUse(t *testing.T) {
 	if _, ok := w.access.ActsAs(w.Call.Caller.Project, key.ID); !ok {
 		t.Fatal("nobody has its rights")
 	}
-	all, err := w.access.Keys(t.Context(), w.Call)
+	all, err := w.access.FilteredKeys(t.Context(), w.Call, "")
 	w.OK(err)
 	for _, k := range all.Data {
 		if k.ID == key.ID && k.LastUsedAt == 0 {

@@ -122,12 +122,8 @@ func parseNetworks(c *core.Call, texts []string) (networks []string, err error) 
 	return networks, nil
 }
 
-// Keys lists the project's keys, revoked ones too.
-func (p *Service) Keys(ctx context.Context, c core.Call) (*wire.List[wire.APIKey], error) {
-	return p.FilteredKeys(ctx, c, "")
-}
-
-// FilteredKeys lists the keys that match filters, which has the syntax used in Page.
+// FilteredKeys lists the project's keys that match filters, revoked ones too. The syntax is that of
+// Page.Filters.
 func (p *Service) FilteredKeys(ctx context.Context, c core.Call, filters string) (*wire.List[wire.APIKey], error) {
 	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err

@@ -20,7 +20,7 @@ type Caller struct {
 	Limits staff.Limits
 	// Scopes are the bearer token's restrictions, or 0 for none. The HTTP layer enforces them.
 	Scopes staff.TokenScopes
-	// Bound reports whether the key has a network allowlist; see Engine.OpensFrom.
+	// Bound reports whether the key has a network allowlist; see OpensFrom in package access.
 	Bound bool
 
 	state callerState
@@ -132,14 +132,14 @@ type Call struct {
 	// SingleRedemption limits the response to the redemption of the request's only code, even if it
 	// replays one that was stacked with others.
 	SingleRedemption bool
-	// Stale allows reading local state without contacting other nodes. Engine.DataAge estimates its
+	// Stale allows reading local state without contacting other nodes. Core.DataAge estimates its
 	// age. It applies to reads, and to validations without a session.
 	Stale bool
 	// Force allows a deletion that destroys gift card balances.
 	Force bool
 	// Branch is the ID or source ID of the store. A register's store is implied.
 	Branch string
-	// Ask requests approval if the change requires it; see Engine.Ask. It may be nil.
+	// Ask requests approval if the change requires it; see Ask in package access. It may be nil.
 	Ask *Ask
 }
 

@@ -36,7 +36,7 @@ type Events struct {
 	access     accessService
 	loyalty    loyaltyService
 
-	// queues opens sinks, and sources if it implements SourceOpener. Nil disables both.
+	// queues opens sinks, and sources if it implements sourceOpener. Nil disables both.
 	queues SinkOpener
 
 	webhookQueue webhookQueue

@@ -15,8 +15,8 @@ import (
 
 // A source is an external queue whose messages are commands.
 
-// SourceOpener validates source addresses and connects to them.
-type SourceOpener interface {
+// sourceOpener validates source addresses and connects to them.
+type sourceOpener interface {
 	// CheckSource validates a source's settings.
 	CheckSource(s *sinks.Settings) error
 	OpenSource(ctx context.Context, s *sinks.Settings, from sinks.From) (sinks.Source, error)
@@ -120,7 +120,7 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 }
 
 func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePut) error {
-	opener, ok := e.queues.(SourceOpener)
+	opener, ok := e.queues.(sourceOpener)
 	if !ok {
 		return core.Fail(c, wire.KeyNotSupported, "Sources are disabled on this server")
 	}

@@ -28,31 +28,31 @@ const (
 	sourceWorkers = 128
 )
 
-// Carrier executes a command as an API request by the caller, with an idempotency key.
-type Carrier func(ctx context.Context, c core.Caller, key string, cmd *wire.Command) error
+// carrier executes a command as an API request by the caller, with an idempotency key.
+type carrier func(ctx context.Context, c core.Caller, key string, cmd *wire.Command) error
 
 type sourceQueue struct {
 	total  *prometheus.CounterVec // by outcome
 	bodies core.DocumentCache[sourceBody]
 	mu     sync.RWMutex
-	carry  Carrier // guarded by mu; nil until there is a server
+	carry  carrier // guarded by mu; nil until there is a server
 }
 
 // CarryOut sets the executor of queued commands, which wait until it is called.
-func (e *Events) CarryOut(by Carrier) {
+func (e *Events) CarryOut(by carrier) {
 	e.sources.mu.Lock()
 	defer e.sources.mu.Unlock()
 	e.sources.carry = by
 }
 
-func (e *Events) carrier() Carrier {
+func (e *Events) carrier() carrier {
 	e.sources.mu.RLock()
 	defer e.sources.mu.RUnlock()
 	return e.sources.carry
 }
 
 func (e *Events) runSources(ctx context.Context) {
-	opener, ok := e.queues.(SourceOpener)
+	opener, ok := e.queues.(sourceOpener)
 	if !ok {
 		return
 	}
@@ -70,7 +70,7 @@ type sourceWorker struct {
 	e      *Events
 	d      *catalog.Document
 	body   *sourceBody
-	opener SourceOpener
+	opener sourceOpener
 	state  *sourceState
 	from   sinks.Source // nil while there is no connection
 	// pending holds received messages that are not yet processed.
@@ -82,7 +82,7 @@ type sourceWorker struct {
 }
 
 // serveSource consumes messages until ctx ends or the source changes.
-func (e *Events) serveSource(ctx context.Context, opener SourceOpener, d *catalog.Document, body *sourceBody) {
+func (e *Events) serveSource(ctx context.Context, opener sourceOpener, d *catalog.Document, body *sourceBody) {
 	l := &sourceWorker{e: e, d: d, body: body, opener: opener, state: e.sourceState(d), written: time.Now()}
 	l.state.Next = 0 // retry immediately after a configuration change
 	defer l.close()

@@ -17,13 +17,13 @@ type ArchiveConfig struct {
 	To string
 	// Bucket configures S3 access.
 	Bucket Bucket
-	// CacheBytes limits the local archive. It requires To, and then defaults to ArchiveCacheDefault, or
+	// CacheBytes limits the local archive. It requires To, and then defaults to 32 GiB, or
 	// Cluster.NoVote. The newest segment and the indexes of the others stay local even above it.
 	CacheBytes int64
 }
 
-// ArchiveCacheDefault is the size of the local archive of a node with an archive location.
-const ArchiveCacheDefault = 32 << 30
+// archiveCacheDefault is the size of the local archive of a node with an archive location.
+const archiveCacheDefault = 32 << 30
 
 // limitBytes returns the size of the local archive, or 0 for no limit.
 func (c ArchiveConfig) limitBytes() int64 {
@@ -31,7 +31,7 @@ func (c ArchiveConfig) limitBytes() int64 {
 		return c.CacheBytes
 	}
 
-	return cmp.Or(c.CacheBytes, ArchiveCacheDefault)
+	return cmp.Or(c.CacheBytes, archiveCacheDefault)
 }
 
 // Validate checks that the settings fit the node's data directory, backup and cluster, which may be nil.

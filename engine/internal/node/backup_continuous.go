@@ -20,7 +20,7 @@ import (
 type BackupConfig struct {
 	// To is a directory, or s3://BUCKET/PREFIX; empty for none.
 	To string
-	// Keep is the retention for point-in-time restore; 0 means BackupKeepDefault.
+	// Keep is the retention for point-in-time restore; 0 means 7 days.
 	Keep time.Duration
 	// Bucket configures S3 access.
 	Bucket Bucket
@@ -39,8 +39,8 @@ type Bucket struct {
 }
 
 const (
-	// BackupKeepDefault is the default retention for point-in-time restore.
-	BackupKeepDefault = 7 * 24 * time.Hour
+	// backupKeepDefault is the default retention for point-in-time restore.
+	backupKeepDefault = 7 * 24 * time.Hour
 	// backupEvery bounds the backup's lag, excluding upload time.
 	backupEvery = 3 * time.Second
 	// backupInitialInterval applies until the first snapshots are uploaded, since nothing is restorable
@@ -77,7 +77,7 @@ func (n *Node) OpenBackup() (err error) {
 }
 
 func (n *Node) backupRetention() time.Duration {
-	return cmp.Or(n.Settings.Backup.Keep, BackupKeepDefault)
+	return cmp.Or(n.Settings.Backup.Keep, backupKeepDefault)
 }
 
 // RunContinuousBackup runs the continuous backup until ctx is done, retrying failures with backoff.

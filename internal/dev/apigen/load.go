@@ -14,8 +14,6 @@ import (
 // decl is a declaration in an internal package.
 type decl struct {
 	name, pkg string
-	target    string // the package, or the Engine field that has the method
-	local     bool   // the method does not wait for the barrier
 	kind      token.Token
 	doc       *ast.CommentGroup
 	signature *ast.FuncType // nil unless kind is token.FUNC
@@ -31,32 +29,22 @@ func load(fsys fs.FS) ([]decl, error) {
 	var listed []decl
 	packages := map[string]map[string]decl{}
 	for i, line := range strings.Split(string(list), "\n") {
-		line, local := strings.CutPrefix(line, "local ")
 		words := strings.Fields(line)
 		if len(words) == 0 || words[0][0] == '#' {
 			continue
 		}
-		field, isMethod := strings.CutPrefix(words[0], "e.")
-		pkg := strings.ToLower(field)
+		pkg := words[0]
 		if packages[pkg] == nil {
 			if packages[pkg], err = parsePackage(fsys, pkg); err != nil {
 				return nil, err
 			}
 		}
-		prefix := ""
-		if isMethod { // of the type that New returns
-			constructor := packages[pkg]["New"].signature
-			if constructor == nil || constructor.Results == nil {
-				return nil, fmt.Errorf("api.txt:%d: package %s has no constructor New", i+1, pkg)
-			}
-			prefix = types.ExprString(constructor.Results.List[0].Type) + "."
-		}
 		for _, name := range words[1:] {
-			d, ok := packages[pkg][prefix+name]
+			d, ok := packages[pkg][name]
 			if !ok {
-				return nil, fmt.Errorf("api.txt:%d: package %s does not declare %s", i+1, pkg, prefix+name)
+				return nil, fmt.Errorf("api.txt:%d: package %s does not declare %s", i+1, pkg, name)
 			}
-			d.name, d.pkg, d.target, d.local = name, pkg, words[0], local
+			d.name, d.pkg = name, pkg
 			listed = append(listed, d)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 func main() {
-	dir := flag.String("dir", "engine", "directory of the public package")
+	dir := flag.String("dir", "shard", "directory of the public package")
 	flag.Parse()
 	source, err := generate(filepath.Base(*dir), os.DirFS(*dir))
 	if err == nil {

@@ -63,10 +63,10 @@ func newProductionShop(b *testing.B) *productionShop {
 
 	p.visits = visits{clients: c, code: r.SharedCode(), carts: *windowVisits, onResponse: p.countOrder}
 	p.shop, p.program = r.Shop(), r.LoyaltyProgram()
-	p.admin.Caller, _ = c.engine.Authenticate([]byte("app"), []byte("token")) // CreateWebhook checks it
+	p.admin.Caller, _ = c.engine.Services().Access.Authenticate([]byte("app"), []byte("token")) // CreateWebhook checks it
 
 	webhook := &wire.WebhookPut{TargetURL: "https://shop.example/paid", Events: []string{wire.EventOrderPaid}}
-	_, err := c.engine.CreateWebhook(b.Context(), p.admin, webhook)
+	_, err := c.engine.Services().Events.CreateWebhook(b.Context(), p.admin, webhook)
 	c.check(err)
 
 	return p
@@ -92,7 +92,7 @@ func (p *productionShop) checkOut(n int) {
 
 	p.await("the webhooks", func() bool { return p.delivered.Load() == p.orders })
 	p.await("the points", func() bool {
-		summary, err := p.engine.CampaignSummary(p.b.Context(), p.admin, p.program)
+		summary, err := p.engine.Services().Reports.CampaignSummary(p.b.Context(), p.admin, p.program)
 		p.check(err)
 
 		return summary.Loyalty.Outstanding == p.points

@@ -48,7 +48,7 @@ func serve(t *testing.T) *client.Client {
 			t.Error(err)
 		}
 	})
-	await.Until(t, "the engine to be ready", func() bool { ready, _ := e.Ready(); return ready })
+	await.Until(t, "the engine to be ready", func() bool { ready, _ := e.Services().Node.Ready(); return ready })
 	c, err := client.New(client.Config{URL: "http://" + ln.Addr().String(), AppID: id, AppToken: token, HTTP: &http.Client{Transport: transport}})
 	if err != nil {
 		t.Fatal(err)
