@@ -7,6 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +23,7 @@ func (a *engineAdmin) CreateCampaign(ctx context.Context, req *wire.CampaignCrea
 }
 
 func (a *engineAdmin) Import(ctx context.Context, campaign string, csv io.Reader) (*wire.AsyncResult, error) {
-	job, err := a.e.Services().Bulk.Import(ctx, a.e.Default(), campaign, engine.FormatCSV, csv)
+	job, err := a.e.Services().Bulk.Import(ctx, a.e.Default(), campaign, jobs.FormatCSV, csv)
 	return a.wait(ctx, job, err)
 }
 
@@ -64,7 +66,7 @@ func awaitJob(ctx context.Context, poll func() (*wire.AsyncAction, error)) (*wir
 }
 
 func (a *engineAdmin) codes(ctx context.Context, campaign string) (*wire.List[wire.Voucher], error) {
-	return a.e.Services().Vouchers.Vouchers(ctx, a.e.Default(), engine.VoucherQuery{Page: engine.Page{Limit: 1, Number: 1}, Campaign: campaign})
+	return a.e.Services().Vouchers.Vouchers(ctx, a.e.Default(), queries.VoucherQuery{Page: queries.Page{Limit: 1, Number: 1}, Campaign: campaign})
 }
 
 func (a *engineAdmin) CountCodes(ctx context.Context, campaign string) (int64, error) {
@@ -91,11 +93,11 @@ func (a *engineAdmin) Voucher(ctx context.Context, code string) (*wire.Voucher, 
 }
 
 func (a *engineAdmin) page(ctx context.Context, campaign, cursor string, limit int) (*wire.List[wire.RedemptionEntry], error) {
-	p := engine.Page{Limit: limit, Cursor: cursor}
+	p := queries.Page{Limit: limit, Cursor: cursor}
 	if cursor == "" {
 		p.Number = 1
 	}
-	return a.e.Services().Reports.Redemptions(ctx, a.e.Default(), engine.RedemptionQuery{Page: p, Campaign: campaign})
+	return a.e.Services().Reports.Redemptions(ctx, a.e.Default(), queries.RedemptionQuery{Page: p, Campaign: campaign})
 }
 
 func (a *engineAdmin) Count(ctx context.Context, campaign string) (int64, error) {

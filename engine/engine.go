@@ -28,6 +28,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/auth"
 )
 
 // Engine is an open data directory. It is safe for concurrent use.
@@ -60,7 +61,7 @@ type Engine struct {
 	backtest     *backtest.Service
 
 	services *Services
-	collect *collector
+	collect  *collector
 }
 
 // supportedVersion is the highest log version this binary supports. See package feature.
@@ -190,10 +191,10 @@ func (e *Engine) Close() error {
 }
 
 // FirstKey returns the initial API key if this Open created the directory, so it can be shown once.
-func (s *Services) FirstKey() (Credentials, bool) {
+func (s *Services) FirstKey() (auth.Credentials, bool) {
 	key := s.engine.base.FirstKey
 	if key == nil {
-		return Credentials{}, false
+		return auth.Credentials{}, false
 	}
 
 	return *key, true

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/automation"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/events"
@@ -22,13 +23,13 @@ type RestoreConfig = node.RestoreConfig
 var ErrNeedsErasures = node.ErrNeedsErasures
 
 // BackupSpans lists the restorable time ranges at cfg.From.
-func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
+func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]opsapi.BackupSpan, error) {
 	return node.BackupSpans(ctx, cfg)
 }
 
 // VerifyBackup verifies the backup at cfg.From, read-only and in bounded memory. Problems appear in
 // the report; an error means that the backup could not be read.
-func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error) {
+func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*opsapi.BackupReport, error) {
 	return node.VerifyBackup(ctx, cfg)
 }
 
@@ -46,7 +47,7 @@ func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, e
 //
 // Writes after the restore point are lost (P2), except erasures: those listed in the backup or in
 // cfg.Erasures are reapplied before any request is served.
-func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
+func RestoreTo(ctx context.Context, cfg RestoreConfig) (info opsapi.BackupInfo, err error) {
 	return node.RestoreTo(ctx, cfg, migrate.MergeRestored(renumberers...))
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +53,7 @@ func (s *Services) OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wi
 }
 
 // Opens reports whether c is a valid API key.
-func (k *Keyring) Opens(c Credentials) bool {
+func (k *Keyring) Opens(c auth.Credentials) bool {
 	_, ok := k.e.access.Authenticate([]byte(c.AppID), []byte(c.AppToken))
 	return ok
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // historyDescs are the sizes of a shard's journal in memory and in the history.
@@ -53,7 +54,7 @@ func (d *historyDescs) collect(gauge gaugeFunc, g *core.ShardGroup, shard string
 	gauge(d.remote, float64(s.RemoteBytes), shard)
 }
 
-func (d *historyDescs) collectRemote(gauge gaugeFunc, status ArchiveStatus) {
+func (d *historyDescs) collectRemote(gauge gaugeFunc, status opsapi.ArchiveStatus) {
 	failing := 0.0
 	if status.Error != "" {
 		failing = 1

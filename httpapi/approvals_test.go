@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -27,7 +28,7 @@ func startTeam(t *testing.T, releases string) *team {
 	e.Services().Access.RepeatBy(server.server.Repeat)
 	n := &team{&realServer{server, map[string]string{}}, e.Services(), map[string]string{"first": "first " + goodToken}}
 	for name, role := range map[string]staff.Role{"olga": staff.Owner, "ravi": staff.Admin, "ivo": staff.Marketer, "sue": staff.Support} {
-		in, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: role})
+		in, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: name + "@shop.example", Role: role})
 		if err != nil {
 			t.Fatal(err)
 		}

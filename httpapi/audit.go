@@ -8,13 +8,14 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // listAudit handles GET /staff/v1/audit.
 func listAudit(x *exchange) error {
 	q := x.query()
-	wanted := engine.AuditQuery{By: q.text("by"), Event: q.text("event"), Resource: q.text("resource"),
+	wanted := queries.AuditQuery{By: q.text("by"), Event: q.text("event"), Resource: q.text("resource"),
 		After: q.instant("created_at[after]"), Before: q.instant("created_at[before]"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
 	return handleQuery(x, q, wanted, x.server.engine.Access.Audit)

@@ -2,21 +2,21 @@ package httpapi
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // campaignReport handles GET /v1/campaigns/{campaignId}/report.
 func campaignReport(x *exchange) error {
 	q := x.query()
-	days := engine.ReportQuery{From: q.text("from"), To: q.text("to"), Interval: q.text("interval")}
+	days := queries.ReportQuery{From: q.text("from"), To: q.text("to"), Interval: q.text("interval")}
 	return handleNestedQuery(x, q, days, x.server.engine.Reports.CampaignReport)
 }
 
 // campaignOverview handles GET /v1/overview/campaigns.
 func campaignOverview(x *exchange) error {
 	q := x.query()
-	filter := engine.OverviewQuery{
+	filter := queries.OverviewQuery{
 		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen, wire.StateActive, wire.StateArchived),
 		CampaignType: q.campaignType(),
 		Search:       q.text("search"),

@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +28,7 @@ func deleteCampaign(x *exchange) error {
 func listCampaigns(x *exchange) error {
 	q := x.query()
 	q.unsupported("access_settings_assigned_to_areas_and_stores", "ids")
-	filter := engine.CampaignQuery{
+	filter := queries.CampaignQuery{
 		Page:         q.page("updated_at", "name", "id", "start_date", "expiration_date", "relevance").Match("campaign_status", q.text("campaign_status")).Match("voucher_type", q.text("voucher_type")),
 		CampaignType: q.campaignType(),
 		ValidAfter:   q.instant("valid_after"),

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -11,7 +12,7 @@ import (
 func listMetadataSchemas(x *exchange) error { return x.schemas(wire.ListSchemas) }
 
 func (x *exchange) schemas(ref string) error {
-	q, p := x.query(), engine.Page{}
+	q, p := x.query(), queries.Page{}
 	q.filters(&p)
 	return wholeList(x, q, func() (*wire.List[wire.MetadataSchema], error) {
 		return x.server.engine.Campaigns.MetadataSchemas(x.ctx, x.call, ref, p.Filters)

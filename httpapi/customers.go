@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 )
 
 // listCustomers handles GET /v1/customers. The SDK paginates with starting_after, the last
@@ -9,7 +9,7 @@ import (
 func listCustomers(x *exchange) error {
 	q := x.query()
 	q.unsupported("ids")
-	filter := engine.CustomerQuery{
+	filter := queries.CustomerQuery{
 		Page:    q.page("email", "id", "name", "updated_at", "source_id"),
 		Email:   q.text("email"),
 		Name:    q.text("name"),

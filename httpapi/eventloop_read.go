@@ -4,9 +4,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/internal/uring"
+	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // readBatch holds requests that were read with one system call.
@@ -17,15 +17,15 @@ type readBatch struct {
 	ops   [readBatchMax]uring.Op
 	data  [readBatchMax][batchedReadBytes]byte
 
-	work  func()       // the serve method, bound once
-	timed func()       // the serveTimed method, bound once
-	wave  engine.Wave  // set only for multiple requests
-	ended atomic.Bool  // wave was ended
-	next  atomic.Int32 // index of the next request to serve
-	left  atomic.Int32 // requests that are not served yet
-	slow  *time.Timer  // calls onSlow
-	help  bool         // a helper was started; used by onSlow only
-	refs  atomic.Int32 // reference count; the batch is pooled at zero
+	work  func()         // the serve method, bound once
+	timed func()         // the serveTimed method, bound once
+	wave  raftstore.Wave // set only for multiple requests
+	ended atomic.Bool    // wave was ended
+	next  atomic.Int32   // index of the next request to serve
+	left  atomic.Int32   // requests that are not served yet
+	slow  *time.Timer    // calls onSlow
+	help  bool           // a helper was started; used by onSlow only
+	refs  atomic.Int32   // reference count; the batch is pooled at zero
 }
 
 func newReadBatch(l *eventLoop) *readBatch {
@@ -148,7 +148,7 @@ func (b *readBatch) onSlow() {
 func (b *readBatch) release() {
 	if b.refs.Add(-1) == 0 {
 		clear(b.conns[:b.size])
-		b.wave = engine.Wave{}
+		b.wave = raftstore.Wave{}
 		b.size = 0
 		b.loop.batches.Put(b)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/prefetch"
 	"github.com/scrip-engine/scrip/internal/tracing"
@@ -29,7 +30,7 @@ type exchange struct {
 	span       tracing.Request // nil unless the request is traced
 	call       engine.Call
 	onBehalfOf *engine.Caller // caller of a synthetic request; otherwise nil
-	shopper    engine.Shopper // set for public-key requests
+	shopper    auth.Shopper   // set for public-key requests
 
 	fast       *fastConn     // nil when served by fasthttp
 	fastBody   []byte        // aliases the fast-path buffer; valid until the handler returns

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +16,7 @@ type fakeNode struct {
 	live, ready bool
 	reasons     []string
 	refuses     string
-	backup      *engine.KeptBackup
+	backup      *opsapi.KeptBackup
 }
 
 // operateFakeNode gives ops a real engine, and replaces its node.
@@ -24,7 +25,7 @@ func operateFakeNode(t *testing.T, ops *Ops) *fakeNode {
 
 	ops.Operate(openEngine(t))
 	ops.node = f
-	ops.status = func() engine.Status { return engine.Status{Version: "test", Refuses: f.refuses, Backup: f.backup} }
+	ops.status = func() opsapi.Status { return opsapi.Status{Version: "test", Refuses: f.refuses, Backup: f.backup} }
 
 	return f
 }
@@ -33,24 +34,24 @@ func (f *fakeNode) Live() bool { return f.live }
 
 func (f *fakeNode) Ready() (bool, []string) { return f.ready, f.reasons }
 
-func (f *fakeNode) Backup(_ context.Context, dir string) (engine.BackupInfo, error) {
-	return engine.BackupInfo{}, f.saw(engine.Call{}, "Backup", dir)
+func (f *fakeNode) Backup(_ context.Context, dir string) (opsapi.BackupInfo, error) {
+	return opsapi.BackupInfo{}, f.saw(engine.Call{}, "Backup", dir)
 }
 
-func (f *fakeNode) ClockStatus() engine.ClockStatus { return engine.ClockStatus{Refused: true} }
+func (f *fakeNode) ClockStatus() opsapi.ClockStatus { return opsapi.ClockStatus{Refused: true} }
 
-func (f *fakeNode) AcceptClock(at wire.Time) (engine.ClockStatus, error) {
-	return engine.ClockStatus{Accepted: true}, f.saw(engine.Call{}, "AcceptClock", at.String())
+func (f *fakeNode) AcceptClock(at wire.Time) (opsapi.ClockStatus, error) {
+	return opsapi.ClockStatus{Accepted: true}, f.saw(engine.Call{}, "AcceptClock", at.String())
 }
 
-func (f *fakeNode) ClusterStatus(context.Context) (engine.ClusterStatus, error) {
-	return engine.ClusterStatus{ClusterID: "c-1"}, nil
+func (f *fakeNode) ClusterStatus(context.Context) (opsapi.ClusterStatus, error) {
+	return opsapi.ClusterStatus{ClusterID: "c-1"}, nil
 }
 
 func (f *fakeNode) SafeToStop(_ context.Context, node string) error {
 	return f.saw(engine.Call{}, "SafeToStop", node)
 }
 
-func (f *fakeNode) ChangeCluster(_ context.Context, c engine.ClusterChange) error {
+func (f *fakeNode) ChangeCluster(_ context.Context, c opsapi.ClusterChange) error {
 	return f.saw(engine.Call{}, "ChangeCluster", c.Do, c.Node, c.New)
 }

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ type filterField struct {
 }
 
 // filters converts query filters to their JSON form, which the engine validates.
-func (q *query) filters(p *engine.Page) {
+func (q *query) filters(p *queries.Page) {
 	if !q.unread {
 		return
 	}
@@ -52,7 +52,7 @@ func (q *query) filters(p *engine.Page) {
 	}
 }
 
-func (q *query) addFilter(p *engine.Page, object map[string]any) {
+func (q *query) addFilter(p *queries.Page, object map[string]any) {
 	text, err := json.Marshal(object)
 	if err != nil {
 		q.fail(wire.KeyInvalidQueryParams, "filters", "filters cannot be read")

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -95,17 +96,17 @@ func handleNestedQuery[F, T any](x *exchange, q *query, filter F, call func(cont
 	return handleQuery(x, q, filter, func(ctx context.Context, c engine.Call, filter F) (*T, error) { return call(ctx, c, id, filter) })
 }
 
-func listAll[T any](x *exchange, list func(context.Context, engine.Call, engine.Page) (*wire.List[T], error)) error {
+func listAll[T any](x *exchange, list func(context.Context, engine.Call, queries.Page) (*wire.List[T], error)) error {
 	q, page := x.catalogPage()
 	return handleQuery(x, q, page, list)
 }
 
-func listWithin[T any](x *exchange, list func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) error {
+func listWithin[T any](x *exchange, list func(context.Context, engine.Call, string, queries.Page) (*wire.List[T], error)) error {
 	q, page := x.catalogPage()
 	return handleNestedQuery(x, q, page, list)
 }
 
-func (x *exchange) catalogPage(orders ...string) (*query, engine.Page) {
+func (x *exchange) catalogPage(orders ...string) (*query, queries.Page) {
 	q := x.query()
 	orders = append([]string{"updated_at", "name", "source_id", "price", "sku"}, orders...)
 	return q, q.page(orders...).Between(q.instant("start_date"), q.instant("end_date"))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,7 +30,7 @@ func (x *exchange) seesListedCodes() bool {
 // listOwedCards handles GET /v1/liability/cards.
 func listOwedCards(x *exchange) error {
 	q := x.query()
-	filter := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
+	filter := queries.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
 	x.redaction.codes = !x.seesListedCodes()
 	return handleQuery(x, q, filter, x.server.engine.Reports.OwedCards)
@@ -42,7 +43,7 @@ func exportOwedCards(x *exchange) error {
 		return err
 	}
 	q := x.query()
-	filter := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Limit: 1}
+	filter := queries.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Limit: 1}
 	if q.err != nil {
 		return q.err
 	}
@@ -62,7 +63,7 @@ func exportOwedCards(x *exchange) error {
 // getDiscountCosts handles GET /v1/discount-costs.
 func getDiscountCosts(x *exchange) error {
 	q := x.query()
-	report := engine.ReportQuery{From: q.text("from"), To: q.text("to"), Search: q.text("search"), Order: q.text("order")}
+	report := queries.ReportQuery{From: q.text("from"), To: q.text("to"), Search: q.text("search"), Order: q.text("order")}
 
 	if q.args.Has("limit") { // reading it makes the request a list, which rejects unknown filters
 		report.Limit = int(q.number("limit", 1, coupon.ListLimitMax, 0))

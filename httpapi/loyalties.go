@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +14,7 @@ import (
 // listPrograms handles GET /v1/loyalties.
 func listPrograms(x *exchange) error {
 	q := x.query()
-	filter := engine.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
+	filter := queries.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
 	return handleQuery(x, q, filter, x.server.engine.Campaigns.Campaigns)
 }
 
@@ -21,7 +22,7 @@ func listPrograms(x *exchange) error {
 func listMembers(x *exchange) error {
 	q := x.query()
 	q.unsupported("ids")
-	filter := engine.VoucherQuery{Page: q.page("code", "updated_at"), Customer: q.text("customer"), Code: q.text("code")}
+	filter := queries.VoucherQuery{Page: q.page("code", "updated_at"), Customer: q.text("customer"), Code: q.text("code")}
 	filter.After, filter.Before = q.created()
 	return handleNestedQuery(x, q, filter, x.server.engine.Loyalty.Members)
 }
@@ -63,7 +64,7 @@ func listMemberTransactions(x *exchange) error {
 	return listOfMember(x.server.engine.Loyalty.MemberTransactions)(x)
 }
 
-func listOfMember[T any](list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
+func listOfMember[T any](list func(context.Context, engine.Call, string, string, queries.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error {
 		program, member, err := x.memberParams()
 		if err != nil {
@@ -79,7 +80,7 @@ func listOfMember[T any](list func(context.Context, engine.Call, string, string,
 }
 
 // listTransactionsOf lists the transactions of all cards in a campaign or program.
-func listTransactionsOf(list func(context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) handler {
+func listTransactionsOf(list func(context.Context, engine.Call, string, queries.Page) (*wire.List[wire.Transaction], error)) handler {
 	return func(x *exchange) error {
 		q := x.query()
 		return handleNestedQuery(x, q, q.pageAfterID("id"), list)

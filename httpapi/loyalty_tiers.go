@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ func createLoyaltyTiers(x *exchange) error {
 	})
 }
 
-func listOfTier[T any](list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) handler {
+func listOfTier[T any](list func(context.Context, engine.Call, string, string, queries.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error {
 		q, page := x.catalogPage()
 		if q.err != nil {

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -89,7 +90,7 @@ func beginSSO(x *exchange) error {
 
 // completeSSO handles POST /staff/v1/provider/session, the OIDC callback.
 func completeSSO(x *exchange) error {
-	return startSession(x, func(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffProviderEnter) (*engine.Entry, error) {
+	return startSession(x, func(ctx context.Context, c engine.Call, from auth.Visitor, req *wire.StaffProviderEnter) (*auth.Entry, error) {
 		stored := strings.Split(string(x.http.Request.Header.Cookie(cookieProvider)), ".")
 		x.setCookie(cookieProvider, "", 0) // single use
 		p := x.server.provider.Load()
@@ -114,7 +115,7 @@ func (x *exchange) providerFailed(p *provider, err error) error {
 }
 
 // identify exchanges the authorization code for a verified identity.
-func (p *provider) identify(ctx context.Context, code, nonce, verifier string) (*engine.Identity, error) {
+func (p *provider) identify(ctx context.Context, code, nonce, verifier string) (*auth.Identity, error) {
 	ctx = oidc.ClientContext(ctx, p.client)
 	known, config, err := p.config(ctx)
 	if err != nil {
@@ -194,7 +195,7 @@ func tooManyGroups(claims map[string]any, groups string) bool {
 }
 
 // read extracts the email address, name and role from claims.
-func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
+func (p *provider) read(claims map[string]any) (*auth.Identity, error) {
 	email, _ := claims["email"].(string)
 	name, _ := claims["name"].(string)
 	if email == "" || !emailVerified(claims["email_verified"]) {
@@ -217,5 +218,5 @@ func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 	if role == 0 {
 		return nil, reject(wire.KeyForbidden, "None of your groups is mapped to a role: contact your administrator")
 	}
-	return &engine.Identity{Email: email, Name: name, Role: role}, nil
+	return &auth.Identity{Email: email, Name: name, Role: role}, nil
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/certfiles"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -49,7 +50,7 @@ type OpsConfig struct {
 type Ops struct {
 	engine     *engine.Services
 	node       operatedNode
-	status     func() engine.Status
+	status     func() opsapi.Status
 	opened     chan struct{} // closed by Operate
 	waitReason atomic.Pointer[string]
 	token      atomic.Pointer[tokenSum] // nil: no token required
@@ -73,12 +74,12 @@ type Ops struct {
 type operatedNode interface {
 	Live() bool
 	Ready() (bool, []string)
-	Backup(ctx context.Context, dir string) (engine.BackupInfo, error)
-	ClockStatus() engine.ClockStatus
-	AcceptClock(at wire.Time) (engine.ClockStatus, error)
-	ClusterStatus(ctx context.Context) (engine.ClusterStatus, error)
+	Backup(ctx context.Context, dir string) (opsapi.BackupInfo, error)
+	ClockStatus() opsapi.ClockStatus
+	AcceptClock(at wire.Time) (opsapi.ClockStatus, error)
+	ClusterStatus(ctx context.Context) (opsapi.ClusterStatus, error)
 	SafeToStop(ctx context.Context, node string) error
-	ChangeCluster(ctx context.Context, change engine.ClusterChange) error
+	ChangeCluster(ctx context.Context, change opsapi.ClusterChange) error
 }
 
 // NewOps returns an ops server. Call Serve to start it.

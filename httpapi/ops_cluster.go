@@ -7,7 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +15,7 @@ import (
 const clusterPath = "/cluster"
 
 // cluster handles GET /cluster, GET /cluster/safe-to-stop?node=NAME and POST
-// /cluster/CHANGE?node=NAME (see engine.ClusterChange).
+// /cluster/CHANGE?node=NAME (see opsapi.ClusterChange).
 func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 	action := strings.TrimPrefix(string(ctx.Path()), clusterPath)
 	node := string(ctx.QueryArgs().Peek("node"))
@@ -41,7 +41,7 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 		o.fail(ctx, wire.KeyInvalidQueryParams, "bytes must be a number")
 		return
 	}
-	change := engine.ClusterChange{Bytes: bytes, Do: strings.TrimPrefix(action, "/"), Node: node, New: string(ctx.QueryArgs().Peek("new"))}
+	change := opsapi.ClusterChange{Bytes: bytes, Do: strings.TrimPrefix(action, "/"), Node: node, New: string(ctx.QueryArgs().Peek("new"))}
 	err = o.node.ChangeCluster(o.base, change)
 	if err == nil {
 		o.log.Info("an operator changed the cluster", "do", change.Do, "node", change.Node, "new", change.New, "bytes", change.Bytes)

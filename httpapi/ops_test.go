@@ -11,6 +11,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -129,7 +130,7 @@ func TestOperations(t *testing.T) {
 	f("GET", "/readyz", 200, "ok\n")
 	f("GET", "/readyz?verbose", 200, "ok\n- writes are rejected, including redemptions: The disk is almost full\n")
 
-	node.refuses, node.backup = "", &engine.KeptBackup{Warnings: &[]string{"it belongs to another cluster"}}
+	node.refuses, node.backup = "", &opsapi.KeptBackup{Warnings: &[]string{"it belongs to another cluster"}}
 	f("GET", "/readyz?verbose", 200, "ok\n- the backup is at risk: it belongs to another cluster\n")
 
 	node.live, node.ready, node.reasons = false, false, []string{"group shard-0 has no leader"}

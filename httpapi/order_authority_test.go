@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -103,7 +104,7 @@ func startCardShop(t *testing.T) *cardShop {
 		s.sessions[name] = key["app_id"] + " " + key["app_token"]
 	}
 
-	entry, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	entry, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: "till@shop.example", Role: staff.Till})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -175,7 +176,7 @@ func TestCashierCannotReturnARecordedOrder(t *testing.T) {
 	s := startRecommendedShop(t)
 	s.record("")
 
-	cashier, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	cashier, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: "till@shop.example", Role: staff.Till})
 	if err != nil {
 		t.Fatal(err)
 	}

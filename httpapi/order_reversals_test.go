@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,7 +59,7 @@ func TestReversalsByOrderCoverAllRequests(t *testing.T) {
 func TestCashierReversesOnlyOwnOrders(t *testing.T) {
 	n := startTeam(t, "null")
 
-	cashier, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: "till@shop.example", Role: staff.Till})
+	cashier, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: "till@shop.example", Role: staff.Till})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -79,7 +79,7 @@ func changeOrder(x *exchange) error {
 // listOrders handles GET /v1/orders.
 func listOrders(x *exchange) error {
 	q := x.query()
-	filter := engine.OrderQuery{
+	filter := queries.OrderQuery{
 		Page:     q.page("id", "source_id", "updated_at", "status", "amount"),
 		Customer: q.text("customer"),
 		Status:   q.oneOf("status", wire.OrderCreated, wire.OrderPaid, wire.OrderCanceled, wire.OrderFulfilled),
@@ -91,6 +91,6 @@ func listOrders(x *exchange) error {
 // listBeyondLimit handles GET /v1/sold-beyond-limit.
 func listBeyondLimit(x *exchange) error {
 	q := x.query()
-	filter := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
+	filter := queries.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
 	return handleQuery(x, q, filter, x.server.engine.Redemption.BeyondLimit)
 }

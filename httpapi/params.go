@@ -12,7 +12,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -283,8 +283,8 @@ func wholeList[T any](x *exchange, q *query, read func() (*wire.List[T], error))
 }
 
 // page parses pagination and filters. fields lists the sort keys besides created_at.
-func (q *query) page(fields ...string) engine.Page {
-	p := engine.Page{
+func (q *query) page(fields ...string) queries.Page {
+	p := queries.Page{
 		Limit:  int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Cursor: q.text("cursor"),
 		Order:  q.order(fields),

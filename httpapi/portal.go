@@ -8,7 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,12 +60,12 @@ func (x *exchange) authenticateCustomer() error {
 	if !ok {
 		return reject(wire.KeyUnauthorized, "You are not signed in")
 	}
-	x.call.Caller, x.shopper = caller, engine.Shopper{Network: x.network()}
+	x.call.Caller, x.shopper = caller, auth.Shopper{Network: x.network()}
 	return nil
 }
 
 // portalHandler adapts an engine getter to a portal handler.
-func portalHandler[T any](show func(context.Context, engine.Call, engine.Shopper) (*T, error)) func(*exchange) error {
+func portalHandler[T any](show func(context.Context, engine.Call, auth.Shopper) (*T, error)) func(*exchange) error {
 	return func(x *exchange) error {
 		out, err := show(x.ctx, x.call, x.shopper)
 		if err != nil {
@@ -131,8 +133,8 @@ func sendPortalCode(x *exchange) error {
 	})
 }
 
-func (x *exchange) anonymousShopper() engine.Shopper {
-	return engine.Shopper{Network: x.network(), Device: string(x.http.Request.Header.Cookie(cookieCustomerDevice))}
+func (x *exchange) anonymousShopper() auth.Shopper {
+	return auth.Shopper{Network: x.network(), Device: string(x.http.Request.Header.Cookie(cookieCustomerDevice))}
 }
 
 // portalSignOut handles DELETE /portal/v1/session.
@@ -165,8 +167,8 @@ func addCard(x *exchange) error {
 	})
 }
 
-func (q *query) portalPage() engine.Page {
-	return engine.Page{Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)), Cursor: q.text("cursor")}
+func (q *query) portalPage() queries.Page {
+	return queries.Page{Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)), Cursor: q.text("cursor")}
 }
 
 // portalHistory handles GET /portal/v1/codes/{voucherId}/transactions.

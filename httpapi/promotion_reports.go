@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 )
 
@@ -37,8 +38,8 @@ func listSKUPromotions(x *exchange) error {
 }
 
 // numberedPage is page for a list without cursors, orders or filters.
-func (q *query) numberedPage() engine.Page {
-	return engine.Page{
+func (q *query) numberedPage() queries.Page {
+	return queries.Page{
 		Limit:  int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Number: int(q.number("page", 1, pageNumberMax, 1)),
 	}

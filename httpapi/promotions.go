@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func listCampaignTiers(x *exchange) error {
 // listTiers handles GET /v1/promotions/tiers.
 func listTiers(x *exchange) error {
 	q := x.query()
-	query := engine.TierQuery{Page: q.page("updated_at")}
+	query := queries.TierQuery{Page: q.page("updated_at")}
 	if available := q.oneOf("is_available", "true", "false"); available != "" {
 		query.Available = wire.Some(available == "true")
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +39,7 @@ func (x *exchange) authenticatePublic() error {
 		return rejectField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
 	}
 	x.call.Caller = caller
-	x.shopper = engine.Shopper{Token: string(h.Peek(headerCustomerToken)), Network: x.network(), Delay: new(time.Duration)}
+	x.shopper = auth.Shopper{Token: string(h.Peek(headerCustomerToken)), Network: x.network(), Delay: new(time.Duration)}
 	return nil
 }
 

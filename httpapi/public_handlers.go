@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -55,15 +55,15 @@ func publicTiers(x *exchange) error {
 }
 
 // publicPage parses pagination without cursors or filters.
-func (q *query) publicPage(fields ...string) engine.Page {
-	return engine.Page{Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
+func (q *query) publicPage(fields ...string) queries.Page {
+	return queries.Page{Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Number: int(q.number("page", 1, pageNumberMax, 1)), Order: q.order(fields)}
 }
 
 // publicVouchers handles GET /client/v1/vouchers.
 func publicVouchers(x *exchange) error {
 	q := x.query()
-	filter := engine.VoucherQuery{Page: q.publicPage(), Campaign: q.text("campaign")}
+	filter := queries.VoucherQuery{Page: q.publicPage(), Campaign: q.text("campaign")}
 	filter.After, filter.Before = q.created()
 	if q.err != nil {
 		return q.err

@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,7 +45,7 @@ var voucherTypes = map[string]string{"discount": wire.VoucherDiscount, "gift": w
 // listPublications handles GET /v1/publications.
 func listPublications(x *exchange) error {
 	q := x.query()
-	filter := engine.PublicationQuery{
+	filter := queries.PublicationQuery{
 		Page:     q.page("id", "voucher_code", "tracking_id", "customer_id", "channel"),
 		Campaign: q.text("campaign"),
 		Customer: q.text("customer"),
@@ -65,10 +65,10 @@ func listVoucherPublications(x *exchange) error {
 		return err
 	}
 	q := x.query()
-	return x.publications(q, &engine.PublicationQuery{Page: q.page(), Voucher: code})
+	return x.publications(q, &queries.PublicationQuery{Page: q.page(), Voucher: code})
 }
 
-func (x *exchange) publications(q *query, filter *engine.PublicationQuery) error {
+func (x *exchange) publications(q *query, filter *queries.PublicationQuery) error {
 	if q.err != nil {
 		return q.err
 	}
@@ -78,7 +78,7 @@ func (x *exchange) publications(q *query, filter *engine.PublicationQuery) error
 // listRedeemables handles GET /v1/customers/{customerId}/redeemables.
 func listRedeemables(x *exchange) error {
 	q := x.query()
-	filter := engine.WalletQuery{Page: q.pageAfterID("id"), Campaign: q.text("campaign")}
+	filter := queries.WalletQuery{Page: q.pageAfterID("id"), Campaign: q.text("campaign")}
 	filter.After, filter.Before = q.created()
 	return handleNestedQuery(x, q, filter, x.server.engine.Publications.Redeemables)
 }
@@ -86,14 +86,14 @@ func listRedeemables(x *exchange) error {
 // listActivities handles GET /v1/customers/{customerId}/activities and …/activity.
 func listActivities(x *exchange) error {
 	q := x.query()
-	filter := engine.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
+	filter := queries.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
 		After: q.instant("start_date"), Before: q.instant("end_date"), Category: q.oneOf("category", wire.ActivityAction, wire.ActivityEffect),
 		CampaignType: q.oneOf("campaign_type", wire.CampaignDiscountCoupons, wire.CampaignGiftVouchers, wire.CampaignLoyaltyProgram, wire.CampaignPromotion, wire.CampaignReferralProgram)}
 	return handleNestedQuery(x, q, filter, x.server.engine.Publications.Activities)
 }
 
 // pageAfterID is like page but accepts starting_after_id as the cursor.
-func (q *query) pageAfterID(unsupported ...string) engine.Page {
+func (q *query) pageAfterID(unsupported ...string) queries.Page {
 	page := q.page(unsupported...)
 	if after := q.text("starting_after_id"); after != "" {
 		page.Cursor, page.Number = after, 0

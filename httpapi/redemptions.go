@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -377,7 +378,7 @@ func (x *exchange) serveReturn(authorize func(id string) error, record reversal[
 func listRedemptions(x *exchange) error {
 	q := x.query()
 	q.unsupported("campaign_type", "ids")
-	filter := engine.RedemptionQuery{
+	filter := queries.RedemptionQuery{
 		Page: q.page("id", "voucher_code", "tracking_id", "customer_id").
 			Match("related_object_type", q.text("related_object_type")).Match("related_object_id", q.text("related_object_id")),
 		Result:   q.oneOf("result", wire.ResultSuccess, wire.ResultFailure),

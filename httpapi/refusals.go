@@ -2,14 +2,14 @@ package httpapi
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // listRefusals handles GET /v1/refusals.
 func listRefusals(x *exchange) error {
 	q := x.query()
-	filter := engine.RefusalQuery{
+	filter := queries.RefusalQuery{
 		Limit:     int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Cursor:    q.text("cursor"),
 		Campaign:  q.text("campaign"),
@@ -28,7 +28,7 @@ func listRefusals(x *exchange) error {
 // countRefusals handles GET /v1/refusals/counts.
 func countRefusals(x *exchange) error {
 	q := x.query()
-	filter := engine.RefusalCountQuery{
+	filter := queries.RefusalCountQuery{
 		Campaign:  q.text("campaign"),
 		Key:       q.text("key"),
 		Operation: q.oneOf("operation", wire.OperationRedemption, wire.OperationValidation),

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,11 +54,11 @@ func deleteByChildID(param string, method func(context.Context, engine.Call, str
 	return func(x *exchange) error { return deleteWithin(x, param, method) }
 }
 
-func paged[T any](method func(context.Context, engine.Call, engine.Page) (*wire.List[T], error)) handler {
+func paged[T any](method func(context.Context, engine.Call, queries.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error { return listAll(x, method) }
 }
 
-func pagedByID[T any](method func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) handler {
+func pagedByID[T any](method func(context.Context, engine.Call, string, queries.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error { return listWithin(x, method) }
 }
 

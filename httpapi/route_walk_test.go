@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -75,7 +76,7 @@ func (n *team) walkers() []walker {
 
 	for _, role := range slices.Backward(staff.Roles()) {
 		name := role.String()
-		entry, err := n.e.Access.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: role})
+		entry, err := n.e.Access.EnterStaff(n.t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: name + "@shop.example", Role: role})
 		if err != nil {
 			n.t.Fatal(err)
 		}

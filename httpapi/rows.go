@@ -4,12 +4,13 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Bulk imports in which each row upserts one object.
 
-func importRowsOrDryRun(kind string, format engine.ImportFormat) handler {
+func importRowsOrDryRun(kind string, format string) handler {
 	return func(x *exchange) error {
 		q := x.query()
 		hints := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
@@ -34,10 +35,10 @@ func importRowsOrDryRun(kind string, format engine.ImportFormat) handler {
 }
 
 func updateRows(kind string) handler {
-	return func(x *exchange) error { return x.importRows(kind, engine.FormatJSON) }
+	return func(x *exchange) error { return x.importRows(kind, jobs.FormatJSON) }
 }
 
-func (x *exchange) importRows(kind string, format engine.ImportFormat) error {
+func (x *exchange) importRows(kind string, format string) error {
 	return x.receive(func(file io.Reader) (*wire.Accepted, error) {
 		return x.server.engine.Bulk.ImportRows(x.ctx, x.call, kind, format, file)
 	})

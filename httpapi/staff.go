@@ -8,6 +8,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -94,9 +95,9 @@ func (x *exchange) authorizeStaff(caller engine.Caller) error {
 	return x.checkRedactedQuery()
 }
 
-func (x *exchange) visitor() engine.Visitor {
+func (x *exchange) visitor() auth.Visitor {
 	h := &x.http.Request.Header
-	return engine.Visitor{Network: x.network(), Agent: string(h.UserAgent()), Device: string(h.Cookie(cookieDevice))}
+	return auth.Visitor{Network: x.network(), Agent: string(h.UserAgent()), Device: string(h.Cookie(cookieDevice))}
 }
 
 // signIn handles POST /staff/v1/session.
@@ -110,7 +111,7 @@ func useStaffLink(x *exchange) error {
 }
 
 // startSession authenticates a user and sets the session cookies.
-func startSession[T any](x *exchange, checkCredentials func(context.Context, engine.Call, engine.Visitor, *T) (*engine.Entry, error)) error {
+func startSession[T any](x *exchange, checkCredentials func(context.Context, engine.Call, auth.Visitor, *T) (*auth.Entry, error)) error {
 	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}

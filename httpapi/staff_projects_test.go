@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 )
 
@@ -30,7 +31,7 @@ func (n *team) inviteAdmin(name, project string) {
 func (n *team) signInAdmin(name string) {
 	n.t.Helper()
 
-	entry, err := n.e.Access.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, &engine.Identity{Email: name + "@shop.example", Role: staff.Admin})
+	entry, err := n.e.Access.EnterStaff(n.t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: name + "@shop.example", Role: staff.Admin})
 	if err != nil {
 		n.t.Fatal(err)
 	}

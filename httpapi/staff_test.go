@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/staff"
 )
@@ -43,8 +44,8 @@ func (n *testServer) asStaff(role, method, path, body string, header ...string) 
 func (n *testServer) enter(role staff.Role) string {
 	n.t.Helper()
 
-	who := &engine.Identity{Email: role.String() + "@shop.example", Role: role}
-	entry, err := n.server.engine.Access.EnterStaff(n.t.Context(), engine.Call{}, engine.Visitor{}, who)
+	who := &auth.Identity{Email: role.String() + "@shop.example", Role: role}
+	entry, err := n.server.engine.Access.EnterStaff(n.t.Context(), engine.Call{}, auth.Visitor{}, who)
 	check(n.t, err)
 
 	return entry.Token

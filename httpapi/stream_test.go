@@ -16,6 +16,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -167,7 +168,7 @@ func (n *testServer) importRejected(codes string) string {
 	n.t.Helper()
 
 	e := n.server.engine
-	request := &engine.ImportRequest{Campaign: "spring", Format: engine.FormatJSON, ByJob: true}
+	request := &engine.ImportRequest{Campaign: "spring", Format: jobs.FormatJSON, ByJob: true}
 	job, _, err := e.Bulk.ImportFile(n.t.Context(), e.Campaigns.Default(), request, strings.NewReader(codes))
 	check(n.t, err)
 

@@ -19,7 +19,7 @@ import (
 )
 
 // importInto imports codes into the campaign in the path, or without one as standalone codes.
-func importInto(format engine.ImportFormat) handler {
+func importInto(format string) handler {
 	return func(x *exchange) error {
 		id, err := x.idParam()
 		if err != nil {
@@ -29,7 +29,7 @@ func importInto(format engine.ImportFormat) handler {
 	}
 }
 
-func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
+func importAs(x *exchange, campaign string, format string) error {
 	q := x.query()
 	req := &engine.ImportRequest{Campaign: campaign, Format: format, DryRun: x.dry, ImportHints: wire.ImportHints{
 		From: q.text("from"), Answers: q.text("answers"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),

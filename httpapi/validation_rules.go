@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +23,7 @@ func listAssignments(x *exchange) error {
 // listAllAssignments handles GET /v1/validation-rules-assignments.
 func listAllAssignments(x *exchange) error {
 	q := x.query()
-	query := engine.AssignmentQuery{Rule: q.text("rule"), Related: q.text("related_object_id"), Page: q.page()}
+	query := queries.AssignmentQuery{Rule: q.text("rule"), Related: q.text("related_object_id"), Page: q.page()}
 	return handleQuery(x, q, query, x.server.engine.Campaigns.RuleAssignments)
 }
 

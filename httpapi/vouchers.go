@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +55,7 @@ func resolveCode(path, body string) (string, error) {
 func listVouchers(x *exchange) error {
 	q := x.query()
 	q.unsupported("code_query", "ids", "campaign_type")
-	filter := engine.VoucherQuery{
+	filter := queries.VoucherQuery{
 		Page: q.page("code", "updated_at", "type", "category").
 			Match("type", q.text("type")).Match("is_referral_code", q.text("is_referral_code")).
 			Match("active", q.text("active")),
@@ -93,11 +94,11 @@ func listTransactions(x *exchange) error {
 // liability handles GET /v1/liability.
 func liability(x *exchange) error {
 	q := x.query()
-	filter := engine.LiabilityQuery{Campaign: q.text("campaign"), From: q.instant("from"), To: q.instant("to")}
+	filter := queries.LiabilityQuery{Campaign: q.text("campaign"), From: q.instant("from"), To: q.instant("to")}
 	return handleQuery(x, q, filter, x.server.engine.Reports.Liability)
 }
 
-func listOfCode[T any](read func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) handler {
+func listOfCode[T any](read func(context.Context, engine.Call, string, queries.Page) (*wire.List[T], error)) handler {
 	return func(x *exchange) error {
 		q := x.query()
 		return handleNestedQuery(x, q, q.page(), read)

@@ -17,7 +17,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // deployed are the settings of each node, as a file for containers gives them.
@@ -164,7 +164,7 @@ func (d deployed) serve(t *testing.T) {
 		status := exec.CommandContext(t.Context(), binary(t), "cluster", "status", "-o", "json", "--data", filepath.Join(s.dir, first)) // as somebody in the container asks
 		status.Env = environment()
 		text, err := status.Output()
-		var all engine.ClusterStatus
+		var all opsapi.ClusterStatus
 		return err == nil && json.Unmarshal(text, &all) == nil && isWell(&all, len(d))
 	})
 	if res, err := http.Get("http://" + s.port("--ops-addr"+first) + "/cluster"); err != nil {

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ func (s *shift) kept() (until wire.Time) {
 	s.t.Helper()
 	now := wire.Time(time.Now().UnixMilli())
 	eventually(s.t, "the backup to be complete", func() bool {
-		var spans []engine.BackupSpan
+		var spans []opsapi.BackupSpan
 		if err := json.Unmarshal([]byte(s.run("scrip restore --from backup --list -o json")), &spans); err != nil {
 			s.t.Fatal(err)
 		}

@@ -19,8 +19,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -189,16 +189,16 @@ func (s *shift) well(nodes ...string) {
 func (s *shift) wellAt(ops string, count int) {
 	s.t.Helper()
 	eventually(s.t, "all nodes to be well", func() bool {
-		var all engine.ClusterStatus
+		var all opsapi.ClusterStatus
 		return s.get(ops+"/cluster", func(r io.Reader) error { return json.NewDecoder(r).Decode(&all) }) && isWell(&all, count)
 	})
 }
 
 // isWell reports whether so many nodes are members and ready, and no others are there.
-func isWell(all *engine.ClusterStatus, count int) bool {
+func isWell(all *opsapi.ClusterStatus, count int) bool {
 	well := 0
 	for _, n := range all.Nodes {
-		if (n.State == engine.NodeMember || n.State == engine.NodeNoVote) && n.Ready {
+		if (n.State == opsapi.NodeMember || n.State == opsapi.NodeNoVote) && n.Ready {
 			well++
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -95,7 +95,7 @@ func (s *scrip) checkVotes(ctx context.Context, name string) error {
 		return err
 	}
 
-	if !slices.ContainsFunc(status.Nodes, func(n engine.ClusterNode) bool { return n.Name == name && n.State == engine.NodeMember }) {
+	if !slices.ContainsFunc(status.Nodes, func(n opsapi.ClusterNode) bool { return n.Name == name && n.State == opsapi.NodeMember }) {
 		return fmt.Errorf("%s does not vote", name)
 	}
 

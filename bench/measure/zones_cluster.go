@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 const zoneCount = 3
@@ -111,7 +111,7 @@ func (c *zonedCluster) lead(ctx context.Context, node int) error {
 			return err
 		}
 
-		if slices.ContainsFunc(status.Groups, func(g engine.ClusterGroup) bool { return g.Leader != name }) {
+		if slices.ContainsFunc(status.Groups, func(g opsapi.ClusterGroup) bool { return g.Leader != name }) {
 			return errors.Join(fmt.Errorf("%s does not lead every log", name), s.transferLeadership(ctx, name))
 		}
 
@@ -120,7 +120,7 @@ func (c *zonedCluster) lead(ctx context.Context, node int) error {
 }
 
 // checkCaughtUp fails unless the cluster can lose any one node.
-func checkCaughtUp(status *engine.ClusterStatus) error {
+func checkCaughtUp(status *opsapi.ClusterStatus) error {
 	for _, node := range status.Nodes {
 		if !node.Ready {
 			return fmt.Errorf("%s is not ready: %v", node.Name, node.Reasons)
@@ -128,7 +128,7 @@ func checkCaughtUp(status *engine.ClusterStatus) error {
 	}
 
 	for _, group := range status.Groups {
-		lagging := slices.ContainsFunc(group.Members, func(r engine.GroupReplica) bool { return !r.Voter || !r.Current })
+		lagging := slices.ContainsFunc(group.Members, func(r opsapi.GroupReplica) bool { return !r.Voter || !r.Current })
 		if lagging || len(group.Members) != zoneCount {
 			return fmt.Errorf("%s does not have %d current voters", group.Name, zoneCount)
 		}
@@ -137,13 +137,13 @@ func checkCaughtUp(status *engine.ClusterStatus) error {
 	return nil
 }
 
-func (s *scrip) clusterStatus(ctx context.Context) (*engine.ClusterStatus, error) {
+func (s *scrip) clusterStatus(ctx context.Context) (*opsapi.ClusterStatus, error) {
 	text, err := s.ops(ctx, "/cluster")
 	if err != nil {
 		return nil, err
 	}
 
-	status := new(engine.ClusterStatus)
+	status := new(opsapi.ClusterStatus)
 
 	return status, json.Unmarshal([]byte(text), status)
 }

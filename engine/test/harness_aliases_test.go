@@ -4,6 +4,10 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
+	"github.com/scrip-engine/scrip/internal/auth"
+	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 )
 
 // Short names for common types and values.
@@ -11,60 +15,60 @@ import (
 type (
 	Answered          = engine.Answered
 	Ask               = engine.Ask
-	AssignmentQuery   = engine.AssignmentQuery
-	AuditQuery        = engine.AuditQuery
+	AssignmentQuery   = queries.AssignmentQuery
+	AuditQuery        = queries.AuditQuery
 	BackupConfig      = engine.BackupConfig
-	BackupInfo        = engine.BackupInfo
+	BackupInfo        = opsapi.BackupInfo
 	Bucket            = engine.Bucket
 	Call              = engine.Call
 	Caller            = engine.Caller
-	CampaignQuery     = engine.CampaignQuery
+	CampaignQuery     = queries.CampaignQuery
 	CapacityQuestion  = engine.CapacityQuestion
 	Cluster           = engine.Cluster
-	ClusterChange     = engine.ClusterChange
-	ClusterGroup      = engine.ClusterGroup
-	ClusterNode       = engine.ClusterNode
-	ClusterStatus     = engine.ClusterStatus
+	ClusterChange     = opsapi.ClusterChange
+	ClusterGroup      = opsapi.ClusterGroup
+	ClusterNode       = opsapi.ClusterNode
+	ClusterStatus     = opsapi.ClusterStatus
 	Config            = engine.Config
-	CustomerQuery     = engine.CustomerQuery
+	CustomerQuery     = queries.CustomerQuery
 	ExportFile        = bulk.ExportFile
-	Identity          = engine.Identity
+	Identity          = auth.Identity
 	ImportRequest     = engine.ImportRequest
-	KeptBackup        = engine.KeptBackup
+	KeptBackup        = opsapi.KeptBackup
 	KnownCredits      = engine.KnownCredits
 	KnownRedemption   = engine.KnownRedemption
-	LiabilityQuery    = engine.LiabilityQuery
+	LiabilityQuery    = queries.LiabilityQuery
 	Mail              = access.Mail
-	OrderQuery        = engine.OrderQuery
-	OwedCardsQuery    = engine.OwedCardsQuery
-	Page              = engine.Page
-	PublicationQuery  = engine.PublicationQuery
-	RedemptionQuery   = engine.RedemptionQuery
-	RefusalCountQuery = engine.RefusalCountQuery
-	RefusalQuery      = engine.RefusalQuery
+	OrderQuery        = queries.OrderQuery
+	OwedCardsQuery    = queries.OwedCardsQuery
+	Page              = queries.Page
+	PublicationQuery  = queries.PublicationQuery
+	RedemptionQuery   = queries.RedemptionQuery
+	RefusalCountQuery = queries.RefusalCountQuery
+	RefusalQuery      = queries.RefusalQuery
 	Repeat            = engine.Repeat
-	ReportQuery       = engine.ReportQuery
+	ReportQuery       = queries.ReportQuery
 	ArchiveConfig     = engine.ArchiveConfig
 	RestoreConfig     = engine.RestoreConfig
-	Shopper           = engine.Shopper
-	Visitor           = engine.Visitor
-	VoucherQuery      = engine.VoucherQuery
-	WalletQuery       = engine.WalletQuery
+	Shopper           = auth.Shopper
+	Visitor           = auth.Visitor
+	VoucherQuery      = queries.VoucherQuery
+	WalletQuery       = queries.WalletQuery
 )
 
 const (
-	ClusterBudget   = engine.ClusterBudget
-	ClusterDrain    = engine.ClusterDrain
-	ClusterFinalize = engine.ClusterFinalize
-	ClusterJoin     = engine.ClusterJoin
-	ClusterRemove   = engine.ClusterRemove
-	ClusterReplace  = engine.ClusterReplace
-	ClusterTransfer = engine.ClusterTransfer
-	FormatCSV       = engine.FormatCSV
-	FormatJSON      = engine.FormatJSON
-	NodeDrained     = engine.NodeDrained
-	NodeMember      = engine.NodeMember
-	NodeNoVote      = engine.NodeNoVote
+	ClusterBudget   = opsapi.ClusterBudget
+	ClusterDrain    = opsapi.ClusterDrain
+	ClusterFinalize = opsapi.ClusterFinalize
+	ClusterJoin     = opsapi.ClusterJoin
+	ClusterRemove   = opsapi.ClusterRemove
+	ClusterReplace  = opsapi.ClusterReplace
+	ClusterTransfer = opsapi.ClusterTransfer
+	FormatCSV       = jobs.FormatCSV
+	FormatJSON      = jobs.FormatJSON
+	NodeDrained     = opsapi.NodeDrained
+	NodeMember      = opsapi.NodeMember
+	NodeNoVote      = opsapi.NodeNoVote
 	RoleAdmin       = engine.RoleAdmin
 	RoleCheckout    = engine.RoleCheckout
 	RoleUser        = engine.RoleUser

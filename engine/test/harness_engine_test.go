@@ -24,6 +24,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // Engine is an engine.Engine with its components exposed, so that tests can inspect state and
@@ -83,7 +84,7 @@ func Open(cfg Config) (*Engine, error) {
 }
 
 // Status returns the node's status.
-func (e *Engine) Status() engine.Status { return e.Services().Status() }
+func (e *Engine) Status() opsapi.Status { return e.Services().Status() }
 
 // afterBarrier returns a service's method enclosed in a request, as a route would call it. The method
 // must take a context first, and return an error last.

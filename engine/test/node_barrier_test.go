@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -137,7 +137,7 @@ func TestCheckoutsWaitForTheBarrierDuringAnImport(t *testing.T) {
 		rows = append(rows, fmt.Sprint("product-", i))
 	}
 
-	_, err := afterBarrier(leader.core, leader.bulk.ImportRows)(c.ctx, leader.c, wire.AsyncProductsImport, engine.FormatCSV, strings.NewReader(strings.Join(rows, "\n")))
+	_, err := afterBarrier(leader.core, leader.bulk.ImportRows)(c.ctx, leader.c, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader(strings.Join(rows, "\n")))
 	leader.ok(err)
 
 	fences := map[uint64]bool{}

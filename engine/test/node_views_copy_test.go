@@ -14,9 +14,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -85,7 +85,7 @@ func (m *endedMailing) restoreWithViews(from string, at wire.Time, wantProjected
 
 func (w *world) lastSeq() uint64 { return w.core.Shards[0].State.LastSeq() }
 
-func (w *world) verified(backup string) *node.BackupReport {
+func (w *world) verified(backup string) *opsapi.BackupReport {
 	w.t.Helper()
 
 	report, err := VerifyBackup(w.t.Context(), RestoreConfig{FS: w.fs, From: backup})

@@ -5,8 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +36,7 @@ func TestOfflineSalesAreRecordedOnceAcrossNodes(t *testing.T) {
 		}
 		all.Wait()
 		w := c.leader()
-		listed, err := w.redemption.BeyondLimit(c.ctx, w.c, redemption.BeyondLimitQuery{Page: lists.Page{Limit: 100, Number: 1}})
+		listed, err := w.redemption.BeyondLimit(c.ctx, w.c, queries.BeyondLimitQuery{Page: queries.Page{Limit: 100, Number: 1}})
 		w.ok(err)
 		if w.uses("THREE", 3); len(listed.Data) != orders-3 {
 			t.Errorf("listed: %+v", listed.Data)

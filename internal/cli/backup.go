@@ -9,7 +9,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 type backupCmds struct {
@@ -31,14 +31,14 @@ func (c *backupCmd) Run(a *app) error {
 			return usage(fmt.Errorf("--to: %w", err))
 		}
 	}
-	var info engine.BackupInfo
+	var info opsapi.BackupInfo
 	if err := c.call(a.ctx, http.MethodPost, "/backup", url.Values{"to": {dir}}, &info); err != nil {
 		return err
 	}
 	return a.show(info, func(t *table) { showBackup(t, &info) })
 }
 
-func showBackup(t *table, info *engine.BackupInfo) {
+func showBackup(t *table, info *opsapi.BackupInfo) {
 	t.field("Backup", info.Dir)
 	t.field("Restore point", info.At)
 	if info.Erasures > 0 {

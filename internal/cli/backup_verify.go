@@ -12,6 +12,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,7 +26,7 @@ type backupVerifyCmd struct {
 }
 
 type verifiedBackup struct {
-	*engine.BackupReport
+	*opsapi.BackupReport
 	Restored *restoreResult `json:"restored,omitempty"`
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -70,42 +70,42 @@ type (
 )
 
 func (c *clusterDrainCmd) Run(a *app) error {
-	return c.change(a, engine.ClusterChange{Do: engine.ClusterDrain, Node: c.Node}, func(_, s *engine.ClusterStatus) bool {
-		return nodeState(s, c.Node) == engine.NodeDrained
+	return c.change(a, opsapi.ClusterChange{Do: opsapi.ClusterDrain, Node: c.Node}, func(_, s *opsapi.ClusterStatus) bool {
+		return nodeState(s, c.Node) == opsapi.NodeDrained
 	})
 }
 
 func (c *clusterJoinCmd) Run(a *app) error {
-	return c.change(a, engine.ClusterChange{Do: engine.ClusterJoin, Node: c.Node}, func(_, s *engine.ClusterStatus) bool {
+	return c.change(a, opsapi.ClusterChange{Do: opsapi.ClusterJoin, Node: c.Node}, func(_, s *opsapi.ClusterStatus) bool {
 		state := nodeState(s, c.Node)
-		replaced := slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool { return n.Replaces == c.Node })
-		return !replaced && (state == engine.NodeMember || state == engine.NodeNoVote)
+		replaced := slices.ContainsFunc(s.Nodes, func(n opsapi.ClusterNode) bool { return n.Replaces == c.Node })
+		return !replaced && (state == opsapi.NodeMember || state == opsapi.NodeNoVote)
 	})
 }
 
 func (c *clusterRemoveCmd) Run(a *app) error {
-	return c.change(a, engine.ClusterChange{Do: engine.ClusterRemove, Node: c.Node}, func(_, s *engine.ClusterStatus) bool {
+	return c.change(a, opsapi.ClusterChange{Do: opsapi.ClusterRemove, Node: c.Node}, func(_, s *opsapi.ClusterStatus) bool {
 		return nodeState(s, c.Node) == ""
 	})
 }
 
 func (c *clusterTransferCmd) Run(a *app) error {
-	return c.change(a, engine.ClusterChange{Do: engine.ClusterTransfer, Node: c.Node}, func(_, s *engine.ClusterStatus) bool {
-		return !slices.ContainsFunc(s.Groups, func(g engine.ClusterGroup) bool { return g.Leader != c.Node })
+	return c.change(a, opsapi.ClusterChange{Do: opsapi.ClusterTransfer, Node: c.Node}, func(_, s *opsapi.ClusterStatus) bool {
+		return !slices.ContainsFunc(s.Groups, func(g opsapi.ClusterGroup) bool { return g.Leader != c.Node })
 	})
 }
 
 func (c *clusterReplaceCmd) Run(a *app) error {
-	return c.change(a, engine.ClusterChange{Do: engine.ClusterReplace, Node: c.Node, New: c.New}, func(before, s *engine.ClusterStatus) bool {
+	return c.change(a, opsapi.ClusterChange{Do: opsapi.ClusterReplace, Node: c.Node, New: c.New}, func(before, s *opsapi.ClusterStatus) bool {
 		old, by := nodeNamed(before, c.Node), nodeNamed(s, c.New)
-		left := !slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool { return n.ID == old.ID })
+		left := !slices.ContainsFunc(s.Nodes, func(n opsapi.ClusterNode) bool { return n.ID == old.ID })
 		done := by.ID == old.ID && by.Reached // a retry: the name already refers to the new node
-		return (left || done) && by.State == engine.NodeMember && by.Replaces == ""
+		return (left || done) && by.State == opsapi.NodeMember && by.Replaces == ""
 	})
 }
 
 // nodeNamed returns the zero value if there is no such node.
-func nodeNamed(s *engine.ClusterStatus, name string) (none engine.ClusterNode) {
+func nodeNamed(s *opsapi.ClusterStatus, name string) (none opsapi.ClusterNode) {
 	for _, n := range s.Nodes {
 		if n.Name == name {
 			return n
@@ -114,13 +114,13 @@ func nodeNamed(s *engine.ClusterStatus, name string) (none engine.ClusterNode) {
 	return none
 }
 
-func nodeState(s *engine.ClusterStatus, name string) string { return nodeNamed(s, name).State }
+func nodeState(s *opsapi.ClusterStatus, name string) string { return nodeNamed(s, name).State }
 
 // change submits a change and waits for completion. It is idempotent.
-func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(before, now *engine.ClusterStatus) bool) error {
+func (c *clusterWait) change(a *app, change opsapi.ClusterChange, done func(before, now *opsapi.ClusterStatus) bool) error {
 	ctx, cancel := context.WithTimeout(a.ctx, c.Timeout)
 	defer cancel()
-	var before, now engine.ClusterStatus
+	var before, now opsapi.ClusterStatus
 	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &before); err != nil {
 		return err
 	}
@@ -140,7 +140,7 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 			a.notef("scrip: waiting%s", reason)
 			reported = reason
 		}
-		now = engine.ClusterStatus{}
+		now = opsapi.ClusterStatus{}
 		select {
 		case <-time.After(clusterPollInterval):
 		case <-ctx.Done():
@@ -150,10 +150,10 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 }
 
 // begin submits a change, retrying while a replacement node is still starting.
-func (c *clusterWait) begin(ctx context.Context, a *app, change engine.ClusterChange) error {
+func (c *clusterWait) begin(ctx context.Context, a *app, change opsapi.ClusterChange) error {
 	query := url.Values{"node": {change.Node}, "new": {change.New}}
 	for reported := false; ; reported = true {
-		err := c.call(ctx, http.MethodPost, "/cluster/"+change.Do, query, new(engine.ClusterChange))
+		err := c.call(ctx, http.MethodPost, "/cluster/"+change.Do, query, new(opsapi.ClusterChange))
 		var e *wire.Error
 		if change.New == "" || !client.IsNotFound(err) || errors.As(err, &e) && e.ResourceID != "" {
 			return err // anything but a missing replacement node
@@ -171,7 +171,7 @@ func (c *clusterWait) begin(ctx context.Context, a *app, change engine.ClusterCh
 
 const clusterPollInterval = 300 * time.Millisecond
 
-func troubles(s *engine.ClusterStatus) (text string) {
+func troubles(s *opsapi.ClusterStatus) (text string) {
 	for _, n := range s.Nodes {
 		if n.Trouble != "" {
 			text += ": " + n.Name + ": " + n.Trouble
@@ -193,7 +193,7 @@ const clusterWatch = 2 * time.Second
 func (c *clusterStatusCmd) Run(a *app) error {
 	for {
 		ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
-		var s engine.ClusterStatus
+		var s opsapi.ClusterStatus
 		err := c.call(ctx, http.MethodGet, "/cluster", nil, &s)
 		cancel()
 		switch {
@@ -221,7 +221,7 @@ func (c *clusterStatusCmd) Run(a *app) error {
 // certificateWarn is how early to warn of certificate expiry.
 const certificateWarn = 30 * 24 * time.Hour
 
-func leftToCopy(n *engine.ClusterNode) string {
+func leftToCopy(n *opsapi.ClusterNode) string {
 	if n.MissingBytes <= 0 {
 		return ""
 	}
@@ -229,7 +229,7 @@ func leftToCopy(n *engine.ClusterNode) string {
 	return humanize.IBytes(uint64(n.MissingBytes)) + " of the archive left to copy"
 }
 
-func showCluster(t *table, s *engine.ClusterStatus) {
+func showCluster(t *table, s *opsapi.ClusterStatus) {
 	t.field("Cluster", s.ClusterID)
 	for _, reason := range writeRejections(s) {
 		t.field("Changes", reason)
@@ -242,7 +242,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 			free = "" // unknown
 		}
 		state := n.State
-		if state == engine.NodeNoVote {
+		if state == opsapi.NodeNoVote {
 			state = "non-voting"
 		}
 		more := slices.DeleteFunc([]string{n.Trouble, reasons, n.NoVote, leftToCopy(&n)}, func(text string) bool { return text == "" })
@@ -286,7 +286,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 }
 
 // writeRejections lists the nodes rejecting writes for lack of capacity, grouped by reason.
-func writeRejections(s *engine.ClusterStatus) (all []string) {
+func writeRejections(s *opsapi.ClusterStatus) (all []string) {
 	of, order := map[string][]string{}, []string(nil)
 	for _, n := range s.Nodes {
 		if n.Refuses != "" && of[n.Refuses] == nil {
@@ -303,13 +303,13 @@ func writeRejections(s *engine.ClusterStatus) (all []string) {
 }
 
 // canFinalize reports whether all nodes support a newer format than the active one.
-func canFinalize(s *engine.ClusterStatus) bool {
-	return !slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool {
-		return slices.ContainsFunc(s.Groups, func(g engine.ClusterGroup) bool { return g.ActiveVersion == 0 || n.Supports <= g.ActiveVersion })
+func canFinalize(s *opsapi.ClusterStatus) bool {
+	return !slices.ContainsFunc(s.Nodes, func(n opsapi.ClusterNode) bool {
+		return slices.ContainsFunc(s.Groups, func(g opsapi.ClusterGroup) bool { return g.ActiveVersion == 0 || n.Supports <= g.ActiveVersion })
 	})
 }
 
-func copyText(c *engine.ClusterCopy) string {
+func copyText(c *opsapi.ClusterCopy) string {
 	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, humanize.IBytes(uint64(c.SentBytes)))
 	if c.Bytes > 0 {
 		text += " of " + humanize.IBytes(uint64(c.Bytes))
@@ -317,7 +317,7 @@ func copyText(c *engine.ClusterCopy) string {
 	return text
 }
 
-func comparedText(c *engine.ReplicasCompared) string {
+func comparedText(c *opsapi.ReplicasCompared) string {
 	switch {
 	case c == nil:
 		return "not compared yet"
@@ -349,9 +349,9 @@ func (c *safeToStopCmd) Run(a *app) error {
 }
 
 func (c *clusterBudgetCmd) Run(a *app) error {
-	return c.setSize(a, engine.ClusterBudget, c.Size, "The memory budget of the cluster is "+c.Size.String()+".")
+	return c.setSize(a, opsapi.ClusterBudget, c.Size, "The memory budget of the cluster is "+c.Size.String()+".")
 }
 
 func (c *clusterRateCmd) Run(a *app) error {
-	return c.setSize(a, engine.ClusterCopyRate, c.Size, "Each node sends snapshots and history at up to "+c.Size.String()+" per second.")
+	return c.setSize(a, opsapi.ClusterCopyRate, c.Size, "Each node sends snapshots and history at up to "+c.Size.String()+" per second.")
 }

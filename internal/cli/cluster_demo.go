@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/demo"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -173,7 +173,7 @@ func (d *clusterDemo) allReady(ctx context.Context) bool {
 		return false
 	}
 	for _, n := range s.Nodes {
-		if !n.Ready || n.State != engine.NodeMember {
+		if !n.Ready || n.State != opsapi.NodeMember {
 			return false
 		}
 	}
@@ -181,7 +181,7 @@ func (d *clusterDemo) allReady(ctx context.Context) bool {
 }
 
 // status queries the first node that responds.
-func (d *clusterDemo) status(ctx context.Context) (s engine.ClusterStatus, err error) {
+func (d *clusterDemo) status(ctx context.Context) (s opsapi.ClusterStatus, err error) {
 	for _, n := range d.nodes {
 		if n.cmd == nil {
 			continue

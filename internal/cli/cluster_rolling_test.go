@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -64,11 +64,11 @@ func (c *clusterOf) start(i int) {
 func (c *clusterOf) ready() {
 	c.t.Helper()
 	for {
-		var s engine.ClusterStatus
+		var s opsapi.ClusterStatus
 		err := (&opsConnection{Ops: "http://" + c.at(3, 0), Data: c.data(0)}).call(c.t.Context(), http.MethodGet, "/cluster", nil, &s)
 		able := 0
 		for _, n := range s.Nodes {
-			if n.Ready && n.State == engine.NodeMember {
+			if n.Ready && n.State == opsapi.NodeMember {
 				able++
 			}
 		}

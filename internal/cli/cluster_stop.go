@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 )
 
 // warnOfUnreadyVoters names the other voters that serve no requests. They can still form a quorum, so
 // they do not change the exit code.
 func (c *safeToStopCmd) warnOfUnreadyVoters(ctx context.Context, a *app) {
-	var status engine.ClusterStatus
+	var status opsapi.ClusterStatus
 	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &status); err != nil {
 		a.notef("Warning: cannot check whether the other nodes are ready: %s", server.OneLine(err.Error()))
 		return
@@ -31,9 +31,9 @@ func (c *safeToStopCmd) warnOfUnreadyVoters(ctx context.Context, a *app) {
 }
 
 // isVoter reports whether a node votes in any group.
-func isVoter(status *engine.ClusterStatus, name string) bool {
+func isVoter(status *opsapi.ClusterStatus, name string) bool {
 	for _, group := range status.Groups {
-		if slices.ContainsFunc(group.Members, func(m engine.GroupReplica) bool { return m.Node == name && m.Voter }) {
+		if slices.ContainsFunc(group.Members, func(m opsapi.GroupReplica) bool { return m.Node == name && m.Voter }) {
 			return true
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
@@ -33,7 +34,7 @@ func (c *keysCreateCmd) offline(a *app) (err error) {
 		return err
 	}
 	opens := func(stored server.Credentials) bool {
-		return ring.Opens(engine.Credentials{AppID: stored.AppID, AppToken: stored.AppToken})
+		return ring.Opens(auth.Credentials{AppID: stored.AppID, AppToken: stored.AppToken})
 	}
 	return errors.Join(a.showKey(key), c.save(a, opens, key)) // the token cannot be retrieved later
 }

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -162,7 +162,7 @@ func (c *opsConnection) eachAudit(ctx context.Context, after uint64, visit func(
 func (c *opsConnection) setSize(a *app, setting string, size server.ByteSize, done string) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
-	var change engine.ClusterChange
+	var change opsapi.ClusterChange
 	query := url.Values{"bytes": {strconv.FormatUint(uint64(size), 10)}}
 	if err := c.call(ctx, http.MethodPost, "/cluster/"+setting, query, &change); err != nil {
 		return err

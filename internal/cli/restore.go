@@ -10,6 +10,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -75,8 +76,8 @@ func (c *restoreCmd) list(a *app) error {
 }
 
 // showSpans prints the restorable time ranges, by cluster if there are several.
-func showSpans(t *table, spans []engine.BackupSpan) {
-	multiCluster := slices.ContainsFunc(spans, func(s engine.BackupSpan) bool { return s.Cluster != spans[0].Cluster })
+func showSpans(t *table, spans []opsapi.BackupSpan) {
+	multiCluster := slices.ContainsFunc(spans, func(s opsapi.BackupSpan) bool { return s.Cluster != spans[0].Cluster })
 	if !multiCluster {
 		t.row("FROM", "UNTIL")
 	} else {
@@ -120,7 +121,7 @@ func (c *restoreCmd) restore(a *app, rows *reconciliation) error {
 	cfg := engine.RestoreConfig{
 		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Bucket: c.Bucket(), OnDemand: c.OnDemand,
 		Erasures: c.Erasures, WithoutErasures: c.WithoutErasures,
-		OnBackup: func(found *engine.BackupInfo) {
+		OnBackup: func(found *opsapi.BackupInfo) {
 			if found.Cluster != "" {
 				a.notef("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
 			}
@@ -133,7 +134,7 @@ func (c *restoreCmd) restore(a *app, rows *reconciliation) error {
 
 	if rows != nil {
 		cfg.Inputs = []string{c.Reconcile}
-		cfg.Complete = func(info *engine.BackupInfo) error {
+		cfg.Complete = func(info *opsapi.BackupInfo) error {
 			if err := c.showRestored(a, *info); err != nil {
 				return err
 			}
@@ -161,7 +162,7 @@ func (c *restoreCmd) restore(a *app, rows *reconciliation) error {
 	return c.showRestored(a, info)
 }
 
-func (c *restoreCmd) showRestored(a *app, info engine.BackupInfo) error {
+func (c *restoreCmd) showRestored(a *app, info opsapi.BackupInfo) error {
 	info.Dir = c.Data
 	return a.show(info, func(t *table) {
 		t.field("Restored", info.Dir)
@@ -194,7 +195,7 @@ func (c *restoreCmd) showRestored(a *app, info engine.BackupInfo) error {
 	})
 }
 
-func describeOnDemand(info *engine.BackupInfo) string {
+func describeOnDemand(info *opsapi.BackupInfo) string {
 	if info.OnDemandBytes == 0 {
 		return "complete; this backup has nothing that can be read on demand"
 	}

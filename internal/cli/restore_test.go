@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +20,7 @@ func keptUntil(t *testing.T, dir string) wire.Time {
 	now := wire.Time(time.Now().UnixMilli())
 	for {
 		r := call(t, "status", "--data", dir, "-o", "json")
-		var s engine.Status
+		var s opsapi.Status
 		if err := json.Unmarshal([]byte(r.out), &s); err != nil || s.Backup == nil {
 			t.Fatal(err, r)
 		}
@@ -120,9 +120,9 @@ func TestLostServerIsRestored(t *testing.T) {
 	redeem(s, 200, "C", "o-3")
 	s.stop(t) // which sends what is left
 
-	spanOf := func(place string) (span engine.BackupSpan) {
+	spanOf := func(place string) (span opsapi.BackupSpan) {
 		t.Helper()
-		var spans []engine.BackupSpan
+		var spans []opsapi.BackupSpan
 		r := call(t, "restore", "--from", in(place), "--list", "-o", "json")
 		if err := json.Unmarshal([]byte(r.out), &spans); err != nil || len(spans) != 1 {
 			t.Fatal(err, r)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +20,7 @@ type statusCmd struct{ opsConnection }
 func (c *statusCmd) Run(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
-	var s engine.Status
+	var s opsapi.Status
 	if err := c.call(ctx, http.MethodGet, "/status", nil, &s); err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (c *statusCmd) Run(a *app) error {
 	return nil
 }
 
-func showStatus(t *table, s *engine.Status) {
+func showStatus(t *table, s *opsapi.Status) {
 	t.field("Version", s.Version)
 	t.field("Node", s.NodeID)
 	t.field("Cluster", s.ClusterID)
@@ -73,7 +73,7 @@ func showStatus(t *table, s *engine.Status) {
 	}
 }
 
-func showArchiveStatus(t *table, a *engine.ArchiveStatus) {
+func showArchiveStatus(t *table, a *opsapi.ArchiveStatus) {
 	size := func(bytes int64) string { return humanize.IBytes(uint64(max(bytes, 0))) }
 
 	total := a.LocalBytes + a.LocationBytes + a.PeerBytes + a.MissingBytes
@@ -101,7 +101,7 @@ func showArchiveStatus(t *table, a *engine.ArchiveStatus) {
 	}
 }
 
-func showBackupStatus(t *table, k *engine.KeptBackup) {
+func showBackupStatus(t *table, k *opsapi.KeptBackup) {
 	text := "everything up to " + k.Until.String()
 	if k.Until == 0 {
 		text = "nothing can be restored from this destination yet"

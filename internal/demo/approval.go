@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,7 +44,7 @@ func (s *demoShop) addAdmin(ctx context.Context, email string) (id string, err e
 		return "", err
 	}
 
-	_, err = s.services.Access.UseStaffLink(ctx, s.call, engine.Visitor{}, &wire.StaffLinkUse{Token: link.Token, Password: rand.Text()})
+	_, err = s.services.Access.UseStaffLink(ctx, s.call, auth.Visitor{}, &wire.StaffLinkUse{Token: link.Token, Password: rand.Text()})
 
 	return link.Member.ID, err
 }

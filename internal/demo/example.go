@@ -12,6 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -58,7 +60,7 @@ func LoadExample(ctx context.Context, e *engine.Engine) error {
 
 // importIfEmpty imports the example unless the project has other campaigns, or codes.
 func importIfEmpty(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCreate) error {
-	all, err := e.Services().Campaigns.Campaigns(ctx, e.Default(), engine.CampaignQuery{Page: engine.Page{Limit: 2}})
+	all, err := e.Services().Campaigns.Campaigns(ctx, e.Default(), queries.CampaignQuery{Page: queries.Page{Limit: 2}})
 	if err != nil {
 		return err
 	}
@@ -78,7 +80,7 @@ func importDemo(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCr
 		return err
 	}
 	call.Key = "demo-codes"
-	job, err := e.Services().Bulk.Import(ctx, call, campaign.Name, engine.FormatCSV, bytes.NewReader(demoCodes))
+	job, err := e.Services().Bulk.Import(ctx, call, campaign.Name, jobs.FormatCSV, bytes.NewReader(demoCodes))
 	if err != nil {
 		return err
 	}

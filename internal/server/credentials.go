@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 )
 
 // CredentialsFile is in the data directory, readable by its owner alone.
@@ -30,12 +31,12 @@ type Credentials struct {
 }
 
 // chosenCharsMin is the minimum length of a user-supplied first token. Containers from earlier
-// releases use tokens shorter than engine.TokenCharsMin, which only cause a warning.
+// releases use tokens shorter than auth.TokenCharsMin, which only cause a warning.
 const chosenCharsMin = 16
 
 // isShort reports whether the token is short enough to guess.
 func (c *Credentials) isShort() bool {
-	return c.AppToken != "" && len(c.AppToken) < engine.TokenCharsMin
+	return c.AppToken != "" && len(c.AppToken) < auth.TokenCharsMin
 }
 
 // ErrBrokenCredentials indicates an empty or truncated file.
@@ -94,7 +95,7 @@ func firstCredentials(ctx context.Context, s *Settings, log *slog.Logger) (Crede
 	}
 	if given.AppID != "" && len(given.AppToken) < chosenCharsMin && len(s.Join) == 0 { // a cluster has its key already
 		return given, Usage(fmt.Errorf("the token of the first key (SCRIP_APP_TOKEN) can be guessed: it must have at least %d characters, preferably %d; generate one with openssl rand -hex 32",
-			chosenCharsMin, engine.TokenCharsMin))
+			chosenCharsMin, auth.TokenCharsMin))
 	}
 	if err := engine.MayBegin(ctx, engine.Config{Dir: s.Data, Backup: s.backupSettings.config(), Cluster: s.cluster(), Logger: slog.New(slog.DiscardHandler)}); err != nil {
 		return given, err

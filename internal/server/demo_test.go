@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/demo"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,7 +47,7 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	e := openDemo(t, dir)
 	c, ctx := e.Default(), t.Context()
 
-	campaigns, err := e.Services().Campaigns.Campaigns(ctx, c, engine.CampaignQuery{Page: engine.Page{Limit: 100}})
+	campaigns, err := e.Services().Campaigns.Campaigns(ctx, c, queries.CampaignQuery{Page: queries.Page{Limit: 100}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,12 +73,12 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 		}
 	}
 
-	if rewards, err := e.Services().Loyalty.Assignments(ctx, c, "spokes-club", engine.Page{}); err != nil || len(rewards.Data) != 1 {
+	if rewards, err := e.Services().Loyalty.Assignments(ctx, c, "spokes-club", queries.Page{}); err != nil || len(rewards.Data) != 1 {
 		t.Errorf("members spend their points on %+v, %v", rewards, err)
 	}
 
 	oldest := func() (*wire.List[wire.RedemptionEntry], error) {
-		return e.Services().Reports.Redemptions(ctx, c, engine.RedemptionQuery{Page: engine.Page{Limit: 100, Order: "created_at"}})
+		return e.Services().Reports.Redemptions(ctx, c, queries.RedemptionQuery{Page: queries.Page{Limit: 100, Order: "created_at"}})
 	}
 	redemptions, err := oldest()
 	for e := (*wire.Error)(nil); errors.As(err, &e) && e.Key == wire.KeyUnavailable; { // lists come a moment after the rest of a start
@@ -97,14 +98,14 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	if at := e.Services().Node.ClockStatus(); at.ReplicatedAheadSeconds > 0 {
 		t.Errorf("the shop lives in the future: %+v", at)
 	}
-	owed, err := e.Services().Reports.Liability(ctx, c, engine.LiabilityQuery{})
+	owed, err := e.Services().Reports.Liability(ctx, c, queries.LiabilityQuery{})
 	if err != nil || len(owed.Data) != 1 {
 		t.Fatalf("%+v, %v", owed, err)
 	}
 	if l := owed.Data[0]; l.IssuedSold != 160000 || l.Redeemed == 0 || l.Closing != l.Opening+l.Issued+l.Added-l.Removed-l.Redeemed+l.Refunded-l.Deleted {
 		t.Errorf("%+v", l)
 	}
-	declines, err := e.Services().Reports.Refusals(ctx, c, engine.RefusalQuery{Customer: demo.Visitor, Key: wire.KeyVoucherExpired, WithValidations: true})
+	declines, err := e.Services().Reports.Refusals(ctx, c, queries.RefusalQuery{Customer: demo.Visitor, Key: wire.KeyVoucherExpired, WithValidations: true})
 	if err != nil || declines.Total == 0 || declines.Data[0].Operation != wire.OperationValidation {
 		t.Errorf("the visitor's failed validation is missing: %+v, %v", declines, err)
 	}
@@ -134,7 +135,7 @@ func TestDirectoryWithDataGetsNothingAdded(t *testing.T) {
 		t.Fatal(err)
 	}
 	e = openDemo(t, dir)
-	all, err := e.Services().Campaigns.Campaigns(t.Context(), e.Default(), engine.CampaignQuery{})
+	all, err := e.Services().Campaigns.Campaigns(t.Context(), e.Default(), queries.CampaignQuery{})
 	if err != nil || all.Total != 0 {
 		t.Errorf("%d campaigns, %v", all.Total, err)
 	}

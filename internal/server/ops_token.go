@@ -5,7 +5,7 @@ import (
 	"crypto/rand"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 )
 
 func newToken() string { return rand.Text() + rand.Text() }
@@ -40,8 +40,8 @@ func (s *server) applyOpsToken() error {
 	if err != nil {
 		return Usage(err)
 	}
-	if len(token) < engine.TokenCharsMin { // fail closed on a truncated file
-		return Usage(fmt.Errorf("--ops-token: the file must have a token of at least %d characters", engine.TokenCharsMin))
+	if len(token) < auth.TokenCharsMin { // fail closed on a truncated file
+		return Usage(fmt.Errorf("--ops-token: the file must have a token of at least %d characters", auth.TokenCharsMin))
 	}
 
 	s.ops.Guard(token)

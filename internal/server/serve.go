@@ -20,6 +20,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/internal/demo"
 	"github.com/scrip-engine/scrip/internal/diskspace"
@@ -220,7 +221,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 	}
 	if key.isShort() {
 		log.Warn("the token of the first key can be guessed: create another key, then revoke this one",
-			"app_id", key.AppID, "least_chars", engine.TokenCharsMin)
+			"app_id", key.AppID, "least_chars", auth.TokenCharsMin)
 	}
 	return e, key, nil
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
 )
 
 // Settings is shared by serve, init and config show. Each field is a flag, a SCRIP_ variable
@@ -84,8 +84,8 @@ func (s *Settings) Check() error {
 	if (s.AppID == "") != (s.AppToken == "") {
 		errs = append(errs, errors.New("--app-id and --app-token must be set together"))
 	}
-	if !s.OpsToken.IsAuto() && !s.OpsToken.IsFile() && len(s.OpsToken) < engine.TokenCharsMin {
-		errs = append(errs, fmt.Errorf("--ops-token must have at least %d characters", engine.TokenCharsMin))
+	if !s.OpsToken.IsAuto() && !s.OpsToken.IsFile() && len(s.OpsToken) < auth.TokenCharsMin {
+		errs = append(errs, fmt.Errorf("--ops-token must have at least %d characters", auth.TokenCharsMin))
 	}
 	if given := s.HTTPSAddr != ""; given != (s.TLSCert != "") || given != (s.TLSKey != "") {
 		errs = append(errs, errors.New("--https-addr, --tls-cert and --tls-key must be set together"))

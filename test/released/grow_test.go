@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // Without it: a shop that began with one server years ago has to move its data to get a cluster,
@@ -30,7 +31,7 @@ func TestStandaloneDirectoryConvertsToCluster(t *testing.T) {
 		added := open(t, filepath.Join(t.TempDir(), "added"), clock.Now(), one("b", "127.0.0.1:0", first))
 		eventually(t, "the new node to be a member", func() bool {
 			s, err := old.engine.Services().Node.ClusterStatus(t.Context())
-			return err == nil && len(s.Nodes) == 2 && s.Nodes[0].State == engine.NodeMember && s.Nodes[1].State == engine.NodeMember
+			return err == nil && len(s.Nodes) == 2 && s.Nodes[0].State == opsapi.NodeMember && s.Nodes[1].State == opsapi.NodeMember
 		})
 		viewed(t, added)
 		// Every node counts refusals since it began, and the sum holds from then on.

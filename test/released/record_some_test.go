@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // clusterNames are the nodes of the recorded clusters.
@@ -36,7 +37,7 @@ func recordCluster(t *testing.T, folder string) {
 			return false
 		}
 		for i := range s.Nodes {
-			if s.Nodes[i].State != engine.NodeMember {
+			if s.Nodes[i].State != opsapi.NodeMember {
 				return false
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,7 +60,7 @@ func rollBackAll(t *testing.T, n *node) {
 
 	admin := n.engine.Default()
 
-	sales, err := n.engine.Services().Reports.Redemptions(n.caughtUp(t), admin, engine.RedemptionQuery{Page: engine.Page{Limit: 100}})
+	sales, err := n.engine.Services().Reports.Redemptions(n.caughtUp(t), admin, queries.RedemptionQuery{Page: queries.Page{Limit: 100}})
 	if err != nil {
 		t.Fatal(err)
 	}

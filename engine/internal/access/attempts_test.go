@@ -11,7 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +38,7 @@ func TestAttemptsAreCountedAndLogged(t *testing.T) {
 			w.OK(err)
 		},
 		"read": func() { _, err := w.Vouchers.Voucher(ctx, c, "GUESS-4"); w.Wants(err, wire.KeyNotFound) },
-		"list": func() { _, err := w.Vouchers.Vouchers(ctx, c, lists.VoucherQuery{Code: "GUESS-5"}); w.OK(err) },
+		"list": func() { _, err := w.Vouchers.Vouchers(ctx, c, queries.VoucherQuery{Code: "GUESS-5"}); w.OK(err) },
 		"batch": func() {
 			item := *bootstraptest.Request(t, "GUESS-6", "")
 			w.OK(w.Redemption.RedeemBatch(ctx, c, &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: item}}}, new(wire.BatchResponse)))

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,18 +18,8 @@ import (
 // The audit log is the catalog's journal, written atomically with each catalog change. Notable
 // shard changes are appended just after they commit.
 
-// AuditQuery filters the audit log. Empty fields match everything.
-type AuditQuery struct {
-	By            string // substring of a member's name or email, or of a key's name
-	Event         string // event or its first segment, such as campaign
-	Resource      string // object ID
-	After, Before wire.Time
-	Cursor        string
-	Limit         int
-}
-
 // Audit lists audit entries, newest first, without bookkeeping. Some roles see only their own actions.
-func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
+func (p *Service) Audit(ctx context.Context, c core.Call, q queries.AuditQuery) (*wire.List[wire.AuditEntry], error) {
 	if err := p.campaigns.RequireAdmin(ctx, &c); err != nil {
 		return nil, err
 	}
@@ -37,7 +28,7 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor from a previous response")
 	}
 	own := c.Caller.Staff != 0 && !c.Caller.Staff.May(staff.Audit, staff.Read)
-	me, limit := p.core.Actor(&c), lists.SizeOf(lists.Page{Limit: q.Limit})
+	me, limit := p.core.Actor(&c), lists.SizeOf(queries.Page{Limit: q.Limit})
 	out := lists.EmptyList[wire.AuditEntry](wire.ListData)
 	v, releasers := p.core.Catalog.View(), p.listAppliedApprovals(&c)
 	isBy := p.actorFilter(v, q.By)
@@ -49,7 +40,7 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 			return true
 		}
 
-		if !q.matches(r) || !isBy(r) {
+		if !auditMatches(&q, r) || !isBy(r) {
 			return true
 		}
 
@@ -68,7 +59,7 @@ func (p *Service) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.L
 	return out, nil
 }
 
-func (q *AuditQuery) matches(r *catalog.Record) bool {
+func auditMatches(q *queries.AuditQuery, r *catalog.Record) bool {
 	at := wire.Time(r.Stamp)
 	return (q.Event == "" || r.Kind == q.Event || strings.HasPrefix(r.Kind, q.Event+".")) &&
 		(q.Resource == "" || r.Object == q.Resource) &&

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ func TestPriceListKeepsAuditEntriesOfKeys(t *testing.T) {
 	_, err := w.access.CreateKey(w.ctx, w.Call, &wire.APIKeyCreate{Name: "checkout", Role: core.RoleAdmin})
 	w.OK(err)
 
-	want := w.audit(w.Call, AuditQuery{Event: "key"})
+	want := w.audit(w.Call, queries.AuditQuery{Event: "key"})
 	rows := slices.Repeat([]catalog.DocumentEntry{{Kind: catalog.DocumentProduct, Body: json.RawMessage(`{}`)}}, catalog.DocumentEntriesMax)
 
 	for range catalog.JournalMax / len(rows) {
@@ -25,7 +26,7 @@ func TestPriceListKeepsAuditEntriesOfKeys(t *testing.T) {
 		w.OK(err)
 	}
 
-	if got := w.audit(w.Call, AuditQuery{Event: "key"}); len(got) == 0 || !slices.Equal(got, want) {
+	if got := w.audit(w.Call, queries.AuditQuery{Event: "key"}); len(got) == 0 || !slices.Equal(got, want) {
 		t.Errorf("entries = %q, want %q", got, want)
 	}
 }

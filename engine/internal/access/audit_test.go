@@ -9,10 +9,11 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (w *crew) audit(c core.Call, q AuditQuery) (entries []string) {
+func (w *crew) audit(c core.Call, q queries.AuditQuery) (entries []string) {
 	w.Helper()
 	q.Limit = 100
 	list, err := w.access.Audit(w.ctx, c, q)
@@ -45,17 +46,17 @@ func TestAuditLog(t *testing.T) {
 	w.OK(err)
 
 	own := func(entry string) bool { return strings.HasPrefix(entry, "staff mia@shop.example ") }
-	if got := w.audit(w.as(mia), AuditQuery{}); !slices.Contains(got, "staff mia@shop.example campaign.created") ||
+	if got := w.audit(w.as(mia), queries.AuditQuery{}); !slices.Contains(got, "staff mia@shop.example campaign.created") ||
 		slices.ContainsFunc(got, func(entry string) bool { return !own(entry) }) {
 		t.Errorf("a marketer sees %q", got)
 	}
-	if got := w.audit(w.as(owner), AuditQuery{Event: "voucher"}); !slices.Equal(got, []string{"key checkout voucher.balance_changed"}) {
+	if got := w.audit(w.as(owner), queries.AuditQuery{Event: "voucher"}); !slices.Equal(got, []string{"key checkout voucher.balance_changed"}) {
 		t.Errorf("%q", got)
 	}
-	if got := w.audit(w.as(owner), AuditQuery{By: "MIA", Event: "campaign.created", After: wire.Time(w.Clock.UnixMilli() + 1)}); len(got) != 0 {
+	if got := w.audit(w.as(owner), queries.AuditQuery{By: "MIA", Event: "campaign.created", After: wire.Time(w.Clock.UnixMilli() + 1)}); len(got) != 0 {
 		t.Errorf("%q", got)
 	}
-	list, err := w.access.Audit(w.ctx, w.as(owner), AuditQuery{Resource: customer.ID, Limit: 1})
+	list, err := w.access.Audit(w.ctx, w.as(owner), queries.AuditQuery{Resource: customer.ID, Limit: 1})
 	w.OK(err)
 	if len(list.Data) != 1 || list.Data[0].Event != "customer.updated" || len(list.Data[0].Changes) == 0 {
 		t.Errorf("%+v", list.Data)
@@ -82,7 +83,7 @@ func TestPagesOfTheAuditLog(t *testing.T) {
 	for i := range 5 {
 		w.TenPercent(fmt.Sprint("c", i), "", "")
 	}
-	q, names := AuditQuery{Event: "campaign", Limit: 2}, []string{}
+	q, names := queries.AuditQuery{Event: "campaign", Limit: 2}, []string{}
 	for {
 		list, err := w.access.Audit(w.ctx, w.Call, q)
 		w.OK(err)
@@ -112,7 +113,7 @@ func TestAuditEntriesShowSubjectAndReason(t *testing.T) {
 	w.OK(err)
 	f := func(event, want string) {
 		t.Helper()
-		list, err := w.access.Audit(w.ctx, w.as(owner), AuditQuery{Event: event, Limit: 1})
+		list, err := w.access.Audit(w.ctx, w.as(owner), queries.AuditQuery{Event: event, Limit: 1})
 		w.OK(err)
 		got := list.Data[0].ResourceName
 		for _, c := range list.Data[0].Changes {

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/codeimage"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -121,7 +122,7 @@ func (p *Service) PortalCaller(token []byte) (core.Caller, bool) {
 }
 
 // portalCall returns the internal call that executes a portal request.
-func (p *Service) portalCall(c *core.Call, s *Shopper) (*core.Call, error) {
+func (p *Service) portalCall(c *core.Call, s *auth.Shopper) (*core.Call, error) {
 	in, v := core.CallerState(&c.Caller).Portal, p.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return nil, err
@@ -136,7 +137,7 @@ func (p *Service) portalCall(c *core.Call, s *Shopper) (*core.Call, error) {
 }
 
 // admitPortal is portalCall after catching up on revocations from other nodes.
-func (p *Service) admitPortal(ctx context.Context, c *core.Call, s *Shopper) (*core.Call, error) {
+func (p *Service) admitPortal(ctx context.Context, c *core.Call, s *auth.Shopper) (*core.Call, error) {
 	if core.CallerState(&c.Caller).Portal == nil {
 		return nil, core.Fail(c, wire.KeyForbidden, "This requires a customer portal session")
 	}
@@ -151,7 +152,7 @@ func (p *Service) admitPortal(ctx context.Context, c *core.Call, s *Shopper) (*c
 
 // EnterPortal exchanges a link or emailed code for a portal session and its token. A browser that
 // is signed in as the link's customer keeps its session, even if the link was used or has expired.
-func (p *Service) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
+func (p *Service) EnterPortal(ctx context.Context, c core.Call, s auth.Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	token, session, err = p.startPortalSession(ctx, c, s, req)
 	if !core.IsKey(err, wire.KeyUnauthorized) {
 		return token, session, err
@@ -170,7 +171,7 @@ func (p *Service) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *
 	return s.Token, session, nil
 }
 
-func (p *Service) startPortalSession(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
+func (p *Service) startPortalSession(ctx context.Context, c core.Call, s auth.Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	link := req.Token
 	if req.Ticket != "" {
 		if link, err = p.signInByCode(ctx, c, s, req.Ticket, req.Code); err != nil {
@@ -196,7 +197,7 @@ func (p *Service) startPortalSession(ctx context.Context, c core.Call, s Shopper
 }
 
 // PortalSession returns the signed-in customer's session.
-func (e *Service) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wire.PortalSession, error) {
+func (e *Service) PortalSession(ctx context.Context, c core.Call, s auth.Shopper) (*wire.PortalSession, error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -218,7 +219,7 @@ func (e *Service) PortalSession(ctx context.Context, c core.Call, s Shopper) (*w
 }
 
 // LeavePortal signs the customer out of this session, or all sessions.
-func (p *Service) LeavePortal(ctx context.Context, c core.Call, s Shopper, everywhere bool) error {
+func (p *Service) LeavePortal(ctx context.Context, c core.Call, s auth.Shopper, everywhere bool) error {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return err

@@ -6,11 +6,12 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (v *visitor) adds(code, pin string) error {
-	_, err := v.access.AddCard(v.ctx, v.call(), Shopper{}, &wire.PortalCardAdd{Code: code, PIN: pin})
+	_, err := v.access.AddCard(v.ctx, v.call(), auth.Shopper{}, &wire.PortalCardAdd{Code: code, PIN: pin})
 	return err
 }
 

@@ -3,6 +3,7 @@ package access
 import (
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ func TestACustomerClaimsAGiftCard(t *testing.T) {
 	if len(offered) != 1 || offered[0].Name != "Welcome" || offered[0].Refusal != nil {
 		t.Fatalf("offered are %+v", offered)
 	}
-	_, err := w.access.Claim(ann.ctx, ann.call(), Shopper{}, &wire.PortalClaim{CampaignID: offered[0].CampaignID})
+	_, err := w.access.Claim(ann.ctx, ann.call(), auth.Shopper{}, &wire.PortalClaim{CampaignID: offered[0].CampaignID})
 	w.OK(err)
 	if now := ann.wallet(); len(now.Offers) != 0 || len(now.Codes) != 1 || now.Codes[0].Voucher.Gift.Balance.Value != 500 {
 		t.Errorf("she has %+v", now)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +32,7 @@ const (
 )
 
 // SendPortalCode emails a sign-in code without revealing whether the address belongs to a customer.
-func (p *Service) SendPortalCode(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
+func (p *Service) SendPortalCode(ctx context.Context, c core.Call, s auth.Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
@@ -76,7 +77,7 @@ func (p *Service) portalCode(payload []byte) string {
 }
 
 // signInByCode exchanges a ticket and code for a link, creating the customer if needed.
-func (p *Service) signInByCode(ctx context.Context, c core.Call, s Shopper, ticket, code string) (link string, err error) {
+func (p *Service) signInByCode(ctx context.Context, c core.Call, s auth.Shopper, ticket, code string) (link string, err error) {
 	b, err := base64.RawURLEncoding.DecodeString(ticket)
 	if err != nil || len(b) <= portalTicketHeaderBytes+portalTicketSum {
 		return "", core.Fail(&c, wire.KeyUnauthorized, "The code is no longer valid")

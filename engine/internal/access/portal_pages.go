@@ -8,17 +8,18 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/codeimage"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Wallet lists the customer's codes and claimable offers. Each is evaluated like a redemption, so
 // the portal agrees with checkout.
-func (p *Service) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wallet, error) {
+func (p *Service) Wallet(ctx context.Context, c core.Call, s auth.Shopper) (*wire.Wallet, error) {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -155,7 +156,7 @@ func (p *Service) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher)
 	if v.Gift == nil || v.Active || v.Gift.Balance.Value > 0 {
 		return "", nil
 	}
-	last, err := p.vouchers.Transactions(ctx, *c, v.ID, lists.Page{Limit: 1})
+	last, err := p.vouchers.Transactions(ctx, *c, v.ID, queries.Page{Limit: 1})
 	if err != nil || len(last.Data) == 0 {
 		return "", err
 	}
@@ -177,7 +178,7 @@ func clampToCampaign(v *wire.Voucher, c *catalog.Campaign) {
 
 // Claim assigns the customer a code from a claimable campaign. Repeated claims return the same
 // code.
-func (p *Service) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
+func (p *Service) Claim(ctx context.Context, c core.Call, s auth.Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
 	if _, err := p.admitPortal(ctx, &c, &s); err != nil {
 		return nil, err
 	}
@@ -186,7 +187,7 @@ func (p *Service) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.P
 
 // AddCard assigns a gift card to the customer who enters its code. The shard rejects cards with
 // another owner.
-func (p *Service) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+func (p *Service) AddCard(ctx context.Context, c core.Call, s auth.Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -223,7 +224,7 @@ func (p *Service) ownedVoucher(ctx context.Context, c *core.Call, id string) (*w
 }
 
 // PortalHistory lists the transactions of one of the customer's cards.
-func (e *Service) PortalHistory(ctx context.Context, c core.Call, s Shopper, id string, p lists.Page) (*wire.List[wire.Transaction], error) {
+func (e *Service) PortalHistory(ctx context.Context, c core.Call, s auth.Shopper, id string, p queries.Page) (*wire.List[wire.Transaction], error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -235,7 +236,7 @@ func (e *Service) PortalHistory(ctx context.Context, c core.Call, s Shopper, id 
 }
 
 // PortalRedemptions lists the customer's redemptions, newest first.
-func (e *Service) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, p lists.Page) (*wire.List[wire.RedemptionEntry], error) {
+func (e *Service) PortalRedemptions(ctx context.Context, c core.Call, s auth.Shopper, p queries.Page) (*wire.List[wire.RedemptionEntry], error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -243,11 +244,11 @@ func (e *Service) PortalRedemptions(ctx context.Context, c core.Call, s Shopper,
 	if err := e.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(&c, err)
 	}
-	return e.reports.Redemptions(ctx, *call, lists.RedemptionQuery{Page: p, Customer: core.AsShopper(call).ID})
+	return e.reports.Redemptions(ctx, *call, queries.RedemptionQuery{Page: p, Customer: core.AsShopper(call).ID})
 }
 
 // PortalProfile returns the signed-in customer's profile.
-func (p *Service) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wire.CustomerAnswer, error) {
+func (p *Service) PortalProfile(ctx context.Context, c core.Call, s auth.Shopper) (*wire.CustomerAnswer, error) {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -256,7 +257,7 @@ func (p *Service) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*w
 }
 
 // PortalConsents grants or withdraws the signed-in customer's consents.
-func (p *Service) PortalConsents(ctx context.Context, c core.Call, s Shopper, input map[string]bool) error {
+func (p *Service) PortalConsents(ctx context.Context, c core.Call, s auth.Shopper, input map[string]bool) error {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return err
@@ -265,7 +266,7 @@ func (p *Service) PortalConsents(ctx context.Context, c core.Call, s Shopper, in
 }
 
 // DeletePortalCustomer erases the signed-in customer at their own request.
-func (p *Service) DeletePortalCustomer(ctx context.Context, c core.Call, s Shopper) error {
+func (p *Service) DeletePortalCustomer(ctx context.Context, c core.Call, s auth.Shopper) error {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return err
@@ -277,7 +278,7 @@ func (p *Service) DeletePortalCustomer(ctx context.Context, c core.Call, s Shopp
 }
 
 // PortalExport exports all of the signed-in customer's data.
-func (e *Service) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wire.PortalExport, error) {
+func (e *Service) PortalExport(ctx context.Context, c core.Call, s auth.Shopper) (*wire.PortalExport, error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -291,26 +292,26 @@ func (e *Service) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wi
 	if out.Customer, err = e.customers.Customer(ctx, *call, customerID); err != nil {
 		return nil, err
 	}
-	if err = collectPages(&out.Codes, func(p lists.Page) (*wire.List[wire.Voucher], error) {
-		return e.vouchers.Vouchers(ctx, *call, lists.VoucherQuery{Page: p, Customer: customerID})
+	if err = collectPages(&out.Codes, func(p queries.Page) (*wire.List[wire.Voucher], error) {
+		return e.vouchers.Vouchers(ctx, *call, queries.VoucherQuery{Page: p, Customer: customerID})
 	}); err != nil {
 		return nil, err
 	}
-	if err = collectPages(&out.Redemptions, func(p lists.Page) (*wire.List[wire.RedemptionEntry], error) {
-		return e.reports.Redemptions(ctx, *call, lists.RedemptionQuery{Page: p, Customer: customerID})
+	if err = collectPages(&out.Redemptions, func(p queries.Page) (*wire.List[wire.RedemptionEntry], error) {
+		return e.reports.Redemptions(ctx, *call, queries.RedemptionQuery{Page: p, Customer: customerID})
 	}); err != nil {
 		return nil, err
 	}
-	return out, collectPages(&out.Orders, func(p lists.Page) (*wire.List[wire.OrderCalculated], error) {
-		return e.orders.Orders(ctx, *call, lists.OrderQuery{Page: p, Customer: customerID})
+	return out, collectPages(&out.Orders, func(p queries.Page) (*wire.List[wire.OrderCalculated], error) {
+		return e.orders.Orders(ctx, *call, queries.OrderQuery{Page: p, Customer: customerID})
 	})
 }
 
 // exportPagesMax limits an export to 10,000 entries per kind.
 const exportPagesMax = 100
 
-func collectPages[T any](all *[]T, list func(lists.Page) (*wire.List[T], error)) error {
-	p := lists.Page{Limit: coupon.ListLimitMax}
+func collectPages[T any](all *[]T, list func(queries.Page) (*wire.List[T], error)) error {
+	p := queries.Page{Limit: coupon.ListLimitMax}
 	for range exportPagesMax {
 		page, err := list(p)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +53,7 @@ func (g *signInGuard) sharedCounters(network netip.Prefix) [2]signInAttempt {
 
 // admitCodeMail rate limits sign-in code emails. If late is set, the response must not wait for the
 // email.
-func (p *Service) admitCodeMail(c *core.Call, email string, s *Shopper) (late, sent bool, err error) {
+func (p *Service) admitCodeMail(c *core.Call, email string, s *auth.Shopper) (late, sent bool, err error) {
 	device := p.knownDevice(portalCounterPrefix+mailbox(email), s.Device)
 	item := p.signIns.attempt(codeCounterPrefix+mailbox(email), netip.Prefix{}, device)
 	item.limit = codesPerMailboxMax

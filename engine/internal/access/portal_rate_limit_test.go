@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +20,7 @@ func newLobby(t *testing.T) *lobby {
 	return &lobby{newCrew(t, func(c *config) { c.ShowMails = true })}
 }
 
-func (l *lobby) ask(email string, s Shopper) (ticket string, err error) {
+func (l *lobby) ask(email string, s auth.Shopper) (ticket string, err error) {
 	got, err := l.access.SendPortalCode(l.ctx, core.Call{}, s, &wire.PortalCodeSend{Email: email})
 	if err != nil {
 		return "", err
@@ -27,7 +28,7 @@ func (l *lobby) ask(email string, s Shopper) (ticket string, err error) {
 	return got.Ticket, nil
 }
 
-func (l *lobby) enter(ticket, code string, s Shopper) error {
+func (l *lobby) enter(ticket, code string, s auth.Shopper) error {
 	_, _, err := l.access.EnterPortal(l.ctx, core.Call{}, s, &wire.PortalEnter{Ticket: ticket, Code: code})
 	return err
 }
@@ -48,27 +49,27 @@ func (l *lobby) mails() int {
 func TestAttackerCannotLockOutCustomer(t *testing.T) {
 	w := newLobby(t)
 	const she = "buyer@mail.example"
-	theirs, err := w.ask(she, Shopper{})
+	theirs, err := w.ask(she, auth.Shopper{})
 	w.OK(err)
 	for range wrongPasswordsMax {
-		w.Wants(w.enter(theirs, "x", Shopper{}), wire.KeyUnauthorized)
+		w.Wants(w.enter(theirs, "x", auth.Shopper{}), wire.KeyUnauthorized)
 	}
-	w.Wants(w.enter(theirs, w.lastCode(), Shopper{}), wire.KeyTooManyRequests)
+	w.Wants(w.enter(theirs, w.lastCode(), auth.Shopper{}), wire.KeyTooManyRequests)
 	for range 3 {
-		_, err := w.ask(she, Shopper{})
+		_, err := w.ask(she, auth.Shopper{})
 		w.OK(err)
 	}
-	owned, err := w.ask(she, Shopper{})
+	owned, err := w.ask(she, auth.Shopper{})
 	w.OK(err)
-	w.Wants(w.enter(owned, "x", Shopper{}), wire.KeyUnauthorized)
-	w.OK(w.enter(owned, w.lastCode(), Shopper{}))
+	w.Wants(w.enter(owned, "x", auth.Shopper{}), wire.KeyUnauthorized)
+	w.OK(w.enter(owned, w.lastCode(), auth.Shopper{}))
 
 	// Another one finds nothing left, but for her: her browser is known.
-	_, err = w.ask(she, Shopper{})
+	_, err = w.ask(she, auth.Shopper{})
 	w.Wants(err, wire.KeyTooManyRequests)
-	_, err = w.ask(she, Shopper{Device: w.access.CustomerDevice("other@mail.example")})
+	_, err = w.ask(she, auth.Shopper{Device: w.access.CustomerDevice("other@mail.example")})
 	w.Wants(err, wire.KeyTooManyRequests)
-	stored := Shopper{Device: w.access.CustomerDevice("Buyer@mail.example")}
+	stored := auth.Shopper{Device: w.access.CustomerDevice("Buyer@mail.example")}
 	owned, err = w.ask(she, stored)
 	w.OK(err)
 	w.OK(w.enter(owned, w.lastCode(), stored))
@@ -78,14 +79,14 @@ func TestAttackerCannotLockOutCustomer(t *testing.T) {
 func TestSignInMailsAreRateLimited(t *testing.T) {
 	w := newLobby(t)
 	for i := range 2 * codesPerMailboxMax {
-		_, err := w.ask(fmt.Sprintf("Buyer+%d@mail.example", i), Shopper{})
+		_, err := w.ask(fmt.Sprintf("Buyer+%d@mail.example", i), auth.Shopper{})
 		if want := i >= codesPerMailboxMax; core.IsKey(err, wire.KeyTooManyRequests) != want {
 			t.Errorf("mail %d to one mailbox: %v", i, err)
 		}
 	}
 	_, err := w.Customers.PutCustomer(w.ctx, w.Call, &wire.Customer{SourceID: "ann", Email: "ann@mail.example"})
 	w.OK(err)
-	f := func(s Shopper, limit int) {
+	f := func(s auth.Shopper, limit int) {
 		t.Helper()
 		before, refused := w.mails(), 0
 		for i := range limit + 100 {
@@ -105,10 +106,10 @@ func TestSignInMailsAreRateLimited(t *testing.T) {
 		await.Until(w, "a mail", func() bool { return w.mails() > before })
 		w.OK(w.enter(ticket, w.lastCode(), s))
 	}
-	f(Shopper{}, codesOfUnknownMax)
-	f(Shopper{Network: netip.MustParsePrefix("192.0.2.9/32")}, codesOfNetworkMax)
+	f(auth.Shopper{}, codesOfUnknownMax)
+	f(auth.Shopper{Network: netip.MustParsePrefix("192.0.2.9/32")}, codesOfNetworkMax)
 	before := w.mails()
-	if _, err = w.ask("new@mail.example", Shopper{Network: netip.MustParsePrefix("192.0.2.10/32")}); err != nil || w.mails() != before+1 {
+	if _, err = w.ask("new@mail.example", auth.Shopper{Network: netip.MustParsePrefix("192.0.2.10/32")}); err != nil || w.mails() != before+1 {
 		t.Errorf("another network is refused, too: %v", err)
 	}
 }

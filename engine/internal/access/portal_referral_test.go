@@ -3,6 +3,7 @@ package access
 import (
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,7 +33,7 @@ func TestWalletDescribesReferralForFriends(t *testing.T) {
 		t.Errorf("reward = %+v, want 700 off without a code pattern", reward)
 	}
 
-	_, err = w.access.Claim(ann.ctx, ann.call(), Shopper{}, &wire.PortalClaim{CampaignID: program.ID})
+	_, err = w.access.Claim(ann.ctx, ann.call(), auth.Shopper{}, &wire.PortalClaim{CampaignID: program.ID})
 	w.OK(err)
 	wallet := ann.wallet()
 	if len(wallet.Offers) != 0 {

@@ -11,7 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/auth"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,7 +36,7 @@ func (w *world) linked(ref string) string {
 
 func (w *world) enters(ref string) *visitor {
 	w.Helper()
-	token, session, err := w.access.EnterPortal(context.Background(), core.Call{}, Shopper{}, &wire.PortalEnter{Token: w.linked(ref)})
+	token, session, err := w.access.EnterPortal(context.Background(), core.Call{}, auth.Shopper{}, &wire.PortalEnter{Token: w.linked(ref)})
 	w.OK(err)
 	if !strings.HasPrefix(session.CustomerID, "cust_") || session.Name != ref {
 		w.Errorf("%s has entered as %+v", ref, session)
@@ -54,7 +55,7 @@ func (v *visitor) call() core.Call {
 
 func (v *visitor) wallet() *wire.Wallet {
 	v.Helper()
-	out, err := v.access.Wallet(v.ctx, v.call(), Shopper{})
+	out, err := v.access.Wallet(v.ctx, v.call(), auth.Shopper{})
 	v.OK(err)
 	return out
 }
@@ -77,19 +78,19 @@ func TestPortalShowsOnlyOwnData(t *testing.T) {
 	if codes := ann.wallet().Codes; len(codes) != 1 || codes[0].Voucher.Code != "HERS" || codes[0].Refusal != nil || !strings.Contains(codes[0].QR, "<svg") || !strings.Contains(codes[0].Barcode, "<svg") {
 		t.Errorf("her codes are %+v", codes)
 	}
-	_, err := w.access.PortalHistory(ann.ctx, ann.call(), Shopper{}, w.Voucher("HERS").ID, lists.Page{})
+	_, err := w.access.PortalHistory(ann.ctx, ann.call(), auth.Shopper{}, w.Voucher("HERS").ID, queries.Page{})
 	w.OK(err)
 	for _, id := range []string{w.Voucher("HIS").ID, "HIS", "HERS", "v_none"} { // codes are not asked for
-		_, err := w.access.PortalHistory(ann.ctx, ann.call(), Shopper{}, id, lists.Page{})
+		_, err := w.access.PortalHistory(ann.ctx, ann.call(), auth.Shopper{}, id, queries.Page{})
 		w.Wants(err, wire.KeyNotFound)
 	}
-	_, err = w.access.PublicCustomer(ann.ctx, ann.call(), Shopper{}, &wire.Customer{SourceID: "bob", Name: "ann"})
+	_, err = w.access.PublicCustomer(ann.ctx, ann.call(), auth.Shopper{}, &wire.Customer{SourceID: "bob", Name: "ann"})
 	w.Wants(err, wire.KeyForbidden)
 	_, err = w.Customers.Customer(ann.ctx, ann.call(), "bob") // not one of her methods
 	w.Wants(err, wire.KeyForbidden)
-	_, err = w.access.Wallet(ann.ctx, w.Call, Shopper{})
+	_, err = w.access.Wallet(ann.ctx, w.Call, auth.Shopper{})
 	w.Wants(err, wire.KeyForbidden)
-	all, err := w.access.PortalExport(ann.ctx, ann.call(), Shopper{})
+	all, err := w.access.PortalExport(ann.ctx, ann.call(), auth.Shopper{})
 	w.OK(err)
 	if all.Customer.SourceID != "ann" || len(all.Codes) != 1 {
 		t.Errorf("%+v", all)
@@ -113,7 +114,7 @@ func TestACustomerClaims(t *testing.T) {
 		t.Errorf("offered are %v", offered)
 	}
 	claim := func(v *visitor, campaign string) (string, error) {
-		p, err := w.access.Claim(v.ctx, v.call(), Shopper{}, &wire.PortalClaim{CampaignID: campaign})
+		p, err := w.access.Claim(v.ctx, v.call(), auth.Shopper{}, &wire.PortalClaim{CampaignID: campaign})
 		if err != nil {
 			return "", err
 		}
@@ -157,7 +158,7 @@ func TestPortalTokenInvalidation(t *testing.T) {
 	w := newPortal(t)
 	link := w.linked("ann")
 	enter := func(link string) error {
-		_, _, err := w.access.EnterPortal(context.Background(), core.Call{}, Shopper{}, &wire.PortalEnter{Token: link})
+		_, _, err := w.access.EnterPortal(context.Background(), core.Call{}, auth.Shopper{}, &wire.PortalEnter{Token: link})
 		return err
 	}
 	w.OK(enter(link))
@@ -174,17 +175,17 @@ func TestPortalTokenInvalidation(t *testing.T) {
 	bob := w.enters("bob")
 	w.reopen()
 	call := phone.call()
-	w.OK(w.access.LeavePortal(w.Context(), call, Shopper{}, false))
+	w.OK(w.access.LeavePortal(w.Context(), call, auth.Shopper{}, false))
 	ended := func(v *visitor) {
 		t.Helper()
-		_, err := w.access.Wallet(v.ctx, v.call(), Shopper{})
+		_, err := w.access.Wallet(v.ctx, v.call(), auth.Shopper{})
 		w.Wants(err, wire.KeyUnauthorized)
-		_, err = w.access.PublicCustomer(v.ctx, v.call(), Shopper{}, new(wire.Customer))
+		_, err = w.access.PublicCustomer(v.ctx, v.call(), auth.Shopper{}, new(wire.Customer))
 		w.Wants(err, wire.KeyUnauthorized)
 	}
 	ended(phone)
 	laptop.wallet()
-	w.OK(w.access.LeavePortal(w.Context(), laptop.call(), Shopper{}, true))
+	w.OK(w.access.LeavePortal(w.Context(), laptop.call(), auth.Shopper{}, true))
 	ended(laptop)
 	bob.wallet()
 	w.Clock.Advance(portalLinkTTL)
@@ -193,7 +194,7 @@ func TestPortalTokenInvalidation(t *testing.T) {
 		t.Error("a frame goes on when its link has ended")
 	}
 	ann := w.enters("ann")
-	w.OK(w.access.DeletePortalCustomer(ann.ctx, ann.call(), Shopper{}))
+	w.OK(w.access.DeletePortalCustomer(ann.ctx, ann.call(), auth.Shopper{}))
 	ended(ann)
 	w.Clock.Advance(portalSessionTTL - time.Hour)
 	bob.wallet()
@@ -209,7 +210,7 @@ func TestPortalSignInByEmail(t *testing.T) {
 	ctx := t.Context()
 	send := func() *wire.PortalTicket {
 		t.Helper()
-		ticket, err := w.access.SendPortalCode(ctx, core.Call{}, Shopper{}, &wire.PortalCodeSend{Email: " Cleo@customer.example"})
+		ticket, err := w.access.SendPortalCode(ctx, core.Call{}, auth.Shopper{}, &wire.PortalCodeSend{Email: " Cleo@customer.example"})
 		w.OK(err)
 		return ticket
 	}
@@ -224,7 +225,7 @@ func TestPortalSignInByEmail(t *testing.T) {
 		return code
 	}
 	enter := func(ticket *wire.PortalTicket, code string) (*wire.PortalSession, error) {
-		_, session, err := w.access.EnterPortal(ctx, core.Call{}, Shopper{}, &wire.PortalEnter{Ticket: ticket.Ticket, Code: code})
+		_, session, err := w.access.EnterPortal(ctx, core.Call{}, auth.Shopper{}, &wire.PortalEnter{Ticket: ticket.Ticket, Code: code})
 		return session, err
 	}
 	ticket := send()
@@ -256,7 +257,7 @@ func TestPortalSignInByEmail(t *testing.T) {
 	// The customers of another shop enter there, and are not known here.
 	own := w.Call
 	w.Call = w.Project("second", core.RoleAdmin)
-	ticket, err = w.access.SendPortalCode(ctx, core.Call{}, Shopper{}, &wire.PortalCodeSend{Email: "cleo@customer.example", Project: "second"})
+	ticket, err = w.access.SendPortalCode(ctx, core.Call{}, auth.Shopper{}, &wire.PortalCodeSend{Email: "cleo@customer.example", Project: "second"})
 	w.OK(err)
 	there, err := enter(ticket, sent())
 	w.OK(err)
@@ -266,7 +267,7 @@ func TestPortalSignInByEmail(t *testing.T) {
 	if _, err := w.Customers.Customer(ctx, own, there.CustomerID); !core.IsKey(err, wire.KeyNotFound) {
 		t.Errorf("a customer of another shop: %v", err)
 	}
-	_, err = w.access.SendPortalCode(ctx, core.Call{}, Shopper{}, &wire.PortalCodeSend{Email: "cleo@customer.example", Project: "nowhere"})
+	_, err = w.access.SendPortalCode(ctx, core.Call{}, auth.Shopper{}, &wire.PortalCodeSend{Email: "cleo@customer.example", Project: "nowhere"})
 	w.Wants(err, wire.KeyNotFound)
 }
 
@@ -297,7 +298,7 @@ func TestPortalShowsLocationAndPurpose(t *testing.T) {
 	w.Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
 	both := `{"redeemables":[{"object":"voucher","id":"FIVE"},{"object":"voucher","id":"HERS"}],"customer":{"source_id":"ann"},"order":{"source_id":"B-18","amount":700}}`
 	w.OK(w.Redemption.Redeem(w.Context(), w.Call, bootstraptest.Decode[wire.RedeemRequest](w, both), new(wire.RedeemResponse)))
-	list, err := w.access.PortalHistory(ann.ctx, ann.call(), Shopper{}, card.ID, lists.Page{})
+	list, err := w.access.PortalHistory(ann.ctx, ann.call(), auth.Shopper{}, card.ID, queries.Page{})
 	w.OK(err)
 	got := ""
 	for _, item := range list.Data {
@@ -308,7 +309,7 @@ func TestPortalShowsLocationAndPurpose(t *testing.T) {
 	if want := "-200 B-18 ;300 B-17 ;-300 B-17 Harbour;"; got != want {
 		t.Errorf("her statement is %q, want %q", got, want)
 	}
-	if session, err := w.access.PortalSession(ann.ctx, ann.call(), Shopper{}); err != nil || session.Shop == domain.DefaultProject {
+	if session, err := w.access.PortalSession(ann.ctx, ann.call(), auth.Shopper{}); err != nil || session.Shop == domain.DefaultProject {
 		t.Errorf("the shop is %+v, %v", session, err)
 	}
 }

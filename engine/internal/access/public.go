@@ -6,15 +6,14 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"fmt"
-	"net/netip"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,19 +25,6 @@ import (
 //     customer's random ID, since source IDs and email addresses are guessable.
 //   - All declined codes get the same response unless the caller is entitled to see the code; see
 //     package redemption.
-
-// Shopper holds the client details of a public key request.
-type Shopper struct {
-	// Token comes from CustomerToken and authenticates the customer, or is the portal session that
-	// the browser already has. It may be empty.
-	Token string
-	// Network is the client's network, or zero if unknown.
-	Network netip.Prefix
-	// Device is the token from CustomerDevice, if any.
-	Device string
-	// Delay, if not nil, receives how long the response must be held back to slow down guessing.
-	Delay *time.Duration
-}
 
 // AuthenticatePublic returns the caller for a public key.
 func (p *Service) AuthenticatePublic(appID, token []byte) (core.Caller, bool) {
@@ -73,7 +59,7 @@ func (p *Service) PublicOrigins() (all []string) {
 
 // asShopper returns the internal call that executes a public key request. act is the required
 // permission, or "" for none.
-func (p *Service) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, error) {
+func (p *Service) asShopper(c *core.Call, s *auth.Shopper, act string) (*core.Call, error) {
 	if core.CallerState(&c.Caller).Portal != nil {
 		return p.portalCall(c, s)
 	}

@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/auth"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +18,7 @@ import (
 
 // authenticatedShopper is asShopper with a required customer token. It counts one action unless act is "",
 // a read.
-func (p *Service) authenticatedShopper(c *core.Call, s *Shopper, act string) (*core.Call, error) {
+func (p *Service) authenticatedShopper(c *core.Call, s *auth.Shopper, act string) (*core.Call, error) {
 	call, err := p.asShopper(c, s, act)
 	switch {
 	case err != nil:
@@ -32,7 +32,7 @@ func (p *Service) authenticatedShopper(c *core.Call, s *Shopper, act string) (*c
 }
 
 // PublicVouchers lists the codes owned by the token's customer.
-func (p *Service) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q lists.VoucherQuery) (*wire.List[wire.Voucher], error) {
+func (p *Service) PublicVouchers(ctx context.Context, c core.Call, s auth.Shopper, q queries.VoucherQuery) (*wire.List[wire.Voucher], error) {
 	call, err := p.authenticatedShopper(&c, &s, "")
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (p *Service) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q 
 
 // PublicPublish assigns a code to the token's customer. It requires a join_once campaign; otherwise
 // a browser could obtain unlimited codes.
-func (p *Service) PublicPublish(ctx context.Context, c core.Call, s Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
+func (p *Service) PublicPublish(ctx context.Context, c core.Call, s auth.Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
 	call, err := p.authenticatedShopper(&c, &s, redemption.AllowPublish)
 	if err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func (p *Service) PublicPublish(ctx context.Context, c core.Call, s Shopper, cam
 
 // PublicQualify is Qualify for public keys. It shows a customer's codes only with a customer token,
 // and only campaigns whose codes a browser can obtain.
-func (p *Service) PublicQualify(ctx context.Context, c core.Call, s Shopper, req *wire.QualificationRequest) (*wire.Qualification, error) {
+func (p *Service) PublicQualify(ctx context.Context, c core.Call, s auth.Shopper, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	call, err := p.admitPublicRequest(&c, &s, &req.Cart, "")
 	if err != nil {
 		return nil, err
@@ -73,12 +73,12 @@ func (p *Service) PublicQualify(ctx context.Context, c core.Call, s Shopper, req
 }
 
 // PublicPromotionTiers lists the available tiers, without usage or limits.
-func (e *Service) PublicPromotionTiers(ctx context.Context, c core.Call, s Shopper, p lists.Page) (*wire.List[wire.PromotionTier], error) {
+func (e *Service) PublicPromotionTiers(ctx context.Context, c core.Call, s auth.Shopper, p queries.Page) (*wire.List[wire.PromotionTier], error) {
 	call, err := e.asShopper(&c, &s, "")
 	if err != nil {
 		return nil, err
 	}
-	list, err := e.campaigns.PromotionTiers(ctx, *call, campaigns.TierQuery{Page: p, Available: wire.Some(true)})
+	list, err := e.campaigns.PromotionTiers(ctx, *call, queries.TierQuery{Page: p, Available: wire.Some(true)})
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (e *Service) PublicPromotionTiers(ctx context.Context, c core.Call, s Shopp
 }
 
 // PublicCustomer adds to the profile of the customer of the token.
-func (p *Service) PublicCustomer(ctx context.Context, c core.Call, s Shopper, req *wire.Customer) (*wire.CustomerAnswer, error) {
+func (p *Service) PublicCustomer(ctx context.Context, c core.Call, s auth.Shopper, req *wire.Customer) (*wire.CustomerAnswer, error) {
 	call, err := p.authenticatedShopper(&c, &s, redemption.AllowUpdateCustomer)
 	if err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (p *Service) PublicCustomer(ctx context.Context, c core.Call, s Shopper, re
 }
 
 // PublicConsents lists the consent definitions.
-func (p *Service) PublicConsents(ctx context.Context, c core.Call, s Shopper) (*wire.Consents, error) {
+func (p *Service) PublicConsents(ctx context.Context, c core.Call, s auth.Shopper) (*wire.Consents, error) {
 	call, err := p.asShopper(&c, &s, "")
 	if err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func (p *Service) PublicConsents(ctx context.Context, c core.Call, s Shopper) (*
 }
 
 // PublicUpdateConsents updates the consents of the authenticated customer, whom ref must identify.
-func (p *Service) PublicUpdateConsents(ctx context.Context, c core.Call, s Shopper, ref string, input map[string]bool) error {
+func (p *Service) PublicUpdateConsents(ctx context.Context, c core.Call, s auth.Shopper, ref string, input map[string]bool) error {
 	call, err := p.authenticatedShopper(&c, &s, redemption.AllowUpdateCustomer)
 	if err != nil {
 		return err
@@ -158,7 +158,7 @@ func stripIdentifiers(c *core.Call, input *wire.Customer, stored *wire.CustomerA
 }
 
 // PublicTrack records a custom event for the authenticated customer.
-func (p *Service) PublicTrack(ctx context.Context, c core.Call, s Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
+func (p *Service) PublicTrack(ctx context.Context, c core.Call, s auth.Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
 	call, err := p.authenticatedShopper(&c, &s, redemption.AllowTrack)
 	if err != nil {
 		return nil, err

@@ -8,7 +8,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/auth"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,12 +87,12 @@ func TestPublicKeyListsOnlyPublicOffers(t *testing.T) {
 	f(w.page(`"publish"`), "Welcome ")
 	ann := w.page("").as("ann")
 	f(ann, "HERS ")
-	owned, err := ann.access.PublicVouchers(t.Context(), ann.call, ann.who, lists.VoucherQuery{Customer: "bob"})
+	owned, err := ann.access.PublicVouchers(t.Context(), ann.call, ann.who, queries.VoucherQuery{Customer: "bob"})
 	w.OK(err)
 	if len(owned.Data) != 1 || owned.Data[0].Code != "HERS" {
 		t.Errorf("ann holds %+v", owned.Data)
 	}
-	_, err = ann.access.PublicVouchers(t.Context(), ann.call, Shopper{}, lists.VoucherQuery{Customer: "ann"})
+	_, err = ann.access.PublicVouchers(t.Context(), ann.call, auth.Shopper{}, queries.VoucherQuery{Customer: "ann"})
 	w.Wants(err, wire.KeyUnauthorized)
 }
 

@@ -8,11 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // PublicValidate is Validate for public keys.
-func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+func (p *Service) PublicValidate(ctx context.Context, c core.Call, s auth.Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
 	call, err := p.admitPublicRequest(&c, &s, req, reserveIf(req))
 	if err != nil {
 		return err
@@ -57,7 +58,7 @@ func (p *Service) validateRest(ctx context.Context, c *core.Call, req wire.Redee
 }
 
 // PublicValidateVoucher is ValidateVoucher for public keys.
-func (p *Service) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
+func (p *Service) PublicValidateVoucher(ctx context.Context, c core.Call, s auth.Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
 	call, err := p.admitPublicRequest(&c, &s, req, reserveIf(req))
 	if err != nil {
 		return nil, err
@@ -73,7 +74,7 @@ func (p *Service) PublicValidateVoucher(ctx context.Context, c core.Call, s Shop
 }
 
 // PublicValidatePromotions is ValidatePromotions for public keys. Promotions are not secret.
-func (p *Service) PublicValidatePromotions(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+func (p *Service) PublicValidatePromotions(ctx context.Context, c core.Call, s auth.Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	call, err := p.admitPublicRequest(&c, &s, req, "")
 	if err != nil {
 		return nil, err
@@ -82,7 +83,7 @@ func (p *Service) PublicValidatePromotions(ctx context.Context, c core.Call, s S
 }
 
 // PublicRedeem is Redeem for public keys.
-func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s auth.Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	call, err := p.admitPublicRequest(&c, &s, req, redemption.AllowRedeem)
 	if err != nil {
 		return err
@@ -112,7 +113,7 @@ func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req 
 }
 
 // admitPublicRequest authorizes a public key request and strips its unverifiable customer data.
-func (p *Service) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemRequest, act string) (*core.Call, error) {
+func (p *Service) admitPublicRequest(c *core.Call, s *auth.Shopper, req *wire.RedeemRequest, act string) (*core.Call, error) {
 	call, err := p.asShopper(c, s, act)
 	switch {
 	case err != nil:

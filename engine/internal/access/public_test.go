@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +19,7 @@ import (
 type page struct {
 	*world
 	call core.Call
-	who  Shopper
+	who  auth.Shopper
 }
 
 func (w *world) page(allow string) *page {
@@ -205,7 +206,7 @@ func TestPublicKeyWriteAccess(t *testing.T) {
 	w.OK(validate(p, ""))
 	w.Wants(validate(p, order+session), wire.KeyForbidden)
 	w.Wants(redeem(p, order), wire.KeyForbidden)
-	w.Wants(w.access.PublicRedeem(ctx, w.Call, Shopper{}, bootstraptest.Request(t, "MANY", order), new(wire.RedeemResponse)), wire.KeyForbidden)
+	w.Wants(w.access.PublicRedeem(ctx, w.Call, auth.Shopper{}, bootstraptest.Request(t, "MANY", order), new(wire.RedeemResponse)), wire.KeyForbidden)
 	p = w.page(`"reserve"`)
 	w.OK(validate(p, order+session))
 	w.Wants(redeem(p, order), wire.KeyForbidden)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -68,7 +69,7 @@ func TestGrantsByKeyAreAuditedAndMailed(t *testing.T) {
 
 	queue, err := w.access.Mails(w.ctx, owner)
 	w.OK(err)
-	log, err := w.access.Audit(w.ctx, owner, AuditQuery{Event: "staff_member", Limit: 100})
+	log, err := w.access.Audit(w.ctx, owner, queries.AuditQuery{Event: "staff_member", Limit: 100})
 	w.OK(err)
 
 	for _, member := range []string{"new@shop.example", "till@shop.example"} {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,11 +15,11 @@ func TestMailsToTheTeamAreInTheLanguageOfTheReader(t *testing.T) {
 	w := newCrew(t, func(c *config) { c.ShowMails = true })
 	first := w.owner()
 	olga, ravi := w.as(first), w.as(w.invited(first, "ravi@shop.example", "admin"))
-	audited := w.audit(olga, AuditQuery{})
+	audited := w.audit(olga, queries.AuditQuery{})
 	w.Wants(w.access.SetStaffLanguage(w.ctx, olga, &wire.StaffLanguage{Language: "de,en"}), wire.KeyInvalidPayload)
 	w.OK(w.access.SetStaffLanguage(w.ctx, olga, &wire.StaffLanguage{Language: "de"}))
 	w.OK(w.access.SetStaffLanguage(w.ctx, ravi, &wire.StaffLanguage{Language: "en"}))
-	if now := w.audit(olga, AuditQuery{}); !slices.Equal(now, audited) {
+	if now := w.audit(olga, queries.AuditQuery{}); !slices.Equal(now, audited) {
 		t.Errorf("the audit log shows who reads what: %v", now)
 	}
 	seen := map[string]bool{}

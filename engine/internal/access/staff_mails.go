@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,7 +25,7 @@ const (
 
 // checkRecipient counts and rate limits unauthenticated emails per address and network. A known device
 // has its own counter.
-func (p *Service) checkRecipient(c *core.Call, to string, from *Visitor) error {
+func (p *Service) checkRecipient(c *core.Call, to string, from *auth.Visitor) error {
 	tries := p.signIns.attempt(mailCounterPrefix+to, from.Network, p.knownDevice(to, from.Device))
 	tries.limit = mailsPerAddressMax
 	if left := tries.lockoutMillis(); left > 0 {
@@ -52,7 +53,7 @@ func (p *Service) mailLater(m *deferredMail) bool {
 }
 
 // ResetStaffPassword emails a password reset link without revealing whether the account exists.
-func (p *Service) ResetStaffPassword(_ context.Context, c core.Call, from Visitor, req *wire.StaffReset) error {
+func (p *Service) ResetStaffPassword(_ context.Context, c core.Call, from auth.Visitor, req *wire.StaffReset) error {
 	if !p.SendsMail() {
 		return core.Fail(&c, wire.KeyNotSupported, "This server cannot send email. Ask an admin for a sign-in link")
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +20,7 @@ func (p *Service) reauthenticate(ctx context.Context, c *core.Call, field, passw
 		return nil, err
 	}
 	member, _ := p.staffMembers.Of(d)
-	tries := p.signIns.attempt(d.ID, Visitor{}.Network, "")
+	tries := p.signIns.attempt(d.ID, auth.Visitor{}.Network, "")
 	if err := tries.admit(c); err != nil {
 		return nil, err
 	}

@@ -6,12 +6,12 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
-	"net/netip"
 	"strings"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,24 +26,8 @@ const (
 	agentCharsMax = 200
 )
 
-// Visitor describes the client of a sign-in attempt.
-type Visitor struct {
-	Network netip.Prefix
-	Agent   string
-	// Device is the device token from an earlier sign-in.
-	Device string
-}
-
-// Entry holds the credentials that a browser stores after sign-in.
-type Entry struct {
-	Session wire.StaffSession
-	// Token authenticates the session. Device marks the browser as known, exempting it from
-	// lockouts caused by others.
-	Token, Device string
-}
-
 // SignIn verifies a member's credentials and starts a session.
-func (p *Service) SignIn(ctx context.Context, c core.Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
+func (p *Service) SignIn(ctx context.Context, c core.Call, from auth.Visitor, req *wire.StaffSignIn) (*auth.Entry, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
@@ -108,7 +92,7 @@ func (p *Service) useFactor(ctx context.Context, c *core.Call, ordinal uint32, c
 }
 
 // beginSession stores a new session and deletes expired ones.
-func (p *Service) beginSession(ctx context.Context, c core.Call, from Visitor, member *catalog.Document) (*Entry, error) {
+func (p *Service) beginSession(ctx context.Context, c core.Call, from auth.Visitor, member *catalog.Document) (*auth.Entry, error) {
 	v := p.core.Catalog.View()
 	now, open := p.core.ExpiryTime(v), []*catalog.Document{}
 	for _, d := range v.DocumentsOfParent(member.Ordinal) {
@@ -147,7 +131,7 @@ func (p *Service) beginSession(ctx context.Context, c core.Call, from Visitor, m
 		return nil, core.Fail(&c, wire.KeyUnauthorized, "The session was revoked during sign-in")
 	}
 	core.CallerState(&c.Caller).Session = d.Ordinal
-	return &Entry{Session: p.renderSession(&c, d), Token: d.ID + tokenSeparator + secret, Device: p.newDevice(member.Key)}, nil
+	return &auth.Entry{Session: p.renderSession(&c, d), Token: d.ID + tokenSeparator + secret, Device: p.newDevice(member.Key)}, nil
 }
 
 // newDevice returns a random device token signed for email.
@@ -173,7 +157,7 @@ func (p *Service) knownDevice(email, device string) string {
 
 // UseStaffLink sets a password through a single-use link and starts a session. Without a password,
 // it only identifies the link's user.
-func (p *Service) UseStaffLink(ctx context.Context, c core.Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
+func (p *Service) UseStaffLink(ctx context.Context, c core.Call, from auth.Visitor, req *wire.StaffLinkUse) (*auth.Entry, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
@@ -183,7 +167,7 @@ func (p *Service) UseStaffLink(ctx context.Context, c core.Call, from Visitor, r
 		return nil, err
 	}
 	if req.Password == "" {
-		return &Entry{Session: wire.StaffSession{Member: p.renderMember(d), Rights: map[string]string{}, Object: "staff_session"}}, nil
+		return &auth.Entry{Session: wire.StaffSession{Member: p.renderMember(d), Rights: map[string]string{}, Object: "staff_session"}}, nil
 	}
 	key, name := d.Key, strings.TrimSpace(req.Name)
 	if key == "" {

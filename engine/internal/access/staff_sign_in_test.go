@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,15 +20,15 @@ const goodPassword = "correct horse battery"
 type crew struct {
 	*world
 	ctx  context.Context
-	from Visitor
+	from auth.Visitor
 }
 
 func newCrew(t *testing.T, change ...func(*config)) *crew {
-	return &crew{newWorld(t, 1, change...), context.Background(), Visitor{Network: netip.MustParsePrefix("192.0.2.1/32"), Agent: "a browser"}}
+	return &crew{newWorld(t, 1, change...), context.Background(), auth.Visitor{Network: netip.MustParsePrefix("192.0.2.1/32"), Agent: "a browser"}}
 }
 
 // owner takes the first link, as whoever starts a server does.
-func (c *crew) owner() *Entry {
+func (c *crew) owner() *auth.Entry {
 	c.Helper()
 	token, err := c.access.FirstStaffLink(c.ctx)
 	c.OK(err)
@@ -37,7 +38,7 @@ func (c *crew) owner() *Entry {
 }
 
 // as is a call of somebody who has signed in.
-func (c *crew) as(in *Entry) core.Call {
+func (c *crew) as(in *auth.Entry) core.Call {
 	c.Helper()
 	caller, ok := c.access.StaffCaller([]byte(in.Token))
 	if !ok {
@@ -46,17 +47,17 @@ func (c *crew) as(in *Entry) core.Call {
 	return core.Call{Caller: caller}
 }
 
-func (c *crew) opens(in *Entry) bool {
+func (c *crew) opens(in *auth.Entry) bool {
 	_, ok := c.access.StaffCaller([]byte(in.Token))
 	return ok
 }
 
-func (c *crew) signIn(email, password, code string) (*Entry, error) {
+func (c *crew) signIn(email, password, code string) (*auth.Entry, error) {
 	return c.access.SignIn(c.ctx, core.Call{}, c.from, &wire.StaffSignIn{Email: email, Password: password, Code: code})
 }
 
 // invited is a member with a password.
-func (c *crew) invited(by *Entry, email, role string) *Entry {
+func (c *crew) invited(by *auth.Entry, email, role string) *auth.Entry {
 	c.Helper()
 	link, err := c.access.InviteStaff(c.ctx, c.as(by), &wire.StaffMemberCreate{Email: email, Role: role})
 	c.OK(err)
@@ -244,10 +245,10 @@ func TestSessionsOfAMember(t *testing.T) {
 // Without it a group of the provider takes the last owner's role, or lets in who was disabled.
 func TestEnterStaff(t *testing.T) {
 	w := newWorld(t, 1)
-	enter := func(email string, role staff.Role) (*Entry, error) {
-		return w.access.EnterStaff(t.Context(), core.Call{}, Visitor{}, &Identity{Email: email, Name: "Somebody", Role: role})
+	enter := func(email string, role staff.Role) (*auth.Entry, error) {
+		return w.access.EnterStaff(t.Context(), core.Call{}, auth.Visitor{}, &auth.Identity{Email: email, Name: "Somebody", Role: role})
 	}
-	f := func(email string, role staff.Role, want staff.Role) *Entry {
+	f := func(email string, role staff.Role, want staff.Role) *auth.Entry {
 		t.Helper()
 		in, err := enter(email, role)
 		w.OK(err)
@@ -275,7 +276,7 @@ func TestEnterStaff(t *testing.T) {
 func TestSSOAccountIsIdentifiedBySubject(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(issuer, subject, email string) (string, error) {
-		in, err := w.access.EnterStaff(t.Context(), core.Call{}, Visitor{}, &Identity{Email: email, Role: staff.Admin, Issuer: issuer, Subject: subject})
+		in, err := w.access.EnterStaff(t.Context(), core.Call{}, auth.Visitor{}, &auth.Identity{Email: email, Role: staff.Admin, Issuer: issuer, Subject: subject})
 		if err != nil {
 			return "", err
 		}
@@ -307,7 +308,7 @@ func TestTheTeamSignsInAfterAWrongClock(t *testing.T) {
 	w.Campaign(`{"name":"made tomorrow","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`)
 	w.Clock.Set(time.UnixMilli(bootstraptest.Epoch + time.Minute.Milliseconds()))
 	w.reopen()
-	in, err := w.access.EnterStaff(t.Context(), core.Call{}, Visitor{}, &Identity{Email: "olga@shop.example", Role: staff.Owner})
+	in, err := w.access.EnterStaff(t.Context(), core.Call{}, auth.Visitor{}, &auth.Identity{Email: "olga@shop.example", Role: staff.Owner})
 	w.OK(err)
 	if _, ok := w.access.StaffCaller([]byte(in.Token)); !ok {
 		t.Error("she is signed out at once")

@@ -5,17 +5,10 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// Identity is a user authenticated by an identity provider.
-type Identity struct {
-	Email, Name string
-	Role        staff.Role
-	// Issuer and Subject identify the user permanently; an email address can be reassigned.
-	Issuer, Subject string
-}
 
 type ssoAccount struct {
 	Issuer  string `json:"issuer"`
@@ -38,7 +31,7 @@ func (p *Service) staffByAccount(c *core.Call, account ssoAccount, email string)
 
 // EnterStaff starts a session for an identity that the caller has verified, creating the member if
 // needed. The provider's role applies, except that the last owner is never demoted.
-func (p *Service) EnterStaff(ctx context.Context, c core.Call, from Visitor, identity *Identity) (*Entry, error) {
+func (p *Service) EnterStaff(ctx context.Context, c core.Call, from auth.Visitor, identity *auth.Identity) (*auth.Entry, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}

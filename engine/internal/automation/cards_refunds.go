@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/follower"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -115,7 +115,7 @@ func (p *project) isOutOfUse(card *shard.CodeView) bool {
 // wasReloaded reports whether a card was sold or topped up after its replacement, in which case it
 // may have a new owner.
 func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, error) {
-	for page := (lists.Page{Limit: coupon.ListLimitMax}); ; {
+	for page := (queries.Page{Limit: coupon.ListLimitMax}); ; {
 		ledger, err := p.vouchers.Transactions(ctx, p.call, p.domain.VoucherID(card.Slot, card.Ordinal), page)
 		if err != nil {
 			return false, err

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -47,7 +47,7 @@ func TestPermissions(t *testing.T) {
 	} {
 		_, err := w.service.Backtest(w.Context(), c.call, id)
 		w.Wants(err, c.read)
-		_, err = w.service.Backtests(w.Context(), c.call, campaign, lists.Page{})
+		_, err = w.service.Backtests(w.Context(), c.call, campaign, queries.Page{})
 		w.Wants(err, c.read)
 		_, err = w.service.BacktestCSV(w.Context(), c.call, id)
 		w.Wants(err, c.read)

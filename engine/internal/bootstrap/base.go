@@ -24,6 +24,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/languages"
 )
@@ -74,14 +75,11 @@ type Base struct {
 
 	Qualification *qualification.Service
 
-	FirstKey *Credentials // set only for a new directory
+	FirstKey *auth.Credentials // set only for a new directory
 
 	cfg       Config
 	migration *migrate.Migration
 }
-
-// Credentials are an app id and its token.
-type Credentials struct{ AppID, AppToken string }
 
 // New returns an unopened Base.
 func New(cfg Config) *Base {

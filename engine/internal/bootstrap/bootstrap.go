@@ -17,17 +17,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
 // Bootstrap creates the cluster secret, the cluster entry, the default project and its first API
 // key, in that order. After a crash, the next start or the catalog leader completes it.
-
-const (
-	// TokenCharsMin is the minimum length of a user-supplied token. Authentication attempts are not
-	// limited, so it must be unguessable.
-	TokenCharsMin = 32
-)
 
 func (b *Base) bootstrap(ctx context.Context) error {
 	return b.runAsLeader(ctx, domain.DefaultProject, func() error {
@@ -128,9 +123,9 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 			return fmt.Errorf("set the time zone of the project: %w", err)
 		}
 	}
-	first := Credentials{b.cfg.AppID, b.cfg.AppToken}
+	first := auth.Credentials{b.cfg.AppID, b.cfg.AppToken}
 	if first.AppID == "" {
-		first = Credentials{"app_" + core.RandomText(10), core.RandomText(core.TokenBytes)}
+		first = auth.Credentials{"app_" + core.RandomText(10), core.RandomText(core.TokenBytes)}
 	}
 	_, err := b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, &catalog.CreateKey{
 		Project: project.Ordinal, AppID: first.AppID, Name: "first key", Class: catalog.ServerKey, Role: core.RoleAdmin,
@@ -138,8 +133,8 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 	if err != nil {
 		return fmt.Errorf("create the first key: %w", err)
 	}
-	if len(first.AppToken) < TokenCharsMin {
-		b.Core.Log.Warn("the token of the first key is short, and can be guessed", "least_chars", TokenCharsMin)
+	if len(first.AppToken) < auth.TokenCharsMin {
+		b.Core.Log.Warn("the token of the first key is short, and can be guessed", "least_chars", auth.TokenCharsMin)
 	}
 	b.FirstKey = &first
 	return nil

@@ -14,9 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/migrate"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/oldviews"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/jobs"
 )
 
@@ -110,7 +110,7 @@ func TestServerSellsWhileReportsAreOutdated(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
 
-	if _, err := s.Reports.Liability(ctx, s.Call, reports.LiabilityQuery{}); err == nil {
+	if _, err := s.Reports.Liability(ctx, s.Call, queries.LiabilityQuery{}); err == nil {
 		t.Error("the liability report is served before it is rebuilt")
 	}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -57,7 +58,7 @@ func TestErasureCleansFiles(t *testing.T) {
 	schema := &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(`{"age":{"type":"number","optional":true}}`)}
 	_, err := w.campaigns.PutMetadataSchema(t.Context(), w.Call, "", schema)
 	w.OK(err)
-	job := w.rows(wire.AsyncCustomersUpdate, FormatJSON, `[{"source_id":"ann"},{"source_id":"`+erasedEmail+`","metadata":{"age":"old"}}]`)
+	job := w.rows(wire.AsyncCustomersUpdate, jobs.FormatJSON, `[{"source_id":"ann"},{"source_id":"`+erasedEmail+`","metadata":{"age":"old"}}]`)
 
 	await.Until(t, "the upload to be removed", func() bool {
 		names, err := w.core.FS.List(w.core.FS.PathJoin(w.node.Settings.Dir, node.SpoolDir))

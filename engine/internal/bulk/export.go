@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -158,7 +159,7 @@ func (b *Bulk) Export(ctx context.Context, c core.Call, id string) (*wire.Export
 }
 
 // Exports lists exports.
-func (b *Bulk) Exports(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Export], error) {
+func (b *Bulk) Exports(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Export], error) {
 	return lists.ListDocuments(ctx, b.lists, &c, exportKind, p, wire.ListExports, nil,
 		func(_ catalog.View, d *catalog.Document) wire.Export { return *b.renderExport(d) })
 }

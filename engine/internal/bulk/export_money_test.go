@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,14 +18,14 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 		return newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = currency })
 	}
 	w, other := in("HUF"), in("EUR")
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price,currency\nboot,Boot,15000,huf\nlace,Lace,,\n")
-	w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,price\nboot,boot-44,16000\n")
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,name,price,currency\nboot,Boot,15000,huf\nlace,Lace,,\n")
+	w.rows(wire.AsyncSKUsImport, jobs.FormatCSV, "product_id,source_id,price\nboot,boot-44,16000\n")
 	for _, columns := range []string{`"parameters":{"order":"created_at"}`, `"parameters":{"order":"created_at","fields":["source_id","name","price"]}`} {
 		file := w.export("product", columns)
-		if done := w.rows(wire.AsyncProductsImport, FormatCSV, file); done.Result.DoneCount != 2 {
+		if done := w.rows(wire.AsyncProductsImport, jobs.FormatCSV, file); done.Result.DoneCount != 2 {
 			t.Errorf("the server does not read its own file: %+v\n%s", done.Result, file)
 		}
-		done := other.rows(wire.AsyncProductsImport, FormatCSV, file)
+		done := other.rows(wire.AsyncProductsImport, jobs.FormatCSV, file)
 		if done.Result.DoneCount != 1 || done.Result.FailedCount != 1 {
 			t.Errorf("in another currency: %+v\n%s", done.Result, file)
 		}
@@ -34,8 +35,8 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 			t.Error(rejects.String())
 		}
 	}
-	other.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name\nboot,Boot\n")
-	other.rows(wire.AsyncSKUsImport, FormatCSV, w.export("sku", `"parameters":{}`))
+	other.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,name\nboot,Boot\n")
+	other.rows(wire.AsyncSKUsImport, jobs.FormatCSV, w.export("sku", `"parameters":{}`))
 	sku, err := other.Campaigns.SKU(ctx, other.Call, "boot-44")
 	other.OK(err)
 	if sku.Price.Value != 1600000 || sku.Currency != "HUF" {
@@ -59,7 +60,7 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 	}
 	var file bytes.Buffer
 	w.OK(w.ExportCSV(ctx, w.Call, "", &file))
-	_, tried, err := other.ImportFile(ctx, other.Call, &ImportRequest{Format: FormatCSV, DryRun: true}, strings.NewReader(file.String()))
+	_, tried, err := other.ImportFile(ctx, other.Call, &ImportRequest{Format: jobs.FormatCSV, DryRun: true}, strings.NewReader(file.String()))
 	other.OK(err)
 	if len(tried.Refused) != 1 || !strings.Contains(tried.Refused[0], "Budget") || !strings.Contains(tried.Refused[0], "HUF") {
 		t.Errorf("a budget in another currency: %q", tried.Refused)
@@ -72,7 +73,7 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 	}
 	same := in("HUF")
 	for _, to := range []*world{same, other} {
-		to.importJob(to.Call, &ImportRequest{Format: FormatCSV}, strings.Join(lines, ""))
+		to.importJob(to.Call, &ImportRequest{Format: jobs.FormatCSV}, strings.Join(lines, ""))
 	}
 	f("in the same currency", same, "ALONE", 70000, "")
 	f("in the same currency", same, "CAPPED", 30000, "")
@@ -86,9 +87,9 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 // Without it somebody exports a few columns, works on them, and is told that cells are parted by commas.
 func TestMissingIDColumnErrorSuggestsFix(t *testing.T) {
 	w := newWorld(t, 1)
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price\nboot,Boot,90\n")
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,name,price\nboot,Boot,90\n")
 	file := w.export("product", `"parameters":{"fields":["name","price"]}`)
-	_, err := w.ImportRows(t.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader(file))
+	_, err := w.ImportRows(t.Context(), w.Call, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader(file))
 	w.Wants(err, wire.KeyInvalidPayload)
 	if !strings.Contains(err.Error(), "no column source_id") || !strings.Contains(err.Error(), "--fields source_id,name") {
 		t.Error(err)

@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +38,7 @@ type exportType struct {
 	// unordered is set if sorting is unsupported.
 	unordered bool
 	// read visits the JSON of each object in a page and returns the next cursor, or "" at the end.
-	read func(ctx context.Context, c core.Call, p lists.Page, visit func(object []byte) error) (next string, err error)
+	read func(ctx context.Context, c core.Call, p queries.Page, visit func(object []byte) error) (next string, err error)
 }
 
 const emptyPath = "$nothing"
@@ -81,50 +82,50 @@ func (b *Bulk) baseExportType(p *catalog.Project, req *wire.ExportCreate) *expor
 	switch req.ExportedObject {
 	case "voucher":
 		return &exportType{shape: lists.VoucherShape(), columns: voucherColumns, codes: true, defaultColumns: []string{"code", "voucher_type", "value", "discount_type"},
-			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
-				l, err := b.vouchers.Vouchers(ctx, c, lists.VoucherQuery{Page: page, Campaign: campaign})
+			read: func(ctx context.Context, c core.Call, page queries.Page, visit func([]byte) error) (string, error) {
+				l, err := b.vouchers.Vouchers(ctx, c, queries.VoucherQuery{Page: page, Campaign: campaign})
 				return eachObject(l, err, inCurrency(encodeExported, currencyOfVoucher(p)), visit)
 			}}
 	case "redemption":
 		return &exportType{shape: lists.RedemptionShape(wire.ListRedemptions), columns: redemptionColumns,
 			defaultColumns: []string{"id", "object", "voucher_code", "customer_id", "date", "result"},
-			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
-				l, err := b.reports.Redemptions(ctx, c, lists.RedemptionQuery{Page: page, Campaign: campaign})
+			read: func(ctx context.Context, c core.Call, page queries.Page, visit func([]byte) error) (string, error) {
+				l, err := b.reports.Redemptions(ctx, c, queries.RedemptionQuery{Page: page, Campaign: campaign})
 				return eachObject(l, err, inCurrency(nil, currencyOfEntry(p)), visit)
 			}}
 	case "customer":
 		return &exportType{shape: lists.CustomerShape(), columns: customerColumns, defaultColumns: []string{"name", "source_id"},
-			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
-				l, err := b.customers.Customers(ctx, c, lists.CustomerQuery{Page: page})
+			read: func(ctx context.Context, c core.Call, page queries.Page, visit func([]byte) error) (string, error) {
+				l, err := b.customers.Customers(ctx, c, queries.CustomerQuery{Page: page})
 				return eachObject(l, err, inCurrency(nil, projectCurrency[wire.CustomerAnswer](p)), visit)
 			}}
 	case "voucher_transactions":
 		return &exportType{shape: lists.TransactionShape(), columns: map[string]string{"status": emptyPath, "voucher_code": codeMember},
 			defaultColumns: []string{"id", "type", "source_id", "reason", "source", "balance", "amount", "created_at"},
-			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
+			read: func(ctx context.Context, c core.Call, p queries.Page, visit func([]byte) error) (string, error) {
 				return b.eachTransaction(ctx, c, p, campaign, visit)
 			}}
 	case "points_expiration":
 		return &exportType{shape: vouchers.PointsBucketShape(), defaultColumns: []string{"id", "campaign_id", "voucher_id", "points", "status", "expires_at"}, moneyless: true, unordered: true,
-			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
+			read: func(ctx context.Context, c core.Call, p queries.Page, visit func([]byte) error) (string, error) {
 				return b.vouchers.EachBucket(ctx, c, p, campaign, visit)
 			}}
 	case "publication":
 		return &exportType{shape: publications.PublicationShape(), columns: publicationColumns, moneyless: true, defaultColumns: []string{"voucher_code", "customer_id", "date", "channel"},
-			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
-				l, err := b.publications.Publications(ctx, c, publications.PublicationQuery{Page: p, Campaign: campaign})
+			read: func(ctx context.Context, c core.Call, p queries.Page, visit func([]byte) error) (string, error) {
+				l, err := b.publications.Publications(ctx, c, queries.PublicationQuery{Page: p, Campaign: campaign})
 				return eachObject(l, err, nil, visit)
 			}}
 	case "order":
 		return &exportType{shape: lists.OrderShape(), defaultColumns: []string{"id", "source_id", "status"},
-			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
-				l, err := b.orders.Orders(ctx, c, lists.OrderQuery{Page: page})
+			read: func(ctx context.Context, c core.Call, page queries.Page, visit func([]byte) error) (string, error) {
+				l, err := b.orders.Orders(ctx, c, queries.OrderQuery{Page: page})
 				return eachObject(l, err, inCurrency(nil, func(o *wire.OrderCalculated) string { return cmp.Or(o.Currency, p.Currency) }), visit)
 			}}
 	case "product":
 		return &exportType{shape: lists.ShapeOf[wire.Product]("product", wire.ListProducts), priced: true,
 			defaultColumns: []string{"id", "name", "price", "image_url", "source_id", "attributes", "created_at"},
-			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+			read: func(ctx context.Context, c core.Call, page queries.Page, visit func([]byte) error) (string, error) {
 				l, err := b.campaigns.Products(ctx, c, page)
 				return eachObject(l, err, inCurrency(nil, projectCurrency[wire.Product](p)), visit)
 			}}
@@ -132,7 +133,7 @@ func (b *Bulk) baseExportType(p *catalog.Project, req *wire.ExportCreate) *expor
 		return &exportType{shape: lists.ShapeOf[wire.SKU]("SKU", wire.ListSKUs), priced: true,
 			defaultColumns: []string{"id", "sku", "product_id", "currency", "price", "image_url", "source_id", "attributes", "created_at", productSourceColumn},
 			columns:        map[string]string{productSourceColumn: productSourceMember},
-			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+			read: func(ctx context.Context, c core.Call, page queries.Page, visit func([]byte) error) (string, error) {
 				l, err := lists.ListDocuments(ctx, b.lists, &c, campaigns.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *render.SKU(v, d) })
 				return eachObject(l, err, inCurrency(b.encodeSKU(p), func(s *wire.SKU) string { return cmp.Or(string(s.Currency), p.Currency) }), visit)
 			}}
@@ -201,12 +202,12 @@ func encodeExported(dst []byte, v *wire.Voucher) ([]byte, error) {
 }
 
 // eachTransaction paginates by card, so each ledger is complete.
-func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p lists.Page, campaign string, visit func([]byte) error) (next string, err error) {
+func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p queries.Page, campaign string, visit func([]byte) error) (next string, err error) {
 	w, err := b.lists.ReadFilters(&c, domain.ProjectOf(&c, b.core.Catalog.View()), lists.TransactionShape(), p.Filters)
 	if err != nil {
 		return "", err
 	}
-	cards := lists.VoucherQuery{Page: lists.Page{Limit: p.Limit, Cursor: p.Cursor, Order: p.Order}, Campaign: campaign}
+	cards := queries.VoucherQuery{Page: queries.Page{Limit: p.Limit, Cursor: p.Cursor, Order: p.Order}, Campaign: campaign}
 	if only := w.Only("campaign_id"); only != "" {
 		cards.Campaign = only
 	}
@@ -222,7 +223,7 @@ func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p lists.Page, c
 			continue
 		}
 		card := currencyOfVoucher(domain.ProjectOf(&c, b.core.Catalog.View()))(&l.Data[i])
-		listPage := lists.Page{Limit: lists.ExportPage, Order: p.Order, Filters: p.Filters}
+		listPage := queries.Page{Limit: lists.ExportPage, Order: p.Order, Filters: p.Filters}
 		for more := true; more; more = listPage.Cursor != "" {
 			entries, err := b.vouchers.Transactions(ctx, c, l.Data[i].ID, listPage)
 			if core.IsKey(err, wire.KeyNotFound) {

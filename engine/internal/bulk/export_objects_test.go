@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -60,10 +61,10 @@ func TestExportsInUnitsOfTheCurrency(t *testing.T) {
 	f("voucher", `{"order":"code"}`, "code,voucher_type,value,discount_type,currency\nCARD,GIFT_VOUCHER,2000.00,,HUF\nFIVE,DISCOUNT_VOUCHER,5.50,AMOUNT,USD\nTEN,DISCOUNT_VOUCHER,10,PERCENT,USD\n")
 	f("voucher", `{"order":"code","fields":["code","discount_amount_limit","redemption_count"]}`, "code,discount_amount_limit,redemption_count\nCARD,,1\nFIVE,,0\nTEN,20.00,0\n")
 	f("voucher_transactions", `{"order":"created_at","fields":["type","amount","balance"]}`, "type,amount,balance\nCREDITS_ADDITION,5000.00,5000.00\nCREDITS_REDEMPTION,-3000.00,2000.00\n")
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price\nboot,Boot,90.50\n")
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,name,price\nboot,Boot,90.50\n")
 	for _, parameters := range []string{`{}`, `{"fields":["source_id","price"]}`} {
 		file := w.export("product", `"amounts":"major","parameters":`+parameters)
-		w.rows(wire.AsyncProductsImport, FormatCSV, file)
+		w.rows(wire.AsyncProductsImport, jobs.FormatCSV, file)
 		if boot, err := w.Campaigns.Product(context.Background(), w.Call, "boot"); err != nil || boot.Price.Value != 9050 || !strings.Contains(file, "90.50") {
 			t.Errorf("%v: a boot costs %d after an import of %s", err, boot.Price.Value, file)
 		}

@@ -9,8 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +25,7 @@ func (w *world) back(object, kind string, columns []string, amounts string, shee
 	defer func() { w.Call = home }()
 	export := func() (string, map[string]string) {
 		file := w.export(object, fmt.Sprintf(`"amounts":%q,"parameters":{"fields":%s}`, amounts, jsonOf(w, columns)))
-		created, err := w.Exports(w.Context(), w.Call, lists.Page{})
+		created, err := w.Exports(w.Context(), w.Call, queries.Page{})
 		w.OK(err)
 		w.OK(w.DeleteExport(w.Context(), w.Call, created.Data[0].ID))
 		rows, err := csv.NewReader(strings.NewReader(file)).ReadAll()
@@ -43,7 +44,7 @@ func (w *world) back(object, kind string, columns []string, amounts string, shee
 		file = changed.String()
 	}
 	w.Call = w.Project(fmt.Sprint("copy ", w.Keys.Add(1)), "ADMIN")
-	req := &ImportRequest{Kind: kind, Format: FormatCSV}
+	req := &ImportRequest{Kind: kind, Format: jobs.FormatCSV}
 	if amounts == wire.AmountsMajor && kind == "" { // 50.00 does not say it
 		req.Amounts = amounts
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -199,7 +200,7 @@ func (b *Bulk) writeChunks(ctx context.Context, c core.Call, d *catalog.Document
 		rows.writeHeader()
 	}
 	params := x.Request.Parameters
-	page := lists.Page{Limit: lists.ExportPage, Order: params.Order, Filters: string(params.Filters)}
+	page := queries.Page{Limit: lists.ExportPage, Order: params.Order, Filters: string(params.Filters)}
 	if x.Only != "" {
 		page.AddFilter(x.Only)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ func TestExportsSurviveCrashAndExpire(t *testing.T) {
 	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, exportKind.Kind, x.ID)
 
 	// As a crash would leave it after the first ten codes.
-	l, err := w.Vouchers.Vouchers(ctx, w.Call, lists.VoucherQuery{Page: lists.Page{Limit: 10, Order: "created_at"}})
+	l, err := w.Vouchers.Vouchers(ctx, w.Call, queries.VoucherQuery{Page: queries.Page{Limit: 10, Order: "created_at"}})
 	w.OK(err)
 	half := strings.Join(strings.SplitAfter(whole, "\n")[:11], "")
 	state := exportState{Rows: 10, Next: l.NextCursor}

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -63,7 +64,7 @@ func (w *world) awaitJobs() {
 
 // importFile imports codes into a campaign, and returns the job.
 func (w *world) importFile(c core.Call, campaign, csv string) (string, error) {
-	job, err := w.Import(w.Context(), c, campaign, FormatCSV, strings.NewReader(csv))
+	job, err := w.Import(w.Context(), c, campaign, jobs.FormatCSV, strings.NewReader(csv))
 	if err != nil {
 		return "", err
 	}

@@ -81,10 +81,10 @@ func (b *Bulk) authorizeHistoryImport(ctx context.Context, c *core.Call) error {
 // holds the answers to save.
 func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportHints, body io.Reader) (put *catalog.PutJob, report *wire.ImportReport, learned map[string]wire.ImportAnswer, err error) {
 	r, report, p := b.Jobs.Runner, jobs.NewReport(), domain.ProjectOf(c, b.core.Catalog.View())
-	report.Format = FormatCSV
+	report.Format = jobs.FormatCSV
 	upload, _, _, err := r.Spool(ctx, body, coupon.UploadBytesMax)
 	if err != nil {
-		return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+		return nil, report, nil, spoolError(c, err, jobs.FormatCSV, coupon.UploadBytesMax)
 	}
 	defer r.Discard(upload)
 	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
@@ -113,7 +113,7 @@ func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportH
 	if bad := (*spreadsheet.FileError)(nil); errors.As(err, &bad) {
 		return nil, report, nil, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
 	}
-	return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+	return nil, report, nil, spoolError(c, err, jobs.FormatCSV, coupon.UploadBytesMax)
 }
 
 // createSortFile names the file like an incomplete upload, which startup removes after a crash.

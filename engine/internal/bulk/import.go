@@ -26,8 +26,8 @@ type ImportRequest struct {
 	Campaign string // name or ID; if empty, each row's campaign, if any
 	// Create is an alternative to Campaign. It is created unless one with that name exists.
 	Create *wire.CampaignCreate
-	Format ImportFormat
-	DryRun bool // only return a report
+	Format string // jobs.FormatCSV or jobs.FormatJSON
+	DryRun bool   // only return a report
 	// ByJob reports a rejected file as an immediately failed job, for clients that expect a job for
 	// every upload.
 	ByJob bool
@@ -41,7 +41,7 @@ type ImportRequest struct {
 
 // Import durably stores a file of codes with its digest and starts an import job that survives
 // crashes. If campaign is "", each code joins the campaign named in its row, or is standalone.
-func (b *Bulk) Import(ctx context.Context, c core.Call, campaign string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
+func (b *Bulk) Import(ctx context.Context, c core.Call, campaign string, format string, body io.Reader) (*wire.Accepted, error) {
 	accepted, _, err := b.ImportFile(ctx, c, &ImportRequest{Campaign: campaign, Format: format}, body)
 	return accepted, err
 }
@@ -91,7 +91,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, err
 	}
 	limit := int64(coupon.UploadBytesMax)
-	if req.Format == FormatJSON {
+	if req.Format == jobs.FormatJSON {
 		limit = jobs.JSONBytesMax
 	}
 	name, digest, size, err := b.Jobs.Runner.Spool(ctx, body, limit)

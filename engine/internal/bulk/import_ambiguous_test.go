@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -49,7 +50,7 @@ func TestAmbiguousLimitStopsAnImport(t *testing.T) {
 func TestNewProjectImportsNothingWhileQuestionsAreOpen(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card ID,Card Unique Code,Current Balance,Sold\n11,6301180000000000011,$30.00,yes\n12,6301180000000000012,$50.00,no\n"
-	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV}, strings.NewReader(file))
+	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV}, strings.NewReader(file))
 	w.Wants(err, wire.KeyInvalidPayload)
 }
 
@@ -70,7 +71,7 @@ func TestProductDiscountWarnsUntilProductsAreNamed(t *testing.T) {
 	const file = "Code,Discount,Max uses,Type,applicable_to\nHAT50,50%,100,Product discount,\n"
 	q := w.dry("", file, "").Questions[0]
 	for fix, want := range map[string]string{"HAT50:expiration_date=2099-12-31": `"doubt"`, "HAT50:applicable_to=hat1": `!"doubt"`} {
-		req := &ImportRequest{Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Answers: q.ID + "c", Fix: []string{fix}}}
+		req := &ImportRequest{Format: jobs.FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Answers: q.ID + "c", Fix: []string{fix}}}
 		_, r, err := w.ImportFile(w.Context(), w.Call, req, strings.NewReader(file))
 		w.OK(err)
 		w.hasAll(r, want, `"codes_count":1`)

@@ -6,12 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) drySaying(file string, hints wire.ImportHints) *wire.ImportReport {
 	w.Helper()
-	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, DryRun: true, ImportHints: hints}, strings.NewReader(file))
+	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, DryRun: true, ImportHints: hints}, strings.NewReader(file))
 	w.OK(err)
 	return r
 }
@@ -90,7 +91,7 @@ func TestNewRowsThatRestOnAnEarlierAnswerAreShown(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Value,Customer\nOLD-1,10,\nOLD-2,5%,\n"
 	answers := w.answerAll(file, map[string]string{wire.QuestionGives: wire.MeansPercent, wire.QuestionLimit: wire.MeansUnlimited})
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
 	w.hasAll(w.dry("", file+"NEW-1,50,\nNEW-2,5%,\n", "").Review, "!OLD-", "its value is based on a saved answer", "it is unlimited, based on a saved answer")
 	const personal = "Code,Discount,Max uses,Customer\nHIS-1,5%,1,luca@shop.example\nANY-1,5%,1,\n"
 	w.hasAll(w.dry("", personal, w.answerAll(personal, nil)).Review, "HIS-1", "Customer names a customer, but anyone can use the code", "!ANY-1")
@@ -134,7 +135,7 @@ func TestCorrectionsSupplyMissingTerms(t *testing.T) {
 	w.OK(err)
 	f(nil, "HATS50:collections=Hats", `"refused":[]`, `"id":"Hats"`, `!the import creates the`)
 
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"HATS50:applicable_to=hat-1"}}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"HATS50:applicable_to=hat-1"}}}, file)
 	w.hasAll(w.Voucher("HATS50"), `"source_id":"hat-1"`)
 	days := w.drySaying("Code,Discount,Expires\nD-1,5%,31/01/2099\nD-2,5%,03/02/2099\nD-3,5%,30/01/2099\n", wire.ImportHints{Fix: []string{"D-1:expiration_date=02/07/2099"}})
 	w.hasAll(days.Review, `"last_day":"2099-07-02"`)
@@ -160,7 +161,7 @@ func TestEachUnknownDiscountTypePrompts(t *testing.T) {
 	r := w.dry("", file, answers)
 	w.hasAll(r.First, `"percent_off":5`, `"amount_off":250`)
 	w.hasAll(r.Review, "SOCKE", "applies to the whole order", "!ALLE")
-	accepted, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
+	accepted, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
 	w.OK(err)
 	w.hasAll(accepted.Notes, "Fester Produktrabatt", "applies to the whole order")
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,7 +27,7 @@ const (
 )
 
 // ImportAnswers lists the project's saved answers to import questions.
-func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page lists.Page) (*wire.List[wire.ImportAnswer], error) {
+func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page queries.Page) (*wire.List[wire.ImportAnswer], error) {
 	return lists.ListDocuments(ctx, b.lists, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
 		answer, _ := answerOf(d) // the ID suffices to delete an unreadable answer
 		return answer

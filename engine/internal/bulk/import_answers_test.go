@@ -7,14 +7,15 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) dry(kind, file, answers string) *wire.ImportReport {
 	w.Helper()
-	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Kind: kind, Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
+	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Kind: kind, Format: jobs.FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
 	w.OK(err)
 	return r
 }
@@ -48,12 +49,12 @@ func (w *world) answersTo(kind, file string, texts ...string) (answers string) {
 
 func (w *world) importAnswering(kind, file string, texts ...string) *wire.Accepted {
 	w.Helper()
-	return w.importJob(w.Call, &ImportRequest{Kind: kind, Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answersTo(kind, file, texts...)}}, file)
+	return w.importJob(w.Call, &ImportRequest{Kind: kind, Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: w.answersTo(kind, file, texts...)}}, file)
 }
 
 func (w *world) forgetAnswers() {
 	w.Helper()
-	all, err := w.ImportAnswers(w.Context(), w.Call, lists.Page{Limit: 100})
+	all, err := w.ImportAnswers(w.Context(), w.Call, queries.Page{Limit: 100})
 	w.OK(err)
 	for _, answer := range all.Data {
 		w.OK(w.DeleteImportAnswer(w.Context(), w.Call, answer.ID))
@@ -122,7 +123,7 @@ func TestAnswerShowsAffectedCodes(t *testing.T) {
 	for _, wrong := range []string{"0000a", q.ID + "ab", q.ID + "b-" + q.ID + "c", "yes"} {
 		w.hasAll(w.dry("", file, wrong).Refused, "belong to other questions")
 	}
-	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "b"}}, strings.NewReader("Code,Discount\nB-1,5%\n"))
+	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "b"}}, strings.NewReader("Code,Discount\nB-1,5%\n"))
 	w.Wants(err, wire.KeyInvalidPayload)
 }
 
@@ -139,7 +140,7 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 	if len(w.dry("", month(1, "yes", "no"), "").Questions) != 3 {
 		t.Error("a dry run has remembered its answers")
 	}
-	first := &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}
+	first := &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}
 	w.importJob(w.Keyed("first"), first, month(1, "yes", "no"))
 	w.reopen()
 	if again := w.importJob(w.Keyed("first"), first, month(1, "yes", "no")); !again.Replayed {
@@ -150,7 +151,7 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 		w.hasAll(w.Voucher(fmt.Sprintf("M%d-0", 2+n)), fmt.Sprintf(`"active":%t`, sold[0] == "yes"), `"balance":5000`)
 	}
 
-	night := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, month(7, "yes", "lost"))
+	night := w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ByJob: true}, month(7, "yes", "lost"))
 	job, err := w.AsyncAction(w.Context(), w.Call, night.AsyncActionID)
 	w.OK(err)
 	w.hasAll(job, `"FAILED"`, `{"value":"lost","rows":1,"line":3,"new":true}`)
@@ -158,7 +159,7 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 	w.importAnswering("", month(9, "lost", "no", "yes"))
 
 	other := w.Project("other", "ADMIN")
-	_, r, err := w.ImportFile(w.Context(), other, &ImportRequest{Format: FormatCSV, DryRun: true}, strings.NewReader(month(1, "yes", "no")))
+	_, r, err := w.ImportFile(w.Context(), other, &ImportRequest{Format: jobs.FormatCSV, DryRun: true}, strings.NewReader(month(1, "yes", "no")))
 	if w.OK(err); len(r.Questions) != 3 {
 		t.Errorf("another project has the answers: %+v", r.Answered)
 	}
@@ -173,13 +174,13 @@ func TestOpenQuestionsBlockImport(t *testing.T) {
 	w := newWorld(t, 1)
 	night := func(file string) *wire.AsyncAction {
 		t.Helper()
-		job, err := w.AsyncAction(w.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file).AsyncActionID)
+		job, err := w.AsyncAction(w.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ByJob: true}, file).AsyncActionID)
 		w.OK(err)
 		return job
 	}
 	w.hasAll(night("Code,Discount,Done\nN-3,10%,x\nN-4,10%,\n"), `"FAILED"`, `"done_count":0`, "blocks imports with open questions", `"column":"Done"`)
 	w.hasAll(night("Code,Discount,Occasion\nN-5,10%,Wedding\n"), `"DONE"`, `"kind":"common"`)
-	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
 	w.Wants(err, wire.KeyInvalidPayload)
 }
 
@@ -189,7 +190,7 @@ func TestAPINIsNoMetadata(t *testing.T) {
 	for i, name := range []string{"PIN", "Security code", "Validation code", "One Time PIN", "Senha", "CVV"} {
 		file := fmt.Sprintf("Card No,%s,Balance\n8800%d,7788,30.50\n", name, i)
 		w.hasAll(w.dry("", file, ""), `"kind":"secret"`, "!7788")
-		w.hasAll(w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file), "!7788", "!metadata_columns")
+		w.hasAll(w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ByJob: true}, file), "!7788", "!metadata_columns")
 		w.importJob(w.Call, mapped("", name+"=ignore"), file)
 		w.hasAll(w.Voucher(fmt.Sprintf("8800%d", i)).Metadata, "!7788")
 	}
@@ -201,8 +202,8 @@ func TestImportedPINIsRequired(t *testing.T) {
 	const file = "Card No,PIN,Balance\n88001,0778,30.50\n88002,,10.00\n"
 	answers := w.answersTo("", file, "yes: require it to use the card")
 	w.hasAll(w.dry("", file, answers), `"has_pin":true`, "!0778")
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true, ImportHints: wire.ImportHints{Answers: answers}}, file)
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, strings.ReplaceAll(file, "8800", "9900")) // next month
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ByJob: true, ImportHints: wire.ImportHints{Answers: answers}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ByJob: true}, strings.ReplaceAll(file, "8800", "9900")) // next month
 	for code, asks := range map[string]bool{"88001": true, "99001": true, "88002": false} {
 		w.hasAll(w.Voucher(code), "!0778")
 		if _, err := w.Try(code, code, `,"order":{"amount":100}`); core.IsKey(err, wire.KeyPINRequired) != asks {
@@ -240,7 +241,7 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 	w.hasAll(mapping.ForJob([]wire.ImportQuestion{q}), "!REM-1", "!refunded")
 	w.hasAll(w.dry("", file, ""), `"codes_count":2`, `!"refused":[]`, `!"inactive_count"`) // what a program gets
 	w.hasAll(w.dry("", file, q.ID+"c"), `"codes_count":1`, "the row is skipped, based on your answer")
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "c"}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "c"}}, file)
 	w.hasAll(w.dry("", "Card number,Balance,Remarks\nREM-3,30.50,stolen\nREM-4,20.50,\n", ""), `"codes_count":1`, `!"questions"`)
 	w.hasAll(w.dry("", "Card number,Balance,Comment\nREM-5,30.50,fair\nREM-6,20.50,fair\n", ""), `!"questions"`)
 	w.hasAll(w.dry("", "Code,Discount,Occasion\nA-1,5%,Wedding\nA-2,5%,Wedding\nA-3,5%,Easter\nA-4,5%,Birth\nA-5,5%,Stolen\n", ""),

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +30,7 @@ func TestImportMemoryEstimate(t *testing.T) {
 		}
 		input, limit := w.saidToTake(campaign, file.String())
 		before := w.memory()
-		w.importJob(w.Call, &ImportRequest{Campaign: campaign, Format: FormatCSV}, file.String())
+		w.importJob(w.Call, &ImportRequest{Campaign: campaign, Format: jobs.FormatCSV}, file.String())
 		took := w.memory() - before
 		if input < took || input > took+took/12+4096 {
 			t.Errorf("%s: said to take %d bytes, took %d", name, input, took)
@@ -67,7 +68,7 @@ func (w *world) memory() (bytes int64) {
 func (w *world) saidToTake(campaign, file string) (need, limit int64) {
 	w.Helper()
 	c := w.Call
-	i := &fileImport{req: &ImportRequest{Campaign: campaign, Format: FormatCSV}, put: &catalog.PutJob{}}
+	i := &fileImport{req: &ImportRequest{Campaign: campaign, Format: jobs.FormatCSV}, put: &catalog.PutJob{}}
 	w.OK(w.Domain.MayEdit(w.Context(), &c))
 	var err error
 	if campaign != "" {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,9 +24,9 @@ func TestImportFingerprintUsesContent(t *testing.T) {
 	}
 	for _, campaign := range []string{"", "Offers"} {
 		file := strings.ReplaceAll(first, `"A`, `"A`+campaign)
-		job, err := send(campaign, FormatJSON, file)
+		job, err := send(campaign, jobs.FormatJSON, file)
 		w.OK(err)
-		again, err := send(campaign, FormatJSON, strings.NewReplacer(`"A`, `"A`+campaign).Replace(
+		again, err := send(campaign, jobs.FormatJSON, strings.NewReplacer(`"A`, `"A`+campaign).Replace(
 			` [ {"active":true, "metadata":{"b":{"d":"\u00e9","c":2},"a":1},"code":"A1"}, {"code":"A2"} ]`))
 		if err != nil || again != job {
 			t.Errorf("in %q the same items again: %q %v, want %s", campaign, again, err, job)
@@ -33,10 +34,10 @@ func TestImportFingerprintUsesContent(t *testing.T) {
 		for _, other := range []string{
 			strings.Replace(file, `"a":1`, `"a":2`, 1), strings.Replace(file, "2\"}", "3\"}", 1), `[]`, `{}`, `[{"code":1}]`, "",
 		} {
-			_, err = send(campaign, FormatJSON, other)
+			_, err = send(campaign, jobs.FormatJSON, other)
 			w.Wants(err, wire.KeyIdempotencyKeyConflict)
 		}
-		_, err = send(campaign, FormatCSV, "Code\nA1\nA2\n")
+		_, err = send(campaign, jobs.FormatCSV, "Code\nA1\nA2\n")
 		w.Wants(err, wire.KeyIdempotencyKeyConflict)
 	}
 }

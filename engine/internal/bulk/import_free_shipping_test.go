@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +39,7 @@ func TestImportKeepsFreeShipping(t *testing.T) {
 			hints := wire.ImportHints{KeepFreeShipping: true, Fix: []string{"ALONE:exclusive=yes"}}
 
 			for _, round := range [][2]string{{file, "4 created"}, {strings.Replace(file, "BOTH", "LATER", 1), "1 created"}} {
-				if got := w.importedAs("", FormatCSV, round[0], hints); !strings.HasPrefix(got, round[1]) {
+				if got := w.importedAs("", jobs.FormatCSV, round[0], hints); !strings.HasPrefix(got, round[1]) {
 					t.Fatalf("import = %s, want %s", got, round[1])
 				}
 			}
@@ -64,7 +65,7 @@ func TestKeepingFreeShippingIsGuarded(t *testing.T) {
 	w.TenPercent("codes", "", "")
 	hints := wire.ImportHints{KeepFreeShipping: true}
 
-	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Campaign: "codes", Format: FormatCSV, ImportHints: hints}, strings.NewReader(wooWithShipping))
+	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Campaign: "codes", Format: jobs.FormatCSV, ImportHints: hints}, strings.NewReader(wooWithShipping))
 	w.Wants(err, wire.KeyInvalidQueryParams)
 
 	approvals := &catalog.UpdateProject{Project: w.Call.Caller.Project, Releases: catalog.Set(catalog.Releases{Campaigns: true})}
@@ -72,11 +73,11 @@ func TestKeepingFreeShippingIsGuarded(t *testing.T) {
 	w.OK(err)
 
 	w.Call.Caller.Key = 0 // an embedding program, whose import needs no approval
-	w.importedAs("", FormatCSV, wooWithShipping, hints)
+	w.importedAs("", jobs.FormatCSV, wooWithShipping, hints)
 	w.wantShippedTotal("BOTH", 5900)
 
 	later := strings.NewReader(strings.Replace(wooWithShipping, "BOTH", "LATER", 1))
-	_, report, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints, DryRun: true}, later)
+	_, report, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints, DryRun: true}, later)
 	w.OK(err)
 
 	if notes := fmt.Sprint(report.Notes); !strings.Contains(notes, "no free shipping until") {

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,9 +48,9 @@ func TestImportsMisreadNothing(t *testing.T) {
 	w.Campaign(`{"name":"cards","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	terms := func(campaign, file string, want ...string) {
 		t.Helper()
-		format := FormatCSV
+		format := jobs.FormatCSV
 		if file[0] == '[' || strings.HasPrefix(file, "\ufeff") {
-			format = FormatJSON
+			format = jobs.FormatJSON
 		}
 		got := w.imported(campaign, format, file)
 		for _, text := range want {
@@ -130,7 +131,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 func TestImportedDatesUseProjectTimeZone(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("october", `,"time_zone":"Europe/Berlin"`, "")
-	w.imported("october", FormatCSV, "code,start date,expiration date\nDAY-1,2199-10-01,2199-10-31\n")
+	w.imported("october", jobs.FormatCSV, "code,start date,expiration date\nDAY-1,2199-10-01,2199-10-31\n")
 	if v := w.Voucher("DAY-1"); v.StartDate.String() != "2199-09-30T22:00:00.000Z" || v.ExpirationDate.String() != "2199-10-31T23:00:00.000Z" {
 		t.Errorf("from %s until %s", v.StartDate, v.ExpirationDate)
 	}
@@ -148,7 +149,7 @@ func TestExportsOfUnusedCodesRoundTrip(t *testing.T) {
 	w.OK(w.ExportCSV(context.Background(), w.Call, "from", &file))
 	other := newWorld(t, 1)
 	other.TenPercent("to", "", "")
-	if got := other.imported("to", FormatCSV, file.String()); !strings.HasPrefix(got, "3 created") {
+	if got := other.imported("to", jobs.FormatCSV, file.String()); !strings.HasPrefix(got, "3 created") {
 		t.Fatalf("%s\n%s", got, &file)
 	}
 	for _, code := range []string{"BACK-1", "BACK-2", "BACK-3"} {

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,8 +22,8 @@ func (importFingerprint) FingerprintVersion() uint8 { return coupon.ImportFinger
 
 // fileFingerprint uses a content digest for JSON files with an idempotency key, so retries may reorder
 // fields.
-func (b *Bulk) fileFingerprint(c *core.Call, format ImportFormat, name string, bytes importFingerprint) (importFingerprint, error) {
-	if c.Key == "" || format != FormatJSON {
+func (b *Bulk) fileFingerprint(c *core.Call, format string, name string, bytes importFingerprint) (importFingerprint, error) {
+	if c.Key == "" || format != jobs.FormatJSON {
 		return bytes, nil
 	}
 	digest, ok, err := b.Jobs.Runner.ContentDigest(name)

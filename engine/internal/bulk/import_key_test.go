@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,14 +26,14 @@ func TestImportsWithFirstFingerprintAreReplayed(t *testing.T) {
 		Format   string
 		Digest   catalog.Digest256
 		Size     int64
-	}{0, FormatJSON, digest, size})
+	}{0, jobs.FormatJSON, digest, size})
 	w.OK(err)
 	if h.FingerprintVersion != coupon.FingerprintVersion {
 		t.Fatalf("version %d", h.FingerprintVersion)
 	}
 	old, err := w.Core.Change(ctx, h, put)
 	w.OK(err)
-	again, err := w.Import(ctx, c, "", FormatJSON, strings.NewReader(file))
+	again, err := w.Import(ctx, c, "", jobs.FormatJSON, strings.NewReader(file))
 	w.OK(err)
 	if again.AsyncActionID != old.ID {
 		t.Errorf("%s, want %s", again.AsyncActionID, old.ID)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -55,11 +56,11 @@ func TestPOSTypesAndColumnsAreAnsweredOnce(t *testing.T) {
 	w.hasAll(r.First[2], `"code":"M1-OWED"`, `"balance":0`)
 	w.hasAll(r.Rejects, "is the total of the rows above", `"code":"M1-TEST","reason":"left_out"`)
 	w.hasAll(r.Review, `"code":"M1-TEN"`) // which has no limit by an answer alone
-	job := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
+	job := w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
 	done, err := w.AsyncAction(w.Context(), w.Call, job.AsyncActionID)
 	w.OK(err)
 	w.hasAll(done, `"DONE"`, `"done_count":7`, "left_out")
-	w.hasAll(w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, strings.ReplaceAll(file, "M1-", "M2-")), `!"questions"`)
+	w.hasAll(w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, strings.ReplaceAll(file, "M1-", "M2-")), `!"questions"`)
 	for _, month := range [...]string{"M1-", "M2-"} {
 		w.hasAll(w.Voucher(month+"CARD"), `"amount":3000`, `"balance":1240`)
 		w.hasAll(w.Voucher(month+"MORE"), `"balance":4500`)
@@ -82,7 +83,7 @@ func TestHandWrittenFileKeepsValues(t *testing.T) {
 		"H-POST,Discount,free postage,,$25,,unlimited,\nH-SHIP,Discount,carriage paid,,,,5,\nH-OPEN,Discount,5%,,,04/05/2099,,\n"
 	answers := w.answerAll(file, map[string]string{"Sort of": "voucher_type", "Still there": "gift_balance", "Goes": "redemption_quantity", "So far": "redeemed_quantity",
 		"Return slip": wire.MeansCard, "free postage": wire.MeansShipping, wire.QuestionLimit: wire.MeansUnlimited})
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers, Fix: []string{"H-SHIP:free_shipping"}}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: answers, Fix: []string{"H-SHIP:free_shipping"}}}, file)
 	for code, parts := range map[string][]string{"H-CARD": {`"balance":0`}, "H-SLIP": {`"balance":850`}, "H-EACH": {`"per_customer":1`, `"quantity":null`},
 		"H-ONCE": {`"quantity":1`, `"redeemed_quantity":1`}, "H-TWO": {`"amount_off":300`, `"quantity":3`}, "H-CAP": {`"percent_off":20`, `"amount_limit":1200`},
 		"H-POST": {"prod_5h1pp1ng"}, "H-SHIP": {"prod_5h1pp1ng", `"quantity":5`}, "H-OPEN": {`"quantity":null`}} {
@@ -100,7 +101,7 @@ func TestAnyColumnCanBeGivenAnyMeaning(t *testing.T) {
 			"minimum_order_amount", "once_per_customer", "start_date", "expiration_date", "voucher_type")
 	}
 	w.hasAll(w.dry("", "Code,Type,Balance\nB-1,GV,5.50\nTOTAL,,5.50\n", ""), `"codes_count":0`)
-	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Fix: []string{"C-1:on"}}},
+	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Fix: []string{"C-1:on"}}},
 		strings.NewReader("Code,Value,Balance,Min spend\nC-1,$25.00,$60.50,\nC-2,5%,,about $9\n"))
 	w.OK(err)
 	w.hasAll(r.Rejects, "would be 60.50 USD of 25.00 USD", "such as USD", "!another currency")

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -100,7 +101,7 @@ func TestConditionsAreNeverDroppedSilently(t *testing.T) {
 func (w *world) comesAsNamed(l *lossyList) {
 	w.Helper()
 	review := w.drySaying(l.file, l.hints).Review
-	accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: l.hints}, l.file)
+	accepted := w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: l.hints}, l.file)
 	w.awaitJobs()
 	job, err := w.AsyncAction(w.Context(), w.Call, accepted.AsyncActionID)
 	w.OK(err)
@@ -149,7 +150,7 @@ func TestALongLossIsCountedInFull(t *testing.T) {
 	if loss := w.dry("", file.String(), "").Losses[0]; loss.Codes != 1001 || len(loss.Rows) != 1000 {
 		t.Errorf("%d codes, %d listed", loss.Codes, len(loss.Rows))
 	}
-	accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Drop: []string{"discount class"}}}, file.String())
+	accepted := w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Drop: []string{"discount class"}}}, file.String())
 	w.hasAll(accepted.Notes, "codes imported without Discount Class: 1001 (LONG-0, ")
 	w.awaitJobs()
 	job, err := w.AsyncAction(w.Context(), w.Call, accepted.AsyncActionID)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ const (
 // mapped builds a request from entries separated by semicolons.
 func mapped(kind, entries string) *ImportRequest {
 	hints := wire.ImportHints{Map: strings.FieldsFunc(entries, func(c rune) bool { return c == ';' })}
-	return &ImportRequest{Kind: kind, Format: FormatCSV, ImportHints: hints}
+	return &ImportRequest{Kind: kind, Format: jobs.FormatCSV, ImportHints: hints}
 }
 
 func (w *world) dryMapped(kind, file, entries string) *wire.ImportReport {

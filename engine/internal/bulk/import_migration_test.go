@@ -14,8 +14,9 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -118,7 +119,7 @@ func TestCodesMigrateUnchanged(t *testing.T) {
 	}
 	for range 3 {
 		other, moved := newWorld(t, 1), reshaped(rng, file)
-		if got := other.imported("", FormatCSV, moved); !strings.HasPrefix(got, fmt.Sprintf("%d created", len(want)-1)) {
+		if got := other.imported("", jobs.FormatCSV, moved); !strings.HasPrefix(got, fmt.Sprintf("%d created", len(want)-1)) {
 			t.Fatalf("%s\n%s", got, moved)
 		}
 		_, got := other.tableOf("")
@@ -184,11 +185,11 @@ var oddCodes = []string{"TRUE", "n/a", "'quoted'", `=HYPERLINK("http://x","y")`,
 func (w *world) movesAsList(t *testing.T) {
 	w.Helper()
 	third := newWorld(t, 1)
-	list, err := w.Vouchers.Vouchers(context.Background(), w.Call, lists.VoucherQuery{Campaign: "cards"})
+	list, err := w.Vouchers.Vouchers(context.Background(), w.Call, queries.VoucherQuery{Campaign: "cards"})
 	w.OK(err)
 	items, err := json.Marshal(list.Data)
 	w.OK(err)
-	if got := third.imported("", FormatJSON, string(items)); !strings.HasPrefix(got, fmt.Sprint(len(list.Data), " created")) {
+	if got := third.imported("", jobs.FormatJSON, string(items)); !strings.HasPrefix(got, fmt.Sprint(len(list.Data), " created")) {
 		w.Fatalf("%s\n%s", got, items)
 	}
 	for _, v := range list.Data {

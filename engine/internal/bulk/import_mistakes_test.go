@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,7 +35,7 @@ func TestACardAmongDiscountsKeepsWhatItHasSpent(t *testing.T) {
 	f("Eingelöst", "0", "TEN:Eingelöst=5$", "must be a whole number")
 
 	file := list("Eingelöst", "20,00 $")
-	w.importedAs("", FormatCSV, file, wire.ImportHints{Answers: w.answerAll(file, once)})
+	w.importedAs("", jobs.FormatCSV, file, wire.ImportHints{Answers: w.answerAll(file, once)})
 	if left := w.Voucher("GS-1").Gift.Balance.Value; left != 3000 {
 		t.Errorf("the card has %d", left)
 	}
@@ -52,7 +53,7 @@ func TestCorrectionSplitsNamesAtCommas(t *testing.T) {
 	}
 	f("applicable_to=boot-1; boot-2", `"boot-1"`, `"boot-2"`)
 	f("free_item=coffee, tea", "must be a single product")
-	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,name\nt-1,\"Tea, green\"\n\"c,1\",Cup\n"))
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader("source_id,name\nt-1,\"Tea, green\"\n\"c,1\",Cup\n"))
 	w.OK(err)
 	w.awaitJobs()
 	f("applicable_to=tea, green|c,1", `"t-1"`, `"c,1"`, "!doubt")

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +15,7 @@ func TestStripesAmountsHaveStripesDigits(t *testing.T) {
 	f := func(currency, off string, opts string, want int64) {
 		t.Helper()
 		w := newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = currency })
-		got := w.importedAs("", FormatCSV, "id,amount_off,percent_off,currency,times_redeemed,max_redemptions,valid\nTEN,"+off+",,"+currency+",0,5,true\n", wire.ImportHints{Amounts: opts})
+		got := w.importedAs("", jobs.FormatCSV, "id,amount_off,percent_off,currency,times_redeemed,max_redemptions,valid\nTEN,"+off+",,"+currency+",0,5,true\n", wire.ImportHints{Amounts: opts})
 		if got != "1 created\n"+codefile.RejectsHeader+"\n" {
 			t.Errorf("%s %s: %s", currency, off, got)
 			return
@@ -42,7 +43,7 @@ func TestExportedBalancesAreReadAsTheyWere(t *testing.T) {
 		f := func(file string) {
 			t.Helper()
 			other := newWorld(t, 1, in)
-			if got := other.imported("", FormatCSV, file); got != "1 created\n"+codefile.RejectsHeader+"\n" {
+			if got := other.imported("", jobs.FormatCSV, file); got != "1 created\n"+codefile.RejectsHeader+"\n" {
 				t.Errorf("%s: %s\n%s", currency, file, got)
 				return
 			}

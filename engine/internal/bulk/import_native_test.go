@@ -3,6 +3,8 @@ package bulk
 import (
 	"fmt"
 	"testing"
+
+	"github.com/scrip-engine/scrip/jobs"
 )
 
 func TestLabelsInScripsFormatBecomeMetadata(t *testing.T) {
@@ -20,7 +22,7 @@ func TestLabelsInScripsFormatBecomeMetadata(t *testing.T) {
 		{"Notes", "for the fair", ""},
 		{"Channel,Region,Country,Department,Location", "web,north,DE,toys,Ulm", "shop,south,FR,food,Lyon"},
 	} {
-		job := w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file(i, cells))
+		job := w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, file(i, cells))
 		w.hasAll(job, `"metadata_columns"`, `"questions"`, `!"stops":true`)
 		w.hasAll(w.Voucher(fmt.Sprint("A-", i)), `"metadata":{"`+cells[0][:5])
 	}

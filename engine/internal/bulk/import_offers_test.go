@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) dryWith(file string, fixes ...string) *wire.ImportReport {
 	w.Helper()
-	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
+	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
 	w.OK(err)
 	return r
 }
@@ -75,11 +76,11 @@ func TestCorrectionsAddFreeItemsAndOverride(t *testing.T) {
 
 	const post = "Code,Value,Max uses\nPOST,free postage,9\n"
 	hints := wire.ImportHints{Answers: w.answerAll(post, map[string]string{"free postage": wire.MeansShipping}), Fix: []string{"POST:value=4.90 USD"}}
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, post)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints}, post)
 	w.hasAll(w.Voucher("POST"), `"amount_off":490`)
 
 	hints = wire.ImportHints{Fix: []string{"COFFEE:free_item=coffee", "TWO:one_free_of=2", "TWO:applicable_to=coffee", "BLANK:value=5%"}}
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints}, file)
 	cart := func(coffees string) string {
 		return `,"order":{"items":[{"source_id":"coffee","related_object":"product","price":350,"quantity":` + coffees + `},{"source_id":"bun","related_object":"product","price":100,"quantity":1}]}`
 	}
@@ -91,7 +92,7 @@ func TestCorrectionsAddFreeItemsAndOverride(t *testing.T) {
 	if r := w.dry("", next, ""); len(r.Review) != 1 || r.Rejects[0].Reason != wire.KeyDuplicateFound || r.Rejects[0].Count != 4 {
 		t.Errorf("%+v\n%+v", r.Review, r.Rejects)
 	}
-	done, err := w.AsyncAction(w.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, next).AsyncActionID)
+	done, err := w.AsyncAction(w.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, next).AsyncActionID)
 	w.OK(err)
 	if text := jsonOf(w, done); strings.Count(text, wire.KeyDuplicateFound) != 4 {
 		t.Error(text)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,7 +60,7 @@ func TestImportKeepsEligibility(t *testing.T) {
 	if _, err := w.Campaigns.ProductCollection(w.Context(), w.Call, "shoes"); err == nil {
 		t.Error("a dry run has made a collection")
 	}
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints}, file)
 
 	const cart = `,"order":{"items":[{"product_id":"boot","quantity":1},{"product_id":"clog","price":3000,"quantity":1,"metadata":{"category":"Shoes"}},` +
 		`{"product_id":"rioja","price":1000,"quantity":2,"metadata":{"category":"wine"}},{"product_id":"mug","price":500,"quantity":2}]}`
@@ -67,7 +68,7 @@ func TestImportKeepsEligibility(t *testing.T) {
 		w.hasAll(w.Validate(code, cart), `"total_discount_amount":`+off+",")
 	}
 
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"CARD-1:collections=shoes", "CARD-2:except_collections=Wine"}}},
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"CARD-1:collections=shoes", "CARD-2:except_collections=Wine"}}},
 		"Card number,Balance\nCARD-1,12.50\nCARD-2,12.50\n")
 	for _, card := range [...]string{"CARD-1", "CARD-2"} {
 		w.hasAll(w.Validate(card, cart), `"valid":false`)
@@ -79,8 +80,8 @@ func TestImportKeepsEligibility(t *testing.T) {
 func TestExclusiveCodesShareACampaignAndNothingElse(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Value,Max uses,Min order,Expires,Stackable\nALONE,10%,3,$50.00,2098-01-31,no\nBESIDE,5%,3,,,yes\n"
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Stackable": "combinable"})}}, file)
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"LATER:exclusive=yes"}}}, "Code,Value,Max uses\nLATER,$2.50 off,unlimited\n")
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Stackable": "combinable"})}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"LATER:exclusive=yes"}}}, "Code,Value,Max uses\nLATER,$2.50 off,unlimited\n")
 	created, err := w.Campaigns.Campaign(w.Context(), w.Call, wire.ExclusiveCampaign)
 	w.OK(err)
 	w.hasAll(created, `"exclusive":true`, `!"expiration_date":"`)
@@ -145,7 +146,7 @@ func TestCorrectionsNarrowACode(t *testing.T) {
 	const file = "Code,Value,Max uses,Dept\nEARS,,9,treats\nSECOND,2nd half price,9,treats\nCLUB,10%,9,all\nFOUR,10%,2 a persona,treats\nFIVE,10%,9,treats\n"
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Dept": "collections"}),
 		Fix: []string{"EARS:one_free_in_every=3", "EARS:applicable_to=ear", "SECOND:one_free_of=2 50%", "CLUB:segments=Members", "FOUR:minimum_items=4", "FIVE:minimum_items=5"}}
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints}, file)
 	const cart = `,"order":{"items":[{"product_id":"ear","price":400,"quantity":3,"metadata":{"category":"treats"}},{"product_id":"chew","price":100,"quantity":1,"metadata":{"category":"treats"}}]}`
 	w.hasAll(w.Validate("EARS", cart), `"total_discount_amount":400,`)
 	w.hasAll(w.Validate("FOUR", cart+`,"customer":{"source_id":"two"}`), `"total_discount_amount":130,`)

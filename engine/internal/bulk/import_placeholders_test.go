@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) dryInto(campaign, file string, mapping ...string) *wire.ImportReport {
 	w.Helper()
-	req := &ImportRequest{Campaign: campaign, Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Map: mapping}}
+	req := &ImportRequest{Campaign: campaign, Format: jobs.FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Map: mapping}}
 	_, report, err := w.ImportFile(w.Context(), w.Call, req, strings.NewReader(file))
 	w.OK(err)
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -12,7 +13,7 @@ import (
 func TestReimportReportsDifferences(t *testing.T) {
 	w := newWorld(t, 1)
 	bring := func(name, file string, fixes ...string) string {
-		job, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Name: name, Format: FormatCSV, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
+		job, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Name: name, Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
 		w.OK(err)
 		w.awaitJobs()
 		return job.AsyncActionID
@@ -46,7 +47,7 @@ func TestShopReimportReportsDifferences(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Applies Once Per Customer,Usage Limit Per Code\n" +
 		"WINTER,-15.0,percentage,Amount Off,order,37,false,100\nVIP,-20.00,fixed_amount,Amount Off,order,3,true,10\nTEA,-10.0,percentage,Amount Off,product,9,false,\n"
-	if got := w.importedAs("", FormatCSV, file, wire.ImportHints{Drop: []string{"Redeemed By"}, Fix: []string{"TEA:applicable_to=tea"}}); !strings.HasPrefix(got, "3 created") {
+	if got := w.importedAs("", jobs.FormatCSV, file, wire.ImportHints{Drop: []string{"Redeemed By"}, Fix: []string{"TEA:applicable_to=tea"}}); !strings.HasPrefix(got, "3 created") {
 		t.Fatal(got)
 	}
 	w.hasAll(w.dryWith(file), "!differ", `"refused":[]`, "!--from none")
@@ -57,12 +58,12 @@ func TestShopReimportReportsDifferences(t *testing.T) {
 func TestReimportComparesEachTerm(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("offers", "", "")
-	w.importedAs("offers", FormatCSV, "Code\nOURS\n", wire.ImportHints{})
-	w.importedAs("", FormatJSON, `[{"code":"PLAIN","discount":{"type":"AMOUNT","amount_off":500}},{"code":"POINTS","loyalty_card":{"points":7}},
+	w.importedAs("offers", jobs.FormatCSV, "Code\nOURS\n", wire.ImportHints{})
+	w.importedAs("", jobs.FormatJSON, `[{"code":"PLAIN","discount":{"type":"AMOUNT","amount_off":500}},{"code":"POINTS","loyalty_card":{"points":7}},
 		{"code":"TEA","holder_id":"ann","discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"tea"}]}}]`, wire.ImportHints{})
 	f := func(campaign, row, want string) {
 		t.Helper()
-		req := &ImportRequest{Campaign: campaign, Format: FormatJSON, DryRun: true}
+		req := &ImportRequest{Campaign: campaign, Format: jobs.FormatJSON, DryRun: true}
 		_, r, err := w.ImportFile(w.Context(), w.Call, req, strings.NewReader("["+row+"]"))
 		w.OK(err)
 		w.hasAll(r.Differing, want)
@@ -91,7 +92,7 @@ func TestReimportComparesEachTerm(t *testing.T) {
 	f("", `{"code":"OURS","discount":{"type":"PERCENT","percent_off":20}}`, `"row":"20% off","stays":"10% off"`)
 	f("", `{"code":"OURS","discount":{"type":"PERCENT","percent_off":10}}`, "!what")
 	f("offers", `{"code":"OURS","expiration_date":"2001-01-31"}`, `"last_day"`)
-	if got := w.importedAs("", FormatCSV, "Code,Discount,Limit\nPLAIN,150%,1\n", wire.ImportHints{}); !strings.Contains(got, "line 2: The code already exists") {
+	if got := w.importedAs("", jobs.FormatCSV, "Code,Discount,Limit\nPLAIN,150%,1\n", wire.ImportHints{}); !strings.Contains(got, "line 2: The code already exists") {
 		t.Errorf("the row has no line: %s", got)
 	}
 }
@@ -100,11 +101,11 @@ func TestReimportComparesEachTerm(t *testing.T) {
 func TestReimportComparesConditions(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Discount,Limit,Minimum order\nFIVER,$5.00,9,$40.00\n"
-	w.importedAs("", FormatCSV, file, wire.ImportHints{})
+	w.importedAs("", jobs.FormatCSV, file, wire.ImportHints{})
 	w.hasAll(w.dryWith(file), "!differ")
 	later := strings.Replace(file, "40", "60", 1)
 	w.hasAll(w.dryWith(later), `"what":"conditions","row":"Order from 60.00 on","stays":"Order from 40.00 on"`)
-	w.importedAs("", FormatCSV, later, wire.ImportHints{})
+	w.importedAs("", jobs.FormatCSV, later, wire.ImportHints{})
 	rules := 0
 	w.Core.Catalog.View().EachValidationRule(w.Call.Caller.Project, func(*catalog.ValidationRule) { rules++ })
 	if rules != 1 {
@@ -117,7 +118,7 @@ func TestACorrectionNamesAProduct(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Discount,Limit\nTEA,10%,9\n"
 	w.hasAll(w.dryWith(file, "TEA:applicable_to=Matcha"), `"source_id":"Matcha"`, "!no product has")
-	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,name\nm-1,Matcha Bio\nc-1,Cup\nc-2,Cup\n"))
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader("source_id,name\nm-1,Matcha Bio\nc-1,Cup\nc-2,Cup\n"))
 	w.OK(err)
 	w.awaitJobs()
 	for _, column := range []string{"applicable_to", "except", "with_products", "without_products", "free_item"} {
@@ -132,7 +133,7 @@ func TestShopImportsKeepFreeShippingAndItems(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code\nSHIP,-100.0,percentage,Free Shipping,shipping,4,\nTHREE,-100.0,percentage,Buy X Get Y,product,0,\n"
 	w.hasAll(w.dryWith(file), "limited by country", "correct the row")
-	if got := w.importedAs("", FormatCSV, file, wire.ImportHints{Drop: []string{"Type"}, Fix: []string{"line 3:one_free_of=3", "THREE:applicable_to=tea"}}); !strings.HasPrefix(got, "2 created") {
+	if got := w.importedAs("", jobs.FormatCSV, file, wire.ImportHints{Drop: []string{"Type"}, Fix: []string{"line 3:one_free_of=3", "THREE:applicable_to=tea"}}); !strings.HasPrefix(got, "2 created") {
 		t.Fatal(got)
 	}
 	w.hasAll(w.Voucher("SHIP"), `"unit_type":"prod_5h1pp1ng"`, `"unit_off":1,`)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +20,7 @@ func TestFileRejectedForSeveralReasons(t *testing.T) {
 		row += ",yes"
 	}
 	ctx := context.Background()
-	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Campaign: "offers", Format: FormatCSV, ByJob: true}, strings.NewReader(header+"\n"+row+"\n"))
+	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Campaign: "offers", Format: jobs.FormatCSV, ByJob: true}, strings.NewReader(header+"\n"+row+"\n"))
 	w.OK(err)
 	w.awaitJobs()
 	done, err := w.AsyncAction(ctx, w.Call, job.AsyncActionID)
@@ -33,7 +34,7 @@ func TestFileRejectedForSeveralReasons(t *testing.T) {
 func TestRejectedFileHasNoTotals(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
-	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, strings.NewReader("Code;Preis;Restguthaben\nA;50,00;12,34\nB;1.000,00;1.000,00\n"))
+	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Format: jobs.FormatCSV, ByJob: true}, strings.NewReader("Code;Preis;Restguthaben\nA;50,00;12,34\nB;1.000,00;1.000,00\n"))
 	w.OK(err)
 	w.awaitJobs()
 	done, err := w.AsyncAction(ctx, w.Call, job.AsyncActionID)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +52,7 @@ func TestColumnsThatRestrictNothingAreImported(t *testing.T) {
 		}
 	}
 
-	mapped := &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Map: []string{"brand_ids=metadata"}}}
+	mapped := &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Map: []string{"brand_ids=metadata"}}}
 	w.importJob(w.Call, mapped, codesWithColumn("brand_ids", 1, "b_12"))
 	w.hasAll(w.Voucher("HALF-0"), `"brand_ids":"b_12"`)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +20,7 @@ func TestEmptyCellsAndDuplicatesRaiseQuestions(t *testing.T) {
 			t.Fatalf("%s\nasks %+v", file, request)
 		}
 		at := slices.IndexFunc(request[0].Answers, func(a wire.ImportChoice) bool { return a.Means == answer })
-		w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: request[0].ID + request[0].Answers[at].ID}}, file)
+		w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Answers: request[0].ID + request[0].Answers[at].ID}}, file)
 		for code, parts := range want {
 			w.hasAll(w.Voucher(code), parts...)
 		}
@@ -58,7 +59,7 @@ func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 		"FIVER,$5 off,,9,,Dec-99,,min spend 20\nAMICA,10%,,,12,,,one each\nCOFFEE,free coffee,,9,,,,\nCARD-1,$30.00,$30.00,,,,,refunded\n" +
 		"CARD-2,$30.00,$30.00,,,2020-01-31,blocked,extended\nCARD-3,$30.00,$30.00,,,,,\n1.2E+11,$30.00,$30.00,,,,,\nCARD-4,$30.00,$30.00,,,,,\n"
 	try := func(fixes ...string) *wire.ImportReport {
-		_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
+		_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
 		w.OK(err)
 		return r
 	}
@@ -75,7 +76,7 @@ func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 	w.hasAll(try("FIVER:Expires=01/02/2099").Review[0], "is an ambiguous date")
 	w.hasAll(try("line 9:skip"), `"code":"CARD-4","rejected":"line 9: is skipped by your correction"`)
 
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Map: []string{"Remarks=metadata"}, Fix: []string{"fiver:min spend=10", "FIVER:minimum_order_amount=60", "AMICA:redemption_per_customer=1",
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Map: []string{"Remarks=metadata"}, Fix: []string{"fiver:min spend=10", "FIVER:minimum_order_amount=60", "AMICA:redemption_per_customer=1",
 		"COFFEE:Value=3.20 USD", "CARD-1:off", "line 6:on", "CARD-2:expiration_date=31/01/2099", "line 8:code=120000000017"}}}, file)
 	w.hasAll(w.Voucher("FIVER"), `"expiration_date":"2100-01-01`)
 	w.Declined("FIVER", order50, wire.KeyOrderRulesViolated)
@@ -86,7 +87,7 @@ func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 	w.hasAll(w.Voucher("CARD-3"), `"active":true`, `"balance":3000`) // which was like CARD-1 but for its remark
 	w.hasAll(w.Voucher("120000000017"), `"balance":3000`)
 
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"CENTS-1:gift_balance=12.50"}}}, "code,gift_balance\nCENTS-1,1000\nCENTS-2,1000\n")
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"CENTS-1:gift_balance=12.50"}}}, "code,gift_balance\nCENTS-1,1000\nCENTS-2,1000\n")
 	w.hasAll(w.Voucher("CENTS-1"), `"balance":1250`)
 	w.hasAll(w.Voucher("CENTS-2"), `"balance":1000`)
 }

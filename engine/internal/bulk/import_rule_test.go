@@ -8,7 +8,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,17 +20,17 @@ func TestConditionsOfImportedCodes(t *testing.T) {
 	ctx := context.Background()
 	const file = "Code,Discount Type,Value,Redemption Quantity,Minimum Order Amount,First Order\n" +
 		"FROM-50,AMOUNT,500,unlimited,5000,no\nALSO-50,AMOUNT,500,unlimited,5000,\nFIRST,AMOUNT,500,unlimited,0,yes\nFREE,AMOUNT,500,unlimited,,\n"
-	_, tried, err := w.ImportFile(ctx, w.Call, &ImportRequest{Format: FormatCSV, DryRun: true}, strings.NewReader(file))
+	_, tried, err := w.ImportFile(ctx, w.Call, &ImportRequest{Format: jobs.FormatCSV, DryRun: true}, strings.NewReader(file))
 	w.OK(err)
 	if notes := strings.Join(tried.Notes, "\n"); !strings.Contains(notes, "FROM-50 follows a validation rule: Order from 50.00 on") || strings.Contains(notes, "FREE") {
 		t.Errorf("a dry run says %s", notes)
 	}
 	for range 2 { // the second finds the codes and the rules of the first
-		_, err := w.Import(ctx, w.Call, "", FormatCSV, strings.NewReader(file))
+		_, err := w.Import(ctx, w.Call, "", jobs.FormatCSV, strings.NewReader(file))
 		w.OK(err)
 		w.awaitJobs()
 	}
-	rules, err := w.Campaigns.ValidationRules(ctx, w.Call, lists.Page{Limit: 10, Number: 1})
+	rules, err := w.Campaigns.ValidationRules(ctx, w.Call, queries.Page{Limit: 10, Number: 1})
 	w.OK(err)
 	if rules.Total != 2 || rules.Data[0].Name != "Order from 50.00 on" && rules.Data[1].Name != "Order from 50.00 on" {
 		t.Errorf("%d rules: %+v", rules.Total, rules.Data)
@@ -51,12 +52,12 @@ func TestConditionsMigrate(t *testing.T) {
 	for _, on := range []*world{w, other} {
 		on.TenPercent("offers", "", "")
 	}
-	if got := w.imported("offers", FormatCSV, "Code,Redemption Quantity,Minimum Order Amount,First Order,Gift Balance\nFROM-50,9,50.00 USD,,\nFREE,9,,,\n"); !strings.HasPrefix(got, "2 created") {
+	if got := w.imported("offers", jobs.FormatCSV, "Code,Redemption Quantity,Minimum Order Amount,First Order,Gift Balance\nFROM-50,9,50.00 USD,,\nFREE,9,,,\n"); !strings.HasPrefix(got, "2 created") {
 		t.Fatal(got)
 	}
 	file, want := w.tableOf("offers")
 	for range 2 { // the second finds the codes there
-		if got := other.imported("offers", FormatCSV, file); !strings.Contains(got, "2 created") && !strings.Contains(got, wire.KeyDuplicateFound) {
+		if got := other.imported("offers", jobs.FormatCSV, file); !strings.Contains(got, "2 created") && !strings.Contains(got, wire.KeyDuplicateFound) {
 			t.Fatalf("%s\n%s", got, file)
 		}
 	}
@@ -83,9 +84,9 @@ func TestDryRunMatchesImportRejections(t *testing.T) {
 			t.Errorf("%s: %s", file, got)
 		}
 	}
-	f(FormatCSV, "Code,Redemption Per Customer,Redemption Quantity,Redeemed Quantity\nA-1,1,50,37\nA-2,1,50,0\n", "past users")
-	f(FormatCSV, "Code,Validation Rules\nB-1,val_20075a9q4ncy6wz2\nB-2,\n", "create the rule on this server")
-	f(FormatJSON, `[{"code":"C-1","holder_id":"cust_99"},{"code":"C-2","holder_id":"ann"}]`, "an ID from another server")
+	f(jobs.FormatCSV, "Code,Redemption Per Customer,Redemption Quantity,Redeemed Quantity\nA-1,1,50,37\nA-2,1,50,0\n", "past users")
+	f(jobs.FormatCSV, "Code,Validation Rules\nB-1,val_20075a9q4ncy6wz2\nB-2,\n", "create the rule on this server")
+	f(jobs.FormatJSON, `[{"code":"C-1","holder_id":"cust_99"},{"code":"C-2","holder_id":"ann"}]`, "an ID from another server")
 }
 
 // Without this a code that was deleted and comes again, with the uses that it had in another shop, takes 5 euros off
@@ -99,20 +100,20 @@ func TestDeletedCodeIsRecreatedWithConditions(t *testing.T) {
 		w.Declined("USED-7", under50, wire.KeyOrderRulesViolated)
 		deleted()
 	}
-	first := w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
+	first := w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, file)
 	terms(func() {
 		_, err := w.UndoJob(ctx, w.Call, first.AsyncActionID)
 		w.OK(err)
 		w.awaitJobs()
 	})
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, file)
 	terms(func() { w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, "USED-7")) })
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, file)
 	terms(func() {
 		w.Redeem("USED-7", order50)
 		w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, "USED-7"))
 		w.Advance((coupon.KeyMemoryMillis + 1) * time.Millisecond) // its text is free again
 	})
-	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
+	w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV}, file)
 	terms(func() {})
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ func TestImportKeepsTheExclusionOfSaleItems(t *testing.T) {
 	w.hasAll(w.dryWith(wooWithSaleExclusion), "--keep-sale-exclusion", "cannot be carried over")
 
 	hints := wire.ImportHints{KeepSaleExclusion: true}
-	if got := w.importedAs("", FormatCSV, wooWithSaleExclusion, hints); !strings.HasPrefix(got, "2 created") {
+	if got := w.importedAs("", jobs.FormatCSV, wooWithSaleExclusion, hints); !strings.HasPrefix(got, "2 created") {
 		t.Fatalf("import = %s, want 2 created", got)
 	}
 
@@ -31,7 +32,7 @@ func TestImportKeepsTheExclusionOfSaleItems(t *testing.T) {
 
 	// A card cannot leave out items, so that condition is still a loss.
 	withCredit := strings.NewReader(wooWithSaleExclusion + "CREDIT,smart_coupon,10,yes,0\n")
-	_, report, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints, DryRun: true}, withCredit)
+	_, report, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints, DryRun: true}, withCredit)
 	w.OK(err)
 	w.hasAll(report.Losses, "CREDIT")
 }

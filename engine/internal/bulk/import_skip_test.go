@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,10 +14,10 @@ func TestCodesWithUnsupportedConditionsAreSkipped(t *testing.T) {
 	f := func(file, column string) {
 		t.Helper()
 		w := newWorld(t, 1)
-		if got := w.importedAs("", FormatCSV, file, wire.ImportHints{}); strings.Contains(got, "created") {
+		if got := w.importedAs("", jobs.FormatCSV, file, wire.ImportHints{}); strings.Contains(got, "created") {
 			t.Errorf("without a word: %s", got)
 		}
-		got := w.importedAs("", FormatCSV, file, wire.ImportHints{Skip: []string{column}})
+		got := w.importedAs("", jobs.FormatCSV, file, wire.ImportHints{Skip: []string{column}})
 		if !strings.HasPrefix(got, "1 created\n") || !strings.Contains(got, "BOOTS20") || strings.Contains(got, "TEA15") {
 			t.Errorf("%s: %s", column, got)
 		}
@@ -37,7 +38,7 @@ func TestSkippedCodeSkipsAllItsRows(t *testing.T) {
 				opts.Answers = w.answerAll(file, map[string]string{wire.QuestionBalance: wire.MeansSkip})
 			}
 			w.hasAll(w.drySaying(file, opts), `"codes_count":1,`, `"refused":[]`, "has the same code as another row")
-			if got := w.importedAs("", FormatCSV, file, opts); !strings.HasPrefix(got, "1 created\n") || strings.Contains(got, "OTHER") {
+			if got := w.importedAs("", jobs.FormatCSV, file, opts); !strings.HasPrefix(got, "1 created\n") || strings.Contains(got, "OTHER") {
 				t.Errorf("%s: %s", file, got)
 			}
 		}

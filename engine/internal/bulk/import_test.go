@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/plans"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +22,7 @@ func TestImportResumesAfterRestart(t *testing.T) {
 	}
 	part := begin()
 	campaign := w.TenPercent("Sale", "", "")
-	job, err := part.Import(t.Context(), w.Call, "Sale", FormatCSV, strings.NewReader("Code,Redemption Limit\nONE,1\nTWO,2\nONE,1\n"))
+	job, err := part.Import(t.Context(), w.Call, "Sale", jobs.FormatCSV, strings.NewReader("Code,Redemption Limit\nONE,1\nTWO,2\nONE,1\n"))
 	w.OK(err)
 	part.Jobs.Close() // no node leads yet
 	w.Close()

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -12,7 +13,7 @@ import (
 func TestCardsAreFoundAsTheirOwnersTypeThem(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("7012 3456 7890 1234", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`) // as an earlier version took it from a file
-	got := w.imported("", FormatCSV, "Card number,Balance\n6012 3456 7890 1234,12.50\nA\u20111,7.50\n7012 3456 7890 1234,50.00\n")
+	got := w.imported("", jobs.FormatCSV, "Card number,Balance\n6012 3456 7890 1234,12.50\nA\u20111,7.50\n7012 3456 7890 1234,50.00\n")
 	if !strings.HasPrefix(got, "2 created\n") || !strings.Contains(got, "3,7012345678901234,"+string(wire.KeyDuplicateFound)) {
 		t.Error(got)
 	}
@@ -32,7 +33,7 @@ func TestCardsAreFoundAsTheirOwnersTypeThem(t *testing.T) {
 func TestDefaultExportColumnsOmitTerms(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "code,voucher_type,value,discount_type\nA-1,DISCOUNT_VOUCHER,10,PERCENT\n"
-	job, _, err := w.ImportFile(t.Context(), w.Call, &ImportRequest{Format: FormatCSV}, strings.NewReader(file))
+	job, _, err := w.ImportFile(t.Context(), w.Call, &ImportRequest{Format: jobs.FormatCSV}, strings.NewReader(file))
 	if w.OK(err); job.Notes == nil || !strings.Contains(strings.Join(*job.Notes, "; "), "all codes are imported as new") {
 		t.Errorf("%+v", job)
 	}
@@ -46,14 +47,14 @@ func TestFiguresOfHarmlessNamesAreMetadata(t *testing.T) {
 	const header, row = "code,voucher_type,value,discount_type,redemption_quantity,", ",DISCOUNT_VOUCHER,10,PERCENT,1,2027\n"
 	for i, name := range []string{"Season", "Wave", "Size", "Priority", "Shelf No", "Week", "Year", "Edition", "Druckauflage", "Saison"} {
 		code := fmt.Sprint("M-", i)
-		if got := w.imported("", FormatCSV, header+name+"\n"+code+row); !strings.HasPrefix(got, "1 created") {
+		if got := w.imported("", jobs.FormatCSV, header+name+"\n"+code+row); !strings.HasPrefix(got, "1 created") {
 			t.Errorf("%s: %s", name, got)
 		} else if v := w.Voucher(code); string(v.Metadata) != `{"`+name+`":"2027"}` {
 			t.Errorf("%s: %s", name, v.Metadata)
 		}
 	}
 	for _, name := range []string{"Max", "Budget", "To", "Anzahl", "Höchstbetrag", "Plafond", "Σύνολο"} {
-		if got := w.imported("", FormatCSV, header+name+"\nN-1"+row); strings.HasPrefix(got, "1 created") {
+		if got := w.imported("", jobs.FormatCSV, header+name+"\nN-1"+row); strings.HasPrefix(got, "1 created") {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

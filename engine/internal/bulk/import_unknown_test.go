@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,58 +24,58 @@ func TestColumnsOfFiguresAreNoMetadata(t *testing.T) {
 		if i > 5 {
 			left = 4500
 		}
-		if got := w.imported("cards", FormatCSV, "Code,Gift Amount,"+column+"\n"+code+",5000,500\n"); !strings.HasPrefix(got, "1 created") || w.Voucher(code).Gift.Balance.Value != left {
+		if got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount,"+column+"\n"+code+",5000,500\n"); !strings.HasPrefix(got, "1 created") || w.Voucher(code).Gift.Balance.Value != left {
 			t.Errorf("%s:\n%s", column, got)
 		}
 	}
 	for _, column := range strings.Split("Worth,Gift Value,Card Value,Gift Card Amount", ",") { // is another amount, or the same
-		if got := w.imported("cards", FormatCSV, "Code,Gift Amount,"+column+"\nLEFT-1,5000,500\n"); strings.HasPrefix(got, "1 created") || !strings.Contains(got, column) {
+		if got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount,"+column+"\nLEFT-1,5000,500\n"); strings.HasPrefix(got, "1 created") || !strings.Contains(got, column) {
 			t.Errorf("%s:\n%s", column, got)
 		}
 	}
 	for _, column := range strings.Split("Available,Credits,Price,Sum,Total,Face Value,Denomination,Spent,Debited,Verbraucht", ",") {
 		for _, file := range []string{"Code,Gift Amount," + column + "\nLEFT-1,5000,500\n", "Code," + column + "\nLEFT-1,500\n"} {
-			if got := w.imported("cards", FormatCSV, file); !strings.Contains(got, column) || !strings.Contains(got, "metadata.") && !strings.Contains(got, "was used") {
+			if got := w.imported("cards", jobs.FormatCSV, file); !strings.Contains(got, column) || !strings.Contains(got, "metadata.") && !strings.Contains(got, "was used") {
 				t.Errorf("%q:\n%s", file, got)
 			}
 		}
 	}
-	if got := w.imported("cards", FormatCSV, "Code,Gift Amount,Restguthaben,Void\nREST-1,5000,500,true\n"); !strings.HasPrefix(got, "1 created") {
+	if got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount,Restguthaben,Void\nREST-1,5000,500,true\n"); !strings.HasPrefix(got, "1 created") {
 		t.Error(got)
 	} else if v := w.Voucher("REST-1"); v.Gift.Balance.Value != 500 || v.Active {
 		t.Errorf("%s", jsonOf(t, v))
 	}
 	const began = "Code,Initial Balance,Balance\nBEGAN-1,5000,1250\nBEGAN-2,5000,0\nBEGAN-3,5000,\n"
-	if got := w.imported("cards", FormatCSV, began); !strings.Contains(got, "--amounts major for 1250.00 USD, or --amounts minor for 12.50 USD") {
+	if got := w.imported("cards", jobs.FormatCSV, began); !strings.Contains(got, "--amounts major for 1250.00 USD, or --amounts minor for 12.50 USD") {
 		t.Error(got)
 	}
-	got := w.importedAs("cards", FormatCSV, began, wire.ImportHints{Amounts: wire.AmountsMinor})
+	got := w.importedAs("cards", jobs.FormatCSV, began, wire.ImportHints{Amounts: wire.AmountsMinor})
 	if !strings.HasPrefix(got, "2 created") || w.Voucher("BEGAN-1").Gift.Balance.Value != 1250 {
 		t.Error(got)
 	}
-	if got := w.imported("cards", FormatCSV, "Code,Initial Balance\nBEGAN-4,2500\n"); !strings.HasPrefix(got, "refused") {
+	if got := w.imported("cards", jobs.FormatCSV, "Code,Initial Balance\nBEGAN-4,2500\n"); !strings.HasPrefix(got, "refused") {
 		t.Error(got)
 	}
 	for i, column := range []string{"Points", "Punkte", "Solde de points"} {
 		code := "POINTS-" + strconv.Itoa(i)
-		if got := w.imported("points", FormatCSV, "Code,"+column+"\n"+code+",40\n"); strings.HasPrefix(got, "1 created") && w.Voucher(code).LoyaltyCard.Balance.Value != 40 {
+		if got := w.imported("points", jobs.FormatCSV, "Code,"+column+"\n"+code+",40\n"); strings.HasPrefix(got, "1 created") && w.Voucher(code).LoyaltyCard.Balance.Value != 40 {
 			t.Errorf("%s:\n%s", column, got)
 		}
 	}
 	for _, column := range strings.Split("Consumed=1,Fecha tope=2027-01-01,Mindestbestellwert=50,Cap=10 EUR,"+
 		"Weekdays=Mon,Products=shoes,Anzahl=5,Combinable=no,Time Window=9-17,Published=false", ",") {
 		name, cell, _ := strings.Cut(column, "=")
-		if got := w.imported("offers", FormatCSV, "Code,"+name+"\nTIED-1,"+cell+"\n"); !strings.Contains(got, name) || strings.Contains(got, "1 created") {
+		if got := w.imported("offers", jobs.FormatCSV, "Code,"+name+"\nTIED-1,"+cell+"\n"); !strings.Contains(got, name) || strings.Contains(got, "1 created") {
 			t.Errorf("%s:\n%s", column, got)
 		}
 	}
-	if got := w.imported("offers", FormatCSV, "Code,Archived,Fin\nOVER-1,1,31 Oct 2199\n"); !strings.HasPrefix(got, "1 created") || w.Voucher("OVER-1").Active || w.Voucher("OVER-1").ExpirationDate.String() != "2199-11-01T00:00:00.000Z" {
+	if got := w.imported("offers", jobs.FormatCSV, "Code,Archived,Fin\nOVER-1,1,31 Oct 2199\n"); !strings.HasPrefix(got, "1 created") || w.Voucher("OVER-1").Active || w.Voucher("OVER-1").ExpirationDate.String() != "2199-11-01T00:00:00.000Z" {
 		t.Error(got)
 	}
-	if got := w.imported("offers", FormatCSV, "Code,Eingelöst\nGONE-1,ja\n"); !strings.HasPrefix(got, "1 created") || w.Voucher("GONE-1").Redemption.RedeemedQuantity != 1 {
+	if got := w.imported("offers", jobs.FormatCSV, "Code,Eingelöst\nGONE-1,ja\n"); !strings.HasPrefix(got, "1 created") || w.Voucher("GONE-1").Redemption.RedeemedQuantity != 1 {
 		t.Error(got)
 	}
-	if got := w.imported("offers", FormatCSV, "Code,Per Customer,Last Day,Channel,Note,metadata.Spent,Store\nKEPT-1,1,2199-01-31,web,7 of us,4500,17\n"); !strings.HasPrefix(got, "1 created") {
+	if got := w.imported("offers", jobs.FormatCSV, "Code,Per Customer,Last Day,Channel,Note,metadata.Spent,Store\nKEPT-1,1,2199-01-31,web,7 of us,4500,17\n"); !strings.HasPrefix(got, "1 created") {
 		t.Fatal(got)
 	}
 	v := w.Voucher("KEPT-1")
@@ -89,7 +90,7 @@ func TestColumnsOfFiguresAreNoMetadata(t *testing.T) {
 func TestOrdinaryColumnsAreMetadata(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"plain","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
-	got := w.imported("plain", FormatCSV, "code,shop,batch,note,phone,created at,to,from,order,age,PLZ,date\n"+
+	got := w.imported("plain", jobs.FormatCSV, "code,shop,batch,note,phone,created at,to,from,order,age,PLZ,date\n"+
 		"UA-1,4,17,5,491511234567,1/4/2026 10:22,Ann,Bob,1001,41,89073,2026-12-01\n")
 	if !strings.HasPrefix(got, "1 created") {
 		t.Errorf("a file with ordinary columns: %s", got)
@@ -116,21 +117,21 @@ func TestRowsThatAreNoCodes(t *testing.T) {
 	w.Campaign(`{"name":"cards","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	for _, last := range []string{"Total,5000", "TOTAL 2 cards,7500", "Total: 2,", "Sum,99", "Exported 2026-12-20,", "Thank you,", "#N/A,5000", "#REF!,10", "null,1", "undefined,1", "N/A,1",
 		"-,1", "***,1", "TRUE,10", "1.23457E+15,2500", "Code,"} {
-		got := w.imported("cards", FormatCSV, "Code,Gift Amount\nSUM-1,5000\n"+last+"\n")
+		got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount\nSUM-1,5000\n"+last+"\n")
 		if !strings.Contains(got, "\n2,") || strings.Contains(got, "\n2,SUM") {
 			t.Errorf("%s:\n%s", last, got)
 		}
 	}
-	if got := w.imported("cards", FormatCSV, "Code,Gift Amount\nTWO-1,5000\nTWO-2,2500\n2,7500\n"); !strings.HasPrefix(got, "2 created") {
+	if got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount\nTWO-1,5000\nTWO-2,2500\n2,7500\n"); !strings.HasPrefix(got, "2 created") {
 		t.Error(got)
 	}
-	if got := w.imported("cards", FormatCSV, "Code,Gift Amount\nSUM 1,5000\nSUM-2,5000\nBLACK FRIDAY,100\n4E12,100\n12,100\n"); !strings.HasPrefix(got, "5 created") {
+	if got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount\nSUM 1,5000\nSUM-2,5000\nBLACK FRIDAY,100\n4E12,100\n12,100\n"); !strings.HasPrefix(got, "5 created") {
 		t.Error(got)
 	}
-	if got := w.imported("cards", FormatCSV, "Code,Gift Amount\n=\"0012\",5000\n\"=\"\"0013\"\"\",\"5000\"\n=\"0014\",=\"5000\"\n"); !strings.HasPrefix(got, "3 created") || w.Voucher("0014").Gift.Balance.Or(0) != 5000 {
+	if got := w.imported("cards", jobs.FormatCSV, "Code,Gift Amount\n=\"0012\",5000\n\"=\"\"0013\"\"\",\"5000\"\n=\"0014\",=\"5000\"\n"); !strings.HasPrefix(got, "3 created") || w.Voucher("0014").Gift.Balance.Or(0) != 5000 {
 		t.Errorf("formulas that are a text: %s", got)
 	}
-	if got := w.imported("cards", FormatJSON, `[{"code":"undefined"},{"code":"1.2E+15"},{"code":"JSON-1"}]`); !strings.HasPrefix(got, "1 created") {
+	if got := w.imported("cards", jobs.FormatJSON, `[{"code":"undefined"},{"code":"1.2E+15"},{"code":"JSON-1"}]`); !strings.HasPrefix(got, "1 created") {
 		t.Error(got)
 	}
 }
@@ -139,8 +140,8 @@ func TestRowsThatAreNoCodes(t *testing.T) {
 func TestCodeWithoutOwner(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("offers", "", "")
-	w.imported("offers", FormatCSV, "Code,Customer Id\nFREE-1,NULL\nFREE-2,0\nFREE-3,null\nHELD-1,17\n")
-	w.imported("offers", FormatJSON, `[{"code":"FREE-4","holder_id":"null"}]`)
+	w.imported("offers", jobs.FormatCSV, "Code,Customer Id\nFREE-1,NULL\nFREE-2,0\nFREE-3,null\nHELD-1,17\n")
+	w.imported("offers", jobs.FormatJSON, `[{"code":"FREE-4","holder_id":"null"}]`)
 	for _, code := range []string{"FREE-1", "FREE-2", "FREE-3", "FREE-4"} {
 		if v := w.Voucher(code); v.HolderID != "" {
 			t.Errorf("%s is held by %s", code, v.HolderID)
@@ -162,14 +163,14 @@ func TestItemFieldsAreNotSilentlyIgnored(t *testing.T) {
 		if err := wire.Decode([]byte(body), &req); err == nil {
 			t.Errorf("POST takes %s", body)
 		}
-		if got := w.imported("", FormatJSON, "["+body+"]"); !strings.Contains(got, "1,ITEM-1,") {
+		if got := w.imported("", jobs.FormatJSON, "["+body+"]"); !strings.Contains(got, "1,ITEM-1,") {
 			t.Errorf("%s: %s", body, got)
 		}
 	}
-	if got := w.imported("", FormatJSON, `[{"code":"UNIT-1","type":"GIFT_VOUCHER","gift":{"amount":50}},{"code":"UNIT-2","type":"GIFT_VOUCHER","gift":{"amount":50.00}}]`); !strings.HasPrefix(got, "refused") {
+	if got := w.imported("", jobs.FormatJSON, `[{"code":"UNIT-1","type":"GIFT_VOUCHER","gift":{"amount":50}},{"code":"UNIT-2","type":"GIFT_VOUCHER","gift":{"amount":50.00}}]`); !strings.HasPrefix(got, "refused") {
 		t.Errorf("50.00 is 0.50: %s", got)
 	}
-	if got := w.imported("", FormatJSON, `[{"code":"UNIT-3","type":"GIFT_VOUCHER","gift":{"amount":5000.0,"spent":0,"effect":null},"redemption":{"object":"list","url":"x"}}]`); !strings.HasPrefix(got, "1 created") {
+	if got := w.imported("", jobs.FormatJSON, `[{"code":"UNIT-3","type":"GIFT_VOUCHER","gift":{"amount":5000.0,"spent":0,"effect":null},"redemption":{"object":"list","url":"x"}}]`); !strings.HasPrefix(got, "1 created") {
 		t.Error(got)
 	}
 }
@@ -190,7 +191,7 @@ func TestExportsKeepTheTerms(t *testing.T) {
 	other := newWorld(t, 1)
 	other.Campaign(`{"name":"to","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":50}}}`)
 	text := strings.ReplaceAll(file.String(), w.Voucher("TERMS-3").HolderID, "ann")
-	if got := other.imported("to", FormatCSV, text); !strings.HasPrefix(got, "4 created") {
+	if got := other.imported("to", jobs.FormatCSV, text); !strings.HasPrefix(got, "4 created") {
 		t.Fatalf("%s\n%s", got, &file)
 	}
 	for _, code := range []string{"TERMS-1", "TERMS-2", "TERMS-3", "TERMS-4"} {

@@ -190,20 +190,11 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	return spec, j.e.vouchers.CreateTerms(ctx, &c, &ref, code.Issued, campaign, row)
 }
 
-// Formats of an import.
-const (
-	FormatCSV  = jobs.FormatCSV
-	FormatJSON = jobs.FormatJSON
-)
-
-// ImportFormat is FormatCSV or FormatJSON.
-type ImportFormat = string
-
-func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire.Error {
+func spoolError(c *core.Call, err error, format string, limit int64) *wire.Error {
 	switch {
 	case errors.Is(err, jobs.ErrUploadTooLarge):
 		text := fmt.Sprintf("The size limit for %s files is %d bytes", strings.ToUpper(format), limit)
-		if format == FormatJSON {
+		if format == jobs.FormatJSON {
 			text += fmt.Sprintf(", and for CSV files %d", coupon.UploadBytesMax)
 		}
 		return core.Fail(c, wire.KeyPayloadTooLarge, text)

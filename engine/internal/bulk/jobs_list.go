@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -62,7 +63,7 @@ func (b *Bulk) undoneAt(job *catalog.Job) (at int64) {
 }
 
 // AsyncActions lists jobs.
-func (b *Bulk) AsyncActions(ctx context.Context, c core.Call, page lists.Page) (*wire.List[wire.AsyncAction], error) {
+func (b *Bulk) AsyncActions(ctx context.Context, c core.Call, page queries.Page) (*wire.List[wire.AsyncAction], error) {
 	v, p, err := b.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

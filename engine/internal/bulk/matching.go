@@ -21,6 +21,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -122,10 +123,10 @@ func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any
 	_ = list.Close() // cannot fail; unblocks the writer
 	<-written
 	if err != nil {
-		return nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+		return nil, spoolError(c, err, jobs.FormatCSV, coupon.UploadBytesMax)
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: kind, Spool: name, Digest: digest, Total: total}}
-	opts := &jobs.ImportParams{Format: FormatCSV, Rows: total, Listed: kind == wire.AsyncVouchersMatchingDelete}
+	opts := &jobs.ImportParams{Format: jobs.FormatCSV, Rows: total, Listed: kind == wire.AsyncVouchersMatchingDelete}
 	if put.Params, err = opts.Encode(); err != nil {
 		return nil, core.AsWire(c, err)
 	}
@@ -146,7 +147,7 @@ type matching struct {
 	p        *catalog.Project
 	req      *wire.MatchingChange
 	set      wire.CodeFields
-	query    lists.VoucherQuery
+	query    queries.VoucherQuery
 	many     campaigns.BulkChange
 	count    int64            // changed codes
 	balances map[string]int64 // their balances by currency
@@ -170,7 +171,7 @@ func (b *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	if _, _, err := vouchers.EditLimits(c, wire.KeyInvalidVoucher, "change.", none, none, m.set.Redemption); err != nil {
 		return nil, err
 	}
-	m.query = lists.VoucherQuery{Page: lists.Page{Limit: lists.ExportPage, Filters: string(req.Filters)}, Campaign: req.CampaignID, Before: wire.Time(b.core.Clock.UnixMilli() + 1)}
+	m.query = queries.VoucherQuery{Page: queries.Page{Limit: lists.ExportPage, Filters: string(req.Filters)}, Campaign: req.CampaignID, Before: wire.Time(b.core.Clock.UnixMilli() + 1)}
 	if req.Search != "" {
 		text, err := json.Marshal(map[string]string{lists.SearchField: req.Search})
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +17,7 @@ import (
 func TestImportPINs(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":9000}}}`)
-	job := w.importJob(w.Call, &ImportRequest{Campaign: "cards", Format: FormatJSON}, `[{"code":"CARD-A","pin":"0XQZ42"},{"code":"CARD-B"},
+	job := w.importJob(w.Call, &ImportRequest{Campaign: "cards", Format: jobs.FormatJSON}, `[{"code":"CARD-A","pin":"0XQZ42"},{"code":"CARD-B"},
 		{"code":"CARD-C","pin":"XQZ!7"},{"code":"CARD-D","draw_pin":true},{"code":"CARD-E","has_pin":true},{"code":"CARD-A","pin":"XQZ9"},{"code":"CARD-F","pin":987654}]`)
 	w.reopen()
 	w.Declined("CARD-A", order50, wire.KeyPINRequired)
@@ -90,7 +91,7 @@ func TestImportChangesPINs(t *testing.T) {
 	w.Create("CARD-A", `{"gift":{"amount":9000},"metadata":{"PIN":"4711"}}`)
 	w.Create("CARD-B", `{"gift":{"amount":9000}}`)
 	change := func(c core.Call, list string) error {
-		_, err := w.ImportRows(t.Context(), c, wire.AsyncVouchersUpdate, FormatJSON, strings.NewReader(list))
+		_, err := w.ImportRows(t.Context(), c, wire.AsyncVouchersUpdate, jobs.FormatJSON, strings.NewReader(list))
 		w.awaitJobs()
 		return err
 	}
@@ -125,7 +126,7 @@ func TestExportMarksCardsWithPIN(t *testing.T) {
 		into := func(name string, hints wire.ImportHints, file string) (rejects string) {
 			w.Call = w.Project(fmt.Sprint(name, i), "ADMIN")
 			var list strings.Builder
-			w.OK(w.RejectsCSV(t.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file).AsyncActionID, &list))
+			w.OK(w.RejectsCSV(t.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: jobs.FormatCSV, ImportHints: hints}, file).AsyncActionID, &list))
 			w.Redeem("CARD-A", order50)
 			return list.String()
 		}

@@ -13,9 +13,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/messages"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -330,7 +330,7 @@ func (b *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 // and so already applied.
 func (b *Bulk) isOpeningBalance(ctx context.Context, c core.Call, card string, amount int64) (bool, error) {
 	first := int64(0)
-	for page, more := (lists.Page{Limit: coupon.ListLimitMax}), true; more; {
+	for page, more := (queries.Page{Limit: coupon.ListLimitMax}), true; more; {
 		ledger, err := b.vouchers.Transactions(ctx, c, card, page) // newest first
 		if err != nil {
 			return false, err

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,12 +27,12 @@ func TestImportedIgnoredLimitIsRejected(t *testing.T) {
 	const file = `[{"code":"SALE-1"},{"code":"SALE-2","duration":"repeating"},{"code":"SALE-3"}]`
 	w := newWorld(t, 1)
 	w.TenPercent("sale", "", "")
-	_, report, err := w.ImportFile(t.Context(), w.Call, &ImportRequest{Campaign: "sale", Format: FormatJSON, DryRun: true}, strings.NewReader(file))
+	_, report, err := w.ImportFile(t.Context(), w.Call, &ImportRequest{Campaign: "sale", Format: jobs.FormatJSON, DryRun: true}, strings.NewReader(file))
 	w.OK(err)
 	if notes := jsonOf(t, report.Notes); !strings.Contains(notes, "duration") {
 		t.Errorf("got the notes %s, want one for duration", notes)
 	}
-	if got := w.imported("sale", FormatJSON, file); !strings.HasPrefix(got, "2 created") {
+	if got := w.imported("sale", jobs.FormatJSON, file); !strings.HasPrefix(got, "2 created") {
 		t.Errorf("got %s, want 2 created", got)
 	}
 }

@@ -273,7 +273,7 @@ func (b *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	return b.ImportRows(ctx, c, kind, FormatJSON, bytes.NewReader(body))
+	return b.ImportRows(ctx, c, kind, jobs.FormatJSON, bytes.NewReader(body))
 }
 
 // authorizeCardChanges checks card permissions for every row before the job is created.

@@ -36,7 +36,7 @@ func TestLargeProductImportSharesCommands(t *testing.T) {
 		file = fmt.Appendf(file, "p%d,1.00,acme\n", i)
 	}
 
-	result := w.rows(wire.AsyncProductsImport, FormatCSV, string(file)).Result
+	result := w.rows(wire.AsyncProductsImport, jobs.FormatCSV, string(file)).Result
 	if result.DoneCount != products-1 || result.FailedCount != 1 || result.Failed[0].Row != 1 {
 		t.Errorf("done = %d with failures %v, want %d and row 1", result.DoneCount, result.Failed, products-1)
 	}
@@ -45,7 +45,7 @@ func TestLargeProductImportSharesCommands(t *testing.T) {
 	}
 
 	before := w.Core.Catalog.View().JournalLast()
-	w.rows(wire.AsyncProductsImport, FormatCSV, strings.Replace(string(file), "p7,1.00", "p7,2.00", 1))
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, strings.Replace(string(file), "p7,1.00", "p7,2.00", 1))
 
 	if got, want := w.productRecords(before), map[string]int{"product.updated": 1}; !maps.Equal(got, want) {
 		t.Errorf("audit records after changing one row = %v, want %v", got, want)
@@ -56,7 +56,7 @@ func TestSmallProductImportAuditsEachChange(t *testing.T) {
 	w := newWorld(t, 1)
 
 	for range 2 {
-		w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
+		w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
 	}
 
 	if got, want := w.productRecords(0), map[string]int{"product.created": 2}; !maps.Equal(got, want) {
@@ -66,7 +66,7 @@ func TestSmallProductImportAuditsEachChange(t *testing.T) {
 
 func TestSmallProductImportIsOneCommand(t *testing.T) {
 	w := newWorld(t, 1)
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,price\ntea,1.00\nmug,2.00\n")
 
 	commands := map[uint64]bool{}
 	w.Core.Catalog.View().EachDocument(w.Call.Caller.Project, catalog.DocumentProduct, func(d *catalog.Document) { commands[d.Version] = true })

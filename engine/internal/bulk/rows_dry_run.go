@@ -17,7 +17,7 @@ import (
 const previewRowsMax = 5
 
 // TryRows is a dry run of ImportRows, with the same validation of each row.
-func (b *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.ImportReport, error) {
+func (b *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format string, body io.Reader) (*wire.ImportReport, error) {
 	return b.dryRunRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
 }
 

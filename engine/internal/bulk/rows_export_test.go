@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,10 +18,10 @@ import (
 func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 	for _, currency := range []string{"EUR", "HUF", "JPY", "KWD"} {
 		w, ctx := newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = currency }), context.Background()
-		w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price,attributes\nboot,Boot,90,\"size,colour\"\n")
+		w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,name,price,attributes\nboot,Boot,90,\"size,colour\"\n")
 		boot, err := w.Campaigns.Product(ctx, w.Call, "boot")
 		w.OK(err)
-		w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,price\nboot,boot-44,95\n")
+		w.rows(wire.AsyncSKUsImport, jobs.FormatCSV, "product_id,source_id,price\nboot,boot-44,95\n")
 		sku, err := w.Campaigns.SKU(ctx, w.Call, "boot-44")
 		w.OK(err)
 		f := func(object, columns string) {
@@ -42,7 +43,7 @@ func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 					file = changed.String()
 				}
 				kind := map[string]string{"product": wire.AsyncProductsImport, "sku": wire.AsyncSKUsImport}[object]
-				if done := w.rows(kind, FormatCSV, file); done.Result.DoneCount != 1 {
+				if done := w.rows(kind, jobs.FormatCSV, file); done.Result.DoneCount != 1 {
 					t.Errorf("%s: %+v", file, done.Result)
 				}
 				b, err := w.Campaigns.Product(ctx, w.Call, "boot")
@@ -66,7 +67,7 @@ func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 // Without this a list that has such a column for something else loses it.
 func TestFreeFormPriceUnitIsMetadata(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price,price_unit\ntea,4.50,kg\nrice,450,minor\noat,450,major\n")
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id,price,price_unit\ntea,4.50,kg\nrice,450,minor\noat,450,major\n")
 	f := func(id string, price int64, metadata string) {
 		t.Helper()
 		p, err := w.Campaigns.Product(ctx, w.Call, id)

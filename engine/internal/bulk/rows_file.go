@@ -21,7 +21,7 @@ import (
 
 // ImportRows durably stores a file with its digest and starts a job that upserts one object per
 // row. The job survives crashes.
-func (b *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
+func (b *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format string, body io.Reader) (*wire.Accepted, error) {
 	return b.importRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
 }
 
@@ -59,8 +59,8 @@ func (b *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, 
 	return accepted, nil
 }
 
-func rowsBytesMax(format ImportFormat) int64 {
-	if format == FormatJSON {
+func rowsBytesMax(format string) int64 {
+	if format == jobs.FormatJSON {
 		return jobs.JSONBytesMax
 	}
 	return coupon.UploadBytesMax
@@ -114,7 +114,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	f.params.Variants = req.Kind == wire.AsyncProductsImport
 	file, err := b.Jobs.Runner.RowsWith(ctx, name, req.Kind, &f.params, func(row *jobs.Row) {
 		f.storedBytesMax += storedBytesMax(row)
-		if req.Format != FormatCSV {
+		if req.Format != jobs.FormatCSV {
 			return
 		}
 		if session == nil {
@@ -146,7 +146,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 	r.Notes = append(r.Notes, long.notes()...)
 	f.settleVariants(&k)
 	detection := mapping.Detection{Settings: map[string]string{}}
-	if req.Format == FormatCSV {
+	if req.Format == jobs.FormatCSV {
 		list.Ask(session, opts)
 		session.SkipTotal(last, opts)
 		if opts.Dates != "" || opts.Meanings != nil || opts.Map != nil {

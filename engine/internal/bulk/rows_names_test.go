@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,9 +16,9 @@ import (
 // find them, and the prices of half of Europe are refused.
 func TestNamesOfOtherSystems(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
-	w.rows(wire.AsyncCustomersImport, FormatCSV, "Customer ID,First Name,Last Name,Email,Default Address City,Phone,Tags\n"+
+	w.rows(wire.AsyncCustomersImport, jobs.FormatCSV, "Customer ID,First Name,Last Name,Email,Default Address City,Phone,Tags\n"+
 		"'6940095431,Ann,Lee,ann@example.com,Ulm,'+49151,vip\n")
-	w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Nachname;Vorname;E-Mail;Ort;Mail\r\nK-2;Maß;Bo;bo@example.com;Bonn;x\r\n")
+	w.rows(wire.AsyncCustomersImport, jobs.FormatCSV, "Kundennummer;Nachname;Vorname;E-Mail;Ort;Mail\r\nK-2;Maß;Bo;bo@example.com;Bonn;x\r\n")
 	for id, want := range map[string]string{"6940095431": `Ann Lee ann@example.com Ulm {"Tags":"vip"}`, "K-2": `Bo Maß bo@example.com Bonn {"Mail":"x"}`} {
 		got, err := w.Customers.Customer(ctx, w.Call, id)
 		w.OK(err)
@@ -25,19 +26,19 @@ func TestNamesOfOtherSystems(t *testing.T) {
 			t.Errorf("%s is %s, want %s", id, is, want)
 		}
 	}
-	w.rows(wire.AsyncCustomersImport, FormatCSV, "source_id,name,first name,customer id\nc,Cy Fox,Cy,7\n")
+	w.rows(wire.AsyncCustomersImport, jobs.FormatCSV, "source_id,name,first name,customer id\nc,Cy Fox,Cy,7\n")
 	cy, err := w.Customers.Customer(ctx, w.Call, "c")
 	w.OK(err)
 	if cy.Name != "Cy Fox" || string(cy.Metadata) != `{"customer id":"7","first name":"Cy"}` {
 		t.Errorf("names beside ours: %+v %s", cy, cy.Metadata)
 	}
 
-	born := w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Geburtsdatum\nd;31.12.1990\ne;31.02.1990\n")
+	born := w.rows(wire.AsyncCustomersImport, jobs.FormatCSV, "Kundennummer;Geburtsdatum\nd;31.12.1990\ne;31.02.1990\n")
 	if dan, err := w.Customers.Customer(ctx, w.Call, "d"); err != nil || dan.Birthdate != "1990-12-31" || born.Result.FailedCount != 1 {
 		t.Errorf("birthdates: %v, %+v, %+v", err, dan, born.Result)
 	}
 
-	done := w.rows(wire.AsyncProductsImport, FormatCSV, "Artikelnummer;Bezeichnung;Preis\nt;Tee;12,50 $\nu;Uhr;1.250,00\nv;Vase;1.250\nw;Wolle;12,50 €\n")
+	done := w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "Artikelnummer;Bezeichnung;Preis\nt;Tee;12,50 $\nu;Uhr;1.250,00\nv;Vase;1.250\nw;Wolle;12,50 €\n")
 	if r := done.Result; r.DoneCount != 2 || r.FailedCount != 2 {
 		t.Errorf("%+v", r)
 	}
@@ -53,7 +54,7 @@ func TestCodesOfCustomersInOtherLanguages(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	for i, name := range []string{"Vevőkód", "Ügyfélkód", "Azonosító", "UGYFELKOD", "Customer code", "Kundencode", "Code client", "Código de cliente", "Codice cliente", "Klantcode", "Kod klienta", "Kód zákazníka", "Kundnummer", "Kundenr.", "Müşteri kodu"} {
 		id := fmt.Sprintf("k-%d", i)
-		w.rows(wire.AsyncCustomersImport, FormatCSV, name+";Name\n"+id+";Ann\n")
+		w.rows(wire.AsyncCustomersImport, jobs.FormatCSV, name+";Name\n"+id+";Ann\n")
 		if got, err := w.Customers.Customer(ctx, w.Call, id); err != nil || got.SourceID != id || string(got.Metadata) != "{}" {
 			t.Errorf("%s: %v, %+v", name, err, got)
 		}
@@ -66,7 +67,7 @@ func TestRowsWithoutAUsableName(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(kind, header, row, want string) {
 		t.Helper()
-		job, list := w.rows(kind, FormatCSV, header+"\n"+row+"\n"), bytes.Buffer{}
+		job, list := w.rows(kind, jobs.FormatCSV, header+"\n"+row+"\n"), bytes.Buffer{}
 		if want == "" {
 			if job.Result.DoneCount != 1 {
 				t.Errorf("%s: %+v", row, job.Result)
@@ -95,7 +96,7 @@ func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 	headers := []string{"password", "passwd", "password_hash", "Encrypted Password", "user_pass", "Passwort", "mot de passe", "contraseña", "contrasen\u0303a",
 		"metadata.Password", "PWD", "Senha"}
 	for i, header := range headers {
-		accepted, err := w.ImportRows(ctx, w.Call, wire.AsyncCustomersImport, FormatCSV, strings.NewReader(fmt.Sprintf("source_id;%s;Passport\nc%d;opensesame;P-1\n", header, i)))
+		accepted, err := w.ImportRows(ctx, w.Call, wire.AsyncCustomersImport, jobs.FormatCSV, strings.NewReader(fmt.Sprintf("source_id;%s;Passport\nc%d;opensesame;P-1\n", header, i)))
 		w.OK(err)
 		if accepted.Notes == nil || !slices.Contains(*accepted.Notes, "skipped, because Scrip does not store customer passwords: "+header) || !slices.Equal(*accepted.MetadataColumns, []string{"Passport"}) {
 			t.Errorf("%s: %+v, %+v", header, accepted.Notes, accepted.MetadataColumns)
@@ -109,7 +110,7 @@ func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 			t.Errorf("%s is kept: %s", header, customer.Metadata)
 		}
 	}
-	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;metadata.Password\nwifi;for guests\n")
+	w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id;metadata.Password\nwifi;for guests\n")
 	if p, err := w.Campaigns.Product(ctx, w.Call, "wifi"); err != nil || string(p.Metadata) != `{"Password":"for guests"}` {
 		t.Errorf("a product: %v, %+v", err, p)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,13 +23,13 @@ func TestProductImportNeedsRoomOnlyForNewRows(t *testing.T) {
 	}
 
 	before := w.Core.Catalog.View().JournalLast()
-	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader(string(file)+"extra,\n"))
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader(string(file)+"extra,\n"))
 	w.Wants(err, wire.KeyCapacity)
 	if written := w.Core.Catalog.View().JournalLast() - before; written != 0 {
 		t.Errorf("the rejected import made %d changes, want 0", written)
 	}
 
-	_, err = w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, bytes.NewReader(file))
+	_, err = w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, jobs.FormatCSV, bytes.NewReader(file))
 	w.OK(err)
 }
 
@@ -38,7 +39,7 @@ func TestProductImportIgnoresTheMemoryBudget(t *testing.T) {
 		t.Fatal("the memory budget is not full")
 	}
 
-	if done := w.rows(wire.AsyncProductsImport, FormatCSV, "source_id\ntea\n").Result.DoneCount; done != 1 {
+	if done := w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "source_id\ntea\n").Result.DoneCount; done != 1 {
 		t.Errorf("imported products = %d, want 1", done)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,7 +23,7 @@ func TestExportsImportOnAnotherServer(t *testing.T) {
 		here.OK(err)
 	}
 	file := here.export("customer", fields)
-	if r := exists.rows(wire.AsyncCustomersImport, FormatCSV, file).Result; r.DoneCount != 4 || r.FailedCount != 0 {
+	if r := exists.rows(wire.AsyncCustomersImport, jobs.FormatCSV, file).Result; r.DoneCount != 4 || r.FailedCount != 0 {
 		t.Fatalf("%+v\n%s", r, file)
 	}
 	ann, err := exists.Customers.Customer(ctx, exists.Call, "ann")
@@ -31,14 +32,14 @@ func TestExportsImportOnAnotherServer(t *testing.T) {
 		t.Errorf("%+v %s\n%s", ann, ann.Metadata, file)
 	}
 	// The same file on its own server changes nobody, and makes nobody new.
-	here.rows(wire.AsyncCustomersImport, FormatCSV, file)
+	here.rows(wire.AsyncCustomersImport, jobs.FormatCSV, file)
 	if again := here.export("customer", fields); again != file {
 		t.Errorf("after its own import the export is\n%s\nbefore\n%s", again, file)
 	}
 
 	_, err = here.Campaigns.PutProduct(ctx, here.Call, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"boot","name":"Boot","price":9050,"attributes":["color","size"]}`))
 	here.OK(err)
-	exists.rows(wire.AsyncProductsImport, FormatCSV, here.export("product", `"parameters":{}`))
+	exists.rows(wire.AsyncProductsImport, jobs.FormatCSV, here.export("product", `"parameters":{}`))
 	boot, err := exists.Campaigns.Product(ctx, exists.Call, "boot")
 	exists.OK(err)
 	if boot.Price.Value != 9050 || len(boot.Attributes) != 2 || len(boot.Metadata) > 2 {
@@ -50,7 +51,7 @@ func TestExportsImportOnAnotherServer(t *testing.T) {
 // without a word.
 func TestRowsOfAnyTable(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
-	accepted, err := w.ImportRows(ctx, w.Call, wire.AsyncCustomersImport, FormatCSV, strings.NewReader("Our customers\r\n\r\nSource_ID;Name;Stadt\r\nk1;J\xfcrgen;K\xf6ln\r\n;;\r\n"))
+	accepted, err := w.ImportRows(ctx, w.Call, wire.AsyncCustomersImport, jobs.FormatCSV, strings.NewReader("Our customers\r\n\r\nSource_ID;Name;Stadt\r\nk1;J\xfcrgen;K\xf6ln\r\n;;\r\n"))
 	w.OK(err)
 	if accepted.Notes == nil || strings.Join(*accepted.Notes, "; ") != "read as Windows-1252; 1 row above the header skipped" {
 		t.Errorf("%+v", accepted.Notes)

@@ -5,10 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (w *world) rows(kind string, format ImportFormat, file string) *wire.AsyncAction {
+func (w *world) rows(kind string, format string, file string) *wire.AsyncAction {
 	w.Helper()
 	ctx := context.Background()
 	accepted, err := w.ImportRows(ctx, w.Call, kind, format, strings.NewReader(file))
@@ -29,7 +30,7 @@ func TestFilesOfCustomersAndProducts(t *testing.T) {
 	_, err := w.Campaigns.PutMetadataSchema(ctx, w.Call, "", &wire.MetadataSchemaPut{RelatedObject: "product",
 		Properties: wire.Raw(`{"Weight":{"type":"number","optional":true},"Tags":{"type":"string","array":true,"optional":true}}`)})
 	w.OK(err)
-	done := w.rows(wire.AsyncProductsImport, FormatCSV, "Name,source_id,price,attributes,Weight,Tags,Season\n"+
+	done := w.rows(wire.AsyncProductsImport, jobs.FormatCSV, "Name,source_id,price,attributes,Weight,Tags,Season\n"+
 		`Boot,boot,90.5,"color,size",1.5,"warm,high",winter`+"\n"+
 		"Hat,hat,12.345,,,,\nCap,cap,,,heavy,,\n,,,,,,x\n")
 	if r := done.Result; r.DoneCount != 1 || r.FailedCount != 3 || r.Failed[0].Code != "" && r.Failed[0].Code != "hat" || r.Failed[1].Code != "cap" {
@@ -40,25 +41,25 @@ func TestFilesOfCustomersAndProducts(t *testing.T) {
 	if boot.Price.Value != 9050 || len(boot.Attributes) != 2 || string(boot.Metadata) != `{"Season":"winter","Tags":["warm","high"],"Weight":1.5}` {
 		t.Errorf("%+v %s", boot, boot.Metadata)
 	}
-	w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,sku,price,currency,attributes\nboot,boot-44,Boot 44,95,JPY,{'color':'blue'}\n")
+	w.rows(wire.AsyncSKUsImport, jobs.FormatCSV, "product_id,source_id,sku,price,currency,attributes\nboot,boot-44,Boot 44,95,JPY,{'color':'blue'}\n")
 	sku, err := w.Campaigns.SKU(ctx, w.Call, "boot-44")
 	w.OK(err)
 	if sku.Price.Value != 95 || string(sku.Attributes) != `{"color":"blue"}` || sku.ProductID != boot.ID {
 		t.Errorf("%+v", sku)
 	}
-	w.rows(wire.AsyncProductsUpdate, FormatJSON, `[{"source_id":"boot","price":7000,"metadata":{"Season":null}}]`)
+	w.rows(wire.AsyncProductsUpdate, jobs.FormatJSON, `[{"source_id":"boot","price":7000,"metadata":{"Season":null}}]`)
 	if boot, err = w.Campaigns.Product(ctx, w.Call, "boot"); err != nil || boot.Price.Value != 7000 || boot.Name != "Boot" || strings.Contains(string(boot.Metadata), "Season") {
 		t.Errorf("%v %+v", err, boot)
 	}
 
-	w.rows(wire.AsyncCustomersImport, FormatCSV, "Name,Source_id,Email,Address_City,Address_Country,level\nAnn,ann,ann@example.com,Ulm,DE,gold\n")
+	w.rows(wire.AsyncCustomersImport, jobs.FormatCSV, "Name,Source_id,Email,Address_City,Address_Country,level\nAnn,ann,ann@example.com,Ulm,DE,gold\n")
 	ann, err := w.Customers.Customer(ctx, w.Call, "ann")
 	w.OK(err)
 	if ann.Name != "Ann" || ann.Address == nil || ann.Address.City != "Ulm" || string(ann.Metadata) != `{"level":"gold"}` {
 		t.Errorf("%+v", ann)
 	}
 	// A shop brings its orders along: whoever ordered is not new any more.
-	w.rows(wire.AsyncOrdersImport, FormatJSON, `[{"source_id":"old-1","status":"PAID","amount":700,"customer":{"source_id":"ann"}}]`)
+	w.rows(wire.AsyncOrdersImport, jobs.FormatJSON, `[{"source_id":"old-1","status":"PAID","amount":700,"customer":{"source_id":"ann"}}]`)
 	w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
 	if ann, err = w.Customers.Customer(ctx, w.Call, "ann"); err != nil || ann.Summary.Orders.TotalCount != 1 {
 		t.Errorf("%v %+v", err, ann.Summary)
@@ -79,7 +80,7 @@ func TestFilesOfCustomersAndProducts(t *testing.T) {
 		t.Errorf("%s", got)
 	}
 	for file, want := range map[string]string{"name\nBoot\n": "source_id", "source_id,Source_ID\na,b\n": "Duplicate column", "source_id\n": "no rows"} {
-		_, err := w.ImportRows(ctx, w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader(file))
+		_, err := w.ImportRows(ctx, w.Call, wire.AsyncProductsImport, jobs.FormatCSV, strings.NewReader(file))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v", file, err)
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +17,7 @@ sock,,,,,,,,
 
 func (w *world) importCatalog(file string, entries ...string) *wire.Accepted {
 	w.Helper()
-	req := &ImportRequest{Kind: wire.AsyncProductsImport, Format: FormatCSV, ImportHints: wire.ImportHints{Map: entries}}
+	req := &ImportRequest{Kind: wire.AsyncProductsImport, Format: jobs.FormatCSV, ImportHints: wire.ImportHints{Map: entries}}
 
 	return w.importJob(w.Call, req, file)
 }

@@ -57,13 +57,13 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	_ = list.Close() // cannot fail; unblocks the writer
 	total := <-created
 	if err != nil {
-		return nil, spoolError(&c, err, FormatCSV, coupon.UploadBytesMax)
+		return nil, spoolError(&c, err, jobs.FormatCSV, coupon.UploadBytesMax)
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, Undoes: job.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncVouchersUndo, Spool: name, Digest: digest, Total: total}}
 	if key, ok := b.core.Catalog.View().KeyOfJob(job); ok {
 		put.FreesHi, put.FreesLo = key.Hi, key.Lo
 	}
-	opts := &jobs.ImportParams{Format: FormatCSV, Withdraws: job.Made, Undoes: maker}
+	opts := &jobs.ImportParams{Format: jobs.FormatCSV, Withdraws: job.Made, Undoes: maker}
 	if put.Params, err = opts.Encode(); err != nil {
 		return nil, core.AsWire(&c, err)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -221,7 +222,7 @@ func (svc *Service) SetCampaignEnabled(ctx context.Context, c core.Call, ref str
 }
 
 // Campaigns lists campaigns, excluding deleted ones.
-func (svc *Service) Campaigns(ctx context.Context, c core.Call, q lists.CampaignQuery) (*wire.List[wire.Campaign], error) {
+func (svc *Service) Campaigns(ctx context.Context, c core.Call, q queries.CampaignQuery) (*wire.List[wire.Campaign], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -236,7 +237,7 @@ func (svc *Service) Campaigns(ctx context.Context, c core.Call, q lists.Campaign
 	return lists.ListCatalog(ctx, svc.lists, &c, p, q.Page, &l)
 }
 
-func isSelected(m *catalog.Campaign, q *lists.CampaignQuery) bool {
+func isSelected(m *catalog.Campaign, q *queries.CampaignQuery) bool {
 	hasType := q.CampaignType == "" || m.CampaignType == q.CampaignType
 	endsAfter := q.ValidAfter == 0 || m.End == 0 || m.End > int64(q.ValidAfter)
 	startsBefore := q.ValidBefore == 0 || m.Start == 0 || m.Start < int64(q.ValidBefore)

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -82,7 +83,7 @@ func (svc *Service) Category(ctx context.Context, c core.Call, ref string) (*wir
 }
 
 // Categories lists categories.
-func (svc *Service) Categories(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Category], error) {
+func (svc *Service) Categories(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Category], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, categoryKind, p, wire.ListData, nil,
 		func(_ catalog.View, d *catalog.Document) wire.Category { return *domain.RenderCategory(d) })
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -77,7 +78,7 @@ func (svc *Service) ProductCollection(ctx context.Context, c core.Call, ref stri
 }
 
 // ProductCollections lists collections.
-func (svc *Service) ProductCollections(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.ProductCollection], error) {
+func (svc *Service) ProductCollections(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.ProductCollection], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, collectionKind, p, wire.ListData, nil,
 		func(v catalog.View, d *catalog.Document) wire.ProductCollection { return *svc.render.Collection(v, d) })
 }
@@ -163,7 +164,7 @@ func checkCollectionType(c *core.Call, stored string, req *wire.ProductCollectio
 }
 
 // CollectionProducts lists the products and SKUs that a collection has at the moment.
-func (svc *Service) CollectionProducts(ctx context.Context, c core.Call, ref string, p lists.Page) (*wire.List[wire.CollectionProduct], error) {
+func (svc *Service) CollectionProducts(ctx context.Context, c core.Call, ref string, p queries.Page) (*wire.List[wire.CollectionProduct], error) {
 	d, err := svc.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err

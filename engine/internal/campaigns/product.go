@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -160,7 +161,7 @@ func (svc *Service) Product(ctx context.Context, c core.Call, ref string) (*wire
 }
 
 // Products lists products.
-func (svc *Service) Products(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Product], error) {
+func (svc *Service) Products(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Product], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, productKind, p, wire.ListProducts, nil,
 		func(v catalog.View, d *catalog.Document) wire.Product { return *render.ProductWithSKUs(v, d) })
 }
@@ -180,7 +181,7 @@ func (svc *Service) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU
 }
 
 // SKUs lists the SKUs of a product.
-func (svc *Service) SKUs(ctx context.Context, c core.Call, product string, p lists.Page) (*wire.List[wire.SKU], error) {
+func (svc *Service) SKUs(ctx context.Context, c core.Call, product string, p queries.Page) (*wire.List[wire.SKU], error) {
 	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleViewer)
 	if err != nil {
 		return nil, err

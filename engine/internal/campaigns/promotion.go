@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -375,15 +376,8 @@ func (svc *Service) DeletePromotionTier(ctx context.Context, c core.Call, id str
 	return svc.vouchers.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, svc.render.TermsOf(v, domain.ProjectOf(&c, v), []byte(id)))
 }
 
-// TierQuery filters promotion tiers. Empty fields match everything.
-type TierQuery struct {
-	lists.Page
-	// Available filters by whether a tier is enabled and within its dates.
-	Available wire.Opt[bool]
-}
-
 // PromotionTiers lists the tiers of all campaigns in the order of creation.
-func (svc *Service) PromotionTiers(ctx context.Context, c core.Call, q TierQuery) (*wire.List[wire.PromotionTier], error) {
+func (svc *Service) PromotionTiers(ctx context.Context, c core.Call, q queries.TierQuery) (*wire.List[wire.PromotionTier], error) {
 	v, project, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

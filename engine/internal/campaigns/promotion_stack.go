@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -129,7 +130,7 @@ func (svc *Service) DeletePromotionStack(ctx context.Context, c core.Call, campa
 }
 
 // PromotionStacks lists the stacks of all campaigns in the order of creation.
-func (svc *Service) PromotionStacks(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.PromotionStack], error) {
+func (svc *Service) PromotionStacks(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.PromotionStack], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, stackKind, p, wire.ListData, nil,
 		func(v catalog.View, d *catalog.Document) wire.PromotionStack { return *svc.render.Stack(v, d) })
 }

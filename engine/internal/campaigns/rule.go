@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -207,7 +208,7 @@ func (svc *Service) DeleteValidationRule(ctx context.Context, c core.Call, id st
 }
 
 // ValidationRules lists validation rules.
-func (svc *Service) ValidationRules(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.ValidationRule], error) {
+func (svc *Service) ValidationRules(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.ValidationRule], error) {
 	v, project, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

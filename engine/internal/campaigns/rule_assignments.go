@@ -11,16 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// AssignmentQuery filters validation rule assignments. Empty fields match everything.
-type AssignmentQuery struct {
-	lists.Page
-	Rule    string // validation rule ID
-	Related string // campaign, voucher or promotion tier ID
-}
 
 // assignmentEntry is an assignment to a campaign or, through its terms, to a code or tier.
 type assignmentEntry struct {
@@ -32,12 +26,12 @@ type assignmentEntry struct {
 }
 
 // ValidationRuleAssignments lists a rule's assignments. An unknown rule has none.
-func (svc *Service) ValidationRuleAssignments(ctx context.Context, c core.Call, id string, p lists.Page) (*wire.List[wire.RuleAssignment], error) {
-	return svc.RuleAssignments(ctx, c, AssignmentQuery{Page: p, Rule: id})
+func (svc *Service) ValidationRuleAssignments(ctx context.Context, c core.Call, id string, p queries.Page) (*wire.List[wire.RuleAssignment], error) {
+	return svc.RuleAssignments(ctx, c, queries.AssignmentQuery{Page: p, Rule: id})
 }
 
 // RuleAssignments lists the assignments that match query.
-func (svc *Service) RuleAssignments(ctx context.Context, c core.Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
+func (svc *Service) RuleAssignments(ctx context.Context, c core.Call, query queries.AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
 	v, project, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -54,7 +55,7 @@ func (svc *Service) PutMetadataSchema(ctx context.Context, c core.Call, ref stri
 // MetadataSchemas lists the schemas matching filters, in the syntax of Page. ref names the list's
 // data field.
 func (svc *Service) MetadataSchemas(ctx context.Context, c core.Call, ref, filters string) (*wire.List[wire.MetadataSchema], error) {
-	return lists.ListDocuments(ctx, svc.lists, &c, domain.SchemaKind, lists.Page{Limit: catalog.PageMax, Filters: filters}, ref, nil,
+	return lists.ListDocuments(ctx, svc.lists, &c, domain.SchemaKind, queries.Page{Limit: catalog.PageMax, Filters: filters}, ref, nil,
 		func(_ catalog.View, d *catalog.Document) wire.MetadataSchema { return *domain.RenderSchema(d) })
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -130,7 +131,7 @@ func (svc *Service) Branch(ctx context.Context, c core.Call, ref string) (*wire.
 }
 
 // Branches lists stores, including closed ones.
-func (svc *Service) Branches(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Branch], error) {
+func (svc *Service) Branches(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Branch], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, branchKind, p, wire.ListData, nil, svc.renderBranch)
 }
 
@@ -145,7 +146,7 @@ func (svc *Service) Till(ctx context.Context, c core.Call, ref string) (*wire.Ti
 }
 
 // Tills lists registers, including closed ones.
-func (svc *Service) Tills(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Till], error) {
+func (svc *Service) Tills(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Till], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, tillKind, p, wire.ListData, nil, svc.renderRegister)
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,7 +16,7 @@ import (
 
 // Customers lists customers. A page requested with starting_after extends to the end of its last
 // millisecond, so that no customer is skipped.
-func (svc *Service) Customers(ctx context.Context, c core.Call, q lists.CustomerQuery) (*wire.List[wire.CustomerAnswer], error) {
+func (svc *Service) Customers(ctx context.Context, c core.Call, q queries.CustomerQuery) (*wire.List[wire.CustomerAnswer], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

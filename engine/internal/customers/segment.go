@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -71,7 +72,7 @@ func (svc *Service) Segment(ctx context.Context, c core.Call, ref string) (*wire
 }
 
 // Segments lists segments.
-func (svc *Service) Segments(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Segment], error) {
+func (svc *Service) Segments(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Segment], error) {
 	return lists.ListDocuments(ctx, svc.lists, &c, segmentKind, p, wire.ListData, nil,
 		func(v catalog.View, d *catalog.Document) wire.Segment { return *svc.renderSegment(v, d) })
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -94,7 +95,7 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 	}
 	out := &wire.List[wire.Event]{DataRef: wire.ListData, Data: []wire.Event{}, TotalIsEstimate: true}
 	scan := newEventScan(everyType)
-	limit = lists.SizeOf(lists.Page{Limit: limit})
+	limit = lists.SizeOf(queries.Page{Limit: limit})
 	for len(out.Data) < limit && !scan.isExhausted() {
 		ev, place, err := e.nextEvent(&c, at, scan)
 		if err != nil {

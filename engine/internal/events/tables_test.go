@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -87,8 +87,8 @@ func put[T any](table map[string]T, rows []T, id func(T) string) {
 func (w *warehouse) differs(of *world) string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	ctx, page := of.Context(), lists.Page{Limit: 100}
-	codes, err := of.Vouchers.Vouchers(ctx, of.Call, lists.VoucherQuery{Page: page})
+	ctx, page := of.Context(), queries.Page{Limit: 100}
+	codes, err := of.Vouchers.Vouchers(ctx, of.Call, queries.VoucherQuery{Page: page})
 	of.OK(err)
 	ledger := map[string]int64{}
 	for _, entry := range w.ledger {
@@ -103,7 +103,7 @@ func (w *warehouse) differs(of *world) string {
 			return fmt.Sprintf("%s has %d, and here %+v with a ledger of %d", v.Code, v.Gift.Balance.Value, row, ledger[v.ID])
 		}
 	}
-	orders, err := of.Orders.Orders(ctx, of.Call, lists.OrderQuery{Page: page})
+	orders, err := of.Orders.Orders(ctx, of.Call, queries.OrderQuery{Page: page})
 	of.OK(err)
 	for _, o := range orders.Data {
 		row := w.orders[o.ID]
@@ -135,7 +135,7 @@ func (w *warehouse) differs(of *world) string {
 	if left != stands["discount"]+stands["gift"] {
 		return fmt.Sprintf("orders have %d off, and redemptions %v", left, stands)
 	}
-	people, err := of.Customers.Customers(ctx, of.Call, lists.CustomerQuery{Page: page})
+	people, err := of.Customers.Customers(ctx, of.Call, queries.CustomerQuery{Page: page})
 	of.OK(err)
 	living := 0
 	for _, row := range w.customers {

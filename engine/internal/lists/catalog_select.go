@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/internal/productkeys"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +19,7 @@ import (
 const orderRelevance = "relevance"
 
 // selectCatalog returns a filtered or sorted page. It covers the whole list, so the total is exact.
-func selectCatalog[O, T any](ctx context.Context, e *Service, c *core.Call, project *catalog.Project, p Page, l *CatalogList[O, T]) (*wire.List[T], error) {
+func selectCatalog[O, T any](ctx context.Context, e *Service, c *core.Call, project *catalog.Project, p queries.Page, l *CatalogList[O, T]) (*wire.List[T], error) {
 	w, err := e.ReadFilters(c, project, l.Shape, p.Filters)
 	if err != nil {
 		return nil, err

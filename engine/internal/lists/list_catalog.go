@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,7 +63,7 @@ func (l *CatalogList[O, T]) render(page catalog.Page[O]) *wire.List[T] {
 }
 
 // ListCatalog returns a page of l.
-func ListCatalog[O, T any](ctx context.Context, e *Service, c *core.Call, project *catalog.Project, p Page, l *CatalogList[O, T]) (*wire.List[T], error) {
+func ListCatalog[O, T any](ctx context.Context, e *Service, c *core.Call, project *catalog.Project, p queries.Page, l *CatalogList[O, T]) (*wire.List[T], error) {
 	if !IsPlain(&p) {
 		return selectCatalog(ctx, e, c, project, p, l)
 	}
@@ -81,7 +82,7 @@ func ListCatalog[O, T any](ctx context.Context, e *Service, c *core.Call, projec
 	return out, nil
 }
 
-func (svc *Service) catalogPage(c *core.Call, p Page, desc *bool, after *uint32, offset, limit *int) (err error) {
+func (svc *Service) catalogPage(c *core.Call, p queries.Page, desc *bool, after *uint32, offset, limit *int) (err error) {
 	if *desc, err = Descending(c, p.Order); err != nil {
 		return err
 	}
@@ -105,7 +106,7 @@ func (svc *Service) catalogCursor(ordinal uint32) string {
 }
 
 // ListDocuments lists the documents of a kind that match; nil matches all.
-func ListDocuments[T any](ctx context.Context, e *Service, c *core.Call, k core.DocumentKind, p Page, ref string, match func(*catalog.Document) bool, show func(catalog.View, *catalog.Document) T) (*wire.List[T], error) {
+func ListDocuments[T any](ctx context.Context, e *Service, c *core.Call, k core.DocumentKind, p queries.Page, ref string, match func(*catalog.Document) bool, show func(catalog.View, *catalog.Document) T) (*wire.List[T], error) {
 	v, project, err := e.BeginList(ctx, c)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,7 +35,7 @@ func readOrder(c *core.Call, shape *Shape, requested string) (sortOrder, error) 
 }
 
 // startIn is StartOf for any order. In a list that is sorted by a field, the cursor is an offset.
-func (svc *Service) startIn(c *core.Call, p Page, kind cursorKind, order sortOrder) (after views.Position, offset int64, err error) {
+func (svc *Service) startIn(c *core.Call, p queries.Page, kind cursorKind, order sortOrder) (after views.Position, offset int64, err error) {
 	if order.path == "" || p.Cursor == "" {
 		return svc.StartOf(c, p, kind)
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -13,7 +14,7 @@ import (
 
 // ListOfCode lists a code's records and returns the code. The read is linearizable, so the list has
 // no AsOf.
-func ListOfCode[T any](ctx context.Context, e *Service, c *core.Call, code string, kind views.ListKind, p Page, s *Shape,
+func ListOfCode[T any](ctx context.Context, e *Service, c *core.Call, code string, kind views.ListKind, p queries.Page, s *Shape,
 	show func(*core.ShardGroup, *shard.Record) (*T, error),
 ) (*wire.List[T], *shard.Look, error) {
 	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
@@ -55,12 +56,12 @@ func EmptyList[T any](ref string) *wire.List[T] { return &wire.List[T]{DataRef: 
 
 // ListRecords reads a page from the views and renders each record, skipping nil results. w holds
 // the page's filters.
-func ListRecords[T any](e *Service, c *core.Call, q *views.ListQuery, p Page, s *Shape, w *ListFilter, show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
+func ListRecords[T any](e *Service, c *core.Call, q *views.ListQuery, p queries.Page, s *Shape, w *ListFilter, show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
 	return ListWithExactMatches(e, c, q, p, s, w, nil, show)
 }
 
 // ListWithExactMatches is ListRecords with exact matches first.
-func ListWithExactMatches[T any](e *Service, c *core.Call, q *views.ListQuery, p Page, s *Shape, w *ListFilter, by ByText[T], show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
+func ListWithExactMatches[T any](e *Service, c *core.Call, q *views.ListQuery, p queries.Page, s *Shape, w *ListFilter, by ByText[T], show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
 	read := func() (found []Entry[T], info views.PageInfo, err error) {
 		page, err := e.domain.Views.List(*q)
 		if err != nil {
@@ -118,7 +119,7 @@ func FillPage[T any](e *Service, out *wire.List[T], p *views.PageInfo, kind curs
 }
 
 // StartOf returns a page's start position or offset.
-func (svc *Service) StartOf(c *core.Call, p Page, kind cursorKind) (after views.Position, offset int64, err error) {
+func (svc *Service) StartOf(c *core.Call, p queries.Page, kind cursorKind) (after views.Position, offset int64, err error) {
 	if p.Cursor == "" {
 		return after, int64(max(p.Number-1, 0)) * int64(SizeOf(p)), nil
 	}

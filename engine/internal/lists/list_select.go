@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -28,7 +29,7 @@ const (
 )
 
 // IsPlain reports whether the page needs no scan.
-func IsPlain(p *Page) bool {
+func IsPlain(p *queries.Page) bool {
 	return p.Filters == "" && strings.TrimPrefix(cmp.Or(p.Order, "created_at"), "-") == "created_at"
 }
 
@@ -149,7 +150,7 @@ type Listing[T any] struct {
 
 // SelectPage returns a page of matching objects. A list of up to SelectMax objects is read in full,
 // so it supports any order and has an exact total.
-func SelectPage[T any](e *Service, c *core.Call, p Page, l *Listing[T]) (*wire.List[T], error) {
+func SelectPage[T any](e *Service, c *core.Call, p queries.Page, l *Listing[T]) (*wire.List[T], error) {
 	order, err := readOrder(c, l.Shape, p.Order)
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -234,7 +235,7 @@ func (ly *Loyalty) findEarningRule(ctx context.Context, c *core.Call, program, i
 }
 
 // EarningRules lists the rules of a program.
-func (ly *Loyalty) EarningRules(ctx context.Context, c core.Call, program string, p lists.Page) (*wire.List[wire.EarningRule], error) {
+func (ly *Loyalty) EarningRules(ctx context.Context, c core.Call, program string, p queries.Page) (*wire.List[wire.EarningRule], error) {
 	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err

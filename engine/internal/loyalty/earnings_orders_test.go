@@ -6,8 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,10 +34,10 @@ func (w *world) points(want int64) {
 		w.OK(w.loyalty.settleOrders(w.Context(), &run))
 	}
 	w.OK(w.Customers.AwaitViews(w.Context()))
-	held, err := w.publications.Redeemables(w.Context(), w.Call, "ann", publications.WalletQuery{Campaign: "club"})
+	held, err := w.publications.Redeemables(w.Context(), w.Call, "ann", queries.WalletQuery{Campaign: "club"})
 	w.OK(err)
 	if got := held.Data[0].Redeemable.Voucher.LoyaltyCard.Balance.Value; got != want {
-		ledger, err := w.Vouchers.Transactions(w.Context(), w.Call, held.Data[0].RedeemableID, lists.Page{Limit: 100})
+		ledger, err := w.Vouchers.Transactions(w.Context(), w.Call, held.Data[0].RedeemableID, queries.Page{Limit: 100})
 		w.OK(err)
 		for _, t := range ledger.Data {
 			w.Log(t.Type, t.Details.Balance.Amount, t.Reason, t.Details.Order)

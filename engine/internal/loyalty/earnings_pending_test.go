@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -56,7 +56,7 @@ func (k *fullCard) want(pending, balance int64) {
 func (k *fullCard) sharedEntry() wire.PendingPoints {
 	k.Helper()
 
-	list, err := k.loyalty.PendingPoints(k.Context(), k.Call, "club", k.code, lists.Page{Limit: shard.PendingMax})
+	list, err := k.loyalty.PendingPoints(k.Context(), k.Call, "club", k.code, queries.Page{Limit: shard.PendingMax})
 	k.OK(err)
 
 	return list.Data[len(list.Data)-1]

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +23,7 @@ func (w *world) members(want int64) {
 		w.OK(w.loyalty.settleOrders(w.Context(), new(earningsRun)))
 	}
 	w.OK(w.Customers.AwaitViews(w.Context()))
-	list, err := w.loyalty.Members(w.Context(), w.Call, "club", lists.VoucherQuery{})
+	list, err := w.loyalty.Members(w.Context(), w.Call, "club", queries.VoucherQuery{})
 	if w.OK(err); list.Total != want {
 		w.Fatalf("%d members, want %d", list.Total, want)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -58,7 +59,7 @@ func pendingShape() *lists.Shape {
 }
 
 // PendingPoints lists the pending points of a card, or of the whole program if member is "".
-func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, member string, p lists.Page) (*wire.List[wire.PendingPoints], error) {
+func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, member string, p queries.Page) (*wire.List[wire.PendingPoints], error) {
 	var cards []*shard.CodeView
 	if member != "" {
 		l, err := ly.vouchers.FindMember(ctx, &c, program, member)

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +14,7 @@ func (w *world) waiting(card string, want ...int64) []wire.PendingPoints {
 	w.Helper()
 	w.settlePending()
 	of := func(member string) []wire.PendingPoints {
-		list, err := w.loyalty.PendingPoints(w.Context(), w.Call, "club", member, lists.Page{})
+		list, err := w.loyalty.PendingPoints(w.Context(), w.Call, "club", member, queries.Page{})
 		w.OK(err)
 		return list.Data
 	}
@@ -108,7 +108,7 @@ func TestPointsArePending(t *testing.T) {
 func TestOrdersEarnWhenTheRuleIsOpen(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(`[{"loyalty":{"type":"FIXED","points":10},"validity_day_of_week":[0,6]}]`)
-	rules, err := w.loyalty.EarningRules(t.Context(), w.Call, "club", lists.Page{})
+	rules, err := w.loyalty.EarningRules(t.Context(), w.Call, "club", queries.Page{})
 	w.OK(err)
 	day := time.UnixMilli(w.Clock.UnixMilli()).UTC()
 	for want := int64(0); want < 40; day = day.AddDate(0, 0, 1) { // two weekends

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,12 +38,12 @@ func TestPointsExpire(t *testing.T) {
 		}
 		w.sell("o-1", `,"status":"PAID","amount":1000`)
 		w.points(165)
-		ends, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, lists.Page{})
+		ends, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, queries.Page{})
 		w.OK(err)
 		if len(ends.Data) != 2 || ends.Total != 2 || ends.Data[0].Bucket.Total != 100 || ends.Data[1].Bucket.Total != 40 {
 			t.Fatalf("%+v", ends)
 		}
-		second, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, lists.Page{Limit: 1, Number: 2})
+		second, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, queries.Page{Limit: 1, Number: 2})
 		w.OK(err)
 		if len(second.Data) != 1 || second.Data[0].ID != ends.Data[1].ID || second.HasMore {
 			t.Errorf("page 2: %+v", second)
@@ -74,7 +74,7 @@ func TestPointsExpire(t *testing.T) {
 		w.Ledger(card, 65)
 		w.sell("o-1", `,"status":"CANCELED"`) // takes what it had earned, and leaves what stays
 		w.points(25)
-		if left, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, lists.Page{}); err != nil || len(left.Data) != 0 {
+		if left, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, queries.Page{}); err != nil || len(left.Data) != 0 {
 			t.Errorf("%+v, %v", left, err)
 		}
 	})

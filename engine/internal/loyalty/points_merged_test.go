@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +44,7 @@ func TestPointsOfMergedCustomersCountTogether(t *testing.T) {
 	w.OK(err)
 	_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, bootstraptest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":250}}}`))
 	w.OK(err)
-	if can, err := w.loyalty.MemberRewards(ctx, w.Call, first, true, lists.Page{}); err != nil || len(can.Data) != 1 {
+	if can, err := w.loyalty.MemberRewards(ctx, w.Call, first, true, queries.Page{}); err != nil || len(can.Data) != 1 {
 		t.Errorf("what she can afford: %+v, %v", can, err)
 	}
 	if !w.Validate(first, spends(300)).Valid || w.Validate(first, spends(301)).Valid {

@@ -5,8 +5,8 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -60,7 +60,7 @@ func (ly *Loyalty) Member(ctx context.Context, c core.Call, program, ref string)
 }
 
 // Members lists the cards of a program.
-func (ly *Loyalty) Members(ctx context.Context, c core.Call, program string, q lists.VoucherQuery) (*wire.List[wire.Voucher], error) {
+func (ly *Loyalty) Members(ctx context.Context, c core.Call, program string, q queries.VoucherQuery) (*wire.List[wire.Voucher], error) {
 	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
@@ -110,7 +110,7 @@ func (ly *Loyalty) ChangePoints(ctx context.Context, c core.Call, program, ref s
 }
 
 // MemberTransactions lists the ledger of a card.
-func (ly *Loyalty) MemberTransactions(ctx context.Context, c core.Call, program, ref string, p lists.Page) (*wire.List[wire.Transaction], error) {
+func (ly *Loyalty) MemberTransactions(ctx context.Context, c core.Call, program, ref string, p queries.Page) (*wire.List[wire.Transaction], error) {
 	if _, err := ly.vouchers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func (ly *Loyalty) MemberTransactions(ctx context.Context, c core.Call, program,
 }
 
 // MemberActivity lists a card's events.
-func (ly *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref string, p lists.Page) (*wire.List[wire.Event], error) {
+func (ly *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref string, p queries.Page) (*wire.List[wire.Event], error) {
 	if _, err := ly.vouchers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (ly *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref
 
 // ProgramTransactions lists the combined ledger of a program's cards. Opening balances from bulk
 // imports appear in each card's own ledger.
-func (ly *Loyalty) ProgramTransactions(ctx context.Context, c core.Call, program string, p lists.Page) (*wire.List[wire.Transaction], error) {
+func (ly *Loyalty) ProgramTransactions(ctx context.Context, c core.Call, program string, p queries.Page) (*wire.List[wire.Transaction], error) {
 	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +14,7 @@ import (
 func (w *world) thanks(customer string) (codes []*wire.Voucher) {
 	w.Helper()
 	w.OK(w.Customers.AwaitViews(w.Context()))
-	held, err := w.publications.Redeemables(w.Context(), w.Call, customer, publications.WalletQuery{Page: lists.Page{Order: "created_at", Limit: 100}, Campaign: "Thanks"})
+	held, err := w.publications.Redeemables(w.Context(), w.Call, customer, queries.WalletQuery{Page: queries.Page{Order: "created_at", Limit: 100}, Campaign: "Thanks"})
 	w.OK(err)
 	for _, r := range held.Data {
 		codes = append(codes, w.Voucher(r.RedeemableID))
@@ -152,7 +151,7 @@ func TestDebtOfAFriendWhoSpentTheCredit(t *testing.T) {
 		w := newWorld(t, 1)
 		referred := w.Redeem(w.referral(""), order)
 		w.settleAll()
-		held, err := w.publications.Redeemables(t.Context(), w.Call, "bob", publications.WalletQuery{Campaign: "Wallet"})
+		held, err := w.publications.Redeemables(t.Context(), w.Call, "bob", queries.WalletQuery{Campaign: "Wallet"})
 		w.OK(err)
 		card := held.Data[0].Redeemable.Voucher.Code
 		spent := w.Redeem(card, `,"customer":"bob","order":{"source_id":"two","items":[{"product_id":"mug","quantity":5,"price":100}]}`)

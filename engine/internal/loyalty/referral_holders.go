@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -66,7 +67,7 @@ func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref,
 }
 
 // ReferralHolders lists a referral code's referrer and referees.
-func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p lists.Page) (*wire.List[wire.ReferralHolder], error) {
+func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p queries.Page) (*wire.List[wire.ReferralHolder], error) {
 	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err

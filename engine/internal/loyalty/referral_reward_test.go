@@ -8,8 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,13 +44,13 @@ func (w *world) rewards(friend, referrer string, credits ...int64) {
 	w.Helper()
 	w.settleAll()
 	have := []string{}
-	held, err := w.publications.Redeemables(w.Context(), w.Call, "ann", publications.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
+	held, err := w.publications.Redeemables(w.Context(), w.Call, "ann", queries.WalletQuery{Page: queries.Page{Order: "created_at"}, Campaign: "Thanks"})
 	w.OK(err)
 	for _, r := range held.Data {
 		have = append(have, r.Redeemable.Status)
 	}
 	balances := []int64(nil)
-	cards, err := w.publications.Redeemables(w.Context(), w.Call, friend, publications.WalletQuery{Campaign: "Wallet"})
+	cards, err := w.publications.Redeemables(w.Context(), w.Call, friend, queries.WalletQuery{Campaign: "Wallet"})
 	w.OK(err)
 	for _, r := range cards.Data {
 		balances = append(balances, r.Redeemable.Voucher.Gift.Balance.Value)
@@ -111,7 +110,7 @@ func TestReferralHolders(t *testing.T) {
 	code := w.referral("")
 	w.Advance(time.Millisecond)
 	w.Redeem(code, `,"customer":{"source_id":"bob"},"order":{"amount":1000}`)
-	holders := func(p lists.Page, want string) (last wire.ReferralHolder) {
+	holders := func(p queries.Page, want string) (last wire.ReferralHolder) {
 		t.Helper()
 		list, err := w.loyalty.ReferralHolders(ctx, w.Call, "Friends", code, p)
 		w.OK(err)
@@ -127,7 +126,7 @@ func TestReferralHolders(t *testing.T) {
 		return last
 	}
 	w.Advance(time.Millisecond)
-	holders(lists.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob]")
+	holders(queries.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob]")
 	add := func(body string) (*wire.ReferralHoldersAdded, error) {
 		return w.loyalty.AddReferees(ctx, w.Call, "", code, bootstraptest.Decode[wire.ReferralHoldersAdd](t, body))
 	}
@@ -145,12 +144,12 @@ func TestReferralHolders(t *testing.T) {
 	}
 	w.OK(w.loyalty.RemoveReferee(ctx, w.Call, "Friends", code, dan.ID))
 	w.Wants(w.loyalty.RemoveReferee(ctx, w.Call, "", code, dan.ID), wire.KeyNotFound)
-	holders(lists.Page{Filters: `{"holder_role":{"conditions":{"$is":["REFEREE"]}}}`, Order: "-created_at", Limit: 1}, "[REFEREE cat]")
-	bob := holders(lists.Page{Order: "created_at", Limit: 2}, "[REFERRER ann REFEREE bob]")
+	holders(queries.Page{Filters: `{"holder_role":{"conditions":{"$is":["REFEREE"]}}}`, Order: "-created_at", Limit: 1}, "[REFEREE cat]")
+	bob := holders(queries.Page{Order: "created_at", Limit: 2}, "[REFERRER ann REFEREE bob]")
 	w.Wants(w.loyalty.RemoveReferee(ctx, w.Call, "", code, bob.ID), wire.KeyInvalidPayload)
-	holders(lists.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob REFEREE cat]")
+	holders(queries.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob REFEREE cat]")
 	w.Create("PLAIN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
-	_, err = w.loyalty.ReferralHolders(ctx, w.Call, "", "PLAIN", lists.Page{})
+	_, err = w.loyalty.ReferralHolders(ctx, w.Call, "", "PLAIN", queries.Page{})
 	w.Wants(err, wire.KeyNotFound)
 }
 
@@ -171,7 +170,7 @@ func TestRefereeWithTheHolderIDOfTheReferrerIsRemoved(t *testing.T) {
 	w.publish(`{"customer":{"source_id":"ann"},"voucher":"` + code + `"}`)
 
 	holders := func() []wire.ReferralHolder {
-		list, err := w.loyalty.ReferralHolders(ctx, w.Call, "", code, lists.Page{})
+		list, err := w.loyalty.ReferralHolders(ctx, w.Call, "", code, queries.Page{})
 		w.OK(err)
 
 		return list.Data

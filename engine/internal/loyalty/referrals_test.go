@@ -6,8 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +43,7 @@ func TestReferrals(t *testing.T) {
 			w.OK(w.loyalty.settleReferrals(ctx, c))
 		}
 		w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
-		got, err := w.publications.Redeemables(ctx, w.Call, "ann", publications.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
+		got, err := w.publications.Redeemables(ctx, w.Call, "ann", queries.WalletQuery{Page: queries.Page{Order: "created_at"}, Campaign: "Thanks"})
 		w.OK(err)
 		var have []string
 		for _, r := range got.Data {

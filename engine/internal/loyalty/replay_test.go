@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -80,7 +80,7 @@ func TestReplayedReferralCreditsTheFriendOnce(t *testing.T) {
 			w.Advance(longOutage)
 			w.rewards("bob", "[ACTIVE]", 500)
 
-			wallet, err := w.publications.Redeemables(t.Context(), w.Call, "bob", publications.WalletQuery{Campaign: "Wallet"})
+			wallet, err := w.publications.Redeemables(t.Context(), w.Call, "bob", queries.WalletQuery{Campaign: "Wallet"})
 			w.OK(err)
 			w.disable(wallet.Data[0].RedeemableID)
 

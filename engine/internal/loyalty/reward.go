@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -131,7 +132,7 @@ func (ly *Loyalty) Reward(ctx context.Context, c core.Call, id string) (*wire.Re
 }
 
 // Rewards lists rewards.
-func (ly *Loyalty) Rewards(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Reward], error) {
+func (ly *Loyalty) Rewards(ctx context.Context, c core.Call, p queries.Page) (*wire.List[wire.Reward], error) {
 	return lists.ListDocuments(ctx, ly.lists, &c, rewardKind, p, wire.ListData, nil, func(v catalog.View, d *catalog.Document) wire.Reward { return *ly.domain.RenderReward(v, d) })
 }
 
@@ -234,7 +235,7 @@ func (ly *Loyalty) AssignedReward(ctx context.Context, c core.Call, program, id 
 }
 
 // Assignments lists the assignments of a program or reward.
-func (ly *Loyalty) Assignments(ctx context.Context, c core.Call, within string, p lists.Page) (*wire.List[wire.RewardAssignment], error) {
+func (ly *Loyalty) Assignments(ctx context.Context, c core.Call, within string, p queries.Page) (*wire.List[wire.RewardAssignment], error) {
 	v := ly.core.Catalog.View()
 	return lists.ListDocuments(ctx, ly.lists, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return ly.isWithin(v, d, within) },
 		func(v catalog.View, d *catalog.Document) wire.RewardAssignment { return *ly.renderAssignment(v, d) })
@@ -263,7 +264,7 @@ func (ly *Loyalty) renderAssignment(v catalog.View, d *catalog.Document) *wire.R
 }
 
 // MemberRewards lists the rewards available to a member, optionally only the affordable ones.
-func (ly *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string, affordable bool, p lists.Page) (*wire.List[wire.MemberReward], error) {
+func (ly *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string, affordable bool, p queries.Page) (*wire.List[wire.MemberReward], error) {
 	l, err := ly.vouchers.FindMember(ctx, &c, "", member)
 	if err != nil {
 		return nil, err

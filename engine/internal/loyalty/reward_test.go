@@ -6,8 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +37,7 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 				w.OK(w.loyalty.settleOrders(ctx, &run))
 			}
 			w.OK(w.Customers.AwaitViews(ctx))
-			held, err := w.publications.Redeemables(ctx, w.Call, "ann", publications.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
+			held, err := w.publications.Redeemables(ctx, w.Call, "ann", queries.WalletQuery{Page: queries.Page{Order: "created_at"}, Campaign: "Thanks"})
 			w.OK(err)
 			got := ""
 			for _, r := range held.Data {

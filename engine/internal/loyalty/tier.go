@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -188,7 +189,7 @@ func (ly *Loyalty) LoyaltyTier(ctx context.Context, c core.Call, program, id str
 }
 
 // LoyaltyTiers lists the tiers of a program.
-func (ly *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p lists.Page) (*wire.List[wire.LoyaltyTier], error) {
+func (ly *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p queries.Page) (*wire.List[wire.LoyaltyTier], error) {
 	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err

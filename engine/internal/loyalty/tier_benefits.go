@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -60,7 +61,7 @@ func (ly *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) 
 
 // TierEarningRules lists a program's earning rules as they apply in a tier. Proportional rules keep
 // their rate, since the multiplier applies to the result.
-func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p lists.Page) (*wire.List[wire.EarningRule], error) {
+func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p queries.Page) (*wire.List[wire.EarningRule], error) {
 	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
@@ -79,7 +80,7 @@ func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, i
 }
 
 // TierRewards lists a program's rewards at a tier's prices.
-func (ly *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p lists.Page) (*wire.List[wire.MemberReward], error) {
+func (ly *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p queries.Page) (*wire.List[wire.MemberReward], error) {
 	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err

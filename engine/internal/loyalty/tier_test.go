@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -92,9 +92,9 @@ func TestRewardUsesTierPrice(t *testing.T) {
 	mug := w.priced(`"parameters":{"product":{"id":"`+w.Product(`{"source_id":"mug"}`).ID+`"}}`, `"parameters":{"loyalty":{"points":100}}`)
 	gold := w.silverAndGold(`,"rewards":{"` + mug + `":{"type":"MULTIPLY","multiplier":0.5}}`)[1]
 	w.give(card, 520)
-	own, err := w.loyalty.MemberRewards(w.Context(), w.Call, card, true, lists.Page{})
+	own, err := w.loyalty.MemberRewards(w.Context(), w.Call, card, true, queries.Page{})
 	w.OK(err)
-	all, err := w.loyalty.TierRewards(w.Context(), w.Call, "club", gold.ID, lists.Page{})
+	all, err := w.loyalty.TierRewards(w.Context(), w.Call, "club", gold.ID, queries.Page{})
 	if w.OK(err); own.Data[0].Assignment.Parameters.Loyalty.Points.Value != 50 || all.Data[0].Assignment != own.Data[0].Assignment {
 		t.Errorf("her rewards: %+v; those of Gold: %+v", own.Data, all.Data)
 	}

@@ -7,13 +7,14 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // MergeRestored returns the last step of a restore, which merges a backup's logs into one. The other
 // steps of the migration run when the directory is opened.
 func MergeRestored(renumberers ...core.Renumber) node.LastStep {
-	return func(ctx context.Context, cfg *node.RestoreConfig, into *raftstore.Restoring, info *node.BackupInfo) error {
+	return func(ctx context.Context, cfg *node.RestoreConfig, into *raftstore.Restoring, info *opsapi.BackupInfo) error {
 		count := len(info.Groups) - 1
 		if count < 2 {
 			return nil

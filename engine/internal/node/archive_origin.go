@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +44,7 @@ type archiveOrigin struct {
 func (cfg *RestoreConfig) leavesOldSegments(groups int) bool { return cfg.OnDemand && groups == 2 }
 
 // recordOrigin writes originFile if the restore has left segments in the backup.
-func (cfg *RestoreConfig) recordOrigin(info *BackupInfo) (err error) {
+func (cfg *RestoreConfig) recordOrigin(info *opsapi.BackupInfo) (err error) {
 	if info.OnDemandBytes == 0 {
 		return nil
 	}

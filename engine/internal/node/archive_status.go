@@ -6,35 +6,13 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
-// ArchiveStatus describes where a node reads its archive. The four sizes add up to that of the archive.
-type ArchiveStatus struct {
-	// LocalBytes is on this node's disk, including the indexes of all segments.
-	LocalBytes int64 `json:"local_bytes"`
-	// LocationBytes is read from the archive location.
-	LocationBytes int64 `json:"location_bytes"`
-	// PeerBytes is read from other nodes, by a non-voter that keeps only a cache.
-	PeerBytes int64 `json:"peer_bytes"`
-	// MissingBytes is still to be copied to this node, and is read from a peer or a backup until then.
-	MissingBytes int64 `json:"missing_bytes"`
-
-	// LimitBytes is the configured size of the local archive, or 0 if it has none.
-	LimitBytes int64 `json:"limit_bytes,omitempty"`
-	// Location is the archive location, or empty.
-	Location string `json:"location,omitempty"`
-	// Origin is the backup from which a restore on demand is still being completed, or empty.
-	Origin string `json:"origin,omitempty"`
-	// Error explains why remote segments cannot be read, copied or uploaded now, or is empty.
-	Error string `json:"error,omitempty"`
-	// Cause is a short form of Error that names no segment, such as "AccessDenied" or "timeout".
-	Cause string `json:"cause,omitempty"`
-}
-
 // ArchiveStatus returns the state of the archive from memory.
-func (n *Node) ArchiveStatus() ArchiveStatus {
+func (n *Node) ArchiveStatus() opsapi.ArchiveStatus {
 	r := n.remote
-	status := ArchiveStatus{LimitBytes: n.Settings.Archive.limitBytes(), Location: n.Settings.Archive.To}
+	status := opsapi.ArchiveStatus{LimitBytes: n.Settings.Archive.limitBytes(), Location: n.Settings.Archive.To}
 
 	var elsewhere int64
 	status.LocationBytes, elsewhere = r.remoteBytes()

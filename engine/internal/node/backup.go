@@ -13,49 +13,11 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/checkpoint"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// BackupInfo describes a backup or restore point.
-type BackupInfo struct {
-	Dir string `json:"dir"`
-	// Cluster is the source cluster's ID, and Of describes its projects, host and data directory.
-	// Both are empty in backups from older versions.
-	Cluster string `json:"cluster_id,omitempty"`
-	Of      string `json:"of,omitempty"`
-	// At is the restore point. It includes writes acknowledged earlier and excludes those requested
-	// later.
-	At wire.Time `json:"at"`
-	// Until is the latest restorable time after At, or 0 if there is none.
-	Until wire.Time `json:"until,omitempty"`
-	// Beyond is the time of the newest data made unrestorable by missing or corrupt files, or 0.
-	Beyond wire.Time     `json:"beyond,omitempty"`
-	Bytes  int64         `json:"bytes"`
-	Groups []BackupGroup `json:"groups"`
-	// Spool lists the input files of unfinished jobs.
-	Spool []jobs.SpoolFile `json:"spool,omitempty"`
-	// History describes each shard's archived records, which snapshots omit.
-	History []BackupHistory `json:"history,omitempty"`
-	// ViewsBytes is the part of Bytes that a copy of the views takes, or 0 if there is none.
-	ViewsBytes int64 `json:"views_bytes,omitempty"`
-	// ViewsError explains why a restore could not use that copy. The first start then builds the views.
-	ViewsError string `json:"views_error,omitempty"`
-	// OnDemandBytes is the part of Bytes that a restore with RestoreConfig.OnDemand has left in the backup.
-	OnDemandBytes int64 `json:"on_demand_bytes,omitempty"`
-	// Erasures is the number of customers on the erasure list.
-	Erasures int `json:"erasures,omitempty"`
-	// Joined is the number of logs that a restore merged into one, or 0.
-	Joined int `json:"joined_logs,omitempty"`
-}
-
-// BackupGroup is one group of a backup.
-type BackupGroup struct {
-	Name  string    `json:"name"`
-	Index uint64    `json:"index"`
-	Time  wire.Time `json:"time"` // replicated time of the snapshots
-}
 
 const (
 	// ReplicaDir holds raftstore's files in a data directory or backup.
@@ -79,7 +41,7 @@ const (
 //
 // The backup contains the cluster secret, so protect it like the data. An error is a *wire.Error
 // with the outcome not done.
-func (n *Node) Backup(ctx context.Context, dir string) (BackupInfo, error) {
+func (n *Node) Backup(ctx context.Context, dir string) (opsapi.BackupInfo, error) {
 	began := time.Now()
 	write := n.backup
 	if n.usesContinuousFormat(dir) {
@@ -96,21 +58,21 @@ func (n *Node) Backup(ctx context.Context, dir string) (BackupInfo, error) {
 	return info, nil
 }
 
-func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err error) {
+func (n *Node) backup(ctx context.Context, dir string) (info opsapi.BackupInfo, err error) {
 	switch _, err := n.Settings.FS.Stat(dir); {
 	case err == nil:
-		return BackupInfo{}, errBackupExists
+		return opsapi.BackupInfo{}, errBackupExists
 	case !errors.Is(err, fs.ErrNotExist):
-		return BackupInfo{}, err
+		return opsapi.BackupInfo{}, err
 	}
 	if err := durable.MakeDir(n.Settings.FS, dir); err != nil {
-		return BackupInfo{}, err
+		return opsapi.BackupInfo{}, err
 	}
 	copiedViews := n.viewsForBackup()
 	defer n.releaseViews(copiedViews)
 
 	if err := n.Gate.Close(ctx); err != nil {
-		return BackupInfo{}, err
+		return opsapi.BackupInfo{}, err
 	}
 	open := sync.OnceFunc(n.Gate.Open)
 	defer open()
@@ -118,17 +80,17 @@ func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err err
 	archived := n.archivedNow()
 	held, err := n.Uploads.Hold() // a job that ends after the snapshots removes its file
 	if err != nil {
-		return BackupInfo{}, err
+		return opsapi.BackupInfo{}, err
 	}
 	defer func() { err = errors.Join(err, held.Close()) }()
 	use, err := n.requestBackupSpace(dir, checkpoint.TotalBytes(copiedViews.Files))
 	if err != nil {
-		return BackupInfo{}, err
+		return opsapi.BackupInfo{}, err
 	}
 	to := use.FS(n.Settings.FS)
 	groups, err := n.Host.Backup(ctx, to, to.PathJoin(dir, ReplicaDir), open)
 	if err != nil {
-		return BackupInfo{}, err
+		return opsapi.BackupInfo{}, err
 	}
 	info = describe(dir, groups)
 	info.At, info.Cluster, info.Of = at, n.Host.ClusterID(), n.backupLabel()
@@ -157,17 +119,17 @@ func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err err
 	return info, writeJSON(n.Settings.FS, dir, manifestFile, &info)
 }
 
-func describe(dir string, from raftstore.BackupInfo) BackupInfo {
-	info := BackupInfo{Dir: dir, At: wire.Time(from.UnixMilli)}
+func describe(dir string, from raftstore.BackupInfo) opsapi.BackupInfo {
+	info := opsapi.BackupInfo{Dir: dir, At: wire.Time(from.UnixMilli)}
 	for _, g := range from.Groups {
 		info.Bytes += g.Bytes
-		info.Groups = append(info.Groups, BackupGroup{Name: g.Name, Index: g.Index, Time: wire.Time(g.Stamp)})
+		info.Groups = append(info.Groups, opsapi.BackupGroup{Name: g.Name, Index: g.Index, Time: wire.Time(g.Stamp)})
 	}
 	return info
 }
 
 // restoreSnapshots copies a snapshot-only backup into the empty cfg.Dir. info is its manifest.
-func restoreSnapshots(ctx context.Context, cfg *RestoreConfig, info *BackupInfo, last LastStep) error {
+func restoreSnapshots(ctx context.Context, cfg *RestoreConfig, info *opsapi.BackupInfo, last LastStep) error {
 	fsys, backup, dir := cfg.FS, cfg.From, cfg.Dir
 	secret, err := durable.ReadFile(fsys, fsys.PathJoin(backup, SecretFile))
 	if err != nil {
@@ -234,13 +196,13 @@ func (n *Node) OpenRecovery() error {
 	if err != nil {
 		return err
 	}
-	info := new(BackupInfo)
+	info := new(opsapi.BackupInfo)
 	if err := json.Unmarshal(b, info); err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	n.Recovery = info
 	if !n.Settings.EndRecovery {
-		n.Log.Warn("restored from a backup: writes are rejected until you leave recovery mode", "at", info.restoredTo())
+		n.Log.Warn("restored from a backup: writes are rejected until you leave recovery mode", "at", restoredTo(info))
 	}
 	return nil
 }
@@ -263,7 +225,7 @@ func (n *Node) EndRecovery() error {
 		n.Recovery = nil // for this process only; the marker stays
 		return nil
 	}
-	n.Log.Info("left recovery mode", "restored_to", n.Recovery.restoredTo())
+	n.Log.Info("left recovery mode", "restored_to", restoredTo(n.Recovery))
 	if err := n.FS.Rename(n.FS.PathJoin(n.Settings.Dir, recoveryFile), n.FS.PathJoin(n.Settings.Dir, restoredFile)); err != nil {
 		return err
 	}

@@ -6,21 +6,15 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // A backup includes the history that its snapshots omit. Segments are immutable, so they are copied
 // after writes resume; records archived meanwhile are still in the snapshot.
 
-// BackupHistory is the history of a shard in a backup.
-type BackupHistory struct {
-	Name   string `json:"name"`
-	Sealed uint64 `json:"sealed"` // the newest record that the snapshot does not hold
-	Bytes  int64  `json:"bytes"`
-}
-
 // archivedNow returns each shard's archived position. The write gate must be closed.
-func (n *Node) archivedNow() []BackupHistory {
-	all := make([]BackupHistory, len(n.Shards))
+func (n *Node) archivedNow() []opsapi.BackupHistory {
+	all := make([]opsapi.BackupHistory, len(n.Shards))
 	for i, g := range n.Shards {
 		all[i].Name = HistoryName(g)
 		all[i].Sealed, _ = g.State.Archived()
@@ -29,7 +23,7 @@ func (n *Node) archivedNow() []BackupHistory {
 }
 
 // copyHistory copies and verifies every segment up to what was archived.
-func (n *Node) copyHistory(info *BackupInfo, to vfs.FS, dir string, archived []BackupHistory) error {
+func (n *Node) copyHistory(info *opsapi.BackupInfo, to vfs.FS, dir string, archived []opsapi.BackupHistory) error {
 	for _, h := range archived {
 		if h.Sealed == 0 {
 			continue
@@ -51,7 +45,7 @@ func (n *Node) copyHistory(info *BackupInfo, to vfs.FS, dir string, archived []B
 }
 
 // restoreHistory copies and verifies what the manifest names.
-func restoreHistory(cfg *RestoreConfig, info *BackupInfo) (err error) {
+func restoreHistory(cfg *RestoreConfig, info *opsapi.BackupInfo) (err error) {
 	for _, h := range info.History {
 		from := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.From, HistoryDir, h.Name)}
 		to := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.Dir, HistoryDir, h.Name)}
@@ -70,7 +64,7 @@ func restoreHistory(cfg *RestoreConfig, info *BackupInfo) (err error) {
 }
 
 // omittableBytes estimates what a restore of a snapshot backup leaves in it.
-func (cfg *RestoreConfig) omittableBytes(info *BackupInfo) int64 {
+func (cfg *RestoreConfig) omittableBytes(info *opsapi.BackupInfo) int64 {
 	if len(info.History) == 0 || !cfg.leavesOldSegments(len(info.Groups)) {
 		return 0
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,8 +49,8 @@ func (b *BackupTracker) setMissed(backup *continuousRecord) {
 	}
 }
 
-func missedState(n *continuousRecord) KeptBackup {
-	return KeptBackup{To: n.To, Until: n.Until, From: n.From, Gone: n.Gone, GoneBefore: n.olderGone(), Checked: n.Checked}
+func missedState(n *continuousRecord) opsapi.KeptBackup {
+	return opsapi.KeptBackup{To: n.To, Until: n.Until, From: n.From, Gone: n.Gone, GoneBefore: n.olderGone(), Checked: n.Checked}
 }
 
 // lose records that a backup reaching until has disappeared. It keeps earlier losses, which may

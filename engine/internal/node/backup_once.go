@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +16,7 @@ import (
 // stops at its first restore point. The log aligns all groups' snapshots, so writes need not pause.
 
 // backupOnce writes a one-time backup to an empty destination.
-func (n *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err error) {
+func (n *Node) backupOnce(ctx context.Context, to string) (info opsapi.BackupInfo, err error) {
 	store, err := OpenDestination(n.Settings.FS, to, n.Settings.Backup.Bucket)
 	if err != nil {
 		return info, err
@@ -34,9 +35,9 @@ func (n *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err 
 	if err != nil {
 		return info, err
 	}
-	info = BackupInfo{Dir: to, At: wire.Time(point.At), Bytes: point.Bytes, Erasures: n.Erasures.customers()}
+	info = opsapi.BackupInfo{Dir: to, At: wire.Time(point.At), Bytes: point.Bytes, Erasures: n.Erasures.customers()}
 	for _, g := range k.Groups() {
-		info.Groups = append(info.Groups, BackupGroup{Name: g.Name, Index: g.Index, Time: wire.Time(g.Stamp)})
+		info.Groups = append(info.Groups, opsapi.BackupGroup{Name: g.Name, Index: g.Index, Time: wire.Time(g.Stamp)})
 	}
 	return info, nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -39,12 +40,12 @@ type RestoreConfig struct {
 	// erased or revoked after it.
 	WithoutErasures bool
 	// Complete, if set, is the last step. It may open Dir with Config.Restoring. An error aborts the restore.
-	Complete func(*BackupInfo) error
+	Complete func(*opsapi.BackupInfo) error
 	// Inputs names the files that Complete reads. The restore fails instead of deleting them.
 	Inputs []string
 	// OnBackup, if set, is called before writing, and again if corruption forces an earlier restore
 	// point.
-	OnBackup func(*BackupInfo)
+	OnBackup func(*opsapi.BackupInfo)
 	// OnRoom, if set, is called before writing with the free and required space. An error aborts
 	// the restore.
 	OnRoom func(free, takes uint64) error
@@ -54,9 +55,9 @@ type RestoreConfig struct {
 }
 
 // LastStep post-processes a fully restored directory before it is finalized.
-type LastStep func(ctx context.Context, cfg *RestoreConfig, into *raftstore.Restoring, info *BackupInfo) error
+type LastStep func(ctx context.Context, cfg *RestoreConfig, into *raftstore.Restoring, info *opsapi.BackupInfo) error
 
-func (cfg *RestoreConfig) notify(info *BackupInfo) {
+func (cfg *RestoreConfig) notify(info *opsapi.BackupInfo) {
 	if cfg.OnBackup != nil {
 		cfg.OnBackup(info)
 	}
@@ -75,21 +76,13 @@ func (cfg *RestoreConfig) checkSpace(bytes int64) error {
 	return cfg.OnRoom(free, uint64(max(bytes, 0)))
 }
 
-// BackupSpan is a time range available for point-in-time restore.
-type BackupSpan struct {
-	From  wire.Time `json:"from"`
-	Until wire.Time `json:"until"`
-	// Cluster is the source cluster's ID. It is empty for a snapshot-only backup.
-	Cluster string `json:"cluster_id,omitempty"`
-}
-
 // BackupSpans lists the restorable time ranges at cfg.From.
-func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
+func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]opsapi.BackupSpan, error) {
 	cfg = cfg.withDefaults()
-	var info BackupInfo
+	var info opsapi.BackupInfo
 	if cfg.isSnapshotBackup() {
 		err := readJSON(cfg.FS, cfg.From, manifestFile, &info)
-		return []BackupSpan{{From: info.At, Until: info.At}}, err
+		return []opsapi.BackupSpan{{From: info.At, Until: info.At}}, err
 	}
 	store, err := cfg.openStore()
 	if err != nil {
@@ -99,15 +92,15 @@ func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
 	if err == nil && len(spans) == 0 {
 		err = fmt.Errorf("%w: %s contains no complete backup", backups.ErrNone, store)
 	}
-	var all []BackupSpan
+	var all []opsapi.BackupSpan
 	for _, s := range spans {
 		all = append(all, spanOf(s))
 	}
 	return all, err
 }
 
-func spanOf(s backups.Span) BackupSpan {
-	return BackupSpan{wire.Time(s.From), wire.Time(s.Until), s.ClusterID}
+func spanOf(s backups.Span) opsapi.BackupSpan {
+	return opsapi.BackupSpan{wire.Time(s.From), wire.Time(s.Until), s.ClusterID}
 }
 
 func (cfg RestoreConfig) withDefaults() RestoreConfig {
@@ -148,7 +141,7 @@ var ErrNeedsErasures = errors.New("a one-off backup contains the customers and A
 // backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
 // the latest point before the damage. After a crash, the directory does not open until the restore is
 // repeated.
-func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (BackupInfo, error) {
+func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (opsapi.BackupInfo, error) {
 	restore := restorePoint
 	if cfg = cfg.withDefaults(); cfg.isSnapshotBackup() {
 		restore = restoreSnapshotBackup
@@ -172,7 +165,7 @@ func (cfg *RestoreConfig) checkOneOff() error {
 }
 
 // complete puts the copied directory into recovery mode, and runs the caller's last step.
-func (cfg *RestoreConfig) complete(info *BackupInfo) error {
+func (cfg *RestoreConfig) complete(info *opsapi.BackupInfo) error {
 	if err := writeJSON(cfg.FS, cfg.Dir, recoveryFile, info); err != nil || cfg.Complete == nil {
 		return err
 	}
@@ -180,7 +173,7 @@ func (cfg *RestoreConfig) complete(info *BackupInfo) error {
 	return cfg.Complete(info)
 }
 
-func restoreSnapshotBackup(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
+func restoreSnapshotBackup(ctx context.Context, cfg *RestoreConfig, last LastStep) (info opsapi.BackupInfo, err error) {
 	if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
 		return info, err
 	}
@@ -204,7 +197,7 @@ func restoreSnapshotBackup(ctx context.Context, cfg *RestoreConfig, last LastSte
 	return info, err
 }
 
-func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
+func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info opsapi.BackupInfo, err error) {
 	store, err := cfg.openStore()
 	if err != nil {
 		return info, err
@@ -230,7 +223,7 @@ func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info 
 }
 
 // restoreNearest restores point or, after finding damage, the nearest one without it.
-func restoreNearest(ctx context.Context, cfg *RestoreConfig, dir *restoreDir, store blobstore.Store, point *backups.Point, last LastStep) (BackupInfo, error) {
+func restoreNearest(ctx context.Context, cfg *RestoreConfig, dir *restoreDir, store blobstore.Store, point *backups.Point, last LastStep) (opsapi.BackupInfo, error) {
 	for {
 		info, err := restoreAt(ctx, cfg, store, point, last)
 
@@ -252,8 +245,8 @@ func restoreNearest(ctx context.Context, cfg *RestoreConfig, dir *restoreDir, st
 	}
 }
 
-func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, point *backups.Point, last LastStep) (info BackupInfo, err error) {
-	info = BackupInfo{Dir: cfg.From, Cluster: point.ClusterID, Of: point.Of, At: wire.Time(point.At), Beyond: wire.Time(point.Beyond), Bytes: point.Bytes}
+func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, point *backups.Point, last LastStep) (info opsapi.BackupInfo, err error) {
+	info = opsapi.BackupInfo{Dir: cfg.From, Cluster: point.ClusterID, Of: point.Of, At: wire.Time(point.At), Beyond: wire.Time(point.Beyond), Bytes: point.Bytes}
 	if point.Until > point.At {
 		info.Until = wire.Time(point.Until)
 	}
@@ -278,7 +271,7 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, p
 }
 
 // restoreLogs restores the groups and their auxiliary files.
-func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo, last LastStep) error {
+func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *opsapi.BackupInfo, last LastStep) error {
 	into, err := raftstore.BeginRestore(cfg.FS, cfg.FS.PathJoin(cfg.Dir, ReplicaDir))
 	if err != nil {
 		return err
@@ -292,7 +285,7 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 		groups, err = into.End(cut)
 	}
 	for i, g := range groups {
-		info.Groups = append(info.Groups, BackupGroup{Name: point.Groups[i].Name, Index: g.Index, Time: wire.Time(g.Stamp)})
+		info.Groups = append(info.Groups, opsapi.BackupGroup{Name: point.Groups[i].Name, Index: g.Index, Time: wire.Time(g.Stamp)})
 	}
 	if err == nil {
 		err = last(ctx, cfg, into, info)
@@ -303,7 +296,7 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 	return errors.Join(err, into.Close())
 }
 
-func restoreFiles(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo) error {
+func restoreFiles(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *opsapi.BackupInfo) error {
 	if !cfg.leavesOldSegments(len(point.Groups)) {
 		return point.FilesInParallel(ctx, cfg.addFile)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,7 +63,7 @@ type continuousRecord struct {
 }
 
 // recordBackup records a completed backup, best effort.
-func (n *Node) recordBackup(ctx context.Context, info *BackupInfo) {
+func (n *Node) recordBackup(ctx context.Context, info *opsapi.BackupInfo) {
 	n.putBackupRecord(ctx, info, func(n *backupRecord) { n.At, n.Bytes = info.At, info.Bytes })
 }
 

@@ -8,30 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// KeptBackup reports the progress of the continuous backup.
-type KeptBackup struct {
-	To string `json:"to"`
-	// Until is the latest restorable time, or 0 if there is none yet.
-	Until wire.Time `json:"until"`
-	// From is the end of the latest gap, caused by lost files or another writer. It resets to 0
-	// after a successful verification at least a day later.
-	From wire.Time `json:"from,omitempty"`
-	// Gone is the end of the vanished backup that preceded From, or 0. That backup may survive on
-	// an unmounted disk or in a copy.
-	Gone wire.Time `json:"gone,omitempty"`
-	// GoneBefore lists the same for earlier losses, or is nil. It is a pointer to keep the struct
-	// comparable.
-	GoneBefore *[]wire.Time `json:"gone_before,omitempty"`
-	// Checked is the latest verified restore point, or 0.
-	Checked wire.Time `json:"checked,omitempty"`
-	// Error is the last attempt's error, if any.
-	Error string `json:"error,omitempty"`
-	// Warnings lists risks to the backup, or is nil. It is a pointer to keep the struct comparable.
-	Warnings *[]string `json:"warnings,omitempty"`
-}
 
 // Backup warning reasons, used as metric labels.
 const (
@@ -54,7 +33,7 @@ type BackupTracker struct {
 	Store blobstore.Store // nil if disabled
 
 	mu            sync.Mutex // guards what follows
-	state         KeptBackup
+	state         opsapi.KeptBackup
 	running       bool // this node runs the backup
 	record        continuousRecord
 	sameDisk      bool
@@ -88,7 +67,7 @@ func (b *BackupTracker) end() {
 }
 
 // Status returns the status, and whether this node runs or should run the backup.
-func (b *BackupTracker) Status() (state KeptBackup, runs bool) {
+func (b *BackupTracker) Status() (state opsapi.KeptBackup, runs bool) {
 	silent := b.silent()
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -129,7 +108,7 @@ func (b *BackupTracker) Behind(now int64) int64 {
 
 // recordRound records a round's progress (0 if unknown) and error. It returns the previous error and the
 // new status.
-func (b *BackupTracker) recordRound(until wire.Time, err error) (previous string, now KeptBackup) {
+func (b *BackupTracker) recordRound(until wire.Time, err error) (previous string, now opsapi.KeptBackup) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if until != 0 {

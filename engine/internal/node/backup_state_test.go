@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,18 +57,18 @@ func TestUnresponsiveDestination(t *testing.T) {
 
 // Without it: an alert could not fire for a server that is restarted again and again.
 func TestBackupLagCountsFromFirstStart(t *testing.T) {
-	k := BackupTracker{state: KeptBackup{To: "kept"}}
+	k := BackupTracker{state: opsapi.KeptBackup{To: "kept"}}
 	k.Begin(nil, 1000)
 	record, due := k.pendingRecord()
 	if !due || record.Since != 1000 {
 		t.Errorf("it is noted as %+v, %v", record, due)
 	}
-	next := BackupTracker{state: KeptBackup{To: "kept"}}
+	next := BackupTracker{state: opsapi.KeptBackup{To: "kept"}}
 	next.Begin(&record, 50_000)
 	if got := next.Behind(61_000); got != 60_000 {
 		t.Errorf("%d ms behind", got)
 	}
-	other := BackupTracker{state: KeptBackup{To: "elsewhere"}}
+	other := BackupTracker{state: opsapi.KeptBackup{To: "elsewhere"}}
 	other.Begin(&continuousRecord{To: "kept", Until: wire.Time(9000)}, 50_000)
 	if got := other.Behind(51_000); got != 1000 {
 		t.Errorf("another place is %d ms behind", got)
@@ -76,7 +77,7 @@ func TestBackupLagCountsFromFirstStart(t *testing.T) {
 
 // Without it: a disk with the backup of months is formatted, since another backup of some minutes was lost after it.
 func TestEveryBackupThatWasLostIsNamed(t *testing.T) {
-	k := BackupTracker{state: KeptBackup{To: "kept"}}
+	k := BackupTracker{state: opsapi.KeptBackup{To: "kept"}}
 	k.Begin(nil, 1000)
 	f := func(until wire.Time, before ...wire.Time) {
 		t.Helper()
@@ -94,7 +95,7 @@ func TestEveryBackupThatWasLostIsNamed(t *testing.T) {
 	f(9000, 5000, 6000, 7000) // P10
 	record, _ := k.pendingRecord()
 	text, err := json.Marshal(&record)
-	next := BackupTracker{state: KeptBackup{To: "kept"}}
+	next := BackupTracker{state: opsapi.KeptBackup{To: "kept"}}
 	var read continuousRecord
 	if err := errors.Join(err, json.Unmarshal(text, &read)); err != nil {
 		t.Fatal(err)

@@ -2,39 +2,19 @@ package node
 
 import (
 	"context"
-	"errors"
-	"fmt"
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/checkpoint"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// BackupReport is the result of VerifyBackup.
-type BackupReport struct {
-	Place string `json:"place"`
-	// Until is the latest restorable time, or 0.
-	Until    wire.Time       `json:"until"`
-	Spans    []BackupSpan    `json:"spans"`
-	Objects  int             `json:"objects,omitempty"` // number read
-	Bytes    int64           `json:"bytes"`
-	Problems []BackupProblem `json:"problems"`
-	// More counts problems omitted from Problems.
-	More int `json:"more_problems,omitempty"`
-}
-
-// BackupProblem describes a missing or corrupt backup file.
-type BackupProblem struct {
-	Piece   string `json:"piece"`
-	Problem string `json:"problem"`
-}
-
 // VerifyBackup verifies the backup at cfg.From, read-only and in bounded memory. Problems appear in
 // the report; an error means that the backup could not be read.
-func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error) {
+func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*opsapi.BackupReport, error) {
 	cfg = cfg.withDefaults()
 	if cfg.isSnapshotBackup() {
 		return verifySnapshotBackup(&cfg)
@@ -47,27 +27,27 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error)
 	if err != nil {
 		return nil, err
 	}
-	out := &BackupReport{Place: cfg.From, Until: wire.Time(found.Until()), Objects: found.Read, Bytes: found.Bytes, More: found.More,
-		Spans: []BackupSpan{}, Problems: []BackupProblem{}}
+	out := &opsapi.BackupReport{Place: cfg.From, Until: wire.Time(found.Until()), Objects: found.Read, Bytes: found.Bytes, More: found.More,
+		Spans: []opsapi.BackupSpan{}, Problems: []opsapi.BackupProblem{}}
 	for _, s := range found.Spans {
 		out.Spans = append(out.Spans, spanOf(s))
 	}
 	for _, b := range found.Broken {
-		out.Problems = append(out.Problems, BackupProblem{b.Name, b.Err.Error()})
+		out.Problems = append(out.Problems, opsapi.BackupProblem{b.Name, b.Err.Error()})
 	}
 	return out, nil
 }
 
 // verifySnapshotBackup verifies a snapshot-only backup, which damage outside its views makes unrestorable.
-func verifySnapshotBackup(cfg *RestoreConfig) (*BackupReport, error) {
-	var info BackupInfo
+func verifySnapshotBackup(cfg *RestoreConfig) (*opsapi.BackupReport, error) {
+	var info opsapi.BackupInfo
 	if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
 		return nil, err
 	}
-	out := &BackupReport{Place: cfg.From, Bytes: info.Bytes, Spans: []BackupSpan{}, Problems: []BackupProblem{}}
+	out := &opsapi.BackupReport{Place: cfg.From, Bytes: info.Bytes, Spans: []opsapi.BackupSpan{}, Problems: []opsapi.BackupProblem{}}
 	check := func(file string, err error) {
 		if err != nil {
-			out.Problems = append(out.Problems, BackupProblem{file, err.Error()})
+			out.Problems = append(out.Problems, opsapi.BackupProblem{file, err.Error()})
 		}
 	}
 	_, err := raftstore.ReadBackup(cfg.FS, cfg.FS.PathJoin(cfg.From, ReplicaDir))
@@ -79,21 +59,10 @@ func verifySnapshotBackup(cfg *RestoreConfig) (*BackupReport, error) {
 	_, err = cfg.FS.Stat(cfg.FS.PathJoin(cfg.From, SecretFile))
 	check(SecretFile, err)
 	if len(out.Problems) == 0 {
-		out.Until, out.Spans = info.At, []BackupSpan{{From: info.At, Until: info.At}}
+		out.Until, out.Spans = info.At, []opsapi.BackupSpan{{From: info.At, Until: info.At}}
 	}
 	if info.ViewsBytes > 0 {
 		check(viewsFile, readSavedViews(cfg, checkpoint.Verify))
 	}
 	return out, nil
-}
-
-// ErrBackupBroken means that backup files are missing or corrupt.
-var ErrBackupBroken = errors.New("backup files are missing or damaged")
-
-// Err returns ErrBackupBroken if the report has problems.
-func (r *BackupReport) Err() error {
-	if n := len(r.Problems) + r.More; n > 0 {
-		return fmt.Errorf("%w: %d", ErrBackupBroken, n)
-	}
-	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/internal/checkpoint"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // viewsFile holds the stream of a checkpoint, in a snapshot-only backup.
@@ -49,7 +50,7 @@ func (n *Node) viewsFolders() (stores []backups.Folder, release func()) {
 }
 
 // saveViews adds a checkpoint to a snapshot-only backup.
-func saveViews(copied checkpoint.Checkpoint, to vfs.FS, dir string, info *BackupInfo) error {
+func saveViews(copied checkpoint.Checkpoint, to vfs.FS, dir string, info *opsapi.BackupInfo) error {
 	if len(copied.Files) == 0 {
 		return nil
 	}
@@ -80,7 +81,7 @@ func readSavedViews(cfg *RestoreConfig, read func(io.Reader) error) error {
 }
 
 // restoreSavedViews installs the views of a snapshot-only backup.
-func restoreSavedViews(ctx context.Context, cfg *RestoreConfig, info *BackupInfo) error {
+func restoreSavedViews(ctx context.Context, cfg *RestoreConfig, info *opsapi.BackupInfo) error {
 	return restoreViews(ctx, cfg, info, func(inbox *checkpoint.Inbox) error {
 		return readSavedViews(cfg, func(r io.Reader) error {
 			_, err := inbox.Receive(r)
@@ -90,7 +91,7 @@ func restoreSavedViews(ctx context.Context, cfg *RestoreConfig, info *BackupInfo
 }
 
 // restorePointViews installs the views of a continuous backup.
-func restorePointViews(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo) error {
+func restorePointViews(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *opsapi.BackupInfo) error {
 	var files []checkpoint.File
 
 	for _, store := range point.Views {
@@ -107,7 +108,7 @@ func restorePointViews(ctx context.Context, cfg *RestoreConfig, point *backups.P
 }
 
 // restoreViews runs install, and records its failure in info. The first start then builds the views.
-func restoreViews(ctx context.Context, cfg *RestoreConfig, info *BackupInfo, install func(*checkpoint.Inbox) error) error {
+func restoreViews(ctx context.Context, cfg *RestoreConfig, info *opsapi.BackupInfo, install func(*checkpoint.Inbox) error) error {
 	if info.ViewsBytes == 0 {
 		return nil
 	}

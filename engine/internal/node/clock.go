@@ -6,28 +6,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// ClockStatus reports the health of the node's clock.
-type ClockStatus struct {
-	Now wire.Time `json:"now"`
-	// AheadSeconds is the clock's signed offset from its peers. On a standalone node it is the
-	// offset from monotonic time since startup or the last AcceptClock.
-	AheadSeconds int64 `json:"ahead_seconds"`
-	// Refused means that writes are rejected with clock_jump.
-	Refused bool `json:"refused"`
-	// Accepted means that this call accepted the clock.
-	Accepted bool `json:"accepted"`
-	// Replicated is the time used for all decisions, and ReplicatedAheadSeconds its lead over the
-	// clock. While it leads, reservations do not expire and dates are evaluated in the future.
-	Replicated             wire.Time `json:"replicated"`
-	ReplicatedAheadSeconds int64     `json:"replicated_ahead_seconds"`
-	// LeaptSeconds is the jump in replicated time at startup, caused by downtime or a wrong clock.
-	LeaptSeconds int64 `json:"leapt_seconds"`
-	// TurnedBackSeconds is how far this call rewound replicated time.
-	TurnedBackSeconds int64 `json:"turned_back_seconds,omitempty"`
-}
 
 const (
 	// replicatedAheadMin is the lead that is ignored as NTP noise.
@@ -43,10 +24,10 @@ const (
 const clockTolerance = 2 * time.Minute
 
 // ClockStatus returns the health of the node's clock.
-func (n *Node) ClockStatus() ClockStatus {
+func (n *Node) ClockStatus() opsapi.ClockStatus {
 	ahead, rejected := n.Stamper.Status()
 	now, last, leapt := n.ReplicatedTime()
-	return ClockStatus{Now: wire.Time(now), AheadSeconds: ahead / 1000, Refused: rejected,
+	return opsapi.ClockStatus{Now: wire.Time(now), AheadSeconds: ahead / 1000, Refused: rejected,
 		Replicated: wire.Time(last), ReplicatedAheadSeconds: max(0, last-now) / 1000, LeaptSeconds: leapt / 1000}
 }
 
@@ -101,14 +82,14 @@ func (n *Node) turnBack() error {
 //
 // If replicated time is ahead because the clock was wrong at an earlier startup, it is rewound to
 // the clock.
-func (n *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
+func (n *Node) AcceptClock(at wire.Time) (opsapi.ClockStatus, error) {
 	c := core.Call{}
 	near := func(ms int64) bool {
 		return time.Duration(max(ms-int64(at), int64(at)-ms))*time.Millisecond <= clockTolerance
 	}
 	ms, accepted := n.Stamper.accept(near)
 	if !near(ms) {
-		return ClockStatus{}, core.Field(&c, wire.KeyInvalidQueryParams, "at",
+		return opsapi.ClockStatus{}, core.Field(&c, wire.KeyInvalidQueryParams, "at",
 			"is not within two minutes of this node's clock ("+wire.Time(ms).String()+"): correct the clock, or send the current time")
 	}
 	_, last, _ := n.ReplicatedTime()
@@ -118,7 +99,7 @@ func (n *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
 		return s, nil
 	}
 	if err := n.turnBack(); err != nil {
-		return ClockStatus{}, core.Replication(&c, err)
+		return opsapi.ClockStatus{}, core.Replication(&c, err)
 	}
 	n.Log.Warn("an operator set replicated time back", "from", coupon.FormatInstant(last), "to", coupon.FormatInstant(ms))
 	s := n.ClockStatus()

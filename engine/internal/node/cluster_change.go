@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,7 +31,7 @@ const leaderRetryTimeout = 10 * time.Second
 
 // ChangeCluster applies a change through the leader. Long changes continue in the background;
 // ClusterStatus reports their progress.
-func (n *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
+func (n *Node) ChangeCluster(ctx context.Context, change opsapi.ClusterChange) error {
 	if n.Nodes.isRemoved() {
 		return core.Replication(new(core.Call), raftstore.ErrRemoved)
 	}
@@ -84,7 +85,7 @@ func changeHandler[T any](f func(context.Context, T) error) func(context.Context
 }
 
 // changeCluster is ChangeCluster at the leader of the catalog.
-func (n *Node) changeCluster(ctx context.Context, change ClusterChange) error {
+func (n *Node) changeCluster(ctx context.Context, change opsapi.ClusterChange) error {
 	c := new(core.Call)
 	if n.Nodes == nil {
 		return core.Fail(c, wire.KeyInvalidPayload, "This server is standalone: start it with --cluster-addr and --node-id to make it the first node of a cluster")
@@ -99,34 +100,34 @@ func (n *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 	if err != nil {
 		return err
 	}
-	if change.Do == ClusterFinalize {
+	if change.Do == opsapi.ClusterFinalize {
 		return n.finalize(ctx, &s)
 	}
-	if change.Do == ClusterCopyRate {
+	if change.Do == opsapi.ClusterCopyRate {
 		return n.Nodes.setCopyRate(ctx, change.Bytes)
 	}
-	if change.Do == ClusterBudget {
+	if change.Do == opsapi.ClusterBudget {
 		return n.setMemoryBudget(ctx, change.Bytes)
 	}
 	o, ok := n.Nodes.Named(change.Node)
-	if !ok && change.Do == ClusterReplace && n.Nodes.replaced(change.Node, change.New) {
+	if !ok && change.Do == opsapi.ClusterReplace && n.Nodes.replaced(change.Node, change.New) {
 		return nil
 	}
 	if !ok {
 		return core.Missing(c, "node", change.Node)
 	}
 	switch change.Do {
-	case ClusterJoin:
+	case opsapi.ClusterJoin:
 		return n.Nodes.returnToService(ctx, o)
-	case ClusterTransfer:
+	case opsapi.ClusterTransfer:
 		return n.transferAll(ctx, &s, o)
-	case ClusterReplace:
+	case opsapi.ClusterReplace:
 		return n.Nodes.replace(ctx, &s, o, change.New)
-	case ClusterDrain, ClusterRemove:
-		if err := CheckQuorumWithout(&s, o.Name, change.Do == ClusterRemove); err != nil {
+	case opsapi.ClusterDrain, opsapi.ClusterRemove:
+		if err := CheckQuorumWithout(&s, o.Name, change.Do == opsapi.ClusterRemove); err != nil {
 			return err
 		}
-		return n.Nodes.mark(ctx, o, map[string]string{ClusterDrain: memberDrained, ClusterRemove: memberLeaving}[change.Do])
+		return n.Nodes.mark(ctx, o, map[string]string{opsapi.ClusterDrain: memberDrained, opsapi.ClusterRemove: memberLeaving}[change.Do])
 	}
 	return core.Field(c, wire.KeyInvalidPayload, "do", "is not a cluster operation: "+change.Do)
 }
@@ -182,21 +183,21 @@ func notReady(format string, args ...any) error {
 	return err
 }
 
-func (n *Node) transferAll(ctx context.Context, s *ClusterStatus, to MemberRecord) error {
-	i := slices.IndexFunc(s.Nodes, func(n ClusterNode) bool { return n.ID == to.Node })
+func (n *Node) transferAll(ctx context.Context, s *opsapi.ClusterStatus, to MemberRecord) error {
+	i := slices.IndexFunc(s.Nodes, func(n opsapi.ClusterNode) bool { return n.ID == to.Node })
 	switch {
 	case i < 0 || !s.Nodes[i].Reached && s.Nodes[i].NoVote == "":
 		return notReady("Node %s cannot become the leader: it is unreachable", to.Name)
 	case s.Nodes[i].NoVote != "":
 		return notReady("Node %s cannot become the leader: it has no vote, because %s. Choose a voter", to.Name, s.Nodes[i].NoVote)
-	case to.State != "" || s.Nodes[i].State != NodeMember:
+	case to.State != "" || s.Nodes[i].State != opsapi.NodeMember:
 		return notReady("Node %s cannot become the leader: it is %s", to.Name, s.Nodes[i].State)
 	}
 	return n.eachLeader(ctx, groupChange{Transfer: to.Node})
 }
 
 // finalize activates the newest format that any node supports, or fails if another node lacks it.
-func (n *Node) finalize(ctx context.Context, s *ClusterStatus) error {
+func (n *Node) finalize(ctx context.Context, s *opsapi.ClusterStatus) error {
 	newest := n.Settings.Supports
 	for _, n := range s.Nodes {
 		newest = max(newest, n.Supports)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // noQuorumError replaces the text of an error with its root cause.
@@ -26,7 +28,7 @@ func (e *noQuorumError) Unwrap() error { return e.cause }
 // status requests have their own.
 func (n *Node) explainNoLeader(ctx context.Context, group string, cause error) error {
 	s, err := n.ClusterStatus(context.WithoutCancel(ctx))
-	at := slices.IndexFunc(s.Groups, func(g ClusterGroup) bool { return g.Name == group })
+	at := slices.IndexFunc(s.Groups, func(g opsapi.ClusterGroup) bool { return g.Name == group })
 	if err != nil || at < 0 {
 		return cause
 	}
@@ -38,7 +40,7 @@ func (n *Node) explainNoLeader(ctx context.Context, group string, cause error) e
 		}
 
 		lost.voters++
-		if slices.ContainsFunc(s.Nodes, func(o ClusterNode) bool { return o.Name == m.Node && !o.Reached }) {
+		if slices.ContainsFunc(s.Nodes, func(o opsapi.ClusterNode) bool { return o.Name == m.Node && !o.Reached }) {
 			lost.unreachable = append(lost.unreachable, m.Node)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -130,7 +131,7 @@ func (n *Node) SignOff() {
 	n.ShuttingDown.Store(true) // stops watchMembership from rejoining
 	ctx, cancel := context.WithTimeout(n.Running, signOffWait)
 	defer cancel()
-	request, err := json.Marshal(ClusterChange{Do: clusterSignOff, Node: n.Host.NodeID()})
+	request, err := json.Marshal(opsapi.ClusterChange{Do: clusterSignOff, Node: n.Host.NodeID()})
 	if err == nil {
 		err = n.callLeader(ctx, n.CatLog.Leader(), "the catalog", core.RPCClusterChange, request)
 	}

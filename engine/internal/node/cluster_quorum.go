@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +17,7 @@ func (n *Node) SafeToStop(ctx context.Context, node string) error {
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(s.Nodes, func(n ClusterNode) bool { return n.Name == node }) {
+	if !slices.ContainsFunc(s.Nodes, func(n opsapi.ClusterNode) bool { return n.Name == node }) {
 		return core.Missing(new(core.Call), "node", node)
 	}
 	return CheckQuorumWithout(&s, node, false)
@@ -24,7 +25,7 @@ func (n *Node) SafeToStop(ctx context.Context, node string) error {
 
 // CheckQuorumWithout returns an error if the cluster could not accept writes without node. A removed node no
 // longer counts as a voter.
-func CheckQuorumWithout(s *ClusterStatus, node string, removed bool) error {
+func CheckQuorumWithout(s *opsapi.ClusterStatus, node string, removed bool) error {
 	for i := range s.Groups {
 		g, l := &s.Groups[i], remainingIn(s, &s.Groups[i], node, removed)
 		reason := ""
@@ -52,14 +53,14 @@ type remainingVoters struct {
 	blocked                    bool     // writes are already rejected, so removal makes nothing worse
 }
 
-func remainingIn(s *ClusterStatus, g *ClusterGroup, node string, removed bool) (l remainingVoters) {
+func remainingIn(s *opsapi.ClusterStatus, g *opsapi.ClusterGroup, node string, removed bool) (l remainingVoters) {
 	voters, withSpace := 0, 0 // with the node
 	for _, m := range g.Members {
 		if !m.Voter {
 			continue
 		}
 		voters++
-		full := slices.ContainsFunc(s.Nodes, func(n ClusterNode) bool { return n.Name == m.Node && n.DiskLow })
+		full := slices.ContainsFunc(s.Nodes, func(n opsapi.ClusterNode) bool { return n.Name == m.Node && n.DiskLow })
 		if m.Current && !full {
 			withSpace++
 		}
@@ -74,7 +75,7 @@ func remainingIn(s *ClusterStatus, g *ClusterGroup, node string, removed bool) (
 		}
 	}
 	l.blocked = withSpace <= voters/2
-	if l.voters = voters; removed && slices.ContainsFunc(g.Members, func(m GroupReplica) bool { return m.Node == node && m.Voter }) {
+	if l.voters = voters; removed && slices.ContainsFunc(g.Members, func(m opsapi.GroupReplica) bool { return m.Node == node && m.Voter }) {
 		l.voters--
 	}
 	return l

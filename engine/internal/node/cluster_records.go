@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -226,7 +227,7 @@ func (n *Nodes) hasOthers() bool {
 const waiterTTL = 10 * time.Second
 
 type waiter struct {
-	WaitingNode
+	opsapi.WaitingNode
 	at     time.Time
 	noVote bool
 }
@@ -239,7 +240,7 @@ func (n *Nodes) recordRejection(peer MemberRecord, reason error) {
 		return time.Since(w.at) > waiterTTL || w.Address == peer.Address && peer.Address != ""
 	})
 	if len(n.waiting) < waitersMax || n.waiting[peer.Node].ID != "" {
-		n.waiting[peer.Node] = waiter{WaitingNode{peer.Name, peer.Node, peer.Address, reason.Error()}, time.Now(), peer.NoVote}
+		n.waiting[peer.Node] = waiter{opsapi.WaitingNode{peer.Name, peer.Node, peer.Address, reason.Error()}, time.Now(), peer.NoVote}
 	}
 }
 
@@ -253,7 +254,7 @@ func (n *Nodes) clearRejection(node string) {
 const waitersMax = 64
 
 // problems returns convergence errors by node ID, and rejected joins.
-func (n *Nodes) problems() (trouble map[string]string, waiting []WaitingNode) {
+func (n *Nodes) problems() (trouble map[string]string, waiting []opsapi.WaitingNode) {
 	if n == nil {
 		return nil, nil
 	}
@@ -272,7 +273,7 @@ func (n *Nodes) problems() (trouble map[string]string, waiting []WaitingNode) {
 		}
 		waiting = append(waiting, w.WaitingNode)
 	}
-	slices.SortFunc(waiting, func(a, b WaitingNode) int { return strings.Compare(a.ID, b.ID) })
+	slices.SortFunc(waiting, func(a, b opsapi.WaitingNode) int { return strings.Compare(a.ID, b.ID) })
 	return trouble, waiting
 }
 

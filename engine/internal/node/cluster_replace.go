@@ -11,14 +11,15 @@ import (
 	"github.com/cenkalti/backoff/v7"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // replace replaces old with the named node. A waiting node may reuse old's name, as after a lost
 // disk.
-func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old MemberRecord, name string) error {
+func (n *Nodes) replace(ctx context.Context, s *opsapi.ClusterStatus, old MemberRecord, name string) error {
 	c := new(core.Call)
-	runs := slices.ContainsFunc(s.Nodes, func(o ClusterNode) bool { return o.ID == old.Node && o.Reached })
+	runs := slices.ContainsFunc(s.Nodes, func(o opsapi.ClusterNode) bool { return o.ID == old.Node && o.Reached })
 	by, listed := n.Named(name)
 	w, waits := n.waiter(ctx, name)
 	switch {
@@ -58,7 +59,7 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old MemberRecord,
 //
 // If both nodes vote, it only removes a voter. That is expected after a new node has joined a
 // healthy cluster and made the number of voters even. With an odd number, it costs fault tolerance.
-func (n *Nodes) checkReplacement(s *ClusterStatus, by MemberRecord) error {
+func (n *Nodes) checkReplacement(s *opsapi.ClusterStatus, by MemberRecord) error {
 	records := n.present()
 	voters := slices.DeleteFunc(slices.Clone(records), func(o MemberRecord) bool {
 		leaves := o.State == memberLeaving || isBeingReplaced(records, o.Node)

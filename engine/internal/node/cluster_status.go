@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
@@ -37,8 +38,8 @@ type report struct {
 	Copies   []raftstore.Copying `json:"copies,omitempty"`
 	Compared *comparedNodes      `json:"compared,omitempty"`
 	// Trouble (by node ID) and Waiting are reported by leaders.
-	Trouble map[string]string `json:"trouble,omitempty"`
-	Waiting []WaitingNode     `json:"waiting,omitempty"`
+	Trouble map[string]string    `json:"trouble,omitempty"`
+	Waiting []opsapi.WaitingNode `json:"waiting,omitempty"`
 }
 
 type groupReport struct {
@@ -109,7 +110,7 @@ func (n *Node) reportOf(ctx context.Context, node string) (r report, err error) 
 }
 
 // ClusterStatus queries all nodes. Reached is false for those that do not respond.
-func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
+func (e *Node) ClusterStatus(ctx context.Context) (opsapi.ClusterStatus, error) {
 	records := e.Nodes.present()
 	if e.Nodes.isRemoved() { // the local list is stale
 		records = slices.DeleteFunc(records, func(o MemberRecord) bool { return o.Node == e.Host.NodeID() })
@@ -128,7 +129,7 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 	for range records {
 		<-done
 	}
-	s := ClusterStatus{ClusterID: e.Host.ClusterID()}
+	s := opsapi.ClusterStatus{ClusterID: e.Host.ClusterID()}
 	trouble := map[string]string{}
 	for i := range records {
 		for node, reason := range reports[i].Trouble {
@@ -142,7 +143,7 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 	low := e.lowDisks()
 	for i, o := range records {
 		r := &reports[i]
-		n := ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(records, o.Replaces),
+		n := opsapi.ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(records, o.Replaces),
 			Reached: errs[i] == nil, Version: r.Version, Supports: r.Supports, Ready: r.Ready, Reasons: r.Reasons, DiskFreeBytes: r.DiskFreeBytes, CertificateEnds: r.CertificateEnds,
 			DiskLow: r.DiskLow || slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails,
 			MissingBytes: r.MissingBytes}
@@ -150,7 +151,7 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 			n.Reasons = []string{e.Nodes.unreachableReason(errs[i])}
 		}
 		n.NoVote = withoutVote(o, r.Lacks, e.Groups())
-		n.State = s.stateOf(o, n.NoVote != "", isBeingReplaced(records, o.Node))
+		n.State = memberState(&s, o, n.NoVote != "", isBeingReplaced(records, o.Node))
 		s.Nodes = append(s.Nodes, n)
 	}
 	if s.Copies = copiesOf(records, reports); e.Nodes != nil {
@@ -186,8 +187,8 @@ func nameOf(records []MemberRecord, node string) string {
 }
 
 // summarizeGroup merges all nodes' reports on a group. The leader's member list overrides the local one.
-func summarizeGroup(name string, members []raftstore.Member, records []MemberRecord, reports []report, errs []error) ClusterGroup {
-	out := ClusterGroup{Name: name}
+func summarizeGroup(name string, members []raftstore.Member, records []MemberRecord, reports []report, errs []error) opsapi.ClusterGroup {
+	out := opsapi.ClusterGroup{Name: name}
 	byName := map[string]groupReport{}
 	var leads groupReport
 	for i, o := range records {
@@ -204,31 +205,31 @@ func summarizeGroup(name string, members []raftstore.Member, records []MemberRec
 	out.ActiveVersion = leads.ActiveVersion
 	for _, m := range members {
 		g, reached := byName[m.Node]
-		r := GroupReplica{Node: nameOf(records, m.Node), Voter: m.Voter, Behind: leads.Commit - min(leads.Commit, g.Applied)}
+		r := opsapi.GroupReplica{Node: nameOf(records, m.Node), Voter: m.Voter, Behind: leads.Commit - min(leads.Commit, g.Applied)}
 		r.Current = reached && out.Leader != "" && g.Term == leads.Term && r.Behind <= replicaLagMax
 		out.Members = append(out.Members, r)
 	}
 	return out
 }
 
-// stateOf derives a node's displayed state.
-func (s *ClusterStatus) stateOf(o MemberRecord, nonVoter, replaced bool) string {
+// memberState derives a node's displayed state.
+func memberState(s *opsapi.ClusterStatus, o MemberRecord, nonVoter, replaced bool) string {
 	votes, leads := true, false
 	for _, g := range s.Groups {
-		votes = votes && slices.ContainsFunc(g.Members, func(r GroupReplica) bool { return r.Node == o.Name && r.Voter })
+		votes = votes && slices.ContainsFunc(g.Members, func(r opsapi.GroupReplica) bool { return r.Node == o.Name && r.Voter })
 		leads = leads || g.Leader == o.Name
 	}
 	switch {
 	case o.State == memberLeaving, o.State == memberGone, replaced && !votes:
-		return NodeLeaving
+		return opsapi.NodeLeaving
 	case nonVoter && o.State == "":
-		return NodeNoVote
+		return opsapi.NodeNoVote
 	case !votes && !nonVoter:
-		return NodeJoining
+		return opsapi.NodeJoining
 	case o.State == memberDrained && leads:
-		return NodeDraining
+		return opsapi.NodeDraining
 	case o.State == memberDrained:
-		return NodeDrained
+		return opsapi.NodeDrained
 	}
-	return NodeMember
+	return opsapi.NodeMember
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,10 +31,10 @@ func (n *Nodes) setCopyRate(ctx context.Context, bytes int64) error {
 }
 
 // copiesOf lists the reported transfers, using node names.
-func copiesOf(records []MemberRecord, reports []report) (all []ClusterCopy) {
+func copiesOf(records []MemberRecord, reports []report) (all []opsapi.ClusterCopy) {
 	for i, o := range records {
 		for _, c := range reports[i].Copies {
-			all = append(all, ClusterCopy{From: o.Name, To: nameOf(records, c.Node), What: c.What, SentBytes: c.Sent, Bytes: c.Bytes})
+			all = append(all, opsapi.ClusterCopy{From: o.Name, To: nameOf(records, c.Node), What: c.What, SentBytes: c.Sent, Bytes: c.Bytes})
 		}
 	}
 	return all
@@ -41,12 +42,12 @@ func copiesOf(records []MemberRecord, reports []report) (all []ClusterCopy) {
 
 // comparedNodes is a node's latest replica comparison.
 type comparedNodes struct {
-	Groups []GroupDigests `json:"groups"`
-	ReplicasCompared
+	Groups []opsapi.GroupDigests `json:"groups"`
+	opsapi.ReplicasCompared
 }
 
 // addCompared puts the newest comparison of all nodes into a status.
-func addCompared(s *ClusterStatus, records []MemberRecord, reports []report) {
+func addCompared(s *opsapi.ClusterStatus, records []MemberRecord, reports []report) {
 	var newest *comparedNodes
 	for _, r := range reports {
 		if r.Compared != nil && (newest == nil || r.Compared.At.After(newest.At)) {
@@ -64,11 +65,11 @@ func addCompared(s *ClusterStatus, records []MemberRecord, reports []report) {
 	}
 	for i := range s.Groups {
 		g := &s.Groups[i]
-		if at := slices.IndexFunc(newest.Groups, func(d GroupDigests) bool { return d.Group == g.Name }); at >= 0 {
+		if at := slices.IndexFunc(newest.Groups, func(d opsapi.GroupDigests) bool { return d.Group == g.Name }); at >= 0 {
 			d := &newest.Groups[at]
-			g.Compared = &ReplicasCompared{At: newest.At, Equal: d.Equal, Differ: names(divergentNodes(d)), NotCompared: names(d.NotCompared)}
+			g.Compared = &opsapi.ReplicasCompared{At: newest.At, Equal: d.Equal, Differ: names(divergentNodes(d)), NotCompared: names(d.NotCompared)}
 			for _, m := range g.Members { // members added since
-				if !slices.ContainsFunc(d.Nodes, func(n NodeDigest) bool { return nameOf(records, n.Node) == m.Node }) {
+				if !slices.ContainsFunc(d.Nodes, func(n opsapi.NodeDigest) bool { return nameOf(records, n.Node) == m.Node }) {
 					g.Compared.NotCompared = append(g.Compared.NotCompared, m.Node)
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,19 +22,19 @@ func (n *Node) LossAccepter() func(until int64) error {
 		if n.Recovery != nil {
 			return nil // keep the earlier restore point
 		}
-		info := &BackupInfo{Dir: n.Settings.Dir, At: wire.Time(until)}
+		info := &opsapi.BackupInfo{Dir: n.Settings.Dir, At: wire.Time(until)}
 		if err := writeJSON(n.Settings.FS, n.Settings.Dir, recoveryFile, info); err != nil {
 			return err
 		}
 		n.Recovery = info
-		n.Log.Warn("loss of acknowledged writes accepted; the directory is in recovery mode", "whole_until", info.restoredTo())
+		n.Log.Warn("loss of acknowledged writes accepted; the directory is in recovery mode", "whole_until", restoredTo(info))
 		return nil
 	}
 }
 
 // restoredTo formats the restore point, which is unknown after a total loss or one accepted by an
 // older version.
-func (i *BackupInfo) restoredTo() string {
+func restoredTo(i *opsapi.BackupInfo) string {
 	if i.At == 0 {
 		return "an unknown time"
 	}
@@ -62,5 +63,5 @@ func (n *Node) InRecovery() string {
 	if n.Recovery == nil {
 		return ""
 	}
-	return n.Recovery.restoredTo()
+	return restoredTo(n.Recovery)
 }

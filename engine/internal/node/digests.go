@@ -13,29 +13,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // All replicas must have identical state at a given log index. Divergence is not repaired
 // automatically, so the leader compares checksums periodically and on request.
-
-// GroupDigests compares a group's state across nodes.
-type GroupDigests struct {
-	Group string `json:"group"`
-	Index uint64 `json:"index"` // of the entry at which they were compared
-	// Equal is true if at least one node responded and all digests match.
-	Equal bool `json:"equal"`
-	// NotCompared lists the nodes that did not respond.
-	NotCompared []string     `json:"not_compared,omitempty"`
-	Nodes       []NodeDigest `json:"nodes"`
-}
-
-// NodeDigest is one node's state checksum.
-type NodeDigest struct {
-	Node   string `json:"node"`
-	Digest string `json:"digest,omitempty"`
-	Error  string `json:"error,omitempty"` // why there is none
-}
 
 // digestRequest is the body of both digest RPCs. Marking ignores Index.
 type digestRequest struct {
@@ -105,15 +88,15 @@ func (n *Node) RegisterDigestRPCs() {
 }
 
 // Digests compares each group's state checksum across all nodes.
-func (n *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
+func (n *Node) Digests(ctx context.Context) ([]opsapi.GroupDigests, error) {
 	ctx, cancel := context.WithTimeout(ctx, digestWait)
 	defer cancel()
-	var all []GroupDigests
+	var all []opsapi.GroupDigests
 	for group := range len(n.Shards) + 1 {
-		var d GroupDigests
+		var d opsapi.GroupDigests
 		var err error
 		for range digestTries {
-			if d, err = n.digestsOf(ctx, group); err != nil || !d.busy() {
+			if d, err = n.digestsOf(ctx, group); err != nil || !isDigestBusy(&d) {
 				break
 			}
 		}
@@ -122,16 +105,16 @@ func (n *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
 		}
 		all = append(all, d)
 	}
-	n.compared.Store(&comparedNodes{Groups: all, ReplicasCompared: ReplicasCompared{At: time.Now().UTC()}})
+	n.compared.Store(&comparedNodes{Groups: all, ReplicasCompared: opsapi.ReplicasCompared{At: time.Now().UTC()}})
 	return all, nil
 }
 
-// busy reports whether any node skipped the digest.
-func (d *GroupDigests) busy() bool {
-	return slices.ContainsFunc(d.Nodes, func(n NodeDigest) bool { return strings.Contains(n.Error, raftstore.ErrNoDigest.Error()) })
+// isDigestBusy reports whether any node skipped the digest.
+func isDigestBusy(d *opsapi.GroupDigests) bool {
+	return slices.ContainsFunc(d.Nodes, func(n opsapi.NodeDigest) bool { return strings.Contains(n.Error, raftstore.ErrNoDigest.Error()) })
 }
 
-func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err error) {
+func (e *Node) digestsOf(ctx context.Context, group int) (d opsapi.GroupDigests, err error) {
 	g, name, err := e.replicaOf(group)
 	if err != nil {
 		return d, err
@@ -141,7 +124,7 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 		return d, fmt.Errorf("%s: %w", name, e.explainNoLeader(ctx, name, err))
 	}
 	nodes := e.Host.Nodes()
-	d.Nodes = make([]NodeDigest, len(nodes))
+	d.Nodes = make([]opsapi.NodeDigest, len(nodes))
 	var wg sync.WaitGroup
 	for i, node := range nodes {
 		wg.Go(func() {
@@ -177,7 +160,7 @@ func (n *Node) markDigest(ctx context.Context, g replica, group int) (index uint
 }
 
 // compareDigests sets Equal and NotCompared. An unreachable node does not count as divergent.
-func compareDigests(d *GroupDigests) {
+func compareDigests(d *opsapi.GroupDigests) {
 	for _, n := range d.Nodes {
 		if n.Error != "" {
 			d.NotCompared = append(d.NotCompared, n.Node)
@@ -199,7 +182,7 @@ func (n *Node) callJSON(ctx context.Context, node string, kind uint8, request, r
 }
 
 // countDivergent counts responding nodes that differ from the most common digest.
-func countDivergent(d *GroupDigests) int {
+func countDivergent(d *opsapi.GroupDigests) int {
 	count, responded, largest := map[string]int{}, 0, 0
 	for _, n := range d.Nodes {
 		if n.Error == "" {
@@ -212,7 +195,7 @@ func countDivergent(d *GroupDigests) int {
 }
 
 // divergentNodes returns the nodes that may have diverged. If no two agree, all are suspect.
-func divergentNodes(d *GroupDigests) (nodes []string) {
+func divergentNodes(d *opsapi.GroupDigests) (nodes []string) {
 	count, largest := map[string]int{}, 0
 	for _, n := range d.Nodes {
 		if n.Error == "" {

@@ -3,15 +3,17 @@ package node
 import (
 	"slices"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // Without this the alert counts a node that is down, or a node that is right.
 func TestDivergentNodeDetection(t *testing.T) {
 	f := func(want int, equal bool, digests ...string) {
 		t.Helper()
-		var d GroupDigests
+		var d opsapi.GroupDigests
 		for _, digest := range digests {
-			n := NodeDigest{Digest: digest}
+			n := opsapi.NodeDigest{Digest: digest}
 			if digest == "" {
 				n.Error = "no answer"
 			}

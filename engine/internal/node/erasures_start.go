@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -193,7 +194,7 @@ func checkNoErasures(fsys vfs.FS, dir string, tag coupon.Hash, missing error) er
 	if own, err := tagOf(secret); err != nil || own != tag {
 		return errors.Join(fmt.Errorf("%s belongs to another cluster", dir), err)
 	}
-	var info BackupInfo
+	var info opsapi.BackupInfo
 	manifest, err := durable.ReadFile(fsys, fsys.PathJoin(dir, manifestFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/refusals"
 )
@@ -24,8 +25,8 @@ type Node struct {
 	Stamper     *stamper
 	BackupState BackupTracker
 	Erasures    *erasureList
-	Recovery    *BackupInfo  // set in recovery mode
-	Uploads     *jobs.Runner // owns import files, which backups include
+	Recovery    *opsapi.BackupInfo // set in recovery mode
+	Uploads     *jobs.Runner       // owns import files, which backups include
 
 	// Declines is the decline log, from which erased customers are purged.
 	Declines *refusals.Recorder

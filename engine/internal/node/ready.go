@@ -65,7 +65,7 @@ func (n *Node) Ready() (bool, []string) {
 		reason = append(reason, "draining")
 	}
 	if n.Recovery != nil {
-		reason = append(reason, "in recovery: restored to "+n.Recovery.restoredTo())
+		reason = append(reason, "in recovery: restored to "+restoredTo(n.Recovery))
 	}
 	reason = append(reason, n.Nodes.notReadyReasons()...)
 	reason = append(reason, n.checkoutObstacles()...)

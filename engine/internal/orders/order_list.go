@@ -8,13 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Orders lists orders, whether written by the shop or created by a redemption.
-func (svc *Service) Orders(ctx context.Context, c core.Call, q lists.OrderQuery) (*wire.List[wire.OrderCalculated], error) {
+func (svc *Service) Orders(ctx context.Context, c core.Call, q queries.OrderQuery) (*wire.List[wire.OrderCalculated], error) {
 	_, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

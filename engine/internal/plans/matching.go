@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -119,8 +120,8 @@ func (d *draft) matchIDs(ids []string) (matches []*catalog.Campaign, err error) 
 }
 
 func (d *draft) matchFilters(ctx context.Context, req *wire.PromotionsChange) (matches []*catalog.Campaign, err error) {
-	query := lists.CampaignQuery{
-		Page:         lists.Page{Limit: lists.ExportPage, Filters: string(req.Filters)},
+	query := queries.CampaignQuery{
+		Page:         queries.Page{Limit: lists.ExportPage, Filters: string(req.Filters)},
 		CampaignType: wire.CampaignPromotion,
 		ValidAfter:   wire.Time(d.view.Time()),
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -61,17 +62,6 @@ func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) (*w
 	return out, nil
 }
 
-// PublicationQuery filters code assignments. Empty fields match everything.
-type PublicationQuery struct {
-	lists.Page
-	Campaign      string    // name or id
-	Customer      string    // id or source id
-	Voucher       string    // code or id
-	SourceID      string    // of the publication
-	Result        string    // SUCCESS or FAILURE
-	After, Before wire.Time // of the publication: [After, Before)
-}
-
 // publicationNames maps Voucherify's filter aliases to field paths.
 var publicationNames = map[string]string{
 	"voucher_code": "voucher.code", "voucher_type": "voucher.type", "is_referral_code": "voucher.is_referral_code",
@@ -83,7 +73,7 @@ func PublicationShape() *lists.Shape {
 }
 
 // Publications lists code assignments. Declined ones are not recorded.
-func (svc *Service) Publications(ctx context.Context, c core.Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
+func (svc *Service) Publications(ctx context.Context, c core.Call, q queries.PublicationQuery) (*wire.List[wire.Publication], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -94,7 +84,7 @@ func (svc *Service) Publications(ctx context.Context, c core.Call, q Publication
 	}
 	lq := views.ListQuery{Kind: views.Publications, Project: p.Ordinal, Name: q.SourceID}
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
-	named := lists.RedemptionQuery{Campaign: q.Campaign, Customer: q.Customer, Voucher: q.Voucher}
+	named := queries.RedemptionQuery{Campaign: q.Campaign, Customer: q.Customer, Voucher: q.Voucher}
 	canMatch, err := svc.reports.FilterRedemptions(v, p, &named, &lq)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
@@ -108,18 +98,8 @@ func (svc *Service) Publications(ctx context.Context, c core.Call, q Publication
 	})
 }
 
-// ActivityQuery filters a customer's activity.
-type ActivityQuery struct {
-	lists.Page
-	Type          string // of the event
-	Campaign      string // id
-	CampaignType  string
-	Category      string    // wire.ActivityAction or wire.ActivityEffect
-	After, Before wire.Time // [After, Before)
-}
-
 // Activities lists a customer's actions and their effects.
-func (svc *Service) Activities(ctx context.Context, c core.Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
+func (svc *Service) Activities(ctx context.Context, c core.Call, ref string, q queries.ActivityQuery) (*wire.List[wire.Event], error) {
 	customer, err := svc.customers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
@@ -141,19 +121,12 @@ func (svc *Service) Activities(ctx context.Context, c core.Call, ref string, q A
 	return out, nil
 }
 
-// WalletQuery filters the codes of a customer.
-type WalletQuery struct {
-	lists.Page
-	Campaign      string    // name or id
-	After, Before wire.Time // assignment time: [After, Before)
-}
-
 func walletShape() *lists.Shape {
 	return lists.ShapeOf[wire.HeldRedeemable]("redeemable", wire.ListData).WithAliases(map[string]string{"voucher_code": "redeemable.voucher.code", "status": "redeemable.status"})
 }
 
 // Redeemables lists the codes that a customer has, the newest first.
-func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
+func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q queries.WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
 	customer, err := svc.customers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err

@@ -9,8 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -235,7 +234,7 @@ func TestListsOfPublications(t *testing.T) {
 	_, err := w.Try("1", one.Voucher.Code, `,"customer":{"source_id":"a"}`)
 	w.OK(err)
 	w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
-	f := func(q PublicationQuery, want int) {
+	f := func(q queries.PublicationQuery, want int) {
 		t.Helper()
 		out, err := w.publications.Publications(ctx, w.Call, q)
 		w.OK(err)
@@ -243,14 +242,14 @@ func TestListsOfPublications(t *testing.T) {
 			t.Fatalf("%+v: %d of %d, want %d", q, len(out.Data), out.Total, want)
 		}
 	}
-	f(PublicationQuery{}, 3)
-	f(PublicationQuery{Customer: "a"}, 2)
-	f(PublicationQuery{Customer: "b", Campaign: "Lists"}, 1)
-	f(PublicationQuery{SourceID: "s"}, 1)
-	f(PublicationQuery{SourceID: "s", Customer: "b"}, 0)
-	f(PublicationQuery{Voucher: one.Voucher.Code}, 1)
-	f(PublicationQuery{Voucher: one.Voucher.Code, Customer: "a"}, 1)
-	f(PublicationQuery{Result: wire.ResultFailure}, 0)
+	f(queries.PublicationQuery{}, 3)
+	f(queries.PublicationQuery{Customer: "a"}, 2)
+	f(queries.PublicationQuery{Customer: "b", Campaign: "Lists"}, 1)
+	f(queries.PublicationQuery{SourceID: "s"}, 1)
+	f(queries.PublicationQuery{SourceID: "s", Customer: "b"}, 0)
+	f(queries.PublicationQuery{Voucher: one.Voucher.Code}, 1)
+	f(queries.PublicationQuery{Voucher: one.Voucher.Code, Customer: "a"}, 1)
+	f(queries.PublicationQuery{Result: wire.ResultFailure}, 0)
 	for code, want := range map[string]int64{one.Voucher.Code: 1, w.Create("UNTOLD", `{"discount":{"type":"PERCENT","percent_off":10}}`).Code: 0} {
 		shown, err := w.Vouchers.Voucher(ctx, w.Call, code)
 		w.OK(err)
@@ -259,12 +258,12 @@ func TestListsOfPublications(t *testing.T) {
 		}
 	}
 
-	wallet, err := w.publications.Redeemables(ctx, w.Call, "a", WalletQuery{Page: lists.Page{Order: "created_at"}})
+	wallet, err := w.publications.Redeemables(ctx, w.Call, "a", queries.WalletQuery{Page: queries.Page{Order: "created_at"}})
 	w.OK(err)
 	if len(wallet.Data) != 3 || wallet.Data[0].Redeemable.Status != wire.HeldUsed || wallet.Data[1].Redeemable.Status != wire.HeldActive {
 		t.Fatalf("wallet: %+v", wallet.Data)
 	}
-	did, err := w.publications.Activities(ctx, w.Call, "a", ActivityQuery{Page: lists.Page{Order: "created_at"}})
+	did, err := w.publications.Activities(ctx, w.Call, "a", queries.ActivityQuery{Page: queries.Page{Order: "created_at"}})
 	w.OK(err)
 	var types []string
 	for _, ev := range did.Data {
@@ -305,7 +304,7 @@ func TestCampaignLowOnCodesNeedsAttention(t *testing.T) {
 			w.publish(fmt.Sprintf(`{"customer":{"source_id":"c%d"},"campaign":{"name":"Club"}}`, given))
 		}
 		w.OK(w.Customers.AwaitViews(t.Context()))
-		all, err := w.Reports.CampaignOverview(t.Context(), w.Call, reports.OverviewQuery{})
+		all, err := w.Reports.CampaignOverview(t.Context(), w.Call, queries.OverviewQuery{})
 		w.OK(err)
 		if got := all.Data[0]; got.Attention != want || got.CodesLeft.Value != left {
 			t.Errorf("%q with %d codes left, want %q with %d", got.Attention, got.CodesLeft.Value, want, left)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -98,7 +98,7 @@ func (s storefront) wantHistory(orders, amount, redemptions int64) {
 	}
 
 	for _, customer := range []string{"", "ann"} {
-		list, err := s.Orders.Orders(s.Context(), s.Call, lists.OrderQuery{Customer: customer})
+		list, err := s.Orders.Orders(s.Context(), s.Call, queries.OrderQuery{Customer: customer})
 		s.OK(err)
 
 		if len(list.Data) != 1 {

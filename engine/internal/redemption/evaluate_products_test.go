@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -68,7 +68,7 @@ func TestDiscountOfACollection(t *testing.T) {
 	}
 	for filter, want := range map[string]int{"": 3, `{"object":{"conditions":{"$is":["sku"]}}}`: 2, `{"price":{"conditions":{"$more_than":[5500]}}}`: 1} {
 		for limit, pages := range map[int]int{1: want, 100: 1} {
-			list, err := w.Campaigns.CollectionProducts(context.Background(), w.Call, "whole", lists.Page{Limit: limit, Filters: filter})
+			list, err := w.Campaigns.CollectionProducts(context.Background(), w.Call, "whole", queries.Page{Limit: limit, Filters: filter})
 			w.OK(err)
 			if list.Total != int64(want) || len(list.Data) != min(limit, want) || list.HasMore != (pages > 1) {
 				t.Errorf("%d by %d with %s: %+v", want, limit, filter, list)

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,7 +109,7 @@ func TestLargestOrderLifecycle(t *testing.T) {
 	o.wantStoredAmounts()
 	o.wantHistory(1, 500*10000, coupon.OrderRedemptionsMax)
 
-	page, err := o.Reports.Redemptions(o.Context(), o.Call, lists.RedemptionQuery{Page: lists.Page{Limit: coupon.ListLimitMax}})
+	page, err := o.Reports.Redemptions(o.Context(), o.Call, queries.RedemptionQuery{Page: queries.Page{Limit: coupon.ListLimitMax}})
 	o.OK(err)
 	o.wantCompact("list", page)
 

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,15 +38,8 @@ func decodeOverLimit(d *catalog.Document) (entry overLimitEntry, err error) {
 	return entry, err
 }
 
-// BeyondLimitQuery filters the list of over-limit sales.
-type BeyondLimitQuery struct {
-	lists.Page
-	Status string // wire.BeyondOpen or wire.BeyondDone; "" for both
-	Order  string // source ID
-}
-
 // BeyondLimit lists the amounts that offline sales granted but that could not be redeemed.
-func (svc *Service) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
+func (svc *Service) BeyondLimit(ctx context.Context, c core.Call, q queries.BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
 	show := func(_ catalog.View, d *catalog.Document) wire.BeyondLimit {
 		entry, err := decodeOverLimit(d)
 		if err != nil {

@@ -10,8 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -52,7 +51,7 @@ func (w *world) areBeyond(entries []wire.BeyondLimit, want string) {
 
 func (w *world) beyondLimit(status string) []wire.BeyondLimit {
 	w.Helper()
-	list, err := w.Redemption.BeyondLimit(w.Context(), w.Call, redemption.BeyondLimitQuery{Status: status, Page: lists.Page{Limit: 100, Number: 1}})
+	list, err := w.Redemption.BeyondLimit(w.Context(), w.Call, queries.BeyondLimitQuery{Status: status, Page: queries.Page{Limit: 100, Number: 1}})
 	w.OK(err)
 	return list.Data
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -188,7 +188,7 @@ func TestAChangeIsInTheTimelineAndInTheCosts(t *testing.T) {
 
 	_, err = w.Orders.Rollback(t.Context(), w.Call, changed.Redemptions[0].ID, &wire.RollbackRequest{Reason: "cancelled"})
 	w.OK(err)
-	life, err := w.Reports.Timeline(t.Context(), w.Call, "TEN", lists.Page{Limit: 10})
+	life, err := w.Reports.Timeline(t.Context(), w.Call, "TEN", queries.Page{Limit: 10})
 	w.OK(err)
 	var steps []string
 	for _, e := range life.Data {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -66,14 +66,14 @@ func TestProductPromotions(t *testing.T) {
 
 	for _, test := range []struct {
 		product string
-		page    lists.Page
+		page    queries.Page
 		hasMore bool
 		want    string
 	}{
-		{"shoe", lists.Page{Limit: 3}, true, "brand running discounted in Acme, size running discounted on 1, gift running required"},
-		{"shoe", lists.Page{Limit: 3, Number: 2}, false, "set running discounted, later scheduled discounted"},
-		{"shoe", lists.Page{Limit: 3, Number: 3}, false, ""},
-		{"bag", lists.Page{}, false, "gift running gift, set running required, rest running discounted"},
+		{"shoe", queries.Page{Limit: 3}, true, "brand running discounted in Acme, size running discounted on 1, gift running required"},
+		{"shoe", queries.Page{Limit: 3, Number: 2}, false, "set running discounted, later scheduled discounted"},
+		{"shoe", queries.Page{Limit: 3, Number: 3}, false, ""},
+		{"bag", queries.Page{}, false, "gift running gift, set running required, rest running discounted"},
 	} {
 		list, err := s.Reports.ProductPromotions(s.Context(), s.Call, test.product, test.page)
 		s.OK(err)
@@ -83,13 +83,13 @@ func TestProductPromotions(t *testing.T) {
 		}
 	}
 
-	list, err := s.Reports.SKUPromotions(s.Context(), s.Call, "shoe-40", lists.Page{Limit: 2})
+	list, err := s.Reports.SKUPromotions(s.Context(), s.Call, "shoe-40", queries.Page{Limit: 2})
 	s.OK(err)
 
 	if got, want := describePromotions(list), "brand running discounted in Acme, gift running required"; got != want {
 		t.Errorf("promotions of a SKU = %q, want %q", got, want)
 	}
 
-	_, err = s.Reports.ProductPromotions(s.Context(), s.Call, "none", lists.Page{})
+	_, err = s.Reports.ProductPromotions(s.Context(), s.Call, "none", queries.Page{})
 	s.Wants(err, wire.KeyNotFound)
 }

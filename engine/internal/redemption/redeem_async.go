@@ -66,12 +66,9 @@ func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.Rede
 	return false, r.finish(nil, &reply, err, out)
 }
 
-// Wave is a set of requests that arrived together. It must be ended.
-type Wave = raftstore.Wave
-
 // BeginWave marks the arrival of several requests. RedeemLater batches their writes until the wave
 // ends, so end it promptly.
-func (svc *Service) BeginWave() Wave { return svc.core.Host.BeginWave() }
+func (svc *Service) BeginWave() raftstore.Wave { return svc.core.Host.BeginWave() }
 
 // submit is a non-blocking propose.
 func (r *Redemption) submit(ctx context.Context, out *wire.RedeemResponse, to Answered) error {

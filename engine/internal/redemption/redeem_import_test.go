@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -68,7 +68,7 @@ func TestImportedRedemptionsCountForCustomer(t *testing.T) {
 	w.Redeem("ONCE", `,"customer":{"source_id":"cem"}`+oldOrder("old-2", 100, 0)+inThePast)
 
 	// Given back it counts no more, and gives the code nothing that it did not have.
-	page, err := w.Reports.Redemptions(t.Context(), w.Call, lists.RedemptionQuery{Order: "old-1", Page: lists.Page{Limit: 10, Number: 1}})
+	page, err := w.Reports.Redemptions(t.Context(), w.Call, queries.RedemptionQuery{Order: "old-1", Page: queries.Page{Limit: 10, Number: 1}})
 	w.OK(err)
 	if len(page.Data) != 2 {
 		t.Fatalf("%s", jsonOf(t, page))

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ func TestTheTimelineNamesAReturnAndItsReason(t *testing.T) {
 		back, err := w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID, req)
 		w.OK(err)
 		for _, code := range []string{"TEN", "CARD"} {
-			life, err := w.Reports.Timeline(t.Context(), w.Call, code, lists.Page{Limit: 10})
+			life, err := w.Reports.Timeline(t.Context(), w.Call, code, queries.Page{Limit: 10})
 			w.OK(err)
 			if why := life.Data[0].Why; why == nil || why.Reason != reason || why.ReturnID != back.ID {
 				t.Errorf("%s says %+v, want %q and %s", code, why, reason, back.ID)

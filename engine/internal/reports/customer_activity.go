@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -62,7 +63,7 @@ type Activity struct {
 
 // Narrow adds a no-op filter if the list may omit events, which keeps pages full and the total
 // correct.
-func (a *Activity) Narrow(p *catalog.Project, page lists.Page) lists.Page {
+func (a *Activity) Narrow(p *catalog.Project, page queries.Page) queries.Page {
 	if domain.DefaultsOf(p).VoucherifyFormat || a.CampaignType != "" || a.Category != "" {
 		page.AddFilter(`{"id":{"conditions":{"$has_value":[]}}}`)
 	}
@@ -97,7 +98,7 @@ func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.Shard
 }
 
 // MemberActivity lists the events of a loyalty card.
-func (svc *Service) MemberActivity(ctx context.Context, c core.Call, code string, p lists.Page) (*wire.List[wire.Event], error) {
+func (svc *Service) MemberActivity(ctx context.Context, c core.Call, code string, p queries.Page) (*wire.List[wire.Event], error) {
 	a := &Activity{ofMember: true}
 	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Timeline, a.Narrow(domain.ProjectOf(&c, svc.core.Catalog.View()), p),
 		lists.ShapeOf[wire.Event]("event", wire.ListData), svc.ActivityRenderer(&c, a))

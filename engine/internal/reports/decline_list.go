@@ -13,38 +13,23 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// RefusalQuery filters recent declines. Empty fields match everything.
-type RefusalQuery struct {
-	Limit     int    // 1–100; 0 is coupon.ListLimitDefault
-	Cursor    string // NextCursor of the previous page
-	Campaign  string // name or ID
-	Key       string // error key
-	Code      string // a full code or its last four characters
-	Customer  string // ID or source ID
-	Order     string // source ID
-	RequestID string
-	// After and Before bound the time: [After, Before).
-	After, Before wire.Time
-	// WithValidations includes the failed validations of known customers.
-	WithValidations bool
-}
-
 // Refusals lists recent declines of all nodes, newest first. Each stores a bounded number; Kept
 // reports since when, how many were dropped and which nodes did not respond.
-func (svc *Service) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (*wire.List[wire.Refusal], error) {
+func (svc *Service) Refusals(ctx context.Context, c core.Call, q queries.RefusalQuery) (*wire.List[wire.Refusal], error) {
 	c.Stale = true // available without a leader
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
 	rq := refusals.RecentQuery{Project: p.Ordinal, Key: q.Key, Order: q.Order, RequestID: q.RequestID, WithValidations: q.WithValidations,
-		From: int64(q.After), Until: int64(q.Before), Limit: lists.SizeOf(lists.Page{Limit: q.Limit})}
+		From: int64(q.After), Until: int64(q.Before), Limit: lists.SizeOf(queries.Page{Limit: q.Limit})}
 	places, err := svc.declineCursor(&c, q.Cursor)
 	if err != nil {
 		return nil, err
@@ -76,7 +61,7 @@ func (svc *Service) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (
 }
 
 // filterDeclines resolves the references in q. It returns false if nothing can match.
-func (svc *Service) filterDeclines(v catalog.View, p *catalog.Project, q *RefusalQuery, rq *refusals.RecentQuery) bool {
+func (svc *Service) filterDeclines(v catalog.View, p *catalog.Project, q *queries.RefusalQuery, rq *refusals.RecentQuery) bool {
 	if q.Code != "" && !svc.filterByCode(p, q.Code, rq) {
 		return false
 	}
@@ -149,19 +134,6 @@ func (svc *Service) renderLoggedDecline(v catalog.View, r *refusals.Record) wire
 	return out
 }
 
-// RefusalCountQuery filters decline counts. Empty fields match everything.
-type RefusalCountQuery struct {
-	Campaign  string // name or ID
-	Key       string // error key
-	Operation string // wire.OperationRedemption or wire.OperationValidation
-	// ByCause groups each key by cause.
-	ByCause bool
-	// Step is minute, hour or day. Empty totals the whole range.
-	Step string
-	// After and Before bound the time, widened to whole minutes: [After, Before).
-	After, Before wire.Time
-}
-
 // steps are the values of RefusalCountQuery.Step, in minutes.
 var steps = map[string]uint32{"": 0, "minute": 1, "hour": 60, "day": 24 * 60}
 
@@ -181,7 +153,7 @@ func (svc *Service) declineDays(zone *time.Location) (begins []int64) {
 
 // RefusalCounts counts declines across nodes. The result includes the retained time range, the
 // seconds possibly lost to crashes, and any missing nodes.
-func (svc *Service) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQuery) (*wire.RefusalCounts, error) {
+func (svc *Service) RefusalCounts(ctx context.Context, c core.Call, q queries.RefusalCountQuery) (*wire.RefusalCounts, error) {
 	c.Stale = true // available without a leader
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {

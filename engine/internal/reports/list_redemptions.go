@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,7 +18,7 @@ import (
 // acknowledged writes and is linearizable.
 
 // Redemptions lists matching redemptions, and rollbacks if the query requests them.
-func (svc *Service) Redemptions(ctx context.Context, c core.Call, q lists.RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
+func (svc *Service) Redemptions(ctx context.Context, c core.Call, q queries.RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -59,7 +60,7 @@ func (svc *Service) Redemptions(ctx context.Context, c core.Call, q lists.Redemp
 }
 
 // FilterRedemptions resolves the references in q. It returns false if nothing can match.
-func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lists.RedemptionQuery, lq *views.ListQuery) (bool, error) {
+func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *queries.RedemptionQuery, lq *views.ListQuery) (bool, error) {
 	switch q.Status {
 	case "":
 	case wire.StatusSucceeded:
@@ -98,7 +99,7 @@ func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *lis
 }
 
 // VoucherRedemptions lists the redemptions and rollbacks of one code.
-func (svc *Service) VoucherRedemptions(ctx context.Context, c core.Call, code string, p lists.Page) (*wire.List[wire.RedemptionEntry], error) {
+func (svc *Service) VoucherRedemptions(ctx context.Context, c core.Call, code string, p queries.Page) (*wire.List[wire.RedemptionEntry], error) {
 	out, l, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.RedemptionsAndRollbacks, p, lists.RedemptionShape(wire.ListRedemptionEntries), svc.entryRenderer(&c))
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +24,7 @@ func (svc *Service) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Nod
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
 		entry := wire.Node{Name: n.Name, State: n.State, Reached: n.Reached, Ready: n.Ready, Reasons: append([]string{}, n.Reasons...), Version: n.Version, DiskFreeBytes: int64(n.DiskFreeBytes), DiskLow: n.DiskLow, Refuses: n.Refuses,
-			BackupFails: n.BackupFails, Leads: slices.ContainsFunc(s.Groups, func(g node.ClusterGroup) bool { return g.Leader == n.Name }), Object: "node"}
+			BackupFails: n.BackupFails, Leads: slices.ContainsFunc(s.Groups, func(g opsapi.ClusterGroup) bool { return g.Leader == n.Name }), Object: "node"}
 		if n.CertificateEnds != nil {
 			entry.CertificateEnds = wire.Time(n.CertificateEnds.UnixMilli())
 		}

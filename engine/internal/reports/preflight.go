@@ -10,10 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -108,7 +108,7 @@ func (svc *Service) guessesOf(p *catalog.Project, campaign *catalog.Campaign, co
 // sampleOrders returns recent orders of varied amounts, smallest first. If none has lines, it
 // builds carts from products. The last resort is round amounts.
 func (svc *Service) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
-	list, err := svc.Redemptions(ctx, c, lists.RedemptionQuery{Page: lists.Page{Limit: qualification.PreflightSamples}})
+	list, err := svc.Redemptions(ctx, c, queries.RedemptionQuery{Page: queries.Page{Limit: qualification.PreflightSamples}})
 	if err != nil {
 		return nil, err
 	}

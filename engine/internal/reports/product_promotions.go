@@ -9,13 +9,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/qualification"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // ProductPromotions lists the running and scheduled tiers that cover a product or any of its SKUs, by
 // start date. It reads only the size and number of the page.
-func (svc *Service) ProductPromotions(ctx context.Context, c core.Call, ref string, page lists.Page) (*wire.List[wire.ProductPromotion], error) {
+func (svc *Service) ProductPromotions(ctx context.Context, c core.Call, ref string, page queries.Page) (*wire.List[wire.ProductPromotion], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -39,7 +40,7 @@ func (svc *Service) ProductPromotions(ctx context.Context, c core.Call, ref stri
 }
 
 // SKUPromotions is ProductPromotions for one SKU.
-func (svc *Service) SKUPromotions(ctx context.Context, c core.Call, ref string, page lists.Page) (*wire.List[wire.ProductPromotion], error) {
+func (svc *Service) SKUPromotions(ctx context.Context, c core.Call, ref string, page queries.Page) (*wire.List[wire.ProductPromotion], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -57,7 +58,7 @@ func lineOfSKU(sku *catalog.Document) wire.OrderItem {
 	return wire.OrderItem{SKUID: sku.ID, SourceID: sku.Key, RelatedObject: wire.ObjectSKU}
 }
 
-func (svc *Service) promotionsOf(v catalog.View, p *catalog.Project, lines []wire.OrderItem, page lists.Page) *wire.List[wire.ProductPromotion] {
+func (svc *Service) promotionsOf(v catalog.View, p *catalog.Project, lines []wire.OrderItem, page queries.Page) *wire.List[wire.ProductPromotion] {
 	now := svc.core.Clock.UnixMilli()
 
 	// The index drops an ended tier only with the catalog's next write.

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -156,7 +156,7 @@ func (svc *Service) MatchLedgerEntry(ctx context.Context, c core.Call, card, id,
 	} else if wire.Unnamed(source) {
 		return amount, false, errors.New("it has no ledger ID or source ID for deduplication")
 	}
-	for p := (lists.Page{Limit: coupon.ListLimitMax}); !wire.Unnamed(source); {
+	for p := (queries.Page{Limit: coupon.ListLimitMax}); !wire.Unnamed(source); {
 		l, err := svc.vouchers.Transactions(ctx, c, card, p)
 		if err != nil {
 			return amount, false, err

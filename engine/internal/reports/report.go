@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/wire"
@@ -18,26 +19,8 @@ import (
 // reportDays is the default length of a report.
 const reportDays = 30
 
-// ReportQuery selects the dates From through To, such as 2027-01-31, in the project's time zone. To
-// defaults to today, and From to a span of 30 days.
-type ReportQuery struct {
-	From, To string
-	// Interval is the row length of a campaign report: minute, hour, day (the default) or month.
-	// For minutes and hours, From and To may be RFC 3339 timestamps; To is then exclusive.
-	Interval string
-
-	// The remaining fields select rows of DiscountCosts.
-
-	Search string // a campaign's ID or part of its name
-	// Order is -cost_amount (the default), cost_amount, -discount_amount,
-	// -discount_returned_amount or campaign.
-	Order  string
-	Limit  int // the page size; 0 returns all rows
-	Number int // of the page, from 1
-}
-
 // CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.
-func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
+func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string, q queries.ReportQuery) (*wire.CampaignReport, error) {
 	campaign, err := svc.domain.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
@@ -74,7 +57,7 @@ func (svc *Service) CampaignReport(ctx context.Context, c core.Call, ref string,
 		out.Days[i] = wire.ReportDay{Date: dateOf(edges[i], zone), ReportSums: wire.ReportSums{Issued: d.Issued, HandedOut: d.HandedOut,
 			Redeemed: d.Redemptions, RolledBack: d.RolledBack, DiscountAmount: d.Discount, DiscountReturned: d.DiscountBack,
 			GiftAmount: d.Gift, GiftReturned: d.GiftBack, OrderAmount: d.Order, OrderReturned: d.OrderBack}}
-		if q.step() != 0 {
+		if reportStep(&q) != 0 {
 			out.Days[i].Start = wire.Time(edges[i])
 		}
 	}
@@ -92,7 +75,7 @@ func dateOf(at int64, zone *time.Location) string {
 }
 
 // daysOf fills in q's defaults and returns the boundaries of its days.
-func (svc *Service) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]int64, error) {
+func (svc *Service) daysOf(c *core.Call, q *queries.ReportQuery, zone *time.Location) ([]int64, error) {
 	last, err := svc.parseDay(c, "to", q.To, zone, svc.core.Clock.UnixMilli())
 	if err != nil {
 		return nil, err

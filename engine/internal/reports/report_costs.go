@@ -10,13 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // DiscountCosts reports discount costs by campaign for a date range, including all previously
 // acknowledged writes.
-func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q ReportQuery) (*wire.DiscountCosts, error) {
+func (svc *Service) DiscountCosts(ctx context.Context, c core.Call, q queries.ReportQuery) (*wire.DiscountCosts, error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -116,7 +117,7 @@ func costOrder(v catalog.View, order string) func(a, b campaignCost) int {
 }
 
 // addCostPage renders the requested rows. Unless rest is zero, it follows the last campaign.
-func addCostPage(out *wire.DiscountCosts, v catalog.View, q *ReportQuery, rows *leadingRows[campaignCost], rest wire.DiscountSums) {
+func addCostPage(out *wire.DiscountCosts, v catalog.View, q *queries.ReportQuery, rows *leadingRows[campaignCost], rest wire.DiscountSums) {
 	count := rows.total
 	if rest != (wire.DiscountSums{}) {
 		count++

@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// step returns the row length in milliseconds, or 0 for calendar days and months.
-func (q *ReportQuery) step() int64 {
+// reportStep returns the row length in milliseconds, or 0 for calendar days and months.
+func reportStep(q *queries.ReportQuery) int64 {
 	switch q.Interval {
 	case "minute":
 		return time.Minute.Milliseconds()
@@ -20,9 +21,9 @@ func (q *ReportQuery) step() int64 {
 	return 0
 }
 
-// rowAt returns the local minute, hour or month that contains at.
-func (q *ReportQuery) rowAt(at int64, zone *time.Location) promo.Interval {
-	step := q.step()
+// reportRowAt returns the local minute, hour or month that contains at.
+func reportRowAt(q *queries.ReportQuery, at int64, zone *time.Location) promo.Interval {
+	step := reportStep(q)
 	if step == 0 {
 		month, _ := promo.Month.At(at, zone)
 		return month
@@ -33,12 +34,12 @@ func (q *ReportQuery) rowAt(at int64, zone *time.Location) promo.Interval {
 }
 
 // reportEdges returns the boundaries of a report's rows, and normalizes q for the response.
-func (svc *Service) reportEdges(c *core.Call, q *ReportQuery, zone *time.Location) ([]int64, error) {
+func (svc *Service) reportEdges(c *core.Call, q *queries.ReportQuery, zone *time.Location) ([]int64, error) {
 	if q.Interval == "" || q.Interval == "day" {
 		q.Interval = ""
 		return svc.daysOf(c, q, zone)
 	}
-	if q.step() == 0 && q.Interval != "month" {
+	if reportStep(q) == 0 && q.Interval != "month" {
 		return nil, core.Field(c, wire.KeyInvalidQueryParams, "interval", "must be minute, hour, day or month")
 	}
 	last, err := svc.parseBound(c, q, "to", q.To, zone, svc.core.Clock.UnixMilli()+1)
@@ -47,7 +48,7 @@ func (svc *Service) reportEdges(c *core.Call, q *ReportQuery, zone *time.Locatio
 	}
 	defaultFrom := last.Until
 	for range reportDays {
-		defaultFrom = q.rowAt(defaultFrom-1, zone).From
+		defaultFrom = reportRowAt(q, defaultFrom-1, zone).From
 	}
 	first, err := svc.parseBound(c, q, "from", q.From, zone, max(0, defaultFrom))
 	if err != nil {
@@ -61,7 +62,7 @@ func (svc *Service) reportEdges(c *core.Call, q *ReportQuery, zone *time.Locatio
 		if len(edges) > wire.ReportDaysMax {
 			return nil, core.Field(c, wire.KeyQueryTooLarge, "from", fmt.Sprintf("A report can have at most %d rows: choose a shorter range or a longer interval", wire.ReportDaysMax))
 		}
-		at = min(q.rowAt(at, zone).Until, last.Until)
+		at = min(reportRowAt(q, at, zone).Until, last.Until)
 		edges = append(edges, at)
 	}
 	q.From, q.To = dateOf(first.From, zone), dateOf(last.Until-1, zone)
@@ -70,8 +71,8 @@ func (svc *Service) reportEdges(c *core.Call, q *ReportQuery, zone *time.Locatio
 
 // parseBound returns one end of a range rounded down (From) and up (Until): a date to its day, and
 // a timestamp to a row boundary. Empty text selects the time at.
-func (svc *Service) parseBound(c *core.Call, q *ReportQuery, field, text string, zone *time.Location, at int64) (promo.Interval, error) {
-	if q.step() == 0 || len(text) == len(time.DateOnly) {
+func (svc *Service) parseBound(c *core.Call, q *queries.ReportQuery, field, text string, zone *time.Location, at int64) (promo.Interval, error) {
+	if reportStep(q) == 0 || len(text) == len(time.DateOnly) {
 		return svc.parseDay(c, field, text, zone, at)
 	}
 	if text != "" {
@@ -81,5 +82,5 @@ func (svc *Service) parseBound(c *core.Call, q *ReportQuery, field, text string,
 		}
 		at = parsed.UnixMilli()
 	}
-	return promo.Interval{From: q.rowAt(at, zone).From, Until: q.rowAt(at-1, zone).Until}, nil
+	return promo.Interval{From: reportRowAt(q, at, zone).From, Until: reportRowAt(q, at-1, zone).Until}, nil
 }

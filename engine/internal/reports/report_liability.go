@@ -6,22 +6,15 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole
-// project.
-type LiabilityQuery struct {
-	Campaign string // name or ID
-	// From and To bound the interval [From, To). They default to the first card and the present.
-	From, To wire.Time
-}
-
 // Liability reports the opening and closing gift card liability and the movements in between. A
 // report that ends in the past is final. An open-ended one includes every write acknowledged before
 // the call.
-func (svc *Service) Liability(ctx context.Context, c core.Call, q LiabilityQuery) (*wire.Liability, error) {
+func (svc *Service) Liability(ctx context.Context, c core.Call, q queries.LiabilityQuery) (*wire.Liability, error) {
 	_, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

@@ -13,21 +13,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// OwedCardsQuery selects the gift cards that had a balance at a given time.
-type OwedCardsQuery struct {
-	Campaign string    // name or ID; empty for the whole project
-	To       wire.Time // exclusive; defaults to the present
-	// Mask redacts each code; nil shows it in full.
-	Mask func(code string) string
-	// Cursor and Limit paginate the list. The CSV export ignores them.
-	Cursor string
-	Limit  int
-}
 
 // liabilityStepsMax bounds the work per page. If most cards are empty, a page may be short and still
 // have a cursor.
@@ -44,7 +34,7 @@ type liabilityScan struct {
 
 // OwedCards lists cards with a balance at a given time, newest first. Their total equals the
 // closing balance of Liability.
-func (svc *Service) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery) (*wire.OwedCards, error) {
+func (svc *Service) OwedCards(ctx context.Context, c core.Call, q queries.OwedCardsQuery) (*wire.OwedCards, error) {
 	o, err := svc.newLiabilityScan(ctx, &c, &q)
 	if err != nil {
 		return nil, err
@@ -71,7 +61,7 @@ func (svc *Service) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery
 }
 
 // OwedCardsCSV streams all of OwedCards in constant memory.
-func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQuery, w io.Writer) error {
+func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q queries.OwedCardsQuery, w io.Writer) error {
 	o, err := svc.newLiabilityScan(ctx, &c, &q)
 	if err != nil {
 		return err
@@ -102,7 +92,7 @@ func liabilityCells(k *wire.OwedCard) []string {
 }
 
 // newLiabilityScan waits until the views are complete up to q.To, capped at the present.
-func (svc *Service) newLiabilityScan(ctx context.Context, c *core.Call, q *OwedCardsQuery) (*liabilityScan, error) {
+func (svc *Service) newLiabilityScan(ctx context.Context, c *core.Call, q *queries.OwedCardsQuery) (*liabilityScan, error) {
 	_, p, err := svc.lists.BeginList(ctx, c)
 	if err != nil {
 		return nil, err

@@ -8,32 +8,18 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OverviewQuery selects a page of the campaign overview. Empty fields match everything.
-type OverviewQuery struct {
-	State        string // one of wire's, wire.StateOpen, wire.StateActive or wire.StateArchived
-	CampaignType string
-	Search       string // an ID, a full code, or part of the name, description or category
-	Limit        int    // 1–100; 0 is coupon.ListLimitDefault
-	Number       int    // of the page, from 1
-
-	CampaignID string
-	LimitScope string         // the scope of one of the campaign's limits
-	Dated      wire.Opt[bool] // whether the campaign has a start or expiration date
-	// ValidAfter and ValidBefore bound a period that the campaign's dates must overlap.
-	ValidAfter, ValidBefore wire.Time
-	// Order is -this_week, start_date or -updated_at. Ties keep the default order.
-	Order string
+func overviewPageSize(q *queries.OverviewQuery) int {
+	return lists.SizeOf(queries.Page{Limit: q.Limit})
 }
-
-func (q *OverviewQuery) pageSize() int { return lists.SizeOf(lists.Page{Limit: q.Limit}) }
 
 // CampaignOverview reports campaign progress, listing running campaigns that need attention first.
 // It reads counters for all running campaigns, but per-minute totals only for those on the page or
 // near a limit.
-func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q OverviewQuery) (*wire.CampaignOverview, error) {
+func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q queries.OverviewQuery) (*wire.CampaignOverview, error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
@@ -58,7 +44,7 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 		return nil, err
 	}
 
-	from, until := pageBounds(q.Number, q.pageSize(), entries.total)
+	from, until := pageBounds(q.Number, overviewPageSize(&q), entries.total)
 	out.Total, out.HasMore = int64(entries.total), until < entries.total
 
 	for _, entry := range entries.sorted()[from:] {
@@ -83,10 +69,10 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 
 // survey counts the campaigns by state, and returns those that q lists.
 func (s *overviewBuilder) survey(
-	ctx context.Context, v catalog.View, matching iter.Seq[*lists.Outline], q *OverviewQuery, counts *wire.CampaignStates,
+	ctx context.Context, v catalog.View, matching iter.Seq[*lists.Outline], q *queries.OverviewQuery, counts *wire.CampaignStates,
 ) (*leadingRows[overviewEntry], error) {
 	keyOf := overviewOrder(q.Order)
-	leading := &leadingRows[overviewEntry]{limit: max(q.Number, 1) * q.pageSize(), compare: compareEntries}
+	leading := &leadingRows[overviewEntry]{limit: max(q.Number, 1) * overviewPageSize(q), compare: compareEntries}
 
 	var awaitingUses []overviewEntry
 
@@ -108,7 +94,7 @@ func (s *overviewBuilder) survey(
 
 		countCampaign(counts, m, state, attention)
 
-		if !q.listsState(m, state) {
+		if !overviewListsState(q, m, state) {
 			continue
 		}
 

@@ -7,13 +7,14 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // addRecentDays adds the project's daily totals for the default range of a report.
 func (svc *Service) addRecentDays(ctx context.Context, c *core.Call, p *catalog.Project, zone *time.Location, out *wire.WeekOverview) error {
-	edges, err := svc.daysOf(c, new(ReportQuery), zone)
+	edges, err := svc.daysOf(c, new(queries.ReportQuery), zone)
 	if err != nil {
 		return err
 	}

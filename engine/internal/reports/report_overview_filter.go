@@ -9,12 +9,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // matchingCampaigns applies every filter except the state, and yields the newest campaign first.
-func (svc *Service) matchingCampaigns(ctx context.Context, c *core.Call, v catalog.View, p *catalog.Project, q *OverviewQuery) (iter.Seq[*lists.Outline], error) {
+func (svc *Service) matchingCampaigns(ctx context.Context, c *core.Call, v catalog.View, p *catalog.Project, q *queries.OverviewQuery) (iter.Seq[*lists.Outline], error) {
 	matchesText, err := svc.campaignSearch(ctx, c, v, p, strings.TrimSpace(q.Search))
 	if err != nil {
 		return nil, err
@@ -25,7 +26,7 @@ func (svc *Service) matchingCampaigns(ctx context.Context, c *core.Call, v catal
 	return func(yield func(*lists.Outline) bool) {
 		for m := range svc.lists.CampaignOutlines(v, p.Ordinal).NewestFirst() {
 			matchesID := q.CampaignID == "" || exists && m.Ordinal == named.Ordinal
-			matches := matchesID && q.matchesTerms(m) && q.matchesDates(m) && matchesText(m.Ordinal)
+			matches := matchesID && matchesOverviewTerms(q, m) && matchesOverviewDates(q, m) && matchesText(m.Ordinal)
 
 			if matches && !yield(m) {
 				return
@@ -65,7 +66,7 @@ func (svc *Service) campaignSearch(ctx context.Context, c *core.Call, v catalog.
 	return found.Has, nil
 }
 
-func (q *OverviewQuery) matchesTerms(m *lists.Outline) bool {
+func matchesOverviewTerms(q *queries.OverviewQuery, m *lists.Outline) bool {
 	if q.CampaignType != "" && q.CampaignType != m.CampaignType() {
 		return false
 	}
@@ -73,7 +74,7 @@ func (q *OverviewQuery) matchesTerms(m *lists.Outline) bool {
 	return q.LimitScope == "" || m.HasLimit(q.LimitScope)
 }
 
-func (q *OverviewQuery) matchesDates(m *lists.Outline) bool {
+func matchesOverviewDates(q *queries.OverviewQuery, m *lists.Outline) bool {
 	hasDate := m.Start != 0 || m.End != 0
 	if dated, ok := q.Dated.Get(); ok && dated != hasDate {
 		return false
@@ -85,8 +86,8 @@ func (q *OverviewQuery) matchesDates(m *lists.Outline) bool {
 	return !endsEarlier && !startsLater
 }
 
-// listsState applies the state filter. Archived campaigns are listed only on request or by a search.
-func (q *OverviewQuery) listsState(m *lists.Outline, state string) bool {
+// overviewListsState applies the state filter. Archived campaigns are listed only on request or by a search.
+func overviewListsState(q *queries.OverviewQuery, m *lists.Outline, state string) bool {
 	if m.Archived {
 		isSought := q.Search != "" || q.CampaignID != ""
 

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -76,7 +76,7 @@ func (svc *Service) ruleSamples(ctx context.Context, c *core.Call, req *wire.Val
 	if last == 0 {
 		return samples, nil
 	}
-	list, err := svc.Redemptions(ctx, *c, lists.RedemptionQuery{Page: lists.Page{Limit: int(last)}})
+	list, err := svc.Redemptions(ctx, *c, queries.RedemptionQuery{Page: queries.Page{Limit: int(last)}})
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/views"
@@ -237,7 +238,7 @@ func (f *finder) redemption(ctx context.Context) error {
 
 // declines finds declines by request ID.
 func (f *finder) declines(ctx context.Context) error {
-	found, err := f.e.Refusals(ctx, *f.c, RefusalQuery{RequestID: f.text, Limit: lists.FoundMax})
+	found, err := f.e.Refusals(ctx, *f.c, queries.RefusalQuery{RequestID: f.text, Limit: lists.FoundMax})
 	if err != nil {
 		return err
 	}

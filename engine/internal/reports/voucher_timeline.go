@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/views"
@@ -16,7 +17,7 @@ import (
 )
 
 // Timeline lists everything that happened to a code.
-func (svc *Service) Timeline(ctx context.Context, c core.Call, code string, p lists.Page) (*wire.List[wire.Event], error) {
+func (svc *Service) Timeline(ctx context.Context, c core.Call, code string, p queries.Page) (*wire.List[wire.Event], error) {
 	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Timeline, p, lists.ShapeOf[wire.Event]("event", wire.ListData), func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
 		kind, ok := eventType(rec)
 		// normally an order-level event, but the code's amount changed

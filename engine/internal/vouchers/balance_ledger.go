@@ -9,13 +9,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Transactions lists a gift or loyalty card's ledger. The entries add up to its balance.
-func (svc *Service) Transactions(ctx context.Context, c core.Call, code string, p lists.Page) (*wire.List[wire.Transaction], error) {
+func (svc *Service) Transactions(ctx context.Context, c core.Call, code string, p queries.Page) (*wire.List[wire.Transaction], error) {
 	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Transactions, p, lists.TransactionShape(), func(g *core.ShardGroup, rec *shard.Record) (*wire.Transaction, error) {
 		if rec.Kind == shard.KindImport { // one record for many cards
 			var card shard.Look
@@ -132,7 +133,7 @@ func (svc *Service) OpeningTransaction(c *core.Call, rec *shard.Record, card *sh
 
 // CampaignTransactions lists the combined ledger of a campaign's cards. Other vouchers have no
 // ledger.
-func (svc *Service) CampaignTransactions(ctx context.Context, c core.Call, campaign string, p lists.Page) (*wire.List[wire.Transaction], error) {
+func (svc *Service) CampaignTransactions(ctx context.Context, c core.Call, campaign string, p queries.Page) (*wire.List[wire.Transaction], error) {
 	found, err := svc.domain.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
@@ -140,7 +141,7 @@ func (svc *Service) CampaignTransactions(ctx context.Context, c core.Call, campa
 	return svc.LedgersOf(ctx, &c, found, p)
 }
 
-func (svc *Service) LedgersOf(ctx context.Context, c *core.Call, found *catalog.Campaign, p lists.Page) (*wire.List[wire.Transaction], error) {
+func (svc *Service) LedgersOf(ctx context.Context, c *core.Call, found *catalog.Campaign, p queries.Page) (*wire.List[wire.Transaction], error) {
 	w, err := svc.lists.ReadFilters(c, domain.ProjectOf(c, svc.core.Catalog.View()), lists.TransactionShape(), p.Filters)
 	if err != nil {
 		return nil, err

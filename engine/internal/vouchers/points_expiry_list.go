@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -20,7 +21,7 @@ func PointsBucketShape() *lists.Shape {
 }
 
 // PointsExpiration lists a card's points by expiration, earliest first.
-func (svc *Service) PointsExpiration(ctx context.Context, c core.Call, program, ref string, p lists.Page) (*wire.List[wire.PointsBucket], error) {
+func (svc *Service) PointsExpiration(ctx context.Context, c core.Call, program, ref string, p queries.Page) (*wire.List[wire.PointsBucket], error) {
 	l, err := svc.FindMember(ctx, &c, program, ref)
 	if err != nil {
 		return nil, err
@@ -57,13 +58,13 @@ func (svc *Service) bucketOf(v catalog.View, card *shard.CodeView, until, points
 }
 
 // EachBucket visits the expired and active point buckets of a page of cards.
-func (svc *Service) EachBucket(ctx context.Context, c core.Call, p lists.Page, campaign string, see func([]byte) error) (next string, err error) {
+func (svc *Service) EachBucket(ctx context.Context, c core.Call, p queries.Page, campaign string, see func([]byte) error) (next string, err error) {
 	v := svc.core.Catalog.View()
 	w, err := svc.lists.ReadFilters(&c, domain.ProjectOf(&c, v), PointsBucketShape(), p.Filters)
 	if err != nil {
 		return "", err
 	}
-	cards := lists.VoucherQuery{Page: lists.Page{Limit: p.Limit, Cursor: p.Cursor}, Campaign: campaign}
+	cards := queries.VoucherQuery{Page: queries.Page{Limit: p.Limit, Cursor: p.Cursor}, Campaign: campaign}
 	if only := w.Only("campaign_id"); only != "" {
 		cards.Campaign = only
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,7 +16,7 @@ import (
 
 // Vouchers lists codes in order of creation, of the project, a campaign or a
 // holder.
-func (svc *Service) Vouchers(ctx context.Context, c core.Call, q lists.VoucherQuery) (*wire.List[wire.Voucher], error) {
+func (svc *Service) Vouchers(ctx context.Context, c core.Call, q queries.VoucherQuery) (*wire.List[wire.Voucher], error) {
 	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err

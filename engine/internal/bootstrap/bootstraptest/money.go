@@ -1,7 +1,7 @@
 package bootstraptest
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func (w *World) Ledger(code string, want int64) {
 		w.Errorf("%s: balance %d, want %d", code, got, want)
 	}
 	sum, entries := int64(0), 0
-	page := lists.Page{Limit: 7, Number: 1}
+	page := queries.Page{Limit: 7, Number: 1}
 	for more := true; more; {
 		list, err := w.Vouchers.Transactions(w.Context(), w.Call, code, page)
 		w.OK(err)
@@ -27,7 +27,7 @@ func (w *World) Ledger(code string, want int64) {
 			sum += list.Data[i].Details.Balance.Amount
 			entries++
 		}
-		more, page = list.HasMore, lists.Page{Limit: 7, Cursor: list.MoreStartingAfter} // as the SDKs do
+		more, page = list.HasMore, queries.Page{Limit: 7, Cursor: list.MoreStartingAfter} // as the SDKs do
 	}
 	if sum != want {
 		w.Errorf("%s: %d transactions sum to %d, want %d", code, entries, sum, want)

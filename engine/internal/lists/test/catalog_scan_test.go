@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,27 +31,27 @@ func TestCatalogListsMatchFullScan(t *testing.T) {
 
 	for range suite.Size(2, 12) {
 		checkList(s, lists.ShapeOf[wire.Product]("product", ""), "name source_id price metadata.tag skus.total",
-			func(p lists.Page) (*wire.List[wire.Product], error) { return api.Products(ctx, s.Call, p) })
+			func(p queries.Page) (*wire.List[wire.Product], error) { return api.Products(ctx, s.Call, p) })
 
 		checkList(s, lists.ShapeOf[wire.SKU]("member", ""), "sku product.name metadata.tag",
-			func(p lists.Page) (*wire.List[wire.CollectionProduct], error) {
+			func(p queries.Page) (*wire.List[wire.CollectionProduct], error) {
 				return api.CollectionProducts(ctx, s.Call, "one field", p)
 			})
 
 		checkList(s, lists.CampaignShape(), `name category campaign_type type creation_status voucher.type automatic exclusive archived in_store
 			start_date expiration_date vouchers_count vouchers_generation_status metadata.tag promotion.total`,
-			func(p lists.Page) (*wire.List[wire.Campaign], error) {
-				return api.Campaigns(ctx, s.Call, lists.CampaignQuery{Page: p})
+			func(p queries.Page) (*wire.List[wire.Campaign], error) {
+				return api.Campaigns(ctx, s.Call, queries.CampaignQuery{Page: p})
 			})
 
 		checkList(s, lists.ShapeOf[wire.PromotionTier]("tier", ""), "name campaign_id campaign.active validation_rule_assignments.total summary.redemptions.total_redeemed",
-			func(p lists.Page) (*wire.List[wire.PromotionTier], error) {
+			func(p queries.Page) (*wire.List[wire.PromotionTier], error) {
 				return lists.ListDocuments(ctx, s.Lists, &s.Call, core.DocumentKind{Kind: catalog.DocumentTier}, p, wire.ListTiers, nil,
 					func(v catalog.View, d *catalog.Document) wire.PromotionTier { return *s.Render.Tier(v, d) })
 			})
 
 		checkList(s, lists.ShapeOf[wire.ValidationRule]("rule", ""), "name assignments_count",
-			func(p lists.Page) (*wire.List[wire.ValidationRule], error) {
+			func(p queries.Page) (*wire.List[wire.ValidationRule], error) {
 				return api.ValidationRules(ctx, s.Call, p)
 			})
 
@@ -61,8 +62,8 @@ func TestCatalogListsMatchFullScan(t *testing.T) {
 }
 
 // checkList compares random queries with a scan of the JSON of the unfiltered list.
-func checkList[T any](s *randomCatalog, shape *lists.Shape, paths string, list func(lists.Page) (*wire.List[T], error)) {
-	whole, err := list(lists.Page{Limit: catalog.PageMax})
+func checkList[T any](s *randomCatalog, shape *lists.Shape, paths string, list func(queries.Page) (*wire.List[T], error)) {
+	whole, err := list(queries.Page{Limit: catalog.PageMax})
 	s.OK(err)
 
 	all := encodeAll(s, whole.Data)
@@ -70,7 +71,7 @@ func checkList[T any](s *randomCatalog, shape *lists.Shape, paths string, list f
 
 	for _, filters := range s.queries(all, fields) {
 		order := pick(s, "", pick(s, "", "-")+pick(s, slices.DeleteFunc(slices.Clone(fields), isMetadata)...))
-		p := lists.Page{Limit: 1 + s.rng.IntN(12), Number: 1 + s.rng.IntN(2), Filters: filters, Order: order}
+		p := queries.Page{Limit: 1 + s.rng.IntN(12), Number: 1 + s.rng.IntN(2), Filters: filters, Order: order}
 
 		want := s.scan(all, shape, p)
 		rest := want[min(len(want), (p.Number-1)*p.Limit):]
@@ -119,10 +120,10 @@ func searchFor(text string) string { return fmt.Sprintf(`{"$search":%q}`, text) 
 // queries returns a filter on each field, and searches for parts of the objects.
 func (s *randomCatalog) queries(all [][]byte, fields []string) []string {
 	today := s.date(0)[:len(time.DateOnly)] // finds everything that the last edit affected
-	queries := []string{"", searchFor(today), searchFor(s.word()), searchFor("müller")}
+	filters := []string{"", searchFor(today), searchFor(s.word()), searchFor("müller")}
 
 	for _, id := range s.deleted {
-		queries = append(queries, searchFor(id), lists.Page{}.Match("id", id).Filters)
+		filters = append(filters, searchFor(id), queries.Page{}.Match("id", id).Filters)
 	}
 
 	for range 8 {
@@ -131,18 +132,18 @@ func (s *randomCatalog) queries(all [][]byte, fields []string) []string {
 
 		if text := []rune(value); len(text) > 0 {
 			text = text[s.rng.IntN(len(text)):]
-			queries = append(queries, searchFor(string(text[:1+s.rng.IntN(len(text))])))
+			filters = append(filters, searchFor(string(text[:1+s.rng.IntN(len(text))])))
 		}
 	}
 
 	for _, field := range fields {
 		filter := s.condition(all, field)
-		queries = append(queries, pick(s, "{"+filter+"}", "{"+filter+"}",
+		filters = append(filters, pick(s, "{"+filter+"}", "{"+filter+"}",
 			`{"junction":"or",`+filter+","+s.condition(all, "id")+"}",
 			"[{"+filter+"},"+searchFor(s.word())+"]"))
 	}
 
-	return queries
+	return filters
 }
 
 func (s *randomCatalog) condition(all [][]byte, field string) string {
@@ -155,7 +156,7 @@ func (s *randomCatalog) condition(all [][]byte, field string) string {
 }
 
 // scan filters and sorts objects that are given newest first.
-func (s *randomCatalog) scan(all [][]byte, shape *lists.Shape, p lists.Page) [][]byte {
+func (s *randomCatalog) scan(all [][]byte, shape *lists.Shape, p queries.Page) [][]byte {
 	filter, err := s.Lists.ReadFilters(&s.Call, domain.ProjectOf(&s.Call, s.Core.Catalog.View()), shape, p.Filters)
 	s.OK(err)
 
@@ -223,8 +224,8 @@ func TestCampaignsOverlappingRange(t *testing.T) {
 	}
 
 	march := time.Date(2090, time.March, 1, 0, 0, 0, 0, time.UTC)
-	list, err := w.Campaigns.Campaigns(w.Context(), w.Call, lists.CampaignQuery{
-		Page:        lists.Page{Order: "start_date"},
+	list, err := w.Campaigns.Campaigns(w.Context(), w.Call, queries.CampaignQuery{
+		Page:        queries.Page{Order: "start_date"},
 		ValidAfter:  wire.Time(march.UnixMilli()),
 		ValidBefore: wire.Time(march.AddDate(0, 1, 0).UnixMilli()),
 	})

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 )
 
 // noIndexing fails a request that has to build an index, which checks Err before each segment.
@@ -24,7 +24,7 @@ func TestScansNeedNoIndexingAfterARestart(t *testing.T) {
 	w.Open()
 
 	for _, identifier := range []string{tea.ID, "tea", "036000291452", "tin", "4006381333931"} {
-		page := lists.Page{Filters: `{"$identifier":["` + identifier + `"]}`}
+		page := queries.Page{Filters: `{"$identifier":["` + identifier + `"]}`}
 
 		list, err := w.Campaigns.Products(noIndexing{w.Context()}, w.Call, page)
 		w.OK(err)

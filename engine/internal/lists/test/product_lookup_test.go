@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 )
 
 // addProducts stores products in bulk. Their source IDs start with "tea-".
@@ -54,7 +55,7 @@ func TestOldestProductIsFound(t *testing.T) {
 		{`{"$identifier":["40063813","Filler",""]}`, "", 0},
 		{`{"$identifier":["` + sku.ID + `","tea-00007","unknown"]}`, "created_at", 2},
 	} {
-		list, err := w.Campaigns.Products(w.Context(), w.Call, lists.Page{Filters: c.filters, Order: c.order})
+		list, err := w.Campaigns.Products(w.Context(), w.Call, queries.Page{Filters: c.filters, Order: c.order})
 		w.OK(err)
 
 		if list.Total != c.total {

@@ -8,18 +8,18 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (w *world) refusalCounts(q reports.RefusalCountQuery) *wire.RefusalCounts {
+func (w *world) refusalCounts(q queries.RefusalCountQuery) *wire.RefusalCounts {
 	w.Helper()
 	out, err := w.Reports.RefusalCounts(context.Background(), w.Call, q)
 	w.OK(err)
 	return out
 }
 
-func (w *world) refusalList(q reports.RefusalQuery) *wire.List[wire.Refusal] {
+func (w *world) refusalList(q queries.RefusalQuery) *wire.List[wire.Refusal] {
 	w.Helper()
 	if q.Limit == 0 {
 		q.Limit = 100
@@ -45,7 +45,7 @@ func TestDeclinesAreLogged(t *testing.T) {
 		_, err = w.Try("k2", "SUMMER-0001", `,"customer":{"id":"cust_0000000000000000"}`)
 		w.Wants(err, wire.KeyResourceNotFound)
 
-		got := w.refusalList(reports.RefusalQuery{Campaign: "Summer"})
+		got := w.refusalList(queries.RefusalQuery{Campaign: "Summer"})
 		if got.Total != 1 || got.Kept.Dropped != 0 || got.Kept.Since != wire.Time(bootstraptest.Epoch) {
 			t.Fatalf("%+v %+v", got, got.Kept)
 		}
@@ -61,20 +61,20 @@ func TestDeclinesAreLogged(t *testing.T) {
 		}
 		// What failed before the code was looked at says nothing of a campaign, also
 		// where a pooled request had one.
-		if n := w.refusalList(reports.RefusalQuery{Key: wire.KeyResourceNotFound}).Data; len(n) != 1 || n[0].CampaignID != "" || n[0].VoucherID != "" {
+		if n := w.refusalList(queries.RefusalQuery{Key: wire.KeyResourceNotFound}).Data; len(n) != 1 || n[0].CampaignID != "" || n[0].VoucherID != "" {
 			t.Errorf("%+v", n)
 		}
-		for name, q := range map[string]reports.RefusalQuery{"customer": {Customer: "ann"}, "order": {Order: "o-7"}, "code": {Code: "SUMMER-0001", Key: wire.KeyQuantityExceeded},
+		for name, q := range map[string]queries.RefusalQuery{"customer": {Customer: "ann"}, "order": {Order: "o-7"}, "code": {Code: "SUMMER-0001", Key: wire.KeyQuantityExceeded},
 			"trace": {RequestID: "trace-1"}} {
 			if n := w.refusalList(q); n.Total != 1 {
 				t.Errorf("by %s: %d", name, n.Total)
 			}
 		}
-		if n := w.refusalList(reports.RefusalQuery{Campaign: "other"}); n.Total != 0 || n.Kept == nil {
+		if n := w.refusalList(queries.RefusalQuery{Campaign: "other"}); n.Total != 0 || n.Kept == nil {
 			t.Errorf("of an unknown campaign: %+v", n)
 		}
 
-		counts := w.refusalCounts(reports.RefusalCountQuery{Operation: wire.OperationRedemption, Step: "minute"})
+		counts := w.refusalCounts(queries.RefusalCountQuery{Operation: wire.OperationRedemption, Step: "minute"})
 		rows := fmt.Sprint(counts.Data)
 		wantRows := fmt.Sprint([]wire.RefusalCount{
 			{Time: wire.Time(bootstraptest.Epoch + 60_000), Key: wire.KeyNotFound, Operation: wire.OperationRedemption, Count: 1},
@@ -83,15 +83,15 @@ func TestDeclinesAreLogged(t *testing.T) {
 		if rows != wantRows || counts.Total != 3 || counts.MayMissSeconds != 0 || counts.AsOf != wire.Time(bootstraptest.Epoch+60_000) {
 			t.Errorf("%+v", counts)
 		}
-		if n := w.refusalCounts(reports.RefusalCountQuery{Operation: wire.OperationValidation}); n.Total != 1 {
+		if n := w.refusalCounts(queries.RefusalCountQuery{Operation: wire.OperationValidation}); n.Total != 1 {
 			t.Errorf("validations: %+v", n)
 		}
 
 		w.reopen()
-		if n := w.refusalCounts(reports.RefusalCountQuery{}); n.Total != 4 || n.MayMissSeconds != 0 {
+		if n := w.refusalCounts(queries.RefusalCountQuery{}); n.Total != 4 || n.MayMissSeconds != 0 {
 			t.Errorf("after a restart: %+v", n)
 		}
-		if n := w.refusalList(reports.RefusalQuery{}); n.Total != 3 || n.Kept.Since != wire.Time(bootstraptest.Epoch) {
+		if n := w.refusalList(queries.RefusalQuery{}); n.Total != 3 || n.Kept.Since != wire.Time(bootstraptest.Epoch) {
 			t.Errorf("after a restart: %+v", n)
 		}
 	})
@@ -111,23 +111,23 @@ func TestBatchDeclinesAreLogged(t *testing.T) {
 	viewer.Caller.Role = core.RoleViewer
 	_, err := w.TryAs(viewer, "ONCE-ONLY", "")
 	w.Wants(err, wire.KeyForbidden)
-	got := w.refusalList(reports.RefusalQuery{Limit: 1})
+	got := w.refusalList(queries.RefusalQuery{Limit: 1})
 	if got.Total != 2 || !got.HasMore || len(got.Data) != 1 {
 		t.Fatalf("%+v", got)
 	}
-	rest := w.refusalList(reports.RefusalQuery{Cursor: got.NextCursor})
+	rest := w.refusalList(queries.RefusalQuery{Cursor: got.NextCursor})
 	if len(rest.Data) != 1 || rest.HasMore || rest.Data[0].Key != wire.KeyQuantityExceeded {
 		t.Errorf("%+v", rest)
 	}
-	if n := w.refusalCounts(reports.RefusalCountQuery{}); n.Total != 2 || n.Data[0].Count != 2 {
+	if n := w.refusalCounts(queries.RefusalCountQuery{}); n.Total != 2 || n.Data[0].Count != 2 {
 		t.Errorf("%+v", n)
 	}
 	w.Clock.Advance(time.Second)
 	w.reopen()
-	_, err = w.Reports.Refusals(context.Background(), w.Call, reports.RefusalQuery{Limit: 1, Cursor: got.NextCursor})
+	_, err = w.Reports.Refusals(context.Background(), w.Call, queries.RefusalQuery{Limit: 1, Cursor: got.NextCursor})
 	w.Wants(err, wire.KeyInvalidQueryParams)
-	_, err = w.Reports.RefusalCounts(context.Background(), w.Call, reports.RefusalCountQuery{Step: "week"})
+	_, err = w.Reports.RefusalCounts(context.Background(), w.Call, queries.RefusalCountQuery{Step: "week"})
 	w.Wants(err, wire.KeyInvalidQueryParams)
-	_, err = w.Reports.RefusalCounts(context.Background(), w.Call, reports.RefusalCountQuery{Operation: "explain"})
+	_, err = w.Reports.RefusalCounts(context.Background(), w.Call, queries.RefusalCountQuery{Operation: "explain"})
 	w.Wants(err, wire.KeyInvalidQueryParams)
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,7 +30,7 @@ func TestCashierPromptIsNotADecline(t *testing.T) {
 		t.Helper()
 		out := new(wire.ValidationResponse)
 		w.OK(w.Redemption.Validate(t.Context(), c, bootstraptest.Request(w, code, `,"order":{"amount":1000}`), out))
-		counts, err := w.Reports.RefusalCounts(t.Context(), w.Call, reports.RefusalCountQuery{})
+		counts, err := w.Reports.RefusalCounts(t.Context(), w.Call, queries.RefusalCountQuery{})
 		w.OK(err)
 		got := int64(0)
 		for _, row := range counts.Data {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +16,7 @@ const isOncePerOrder = `,"redemption":{"quantity":1}`
 // usesShown is what the overview says of the uses of a campaign.
 func (w *world) usesShown(name string) string {
 	w.Helper()
-	got, _ := w.overview(reports.OverviewQuery{Search: name})
+	got, _ := w.overview(queries.OverviewQuery{Search: name})
 	a := got.Data[0].Uses
 	switch {
 	case a == nil:
@@ -86,7 +87,7 @@ func TestExpiredOrDisabledCodesHaveNoUses(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(want string) {
 		t.Helper()
-		got, rows := w.overview(reports.OverviewQuery{})
+		got, rows := w.overview(queries.OverviewQuery{})
 		if a := got.Data[0].Uses; a != nil {
 			rows += fmt.Sprintf(", %d of %d, %d closed", a.Used, a.Limit, a.CodesClosed)
 		}
@@ -154,7 +155,7 @@ func TestManyCodesAreCountedInBackground(t *testing.T) {
 func TestDecliningLimitNeedsAttention(t *testing.T) {
 	f := func(w *world, want string) {
 		w.Helper()
-		got, rows := w.overview(reports.OverviewQuery{})
+		got, rows := w.overview(queries.OverviewQuery{})
 		a := got.Data[0].Budget
 		if a == nil {
 			a = got.Data[0].Uses
@@ -207,7 +208,7 @@ func TestDeclineCauseInCode(t *testing.T) {
 	f := func(code, key, want string) {
 		t.Helper()
 		w.Declined(code, anOrder+`,"customer":{"source_id":"bob"}`, key)
-		list, err := w.Reports.Refusals(t.Context(), w.Call, reports.RefusalQuery{Limit: 1})
+		list, err := w.Reports.Refusals(t.Context(), w.Call, queries.RefusalQuery{Limit: 1})
 		w.OK(err)
 		if got := list.Data[0].Cause; got != want {
 			t.Errorf("%s: %q, want %q", code, got, want)

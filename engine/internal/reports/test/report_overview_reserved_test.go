@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ func TestReservedLimitDiffersFromReservedCode(t *testing.T) {
 			code = "sale"
 		}
 		requested := w.Declined(code, anOrder+ofAnn, wire.KeyLockedBySession).ShopperMessage
-		list, err := w.Reports.Refusals(t.Context(), w.Call, reports.RefusalQuery{Limit: 1})
+		list, err := w.Reports.Refusals(t.Context(), w.Call, queries.RefusalQuery{Limit: 1})
 		if w.OK(err); list.Data[0].Cause != cause || requested != sentence {
 			t.Errorf("%q for the cause %q", requested, list.Data[0].Cause)
 		}
@@ -47,7 +47,7 @@ func TestBlockingReservationsNeedAttention(t *testing.T) {
 	}
 	f := func(want string, allReserved bool) {
 		t.Helper()
-		got, rows := w.overview(reports.OverviewQuery{})
+		got, rows := w.overview(queries.OverviewQuery{})
 		a := got.Data[0].Budget
 		if a == nil {
 			a = got.Data[0].Uses
@@ -79,7 +79,7 @@ func TestDeclineCausePausedCampaign(t *testing.T) {
 	w := newWorld(t, 1)
 	w.sale("sale", `,"active":false`)
 	w.Declined("sale", anOrder, wire.KeyVoucherDisabled)
-	list, err := w.Reports.Refusals(t.Context(), w.Call, reports.RefusalQuery{Limit: 1})
+	list, err := w.Reports.Refusals(t.Context(), w.Call, queries.RefusalQuery{Limit: 1})
 	if w.OK(err); list.Data[0].Cause != wire.CausePaused {
 		t.Errorf("the cause is %q", list.Data[0].Cause)
 	}

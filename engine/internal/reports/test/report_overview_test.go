@@ -7,8 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +19,7 @@ const (
 )
 
 // overview returns the answer, and its rows as "name state attention".
-func (w *world) overview(q reports.OverviewQuery) (*wire.CampaignOverview, string) {
+func (w *world) overview(q queries.OverviewQuery) (*wire.CampaignOverview, string) {
 	w.Helper()
 	w.OK(w.Customers.AwaitViews(w.Context()))
 	out, err := w.Reports.CampaignOverview(w.Context(), w.Call, q)
@@ -74,7 +73,7 @@ func TestOverviewSortsByAttention(t *testing.T) {
 		w.Wants(err, wire.KeyVoucherExpired)
 	}
 
-	all, rows := w.overview(reports.OverviewQuery{Limit: 100})
+	all, rows := w.overview(queries.OverviewQuery{Limit: 100})
 	if want := "gone running used_up, empty running no_codes, quick running runs_out, refused running refused, closing running ends_soon, " +
 		"flash running, lasts running, daily running, later scheduled, stopped paused, begun draft, over ended"; rows != want {
 		t.Fatalf("%s\nwant\n%s", rows, want)
@@ -91,21 +90,21 @@ func TestOverviewSortsByAttention(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 
-	f := func(q reports.OverviewQuery, total int64, want string) {
+	f := func(q queries.OverviewQuery, total int64, want string) {
 		t.Helper()
 		if got, rows := w.overview(q); rows != want || got.Total != total {
 			t.Errorf("%+v: %s of %d, want %s of %d", q, rows, got.Total, want, total)
 		}
 	}
-	f(reports.OverviewQuery{State: wire.StateOpen, Limit: 5, Number: 3}, 11, "begun draft")
-	f(reports.OverviewQuery{State: wire.StateOpen, Limit: 5, Number: 4}, 11, "")
-	f(reports.OverviewQuery{State: wire.StateEnded}, 1, "over ended")
-	f(reports.OverviewQuery{Search: "LA"}, 3, "flash running, lasts running, later scheduled")
-	f(reports.OverviewQuery{CampaignType: wire.CampaignGiftVouchers}, 0, "")
+	f(queries.OverviewQuery{State: wire.StateOpen, Limit: 5, Number: 3}, 11, "begun draft")
+	f(queries.OverviewQuery{State: wire.StateOpen, Limit: 5, Number: 4}, 11, "")
+	f(queries.OverviewQuery{State: wire.StateEnded}, 1, "over ended")
+	f(queries.OverviewQuery{Search: "LA"}, 3, "flash running, lasts running, later scheduled")
+	f(queries.OverviewQuery{CampaignType: wire.CampaignGiftVouchers}, 0, "")
 	w.Add("over", "OLD-2K7Q-9XWP", `{}`)
-	f(reports.OverviewQuery{Search: "old 2k7q9xwp"}, 1, "over ended")
+	f(queries.OverviewQuery{Search: "old 2k7q9xwp"}, 1, "over ended")
 	w.Call.Caller.Staff = staff.Analyst // who reads no codes learns of none
-	f(reports.OverviewQuery{Search: "OLD-2K7Q-9XWP"}, 0, "")
+	f(queries.OverviewQuery{Search: "OLD-2K7Q-9XWP"}, 0, "")
 }
 
 // Without it a budget that was raised too little, or a campaign whose codes are all switched off, runs "as planned".
@@ -120,7 +119,7 @@ func TestAttentionUntilCampaignLastsToItsEnd(t *testing.T) {
 		t.Helper()
 		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "winter", bootstraptest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"limits":[{"scope":"per_campaign","discount_amount":%d}]}`, budget)))
 		w.OK(err)
-		got, rows := w.overview(reports.OverviewQuery{})
+		got, rows := w.overview(queries.OverviewQuery{})
 		if a := got.Data[0].Budget; rows != want || a.Missing < missing-1 || a.Missing > missing+1 {
 			t.Errorf("%d: %s, %+v, want %s and %d missing", budget, rows, a, want, missing)
 		}
@@ -149,7 +148,7 @@ func TestABudgetIsUsedUpWhenNoUseFits(t *testing.T) {
 		change := bootstraptest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign",`+limit+`}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":`+discount+`}}`)
 		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "help", change)
 		w.OK(err)
-		got, rows := w.overview(reports.OverviewQuery{})
+		got, rows := w.overview(queries.OverviewQuery{})
 		a := got.Data[0].Budget
 		if a.UsedUp != want || want && a.EmptyAt != 0 || strings.HasSuffix(rows, wire.AttentionUsedUp) != (want && a.Period == "") {
 			t.Errorf("%s: %+v", rows, a)
@@ -184,7 +183,7 @@ func TestForecastFollowsChangedDiscount(t *testing.T) {
 		w.OK(err)
 		_, err = w.Campaigns.UpdateCampaign(t.Context(), w.Call, "winter", changes)
 		w.OK(err)
-		after, _ := w.overview(reports.OverviewQuery{})
+		after, _ := w.overview(queries.OverviewQuery{})
 		if a := after.Data[0].Budget; *a != *before.Budget || a.Missing < missing-5 || a.Missing > missing+5 || a.FormerDiscount != former {
 			t.Errorf("%s: %+v, foreseen %+v, want %d missing", discount, a, before.Budget, missing)
 		}
@@ -209,7 +208,7 @@ func TestFixClearsAttentionUntilNextDecline(t *testing.T) {
 			_, err := w.TryAs(w.Call, "OFF", anOrder)
 			w.Wants(err, wire.KeyVoucherDisabled)
 		}
-		if _, rows := w.overview(reports.OverviewQuery{}); rows != want {
+		if _, rows := w.overview(queries.OverviewQuery{}); rows != want {
 			t.Errorf("%s, want %s", rows, want)
 		}
 	}
@@ -238,7 +237,7 @@ func TestWeeksEndAtTheSameMinute(t *testing.T) {
 	}
 	_, err = w.TryAs(w.Call, "nothing", anOrder)
 	w.Wants(err, wire.KeyNotFound)
-	rows, _ := w.overview(reports.OverviewQuery{})
+	rows, _ := w.overview(queries.OverviewQuery{})
 	got, err := w.Reports.WeekOverview(t.Context(), w.Call)
 	w.OK(err)
 	if a, b := got.ThisWeek, got.LastWeek; a.Redeemed != 3 || a.DiscountAmount != 300 || a.OrderAmount != 3000 || a.Refused != 1 || b.Redeemed != 2 || b.Refused != 0 {
@@ -267,7 +266,7 @@ func TestCodeSearchIgnoresSeparators(t *testing.T) {
 		w.OK(w.Customers.AwaitViews(t.Context()))
 		f := func(text, campaign, want string) {
 			t.Helper()
-			list, err := w.Vouchers.Vouchers(t.Context(), w.Call, lists.VoucherQuery{ReadOut: text, Campaign: campaign})
+			list, err := w.Vouchers.Vouchers(t.Context(), w.Call, queries.VoucherQuery{ReadOut: text, Campaign: campaign})
 			w.OK(err)
 			var codes []string
 			for _, o := range list.Data {
@@ -338,7 +337,7 @@ func BenchmarkOverviewOfManyCampaigns(b *testing.B) {
 		w.TenPercent(fmt.Sprint("sale-", i), `,"limits":[{"scope":"per_campaign","discount_amount":1000}]`, "")
 	}
 	for b.Loop() {
-		w.overview(reports.OverviewQuery{Limit: 50})
+		w.overview(queries.OverviewQuery{Limit: 50})
 	}
 }
 
@@ -350,7 +349,7 @@ func TestPausedCampaignReportsTime(t *testing.T) {
 		w.Clock.Advance(time.Hour)
 		_, err := w.Campaigns.SetCampaignEnabled(w.Context(), w.Call, "Sale", on)
 		w.OK(err)
-		out, _ := w.overview(reports.OverviewQuery{})
+		out, _ := w.overview(queries.OverviewQuery{})
 		if at := int64(out.Data[0].PausedAt); on && at != 0 || !on && at != w.Clock.UnixMilli() {
 			t.Errorf("running %v, paused at %d", on, at)
 		}
@@ -370,7 +369,7 @@ func TestNoForecastFromTooLittle(t *testing.T) {
 	w.Redeem("many", anOrder)
 	f := func(name string, early bool) {
 		t.Helper()
-		got, _ := w.overview(reports.OverviewQuery{Search: name})
+		got, _ := w.overview(queries.OverviewQuery{Search: name})
 		if a := got.Data[0].Budget; a.TooEarly != early || (a.EmptyAt == 0) != early {
 			t.Errorf("%s: %+v", name, a)
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,20 +31,20 @@ func TestDiscountCostsSortAndPage(t *testing.T) {
 	w.OK(err)
 
 	for name, test := range map[string]struct {
-		query   reports.ReportQuery
+		query   queries.ReportQuery
 		rows    string
 		count   int64
 		hasMore bool
 	}{
-		"unpaged":         {reports.ReportQuery{}, "tea=500 teapot=300 cup=200 mug=200 pot=100 =400", 0, false},
-		"first page":      {reports.ReportQuery{Limit: 2}, "tea=500 teapot=300", 6, true},
-		"last page":       {reports.ReportQuery{Limit: 2, Number: 3}, "pot=100 =400", 6, false},
-		"remainder alone": {reports.ReportQuery{Limit: 5, Number: 2}, "=400", 6, false},
-		"past the end":    {reports.ReportQuery{Limit: 5, Number: 3}, "", 6, false},
-		"unknown order":   {reports.ReportQuery{Limit: 2, Order: "color"}, "tea=500 teapot=300", 6, true},
-		"lowest":          {reports.ReportQuery{Limit: 1, Order: "cost_amount"}, "pot=100", 6, true},
-		"by name":         {reports.ReportQuery{Limit: 2, Order: "campaign"}, "cup=200 mug=200", 6, true},
-		"search":          {reports.ReportQuery{Limit: 5, Search: "POT"}, "teapot=300 pot=100", 2, false},
+		"unpaged":         {queries.ReportQuery{}, "tea=500 teapot=300 cup=200 mug=200 pot=100 =400", 0, false},
+		"first page":      {queries.ReportQuery{Limit: 2}, "tea=500 teapot=300", 6, true},
+		"last page":       {queries.ReportQuery{Limit: 2, Number: 3}, "pot=100 =400", 6, false},
+		"remainder alone": {queries.ReportQuery{Limit: 5, Number: 2}, "=400", 6, false},
+		"past the end":    {queries.ReportQuery{Limit: 5, Number: 3}, "", 6, false},
+		"unknown order":   {queries.ReportQuery{Limit: 2, Order: "color"}, "tea=500 teapot=300", 6, true},
+		"lowest":          {queries.ReportQuery{Limit: 1, Order: "cost_amount"}, "pot=100", 6, true},
+		"by name":         {queries.ReportQuery{Limit: 2, Order: "campaign"}, "cup=200 mug=200", 6, true},
+		"search":          {queries.ReportQuery{Limit: 5, Search: "POT"}, "teapot=300 pot=100", 2, false},
 	} {
 		got, err := w.Reports.DiscountCosts(t.Context(), w.Call, test.query)
 		w.OK(err)
@@ -83,21 +83,21 @@ func TestOverviewFiltersAndOrders(t *testing.T) {
 	w.OK(err)
 
 	for name, test := range map[string]struct {
-		query reports.OverviewQuery
+		query queries.OverviewQuery
 		want  string
 	}{
-		"busiest":       {reports.OverviewQuery{Order: "-this_week", Limit: 2}, "busy running, capped running"},
-		"last edited":   {reports.OverviewQuery{Order: "-updated_at", Limit: 1}, "second scheduled"},
-		"by start":      {reports.OverviewQuery{Order: "start_date", Limit: 3, Number: 2}, "draft draft, second scheduled"},
-		"active":        {reports.OverviewQuery{State: wire.StateActive}, "first running, capped running, busy running, second scheduled"},
-		"unknown order": {reports.OverviewQuery{State: wire.StateActive, Order: "color"}, "first running, capped running, busy running, second scheduled"},
-		"one":           {reports.OverviewQuery{CampaignID: edited.ID}, "second scheduled"},
-		"unknown":       {reports.OverviewQuery{CampaignID: "camp_none"}, ""},
-		"limit scope":   {reports.OverviewQuery{LimitScope: wire.ScopePerCampaign}, "capped running"},
-		"undated":       {reports.OverviewQuery{Dated: wire.Some(false)}, "capped running, busy running, draft draft"},
-		"before":        {reports.OverviewQuery{Dated: dated, ValidBefore: handover}, "first running"},
-		"after":         {reports.OverviewQuery{Dated: dated, ValidAfter: handover}, "second scheduled"},
-		"across":        {reports.OverviewQuery{Dated: dated, ValidAfter: handover - 1, ValidBefore: handover + 1}, "first running, second scheduled"},
+		"busiest":       {queries.OverviewQuery{Order: "-this_week", Limit: 2}, "busy running, capped running"},
+		"last edited":   {queries.OverviewQuery{Order: "-updated_at", Limit: 1}, "second scheduled"},
+		"by start":      {queries.OverviewQuery{Order: "start_date", Limit: 3, Number: 2}, "draft draft, second scheduled"},
+		"active":        {queries.OverviewQuery{State: wire.StateActive}, "first running, capped running, busy running, second scheduled"},
+		"unknown order": {queries.OverviewQuery{State: wire.StateActive, Order: "color"}, "first running, capped running, busy running, second scheduled"},
+		"one":           {queries.OverviewQuery{CampaignID: edited.ID}, "second scheduled"},
+		"unknown":       {queries.OverviewQuery{CampaignID: "camp_none"}, ""},
+		"limit scope":   {queries.OverviewQuery{LimitScope: wire.ScopePerCampaign}, "capped running"},
+		"undated":       {queries.OverviewQuery{Dated: wire.Some(false)}, "capped running, busy running, draft draft"},
+		"before":        {queries.OverviewQuery{Dated: dated, ValidBefore: handover}, "first running"},
+		"after":         {queries.OverviewQuery{Dated: dated, ValidAfter: handover}, "second scheduled"},
+		"across":        {queries.OverviewQuery{Dated: dated, ValidAfter: handover - 1, ValidBefore: handover + 1}, "first running, second scheduled"},
 	} {
 		if _, rows := w.overview(test.query); rows != test.want {
 			t.Errorf("%s: rows = %q, want %q", name, rows, test.want)
@@ -115,7 +115,7 @@ func TestPromotionEndsWithItsLastTier(t *testing.T) {
 	wantRows := func(state, want string) {
 		t.Helper()
 
-		if _, rows := w.overview(reports.OverviewQuery{State: state}); rows != want {
+		if _, rows := w.overview(queries.OverviewQuery{State: state}); rows != want {
 			t.Errorf("%s: rows = %q, want %q", state, rows, want)
 		}
 	}

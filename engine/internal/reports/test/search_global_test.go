@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -123,7 +124,7 @@ func TestSearchByCodeSuffix(t *testing.T) {
 // Without it a card in the file of a closed day leads nowhere once it is deleted, or programs read a card that is gone.
 func TestAnAccountantTracesADeletedCard(t *testing.T) {
 	w := newWorld(t, 1)
-	ctx, page := t.Context(), lists.Page{Limit: 10}
+	ctx, page := t.Context(), queries.Page{Limit: 10}
 	w.Create("ALONE-TRP9", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 	w.Campaign(`{"name":"Cards","type":"AUTO_UPDATE","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Add("Cards", "AMONG-7KQM", `{}`)
