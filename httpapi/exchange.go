@@ -40,6 +40,8 @@ type exchange struct {
 	result     chan error    // delivers a pending redemption's result off the fast path
 	validation *validatePair // held until a validation's response is written
 
+	useValidation func() error // writeValidation, bound once so that a request does not allocate it
+
 	priorityCount *atomic.Int64   // the scheduler's counter that includes the request, or nil
 	overLimit     bool            // admitted on condition that it is not gated
 	staleOnly     bool            // admitted on condition that it does not reserve
@@ -90,6 +92,7 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 	x, _ := s.exchanges.Get().(*exchange)
 	if x == nil {
 		x = &exchange{result: make(chan error, 1)}
+		x.useValidation = x.writeValidation
 	}
 	prefetch.Value(x)
 	prefetch.Slice(x.bodyBuffer)
@@ -103,7 +106,7 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 }
 
 func (s *Server) end(x *exchange) {
-	*x = exchange{bodyBuffer: x.bodyBuffer, result: x.result}
+	*x = exchange{bodyBuffer: x.bodyBuffer, result: x.result, useValidation: x.useValidation}
 	s.exchanges.Put(x)
 }
 

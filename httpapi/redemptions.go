@@ -104,7 +104,7 @@ func (p *pendingReservation) Answered(result error) {
 
 		err := result
 		if err == nil {
-			err = x.writeCart(&x.validation.req, &x.validation.out)
+			err = x.writeValidation()
 		}
 
 		x.validation.out = wire.ValidationResponse{} // it is borrowed
@@ -122,7 +122,8 @@ func runValidation(x *exchange) error {
 
 	x.validationConsistency(&x.validation.req)
 
-	err := x.writeValidation(x.validation)
+	err := x.server.calls.checkout.ValidateBorrowed(x.ctx, x.call, &x.validation.req, &x.validation.out, x.useValidation)
+	x.validation.out = wire.ValidationResponse{} // it is borrowed
 	x.recycleValidation()
 
 	return err
@@ -134,13 +135,7 @@ func (x *exchange) recycleValidation() {
 	x.validation = nil
 }
 
-// writeValidation validates the request and writes the response.
-func (x *exchange) writeValidation(pair *validatePair) error {
-	err := x.server.calls.checkout.ValidateBorrowed(x.ctx, x.call, &pair.req, &pair.out, func() error { return x.writeCart(&pair.req, &pair.out) })
-	pair.out = wire.ValidationResponse{} // it is borrowed
-
-	return err
-}
+func (x *exchange) writeValidation() error { return x.writeCart(&x.validation.req, &x.validation.out) }
 
 // explain handles POST /v1/explain.
 func explain(x *exchange) error {
