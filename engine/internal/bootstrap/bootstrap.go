@@ -123,9 +123,9 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 			return fmt.Errorf("set the time zone of the project: %w", err)
 		}
 	}
-	first := auth.Credentials{b.cfg.AppID, b.cfg.AppToken}
+	first := auth.Credentials{AppID: b.cfg.AppID, AppToken: b.cfg.AppToken}
 	if first.AppID == "" {
-		first = auth.Credentials{"app_" + core.RandomText(10), core.RandomText(core.TokenBytes)}
+		first = auth.Credentials{AppID: "app_" + core.RandomText(10), AppToken: core.RandomText(core.TokenBytes)}
 	}
 	_, err := b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, &catalog.CreateKey{
 		Project: project.Ordinal, AppID: first.AppID, Name: "first key", Class: catalog.ServerKey, Role: core.RoleAdmin,

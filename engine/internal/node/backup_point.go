@@ -100,7 +100,7 @@ func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]opsapi.BackupSpan, e
 }
 
 func spanOf(s backups.Span) opsapi.BackupSpan {
-	return opsapi.BackupSpan{wire.Time(s.From), wire.Time(s.Until), s.ClusterID}
+	return opsapi.BackupSpan{From: wire.Time(s.From), Until: wire.Time(s.Until), Cluster: s.ClusterID}
 }
 
 func (cfg RestoreConfig) withDefaults() RestoreConfig {

@@ -33,7 +33,7 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*opsapi.BackupReport,
 		out.Spans = append(out.Spans, spanOf(s))
 	}
 	for _, b := range found.Broken {
-		out.Problems = append(out.Problems, opsapi.BackupProblem{b.Name, b.Err.Error()})
+		out.Problems = append(out.Problems, opsapi.BackupProblem{Piece: b.Name, Problem: b.Err.Error()})
 	}
 	return out, nil
 }
@@ -47,7 +47,7 @@ func verifySnapshotBackup(cfg *RestoreConfig) (*opsapi.BackupReport, error) {
 	out := &opsapi.BackupReport{Place: cfg.From, Bytes: info.Bytes, Spans: []opsapi.BackupSpan{}, Problems: []opsapi.BackupProblem{}}
 	check := func(file string, err error) {
 		if err != nil {
-			out.Problems = append(out.Problems, opsapi.BackupProblem{file, err.Error()})
+			out.Problems = append(out.Problems, opsapi.BackupProblem{Piece: file, Problem: err.Error()})
 		}
 	}
 	_, err := raftstore.ReadBackup(cfg.FS, cfg.FS.PathJoin(cfg.From, ReplicaDir))

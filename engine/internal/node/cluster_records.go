@@ -240,7 +240,8 @@ func (n *Nodes) recordRejection(peer MemberRecord, reason error) {
 		return time.Since(w.at) > waiterTTL || w.Address == peer.Address && peer.Address != ""
 	})
 	if len(n.waiting) < waitersMax || n.waiting[peer.Node].ID != "" {
-		n.waiting[peer.Node] = waiter{opsapi.WaitingNode{peer.Name, peer.Node, peer.Address, reason.Error()}, time.Now(), peer.NoVote}
+		waiting := opsapi.WaitingNode{Name: peer.Name, ID: peer.Node, Address: peer.Address, Why: reason.Error()}
+		n.waiting[peer.Node] = waiter{waiting, time.Now(), peer.NoVote}
 	}
 }
 
