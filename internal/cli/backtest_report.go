@@ -76,7 +76,7 @@ func warningText(w wire.BacktestWarning) string {
 	return fmt.Sprintf("%d of %d orders lack %s, so the cost is unreliable.", w.Orders, w.TotalOrders, missing)
 }
 
-func (p backtestPrinter) money(amount int64) string { return money(amount, p.Currency) }
+func (p backtestPrinter) money(amount int64) string { return formatMoney(amount, p.Currency) }
 
 func (p backtestPrinter) time(at wire.Time) string {
 	if at == 0 {

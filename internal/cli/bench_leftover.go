@@ -25,7 +25,7 @@ func (c *benchCmd) checkWriteConsent(config *bench.Config) error {
 	}
 	cards := ""
 	if plan.Balance > 0 {
-		cards = fmt.Sprintf(" (gift cards totalling %s, if that is the project's currency)", money(plan.Balance, "USD"))
+		cards = fmt.Sprintf(" (gift cards totalling %s, if that is the project's currency)", formatMoney(plan.Balance, "USD"))
 	}
 	products := ""
 	if plan.Products > 0 {
@@ -165,7 +165,7 @@ func describeLeftover(l *bench.Leftover) string {
 		parts = append(parts, fmt.Sprintf("products and other catalog objects: %d", l.CatalogObjects))
 	}
 	for _, currency := range slices.Sorted(maps.Keys(l.Owed)) {
-		parts = append(parts, "gift card liability: "+money(l.Owed[currency], currency))
+		parts = append(parts, "gift card liability: "+formatMoney(l.Owed[currency], currency))
 	}
 	return strings.Join(parts, ", ")
 }

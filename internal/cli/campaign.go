@@ -74,7 +74,7 @@ func showCampaign(t *table, m *wire.Campaign, currency string) {
 // limitText formats a limit with its usage, if known: "7.50 USD of 50.00 USD off orders,
 // per_campaign a day".
 func limitText(l *wire.CampaignLimit, used wire.Opt[int64], currency string) string {
-	amount := func(n int64) string { return money(n, currency) }
+	amount := func(n int64) string { return formatMoney(n, currency) }
 	count := func(n int64) string { return strconv.FormatInt(n, 10) }
 	limit, format, label := l.DiscountAmount, amount, "off orders"
 	switch {

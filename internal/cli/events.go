@@ -105,10 +105,10 @@ func eventText(e *wire.Event, currency string) string {
 	add("customer", d.CustomerID)
 	add("order", d.OrderID)
 	if amount, ok := d.Amount.Get(); ok {
-		add("amount", money(amount, currency))
+		add("amount", formatMoney(amount, currency))
 	}
 	if balance, ok := d.Balance.Get(); ok {
-		add("balance", money(balance, currency))
+		add("balance", formatMoney(balance, currency))
 	}
 	if count, ok := d.Count.Get(); ok {
 		add("count", fmt.Sprint(count))

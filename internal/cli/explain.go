@@ -73,7 +73,7 @@ func showExplanation(t *table, e *wire.ExplainResponse) {
 		if e.Order != nil {
 			currency = e.Order.Currency
 		}
-		t.field("Taken", money(e.Gift.Credits, currency))
+		t.field("Taken", formatMoney(e.Gift.Credits, currency))
 	}
 	showPoints(t, e.LoyaltyCard)
 	if len(e.Checks)+len(e.Redeemables) == 0 {

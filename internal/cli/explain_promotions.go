@@ -70,13 +70,13 @@ func showAppliedOffers(t *table, order *wire.OrderCalculated, names map[string]s
 		}
 
 		for _, a := range item.Adjustments {
-			t.row(i+1, product, names[a.Offer], a.Quantity, money(a.Amount, order.Currency))
+			t.row(i+1, product, names[a.Offer], a.Quantity, formatMoney(a.Amount, order.Currency))
 		}
 	}
 
 	for _, offer := range order.Offers {
 		if offer.Level != wire.LevelItem {
-			t.row(strings.ToLower(offer.Level), "", names[offer.ID], "", money(offer.Amount, order.Currency))
+			t.row(strings.ToLower(offer.Level), "", names[offer.ID], "", formatMoney(offer.Amount, order.Currency))
 		}
 	}
 }

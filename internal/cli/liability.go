@@ -79,7 +79,7 @@ func liabilityRow(t *table, liability *wire.Liability, name, origin string, amou
 				l = liability.Origins[i].CurrencyLiability
 			}
 		}
-		cells = append(cells, money(amount(&l), l.Currency))
+		cells = append(cells, formatMoney(amount(&l), l.Currency))
 	}
 	if len(cells) > 1 {
 		t.row(cells...)

@@ -25,8 +25,8 @@ func (m *minorUnits) UnmarshalText(text []byte) error {
 	return fmt.Errorf("%q is not an integer: amounts are in minor units, such as 1250 for 12.50", text)
 }
 
-// money formats 1999 and USD as "19.99 USD". Unknown currencies print as minor units.
-func money(minor int64, currency string) string {
+// formatMoney formats 1999 and USD as "19.99 USD". Unknown currencies print as minor units.
+func formatMoney(minor int64, currency string) string {
 	c, err := coupon.ParseCurrency(currency)
 	if err != nil {
 		return fmt.Sprint(minor)

@@ -37,7 +37,7 @@ func showOffers(t *table, q *wire.Qualification) {
 		offer := &q.Redeemables.Data[i]
 		off := ""
 		if offer.Order != nil {
-			off = money(offer.Order.TotalAppliedDiscountAmount, offer.Order.Currency)
+			off = formatMoney(offer.Order.TotalAppliedDiscountAmount, offer.Order.Currency)
 		}
 		name := offer.Name
 		if name == "" {

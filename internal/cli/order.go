@@ -27,16 +27,16 @@ func (c *orderCmd) Run(a *app) error {
 		t.field("State", o.Status)
 		t.field("Customer", string(o.CustomerID))
 		t.field("Created", o.CreatedAt)
-		t.field("Amount", money(o.Amount, o.Currency))
-		t.field("Discount", money(o.TotalDiscountAmount+o.ReturnedDiscountAmount, o.Currency))
+		t.field("Amount", formatMoney(o.Amount, o.Currency))
+		t.field("Discount", formatMoney(o.TotalDiscountAmount+o.ReturnedDiscountAmount, o.Currency))
 		returned, some := o.ReturnedAmount.Get()
 		if some {
-			t.field("Returned", money(returned, o.Currency))
+			t.field("Returned", formatMoney(returned, o.Currency))
 		}
-		t.field("To pay", money(o.TotalAmount-returned, o.Currency))
+		t.field("To pay", formatMoney(o.TotalAmount-returned, o.Currency))
 		for i := range o.Items {
 			it := &o.Items[i]
-			t.row("Item", it.Quantity.Or(1), cmp.Or(it.Product.Name, it.SourceID, it.SKUID, it.ProductID), money(it.Amount.Value, o.Currency))
+			t.row("Item", it.Quantity.Or(1), cmp.Or(it.Product.Name, it.SourceID, it.SKUID, it.ProductID), formatMoney(it.Amount.Value, o.Currency))
 		}
 		for _, id := range slices.Sorted(maps.Keys(o.Redemptions)) {
 			state := "redeemed"

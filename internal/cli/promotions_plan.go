@@ -149,7 +149,7 @@ func formatPlanProduct(p *wire.PlanProduct, currency string) string {
 		return "reduces no catalog price"
 	}
 
-	text := fmt.Sprintf("%s %s → %s", p.Name, money(p.RegularAmount, currency), money(p.FinalAmount, currency))
+	text := fmt.Sprintf("%s %s → %s", p.Name, formatMoney(p.RegularAmount, currency), formatMoney(p.FinalAmount, currency))
 	if p.Quantity > 1 {
 		text = fmt.Sprintf("%d × %s", p.Quantity, text)
 	}

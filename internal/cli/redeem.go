@@ -156,7 +156,7 @@ func showRedemption(t *table, r *wire.Redemption) {
 	t.field("Redemption", r.ID)
 	t.field("Date", r.Date)
 	if r.Gift != nil {
-		t.field("Taken", money(r.Gift.Amount, currency))
+		t.field("Taken", formatMoney(r.Gift.Amount, currency))
 	}
 	showPoints(t, r.LoyaltyCard)
 	showOrder(t, r.Order)
@@ -176,7 +176,7 @@ func showOrder(t *table, o *wire.OrderCalculated) {
 	if o == nil {
 		return
 	}
-	t.field("Order", money(o.Amount, o.Currency))
-	t.field("Discount", money(o.TotalAppliedDiscountAmount, o.Currency))
-	t.field("To pay", money(o.TotalAmount, o.Currency))
+	t.field("Order", formatMoney(o.Amount, o.Currency))
+	t.field("Discount", formatMoney(o.TotalAppliedDiscountAmount, o.Currency))
+	t.field("To pay", formatMoney(o.TotalAmount, o.Currency))
 }

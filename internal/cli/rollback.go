@@ -57,7 +57,7 @@ func showRollback(t *table, r *wire.Rollback) {
 	t.field("Result", result)
 	t.field("Rollback", r.ID)
 	if r.Gift != nil {
-		t.field("Returned", money(r.Gift.Amount, currency))
+		t.field("Returned", formatMoney(r.Gift.Amount, currency))
 	}
 	showPoints(t, r.LoyaltyCard)
 	if r.Voucher != nil {

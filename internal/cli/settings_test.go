@@ -197,7 +197,7 @@ func TestMemoryBudgetSetting(t *testing.T) {
 func TestMoney(t *testing.T) {
 	f := func(minor int64, currency, want string) {
 		t.Helper()
-		if got := money(minor, currency); got != want {
+		if got := formatMoney(minor, currency); got != want {
 			t.Errorf("%d %s: %q, want %q", minor, currency, got, want)
 		}
 	}

@@ -119,7 +119,7 @@ func showVoucher(t *table, v *wire.Voucher, currency string) {
 		t.field("Discount", discountText(v.Discount, currency))
 	}
 	if g := v.Gift; g != nil {
-		t.field("Balance", money(g.Balance.Or(0), g.Currency)+" of "+money(g.Amount.Or(0), g.Currency))
+		t.field("Balance", formatMoney(g.Balance.Or(0), g.Currency)+" of "+formatMoney(g.Amount.Or(0), g.Currency))
 	}
 	if l := v.LoyaltyCard; l != nil {
 		t.field("Balance", fmt.Sprintf("%d of %d points", l.Balance.Or(0), l.Points.Or(0)))
@@ -183,14 +183,14 @@ func discountText(d *wire.Discount, currency string) string {
 	text := strings.TrimSpace(fmt.Sprintf("%s %s %s", d.Type, d.Effect, d.UnitType))
 	switch d.Type {
 	case wire.DiscountAmount:
-		text = money(d.AmountOff.Or(0), currency) + " off"
+		text = formatMoney(d.AmountOff.Or(0), currency) + " off"
 	case wire.DiscountPercent:
 		text = string(wire.AppendPercent(nil, d.PercentOff.Or(0))) + " % off"
 		if limit, ok := d.AmountLimit.Get(); ok {
-			text += ", at most " + money(limit, currency)
+			text += ", at most " + formatMoney(limit, currency)
 		}
 	case wire.DiscountFixed:
-		text = "fixed price " + money(d.FixedAmount.Or(0), currency)
+		text = "fixed price " + formatMoney(d.FixedAmount.Or(0), currency)
 	}
 	if d.Type != wire.DiscountUnit && d.Effect != "" && d.Effect != wire.EffectApplyToOrder {
 		text += ", " + d.Effect
@@ -200,7 +200,7 @@ func discountText(d *wire.Discount, currency string) string {
 	}
 	for i := range d.Amounts {
 		a := &d.Amounts[i]
-		text += ", or " + money(a.AmountOff.Or(0)+a.FixedAmount.Or(0)+a.AmountLimit.Or(0), a.Currency)
+		text += ", or " + formatMoney(a.AmountOff.Or(0)+a.FixedAmount.Or(0)+a.AmountLimit.Or(0), a.Currency)
 	}
 	for i, item := range d.Bundle {
 		if i == 0 {

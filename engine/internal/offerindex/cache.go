@@ -16,6 +16,6 @@ type ruleCompiler func(*catalog.ValidationRule) (*promo.Rules, bool)
 // NewCache returns an empty cache.
 func NewCache(d *domain.Service, compile ruleCompiler) *Cache {
 	return &Cache{Empty: func(project uint32) *Index {
-		return &Index{domain: d, compile: compile, project: project, tables: newTables()}
+		return &Index{domain: d, compile: compile, project: project, sharedTables: newTables()}
 	}}
 }

@@ -159,7 +159,7 @@ const (
 )
 
 // admit appends the needs that fit. Omitting one only makes its offer a candidate more often.
-func (t *tables) admit(dst []postings.Need, needs ...postings.Need) []postings.Need {
+func (t *sharedTables) admit(dst []postings.Need, needs ...postings.Need) []postings.Need {
 	for _, n := range needs {
 		limit := needKeysMax
 		if len(n) > shortNeedMax {

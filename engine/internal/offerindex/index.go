@@ -13,15 +13,15 @@ import (
 
 // Index holds the running and scheduled offers of a project in one catalog view. It is safe for concurrent use.
 type Index struct {
-	*tables
+	*sharedTables
 	domain  *domain.Service
 	compile ruleCompiler
 	project uint32
 	view    catalog.View
 }
 
-// tables is the part of an index that views with the same offers share.
-type tables struct {
+// sharedTables is the part of an index that views with the same offers share.
+type sharedTables struct {
 	entries  *btreemap.BTreeMap[uint32, *Entry]
 	matching [kinds]postings.Table // entries by one of their needs
 	links    postings.Table        // entries by their ID, and the rules, terms and line fields that they depend on
@@ -43,8 +43,8 @@ func fork[K, V any](tree *btreemap.BTreeMap[K, V]) *btreemap.BTreeMap[K, V] {
 	return private.Clone()
 }
 
-func newTables() *tables {
-	t := &tables{
+func newTables() *sharedTables {
+	t := &sharedTables{
 		entries: btreemap.New[uint32, *Entry](treeDegree, cmp.Compare[uint32]),
 		links:   postings.NewTable(),
 		near:    postings.NewTable(),
@@ -58,8 +58,8 @@ func newTables() *tables {
 	return t
 }
 
-func (t *tables) fork() *tables {
-	next := &tables{
+func (t *sharedTables) fork() *sharedTables {
+	next := &sharedTables{
 		entries:  fork(t.entries),
 		links:    t.links.Fork(),
 		needKeys: t.needKeys,
@@ -115,7 +115,7 @@ func (ix *Index) UpdatedTo(v catalog.View) *Index {
 		return next
 	}
 
-	next.tables = ix.fork()
+	next.sharedTables = ix.fork()
 
 	for _, id := range ix.affectedEntries(v, changed) {
 		next.remove(id)

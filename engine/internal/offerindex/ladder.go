@@ -25,7 +25,7 @@ type Ladder struct {
 
 // rung is an offer's place on a ladder.
 type rung struct {
-	ladder    int // index into tables.ladders
+	ladder    int // index into sharedTables.ladders
 	threshold int64
 	created   int64
 	id        string
@@ -62,7 +62,7 @@ func (ix *Index) Above(ladder Ladder, amount int64) iter.Seq[*Entry] {
 }
 
 // addNearMiss registers an offer that can be a near miss without matching the cart.
-func (t *tables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.Rules) {
+func (t *sharedTables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.Rules) {
 	var thresholds []promo.Threshold
 	for _, r := range rules {
 		thresholds = append(thresholds, r.Thresholds()...)
@@ -91,7 +91,7 @@ func (t *tables) addNearMiss(e *Entry, discount *promo.Discount, rules []*promo.
 	t.rungs.ReplaceOrInsert(*e.rung, e)
 }
 
-func (t *tables) removeNearMiss(e *Entry) {
+func (t *sharedTables) removeNearMiss(e *Entry) {
 	t.near.Remove(e.postedNear, e.id)
 
 	if e.rung != nil {
