@@ -1,4 +1,4 @@
-# Run through scripts/lint.sh, which limits errcheck and gocyclo to new code.
+# Run through tools/scripts/lint.sh, which limits errcheck and gocyclo to new code.
 version: "2"
 
 run:

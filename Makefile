@@ -1,4 +1,4 @@
-# Every development and CI task is a target here; longer recipes are in scripts/. `make` lists the
+# Every development and CI task is a target here; longer recipes are in tools/scripts/. `make` lists the
 # targets.
 
 SHELL := /bin/bash
@@ -16,19 +16,19 @@ export GOFLAGS := -trimpath -buildvcs=false -gcflags=all=-dwarf=false
 export CGO_ENABLED := 0
 
 # COMPILER_ENV sets variables for the compiler and linker only. Tests and cache keys are unaffected.
-COMPILER_ENV ?= $(shell scripts/compiler-env.sh)
+COMPILER_ENV ?= $(shell tools/scripts/compiler-env.sh)
 ifneq ($(COMPILER_ENV),)
 GOFLAGS += '-toolexec=env $(COMPILER_ENV)'
 endif
 
 # SHARDS=1 builds everything with a single in-memory shard.
 ifneq ($(SHARDS),)
-GOFLAGS += $(or $(shell scripts/shards.sh $(SHARDS)),$(error SHARDS=$(SHARDS) cannot be built))
+GOFLAGS += $(or $(shell tools/scripts/shards.sh $(SHARDS)),$(error SHARDS=$(SHARDS) cannot be built))
 endif
 
 # The linker sets the version, so VCS stamping is not needed. It would also fail in a tree owned by
 # another user, as in a container.
-VERSION ?= $(shell scripts/version.sh)
+VERSION ?= $(shell tools/scripts/version.sh)
 BUILD_FLAGS = -trimpath -buildvcs=false $(if $(filter-out off,$(PGO)),$(PGO_FLAGS)) -ldflags "$(strip -s -w -X main.version=$(VERSION) $(TEST_HOOKS))"
 
 # A profile-guided build shares no compiled packages with the tests, so only releases and benchmarks
@@ -57,19 +57,19 @@ ARCHS ?= amd64 arm64
 
 .PHONY: dist
 dist: ## build archives, Debian packages, checksums and the container build context in dist/ (ARCHS, MACOS_ARCHS)
-	@scripts/dist.sh '$(VERSION)' '$(BUILD_FLAGS)' $(ARCHS)
+	@tools/scripts/dist.sh '$(VERSION)' '$(BUILD_FLAGS)' $(ARCHS)
 
 .PHONY: connectors
 connectors: ## package the shop plugins and libraries into dist/; ONLY=vendure selects one
-	@scripts/connectors.sh pack $(ONLY)
+	@tools/scripts/connectors.sh pack $(ONLY)
 
 .PHONY: release-files
 release-files: ## after dist and connectors, collect a release in dist/release, with its image, chart and SBOM; needs Buildah
-	@scripts/release-files.sh '$(VERSION)'
+	@tools/scripts/release-files.sh '$(VERSION)'
 
 .PHONY: manifest
 manifest: ## render packaging/kubernetes.yaml from the Helm chart
-	@scripts/manifest.sh
+	@tools/scripts/manifest.sh
 
 .PHONY: web
 web: web-deps ## check and build the console, whose built files are committed (web/dist)
@@ -95,20 +95,20 @@ cluster: build ## run three nodes on this machine, and redeem while you kill one
 
 .PHONY: test-deps
 test-deps: ## install the npm packages of the end-to-end tests, inside the repository
-	@scripts/test-deps.sh
+	@tools/scripts/test-deps.sh
 
 .PHONY: race-deps
 race-deps:
-	@scripts/race-deps.sh
+	@tools/scripts/race-deps.sh
 
 # The test tiers are described in docs/contributing/testing.md.
 .PHONY: test
 test: build test-deps ## run all Go and end-to-end tests
-	@scripts/test.sh all -timeout $(TEST_TIMEOUT)
+	@tools/scripts/test.sh all -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-unit
 test-unit: ## run the packages without whole-node or end-to-end tests; `make test` then reuses the results
-	@scripts/test.sh unit -timeout $(TEST_TIMEOUT)
+	@tools/scripts/test.sh unit -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-release
 test-release: ## run every check at full size on fixed seeds, except those that passed with the same inputs; needs Debian and root
@@ -119,21 +119,21 @@ SIZE ?= full
 
 .PHONY: test-race-core
 test-race-core: build race-deps ## run the concurrent core under the race detector; needs a C compiler
-	@scripts/test.sh race-core -timeout $(TEST_TIMEOUT)
+	@tools/scripts/test.sh race-core -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-race
 test-race: build test-deps race-deps ## run all concurrent packages at full size under the race detector
-	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh race -timeout 1h
+	@SCRIP_TEST_SIZE=$(SIZE) tools/scripts/test.sh race -timeout 1h
 
 .PHONY: test-norace
 test-norace: build test-deps ## run the tests that test-race leaves out, at full size
-	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh norace -timeout $(TEST_TIMEOUT)
+	@SCRIP_TEST_SIZE=$(SIZE) tools/scripts/test.sh norace -timeout $(TEST_TIMEOUT)
 
 COUNT ?= 10
 
 .PHONY: test-repeat
 test-repeat: build ## run the concurrency and cluster tests COUNT times (10); any failure fails the target
-	@scripts/test-repeat.sh $(COUNT) -timeout $$((5 * $(COUNT) + 10))m
+	@tools/scripts/test-repeat.sh $(COUNT) -timeout $$((5 * $(COUNT) + 10))m
 
 .PHONY: test-shards
 test-shards: ## run all tests with one in-memory shard, then with four
@@ -146,7 +146,7 @@ test-measure: build race-deps ## test the database comparison harness
 
 .PHONY: test-connectors
 test-connectors: build ## test the shop libraries and a Vendure shop against a real server
-	@scripts/connectors.sh test
+	@tools/scripts/connectors.sh test
 
 .PHONY: test-medusa
 test-medusa: build ## test a Medusa shop against a real server
@@ -154,19 +154,19 @@ test-medusa: build ## test a Medusa shop against a real server
 
 .PHONY: test-chart
 test-chart: ## lint the Helm chart, and install it on a real Kubernetes API server; needs Linux and root
-	@scripts/test-chart.sh
+	@tools/scripts/test-chart.sh
 
 .PHONY: test-s3
 test-s3: build system-deps ## test the archive location and restores against SeaweedFS; needs Linux and root
-	@scripts/test-s3.sh
+	@tools/scripts/test-s3.sh
 
 .PHONY: test-system
 test-system: test-host test-browser ## run test-host and test-browser
 
 .PHONY: test-host
 test-host: build bin/scrip-wrongclock system-deps ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
-	@scripts/previous-release.sh
-	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
+	@tools/scripts/previous-release.sh
+	unshare --mount --propagation private tools/scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
 
 .PHONY: test-browser
 test-browser: build bin/scrip-wrongclock system-deps ## test the console in Chromium; PAGE_WALKS=off leaves out the tests that repeat pages for each role or set of defaults
@@ -178,8 +178,8 @@ SYSTEM_TEST := go test -vet=off -tags e2e,system -count=1 -timeout 45m
 # One target, so that parallel jobs do not compete for the package manager's lock.
 .PHONY: system-deps
 system-deps: web-deps
-	@scripts/browser-deps.sh
-	@scripts/system-deps.sh
+	@tools/scripts/browser-deps.sh
+	@tools/scripts/system-deps.sh
 
 # In a combined run all slow targets have the same prerequisites, so they start in the given order
 # and after the installation. On their own, these need no root.
@@ -190,27 +190,27 @@ endif
 # The steps with which .ci/run prepares the targets that it runs side by side.
 .PHONY: ci-deps test-binaries previous-release race-packages
 ci-deps: system-deps test-deps race-deps
-	@scripts/bench-check-deps.sh
-	@scripts/connectors.sh php-deps
+	@tools/scripts/bench-check-deps.sh
+	@tools/scripts/connectors.sh php-deps
 
 test-binaries: build bin/scrip-wrongclock
 
 previous-release:
-	@scripts/previous-release.sh
+	@tools/scripts/previous-release.sh
 
 race-packages: race-deps
-	@scripts/test.sh race-build
+	@tools/scripts/test.sh race-build
 
 # A release build whose clock tests can skew. It differs only in linker flags, so it compiles nothing.
 .PHONY: bin/scrip-wrongclock
-bin/scrip-wrongclock: TEST_HOOKS = -X $(MODULE)/internal/clock.skewVariable=SCRIP_TEST_CLOCK \
+bin/scrip-wrongclock: TEST_HOOKS = -X $(MODULE)/internal/sys/clock.skewVariable=SCRIP_TEST_CLOCK \
 	-X $(MODULE)/engine/internal/node.archiveEarlyVariable=SCRIP_TEST_ARCHIVE_EARLY
 bin/scrip-wrongclock:
 	go build $(BUILD_FLAGS) -o bin/scrip-wrongclock ./cmd/scrip
 
 .PHONY: nemesis-short
 nemesis-short: bin/scrip-wrongclock ## inject each fault once into a three-node cluster under load
-	scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
+	tools/scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
 
 TIME ?= 30m
 SEED ?=
@@ -219,11 +219,11 @@ NEW_SEED = $(or $(SEED),$(shell echo $$((RANDOM * 32768 + RANDOM + 1))))
 
 .PHONY: explore
 explore: build test-deps ## run the Go tests, the simulation and the accountant on a new seed, or on SEED
-	@scripts/explore.sh $(NEW_SEED)
+	@tools/scripts/explore.sh $(NEW_SEED)
 
 .PHONY: nemesis
 nemesis: bin/scrip-wrongclock ## inject combined faults into clusters under load for TIME (30m); SEED repeats a round, SHARDS=1 uses one shard
-	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(NEW_SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
+	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(NEW_SEED) tools/scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 # TIME has a default for the nemesis, which does not apply here.
 STEPS ?= 160
@@ -241,13 +241,13 @@ accountant: ## check the accounting invariants on LIFECYCLES (100000) random ord
 	go test -vet=off -count=1 -timeout 24h -v -run '^TestAccountant$$' ./engine/test -sim.seed=$(or $(SEED),0) -sim.lifecycles=$(LIFECYCLES)
 
 .PHONY: check
-check: lint check-web ## run lint and check-web, then check gofmt, internal/lint, tidy modules, generated files and web/dist
-	@scripts/check.sh
+check: lint check-web ## run lint and check-web, then check gofmt, internal/dev/lint, tidy modules, generated files and web/dist
+	@tools/scripts/check.sh
 
 .PHONY: lint
 lint: web-deps ## run the linters; ONLY=go, shell, js, php or workflows selects one language
-	@scripts/lint-deps.sh
-	@scripts/lint.sh $(ONLY)
+	@tools/scripts/lint-deps.sh
+	@tools/scripts/lint.sh $(ONLY)
 
 .PHONY: check-web
 check-web: web-deps ## run the console's type check, linter and unit tests
@@ -255,7 +255,7 @@ check-web: web-deps ## run the console's type check, linter and unit tests
 
 .PHONY: web-deps
 web-deps:
-	@scripts/web-deps.sh
+	@tools/scripts/web-deps.sh
 
 .PHONY: record-release
 record-release: ## record the data and language keys of RELEASE, which later versions must open
@@ -269,11 +269,11 @@ mutants: ## apply known mutations and require a named test to catch each
 
 .PHONY: mutants-changed
 mutants-changed: ## run the mutants of files changed since CI_BASE or main, or all if that is unknown
-	if changes=$$(scripts/changed.sh); then go run ./internal/dev/mutants -changed -- $$changes; else go run ./internal/dev/mutants; fi
+	if changes=$$(tools/scripts/changed.sh); then go run ./internal/dev/mutants -changed -- $$changes; else go run ./internal/dev/mutants; fi
 
 .PHONY: bench-check
 bench-check: ## compare allocations and instructions with the recorded values (BENCH_FLAGS=-record updates them)
-	@scripts/bench-check-deps.sh
+	@tools/scripts/bench-check-deps.sh
 	go run ./internal/dev/benchcheck $(BENCH_FLAGS)
 
 # BENCH_FLAGS is passed to bin/measure: -quick, -dir DIR; see `bin/measure headline -h`. Run benchmarks
@@ -332,7 +332,7 @@ bin/scrip-baseline:
 
 .PHONY: bench-cluster
 bench-cluster: build bin/scrip-wrongclock ## failover time, and the CPU cost of redemptions and joins (PARTS; twenty minutes)
-	scripts/bench-cluster.sh $(PARTS)
+	tools/scripts/bench-cluster.sh $(PARTS)
 
 # A separate module keeps other databases' drivers out of the product's dependencies.
 .PHONY: bin/measure
@@ -341,20 +341,20 @@ bin/measure:
 
 .PHONY: bench-pgo
 bench-pgo: build ## record the CPU profile that optimizes bin/scrip and releases (three minutes)
-	scripts/bench-pgo.sh
+	tools/scripts/bench-pgo.sh
 
 .PHONY: crash
 crash: ## every crash point and failed operation (CRASH_POINTS), not only the sample of `make test`
-	scripts/tests-with.sh suite.CrashPoints env SCRIP_TEST_SIZE=full SCRIP_CRASH_POINTS=$(CRASH_POINTS) go test -count=1 -timeout 6h -run Crash
+	tools/scripts/tests-with.sh suite.CrashPoints env SCRIP_TEST_SIZE=full SCRIP_CRASH_POINTS=$(CRASH_POINTS) go test -count=1 -timeout 6h -run Crash
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target for FUZZTIME (30s)
-	FUZZTIME=$(FUZZTIME) scripts/fuzz.sh
+	FUZZTIME=$(FUZZTIME) tools/scripts/fuzz.sh
 
 .PHONY: soak
 soak: build ## a million codes, 64 clients, kill and restart, audit; then 100,000 cancellations from RabbitMQ, which needs root
-	scripts/tests-with.sh '^//go:build soak' go test -tags e2e,soak -count=1 -timeout 2h -v -run '^TestSoak'
-	@scripts/system-deps.sh
+	tools/scripts/tests-with.sh '^//go:build soak' go test -tags e2e,soak -count=1 -timeout 2h -v -run '^TestSoak'
+	@tools/scripts/system-deps.sh
 	SCRIP_CANCELLATIONS=100000 go test -tags e2e,system -count=1 -timeout 2h -v -run '^TestSystemCancellations$$' ./test
 
 .PHONY: vuln

@@ -6,7 +6,7 @@ import (
 	"net"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // Job combines a load with its script and protocol.

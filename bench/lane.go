@@ -3,7 +3,7 @@ package bench
 import (
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // lane is the transport-independent state of one driver thread. It is not safe for concurrent use.

@@ -9,8 +9,8 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 

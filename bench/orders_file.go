@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	orderfile "github.com/scrip-engine/scrip/internal/importer/orders"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 

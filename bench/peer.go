@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // Caller sends requests through a system's own client. Each is used by one goroutine.

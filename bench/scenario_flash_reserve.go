@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // reservationMax is the longest reservation that a project grants by default.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -3,7 +3,7 @@ package bench
 import (
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // Shape describes a run's requests independently of the protocol.

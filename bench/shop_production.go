@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 

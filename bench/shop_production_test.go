@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 // prepareRetailer builds the reference retailer. Each run has its own code, to isolate its audit,

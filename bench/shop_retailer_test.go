@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/cenkalti/backoff/v7"
 
-	"github.com/scrip-engine/scrip/internal/messages"
+	"github.com/scrip-engine/scrip/internal/i18n/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 

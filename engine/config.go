@@ -11,13 +11,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/declines"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/clock"
-	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
+	"github.com/scrip-engine/scrip/internal/sys/machine"
 	"github.com/scrip-engine/scrip/wire"
 )
 

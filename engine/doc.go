@@ -21,5 +21,5 @@
 // commands, and can change in any release.
 //
 // This package is a facade without business logic. It connects the packages in engine/internal,
-// whose import order internal/lint enforces. docs/concepts/architecture.md describes them.
+// whose import order internal/dev/lint enforces. docs/concepts/architecture.md describes them.
 package engine

@@ -3,9 +3,9 @@ package engine
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/engine/internal/automation"
+	"github.com/scrip-engine/scrip/engine/internal/events/automation"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/events"

@@ -3,9 +3,9 @@ package engine
 import (
 	"cmp"
 
+	"github.com/scrip-engine/scrip/engine/internal/campaigns/plans"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/plans"
-	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/sys/machine"
 	"github.com/scrip-engine/scrip/shard"
 )
 

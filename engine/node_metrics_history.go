@@ -4,7 +4,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 )
 
 // historyDescs are the sizes of a shard's journal in memory and in the history.

@@ -3,7 +3,7 @@ package engine
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // limitDescs describes the gauges of docs/reference/limits.md.

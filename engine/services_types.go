@@ -2,8 +2,8 @@ package engine
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 )
 
 // Callers of Services must name these, and they depend on their services too much to live elsewhere.

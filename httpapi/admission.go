@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 	"github.com/scrip-engine/scrip/wire"
 )
 

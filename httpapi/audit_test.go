@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -130,7 +130,7 @@ func unreadable(field string, value json.RawMessage, currency string) string {
 	switch v := v.(type) {
 	case string:
 		if b, err := base64.StdEncoding.DecodeString(v); err == nil {
-			if _, _, err := promo.DecodeDiscount(b); err == nil {
+			if _, _, err := discount.DecodeDiscount(b); err == nil {
 				return "a discount in bytes"
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 // Ann is a customer whom the shop knows well. Each of her values begins with "told", and a request for her says one of her names.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
 )
 
 // Custom translations are inlined in the page, so they need no extra request and work offline.

@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/internal/api/queries"
 )
 
 // listCustomers handles GET /v1/customers. The SDK paginates with starting_after, the last

@@ -7,7 +7,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/scrip-engine/scrip/internal/dryrun"
+	"github.com/scrip-engine/scrip/internal/api/dryrun"
 	"github.com/scrip-engine/scrip/wire"
 )
 

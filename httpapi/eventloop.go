@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/uring"
-	"github.com/scrip-engine/scrip/internal/workerpool"
+	"github.com/scrip-engine/scrip/httpapi/internal/uring"
+	"github.com/scrip-engine/scrip/internal/sys/workerpool"
 )
 
 // eventLoop batches socket I/O across connections. With hundreds of clients, read and write system

@@ -1,6 +1,6 @@
 package httpapi
 
-import "github.com/scrip-engine/scrip/internal/uring"
+import "github.com/scrip-engine/scrip/httpapi/internal/uring"
 
 // batchIO reads or writes several sockets without blocking. One goroutine uses it.
 type batchIO interface {

@@ -4,8 +4,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/prefetch"
-	"github.com/scrip-engine/scrip/internal/uring"
+	"github.com/scrip-engine/scrip/httpapi/internal/uring"
+	"github.com/scrip-engine/scrip/internal/sys/prefetch"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 

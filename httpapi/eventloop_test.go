@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/uring"
+	"github.com/scrip-engine/scrip/httpapi/internal/uring"
 )
 
 // startInLoop starts a server with connections that are all idle and, where the machine has

@@ -3,7 +3,7 @@ package httpapi
 import (
 	"sync"
 
-	"github.com/scrip-engine/scrip/internal/uring"
+	"github.com/scrip-engine/scrip/httpapi/internal/uring"
 )
 
 // writeBatcher sends responses for many connections in one system call. Producers enqueue without

@@ -14,9 +14,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/auth"
-	"github.com/scrip-engine/scrip/internal/cpugate"
-	"github.com/scrip-engine/scrip/internal/prefetch"
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/prefetch"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/prefetch"
+	"github.com/scrip-engine/scrip/internal/sys/prefetch"
 )
 
 // errPending signals an asynchronous result. Ownership of the exchange passes to the goroutine that

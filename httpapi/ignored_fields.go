@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/dryrun"
+	"github.com/scrip-engine/scrip/internal/api/dryrun"
 	"github.com/scrip-engine/scrip/wire"
 )
 

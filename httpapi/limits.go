@@ -5,11 +5,11 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/sys/machine"
 )
 
-// Machine-independent transport limits (P10). Payload limits are in coupon/limits.go.
+// Machine-independent transport limits (P10). Payload limits are in internal/coupon/limits.go.
 const (
 	// formBytesMax is enough for any token request.
 	formBytesMax = 4 << 10

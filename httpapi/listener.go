@@ -11,7 +11,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/scrip-engine/scrip/internal/loglimit"
+	"github.com/scrip-engine/scrip/internal/sys/loglimit"
 )
 
 // acceptBackoff is the backoff after an accept error, usually a brief shortage of file descriptors.

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 // Without it a management key reads the codes of all projects, or a key of one project changes another.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 	"github.com/scrip-engine/scrip/wire"
 )
 

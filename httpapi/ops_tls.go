@@ -6,7 +6,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
-	"github.com/scrip-engine/scrip/internal/certfiles"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles"
 )
 
 // Secure enables TLS. If clients is non-nil, all paths but /livez, /readyz and /metrics require a

@@ -1,7 +1,7 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 // returnFromOrder handles POST /v1/orders/{orderId}/returns.

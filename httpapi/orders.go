@@ -1,8 +1,8 @@
 package httpapi
 
 import (
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 

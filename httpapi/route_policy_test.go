@@ -8,7 +8,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/valyala/fasthttp"
 
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 func TestEveryRouteDeclaresItsPolicy(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 

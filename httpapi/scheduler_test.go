@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 	"github.com/scrip-engine/scrip/wire"
 )
 

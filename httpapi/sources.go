@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 

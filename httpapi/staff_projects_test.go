@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/auth"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 // startTwoProjects keeps the IDs of two projects as FIRST and OUTLET.

@@ -8,7 +8,7 @@ import (
 	"net"
 	"sync/atomic"
 
-	"github.com/scrip-engine/scrip/internal/certfiles"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles"
 )
 
 // ServeTLS is like Serve but uses TLS. The fast path needs the raw socket and is not used.

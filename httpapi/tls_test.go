@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/certfiles"
-	"github.com/scrip-engine/scrip/internal/certfiles/certtest"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles/certtest"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -3,7 +3,7 @@ package httpapi
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 

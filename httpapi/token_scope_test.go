@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 // tokenScopes has Voucherify's server-side scopes. Each opens the paths below /v1/SCOPE.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"context"
 
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 )
 
 // startSpan starts the request's span. It passes the route's template, because paths contain codes.

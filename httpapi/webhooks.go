@@ -2,7 +2,7 @@ package httpapi
 
 import (
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 

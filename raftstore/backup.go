@@ -12,8 +12,8 @@ import (
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 // BackupInfo is the manifest of a backup. It is written last: a directory without

@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/internal/crc32c"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 )
 
 // Log entry format, little endian. It is persistent, so entry_test.go has golden bytes.

@@ -11,10 +11,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/internal/cpugate"
-	"github.com/scrip-engine/scrip/internal/crc32c"
-	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	retry "github.com/cenkalti/backoff/v7"
 
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 )
 
 // Command forwarding. Each node queues its callers' commands and submits one batch at a time: the

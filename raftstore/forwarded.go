@@ -7,7 +7,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
 )
 
 // forwardResponse is the leader's response to a forwarded batch. The format is little endian, with golden

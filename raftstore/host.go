@@ -13,10 +13,10 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/guardfs"
-	"github.com/scrip-engine/scrip/internal/loglimit"
-	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
+	"github.com/scrip-engine/scrip/internal/storage/guardfs"
+	"github.com/scrip-engine/scrip/internal/sys/loglimit"
+	"github.com/scrip-engine/scrip/internal/sys/machine"
 )
 
 // Host owns the resources shared by a process's groups: the locked directory, the Pebble database,

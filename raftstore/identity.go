@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 // identity identifies a data directory. The node ID is the raft server ID. A wiped disk gets a new

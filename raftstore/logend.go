@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/wal"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 )
 
 // Pebble discards an unreadable WAL tail, so the newest file is scanned first. What follows the

@@ -12,7 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 // killed is the disk of a node that was killed after it had acknowledged ids 1..n, one

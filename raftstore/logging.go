@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 
-	"github.com/scrip-engine/scrip/internal/loglimit"
+	"github.com/scrip-engine/scrip/internal/sys/loglimit"
 )
 
 // raftLog forwards raft's warnings and errors to slog; lower levels log every election step. It

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/pace"
+	"github.com/scrip-engine/scrip/internal/storage/pace"
 )
 
 // Pebble writes a table without blocking, and Go preempts only after 10 ms. With GOMAXPROCS=1 that

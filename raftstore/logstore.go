@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/hashicorp/raft"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 )
 
 // logStore implements raft.LogStore for one group.

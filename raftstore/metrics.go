@@ -5,7 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/internal/serial"
+	"github.com/scrip-engine/scrip/internal/sys/serial"
 )
 
 // metrics holds a host's collectors. groupMetrics resolves the group label once, to keep lookups

@@ -6,7 +6,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 

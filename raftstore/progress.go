@@ -5,7 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 )
 
 // progress tracks a machine's position. The FSM goroutine writes it and any goroutine may read it.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 )
 
 func TestWaitingForAnEntryFreesTheCore(t *testing.T) {

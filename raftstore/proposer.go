@@ -10,8 +10,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
-	"github.com/scrip-engine/scrip/internal/serial"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/serial"
 )
 
 // proposer batches commands into entries and proposes them (R13):

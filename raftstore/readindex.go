@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 )
 
 // leaderView supplies the inputs of a read index. raft's VerifyLeader is unsuitable: in v1.8.0 it

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 )
 
 // Rounds overlap, so that a caller does not wait for another's round trip. They start a fraction of a

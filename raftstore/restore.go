@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
 
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/guardfs"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
+	"github.com/scrip-engine/scrip/internal/storage/guardfs"
 )
 
 // Restore verifies a backup and restores it to dir on dst, which must be absent or empty. The node

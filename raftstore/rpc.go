@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/cpugate"
-	"github.com/scrip-engine/scrip/internal/invariant"
+	"github.com/scrip-engine/scrip/internal/sys/cpugate"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 

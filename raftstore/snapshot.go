@@ -8,7 +8,7 @@ import (
 	"io"
 	"runtime"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 )
 
 // A snapshot file holds a Machine's state at one index, with the metadata needed to resume. Little

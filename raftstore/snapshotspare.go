@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/pace"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
+	"github.com/scrip-engine/scrip/internal/storage/pace"
 )
 
 // A new snapshot overwrites the last dropped one, the spare. Freeing and reallocating hundreds of

@@ -14,9 +14,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
 
-	"github.com/scrip-engine/scrip/internal/diskspace"
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/pace"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
+	"github.com/scrip-engine/scrip/internal/storage/pace"
 )
 
 // SnapshotInfo describes one durable snapshot.

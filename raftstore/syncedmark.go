@@ -11,8 +11,8 @@ import (
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 // A synced mark is a per-group file that records what is known to be durable. It detects silently

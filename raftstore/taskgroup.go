@@ -3,8 +3,8 @@ package raftstore
 import (
 	"sync"
 
-	"github.com/scrip-engine/scrip/internal/serial"
-	"github.com/scrip-engine/scrip/internal/workerpool"
+	"github.com/scrip-engine/scrip/internal/sys/serial"
+	"github.com/scrip-engine/scrip/internal/sys/workerpool"
 )
 
 // taskGroup tracks goroutines. Unlike sync.WaitGroup, it allows a task to start concurrently with a

@@ -3,7 +3,7 @@ package raftstore
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 )
 
 // traceLocked remembers the span of a command's caller. Commands proposed together share a span.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/guardfs"
+	"github.com/scrip-engine/scrip/internal/storage/guardfs"
 )
 
 // FS returns the host's file system for other users of the same disk. A hung operation triggers a

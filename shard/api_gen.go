@@ -3,10 +3,10 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"io"
 )
 
@@ -16,754 +16,754 @@ var ErrFormat = codec.ErrFormat
 
 // AnyField reports whether any field satisfies is. Compressed values are passed as stored.
 func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bool {
-	return record.AnyField(details, is)
+	return journal.AnyField(details, is)
 }
 
 // AppendArchived appends rec for inclusion in a command, without lines and with only the details
 // needed for a rollback.
 func AppendArchived(dst []byte, rec *Record) []byte {
-	return record.AppendArchived(dst, rec)
+	return journal.AppendArchived(dst, rec)
 }
 
 // AppendBefore appends the order's previous contribution unless it is zero.
 func AppendBefore(details []byte, n Counted) []byte {
-	return record.AppendBefore(details, n)
+	return journal.AppendBefore(details, n)
 }
 
 // AppendCard appends a loyalty card (TagCard) to the details of a custom event.
 func AppendCard(details []byte, card CodePlace) []byte {
-	return record.AppendCard(details, card)
+	return journal.AppendCard(details, card)
 }
 
 // AppendCards appends TagCards unless cards is empty.
 func AppendCards(details []byte, cards []SoldCard) []byte {
-	return record.AppendCards(details, cards)
+	return journal.AppendCards(details, cards)
 }
 
 // AppendCardsBack appends TagCardsBack unless the count is zero.
 func AppendCardsBack(details []byte, back CardsBack) []byte {
-	return record.AppendCardsBack(details, back)
+	return journal.AppendCardsBack(details, back)
 }
 
 // AppendCause appends TagCause. order is zero except for CauseSale and CauseSaleEnded.
 func AppendCause(details []byte, cause Cause, order coupon.ID) []byte {
-	return record.AppendCause(details, cause, order)
+	return journal.AppendCause(details, cause, order)
 }
 
 // AppendChanged marks the details of a Sale as changing together with its redemptions.
 func AppendChanged(details []byte) []byte {
-	return record.AppendChanged(details)
+	return journal.AppendChanged(details)
 }
 
 // AppendDeed appends TagDeed, for use in Message.Answer.
 func AppendDeed(details []byte, d *Deed) []byte {
-	return record.AppendDeed(details, d)
+	return journal.AppendDeed(details, d)
 }
 
 // AppendDetail appends one field to the details. An empty value is not stored.
 func AppendDetail(dst []byte, tag Tag, v []byte) []byte {
-	return record.AppendDetail(dst, tag, v)
+	return journal.AppendDetail(dst, tag, v)
 }
 
 // AppendEarned appends the field to the details of a balance change.
 func AppendEarned(details []byte, e *Earned) []byte {
-	return record.AppendEarned(details, e)
+	return journal.AppendEarned(details, e)
 }
 
 // AppendFormer appends a record's IDs from before a restore: its own, then its parent's. Zero IDs
 // are skipped.
 func AppendFormer(details []byte, ids ...coupon.ID) []byte {
-	return record.AppendFormer(details, ids...)
+	return journal.AppendFormer(details, ids...)
 }
 
 // AppendLinesOf appends TagLinesOf, which requires format 7. In Order.Paid, holder may be an ID from
 // Order.Preview.
 func AppendLinesOf(details []byte, holder coupon.ID) []byte {
-	return record.AppendLinesOf(details, holder)
+	return journal.AppendLinesOf(details, holder)
 }
 
 // AppendLong is like AppendDetail but compresses long values.
 func AppendLong(dst []byte, tag Tag, v []byte) []byte {
-	return record.AppendLong(dst, tag, v)
+	return journal.AppendLong(dst, tag, v)
 }
 
 // AppendOpened makes details those of an opened sale. It needs format 8.
 func AppendOpened(details []byte, o SaleOrigin) []byte {
-	return record.AppendOpened(details, o)
+	return journal.AppendOpened(details, o)
 }
 
 // AppendPast marks a record as historical. placed is its original time, or 0 if unknown.
 func AppendPast(details []byte, placed int64) []byte {
-	return record.AppendPast(details, placed)
+	return journal.AppendPast(details, placed)
 }
 
 // AppendReferred appends TagReferred to the details of a custom event.
 func AppendReferred(details []byte, r *Referred) []byte {
-	return record.AppendReferred(details, r)
+	return journal.AppendReferred(details, r)
 }
 
 // AppendRefund states the cash that the shop refunds for a record of the named order. It needs format 8.
 func AppendRefund(details, order []byte, amount int64) []byte {
-	return record.AppendRefund(details, order, amount)
+	return journal.AppendRefund(details, order, amount)
 }
 
 // AppendSaleWithoutCodes makes a parent without children an empty selection, although no promotions were
 // selected for it. It needs format 8.
 func AppendSaleWithoutCodes(details []byte) []byte {
-	return record.AppendSaleWithoutCodes(details)
+	return journal.AppendSaleWithoutCodes(details)
 }
 
 // AppendUnits appends TagUnits to the details of a redemption or of a return's rollback.
 func AppendUnits(details []byte, units int64) []byte {
-	return record.AppendUnits(details, units)
+	return journal.AppendUnits(details, units)
 }
 
 // AppendSpent states what a refund excludes because it was spent from sold gift cards. Unless that is zero,
 // it needs format 9.
 func AppendSpent(details []byte, amount int64) []byte {
-	return record.AppendSpent(details, amount)
+	return journal.AppendSpent(details, amount)
 }
 
 // sale that GivesBack: only its cards are rolled back
-const TagKeepsCodes = record.TagKeepsCodes
+const TagKeepsCodes = journal.TagKeepsCodes
 
 // return, rollback, order change or sale: see Record.Spent
-const TagSpent = record.TagSpent
+const TagSpent = journal.TagSpent
 
 // rollback that undoes a paid sale, or the first sale record after it: see Record.Undoes
-const TagUndone = record.TagUndone
+const TagUndone = journal.TagUndone
 
 // AppendUnquoted appends TagUnquoted to the details of a redemption, unless amount is zero.
 func AppendUnquoted(details []byte, amount int64) []byte {
-	return record.AppendUnquoted(details, amount)
+	return journal.AppendUnquoted(details, amount)
 }
 
 // CardsBack is the count and sale amount of the gift cards revoked by a return or rollback.
-type CardsBack = record.CardsBack
+type CardsBack = journal.CardsBack
 
 // Cause is the accounting reason for a gift card balance change (TagCause).
-type Cause = record.Cause
+type Cause = journal.Cause
 
-const CauseGoodwill = record.CauseGoodwill
+const CauseGoodwill = journal.CauseGoodwill
 
 // derived from a Transfer, never stored
-const CauseReplacement = record.CauseReplacement
+const CauseReplacement = journal.CauseReplacement
 
 // an order pays for the card
-const CauseSale = record.CauseSale
+const CauseSale = journal.CauseSale
 
 // the sale was reversed
-const CauseSaleEnded = record.CauseSaleEnded
+const CauseSaleEnded = journal.CauseSaleEnded
 
-const CauseUnsaid = record.CauseUnsaid
+const CauseUnsaid = journal.CauseUnsaid
 
 // ChangeDetails copies details, passing the selected fields through change. A nil result drops the
 // field. Copying stops at malformed data.
 func ChangeDetails(details []byte, selects func(Tag) bool, change func(Tag, []byte) []byte) []byte {
-	return record.ChangeDetails(details, selects, change)
+	return journal.ChangeDetails(details, selects, change)
 }
 
 // Children appends the redemptions of an order, or the rollbacks of a reversal, in order of
 // application.
 func Children(dst []coupon.ID, rec *Record) []coupon.ID {
-	return record.Children(dst, rec)
+	return journal.Children(dst, rec)
 }
 
 // CodePlace is the location of a code's row.
-type CodePlace = record.CodePlace
+type CodePlace = journal.CodePlace
 
 // CopyDetail is like DetailOf, but returns a copy that reuses the memory of buffer.
 func CopyDetail(buffer, details []byte, tag Tag) []byte {
-	return record.CopyDetail(buffer, details, tag)
+	return journal.CopyDetail(buffer, details, tag)
 }
 
 // Counted is an order's contribution to its customer's totals.
-type Counted = record.Counted
+type Counted = journal.Counted
 
 // DecodeRecord decodes b into r. Details aliases b, and the memory of r.Lines is reused.
 func DecodeRecord(b []byte, r *Record) error {
-	return record.DecodeRecord(b, r)
+	return journal.DecodeRecord(b, r)
 }
 
 // Deed is a completed scheduled action (TagDeed). It is stored in an internal message, so it is
 // permanent and atomic with its change (S15).
-type Deed = record.Deed
+type Deed = journal.Deed
 
 // DeedCardSold is the Deed.Event for a gift card sale.
-const DeedCardSold = record.DeedCardSold
+const DeedCardSold = journal.DeedCardSold
 
 // DeedTextBytesMax bounds Deed.Text.
-const DeedTextBytesMax = record.DeedTextBytesMax
+const DeedTextBytesMax = journal.DeedTextBytesMax
 
 // DetailOf returns the field with a tag, or nil. The result aliases details unless it was
 // compressed.
 func DetailOf(details []byte, tag Tag) []byte {
-	return record.DetailOf(details, tag)
+	return journal.DetailOf(details, tag)
 }
 
 // EachIssued yields an import record's totals by ascending origin and currency, stopping at the
 // first error. Records written without FlagIssued have none.
 func EachIssued(rec *Record, yield func(Issued) error) error {
-	return record.EachIssued(rec, yield)
+	return journal.EachIssued(rec, yield)
 }
 
 // EachLot calls f for each lot that rec credited or debited, in order of expiration.
 func EachLot(rec *Record, f func(until, points int64)) {
-	record.EachLot(rec, f)
+	journal.EachLot(rec, f)
 }
 
 // EachMarked calls yield for every marked code of an import record, in order of
 // creation, until it returns an error.
 func EachMarked(rec *Record, yield func(Marked) error) error {
-	return record.EachMarked(rec, yield)
+	return journal.EachMarked(rec, yield)
 }
 
 // EachTake calls see with a redemption's usage of each meter, including campaign counters. back is
 // the amount already refunded. Units are reported as redeemed, and enrollments are omitted.
 func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n int64)) {
-	record.EachTake(rec, back, see)
+	journal.EachTake(rec, back, see)
 }
 
 // Earned attributes a balance change to an order (TagEarned). The entries for one rule and order
 // sum to between 0 and First.
-type Earned = record.Earned
+type Earned = journal.Earned
 
 // FailedRow is one code of a chunk that could not be issued.
-type FailedRow = record.FailedRow
+type FailedRow = journal.FailedRow
 
 // HasField reports whether details contains tag, without decompressing it.
 func HasField(details []byte, tag Tag) bool {
-	return record.HasField(details, tag)
+	return journal.HasField(details, tag)
 }
 
 // IsRecord reports whether b is a valid record, as TracesOf requires.
 func IsRecord(b []byte) bool {
-	return record.IsRecord(b)
+	return journal.IsRecord(b)
 }
 
 // Issued is the total balance that an import chunk issued for one currency and origin, in minor
 // units. A full chunk cannot overflow it.
-type Issued = record.Issued
+type Issued = journal.Issued
 
 // Kind is the type of a command. The values are persisted and must not change.
-type Kind = record.Kind
+type Kind = journal.Kind
 
 // archive old records
-const KindArchive = record.KindArchive
+const KindArchive = journal.KindArchive
 
 // add to or remove from a gift or loyalty card
-const KindBalance = record.KindBalance
+const KindBalance = journal.KindBalance
 
 // create or end a campaign
-const KindCampaign = record.KindCampaign
+const KindCampaign = journal.KindCampaign
 
 // bind a key to a request
-const KindClaim = record.KindClaim
+const KindClaim = journal.KindClaim
 
 // one code
-const KindCreate = record.KindCreate
+const KindCreate = journal.KindCreate
 
-const KindCustomer = record.KindCustomer
+const KindCustomer = journal.KindCustomer
 
 // one code
-const KindDelete = record.KindDelete
+const KindDelete = journal.KindDelete
 
 // enable or disable a code
-const KindEnable = record.KindEnable
+const KindEnable = journal.KindEnable
 
 // record expired points
-const KindExpire = record.KindExpire
+const KindExpire = journal.KindExpire
 
 // raise the fence of a campaign or a project
-const KindFence = record.KindFence
+const KindFence = journal.KindFence
 
 // erase a customer and their data key
-const KindForget = record.KindForget
+const KindForget = journal.KindForget
 
 // record a custom event
-const KindHappening = record.KindHappening
+const KindHappening = journal.KindHappening
 
 // one chunk of a job's codes
-const KindImport = record.KindImport
+const KindImport = journal.KindImport
 
 // wrap a command from a queue
-const KindMessage = record.KindMessage
+const KindMessage = journal.KindMessage
 
 // redeem or reserve the codes of one order, all or none
-const KindOrder = record.KindOrder
+const KindOrder = journal.KindOrder
 
 // roll back all redemptions of an order
-const KindOrderRollback = record.KindOrderRollback
+const KindOrderRollback = journal.KindOrderRollback
 
 // import a historical redemption; recorded as KindRedeem
-const KindPast = record.KindPast
+const KindPast = journal.KindPast
 
 // change pending points
-const KindPending = record.KindPending
+const KindPending = journal.KindPending
 
 // assign codes to a customer
-const KindPublish = record.KindPublish
+const KindPublish = journal.KindPublish
 
-const KindRedeem = record.KindRedeem
+const KindRedeem = journal.KindRedeem
 
 // release a reservation
-const KindRelease = record.KindRelease
+const KindRelease = journal.KindRelease
 
 // replace an order's redemptions
-const KindReplace = record.KindReplace
+const KindReplace = journal.KindReplace
 
 // refund returned items
-const KindReturn = record.KindReturn
+const KindReturn = journal.KindReturn
 
-const KindRollback = record.KindRollback
+const KindRollback = journal.KindRollback
 
 // store the state of an order
-const KindSale = record.KindSale
+const KindSale = journal.KindSale
 
 // the budget, or the generation of ids
-const KindSettings = record.KindSettings
+const KindSettings = journal.KindSettings
 
 // move reservations between a customer's sessions
-const KindTakeOver = record.KindTakeOver
+const KindTakeOver = journal.KindTakeOver
 
 // move value between cards; recorded as two KindBalance
-const KindTransfer = record.KindTransfer
+const KindTransfer = journal.KindTransfer
 
 // check a card's PIN
-const KindTryPIN = record.KindTryPIN
+const KindTryPIN = journal.KindTryPIN
 
 // dates, holder, metadata of one code
-const KindUpdate = record.KindUpdate
+const KindUpdate = journal.KindUpdate
 
 // withdraw codes before deletion, or reinstate them
-const KindWithdraw = record.KindWithdraw
+const KindWithdraw = journal.KindWithdraw
 
 // LotsMax bounds a card's distinct expiration times: one per day of a year.
-const LotsMax = record.LotsMax
+const LotsMax = journal.LotsMax
 
 // Marked is an imported code that was issued disabled or with a holder.
-type Marked = record.Marked
+type Marked = journal.Marked
 
 // Measure is the quantity that a limit counts. The values are persisted and must not change.
-type Measure = record.Measure
+type Measure = journal.Measure
 
 // gift card payments, in minor units
-const MeasureCredits = record.MeasureCredits
+const MeasureCredits = journal.MeasureCredits
 
 // distinct customers
-const MeasureCustomers = record.MeasureCustomers
+const MeasureCustomers = journal.MeasureCustomers
 
 // discounts, in minor units
-const MeasureDiscount = record.MeasureDiscount
+const MeasureDiscount = journal.MeasureDiscount
 
 // MeasureDuration limits the time since a customer's first use. Its meter holds the time of that
 // use, and Take.Limit is in milliseconds.
-const MeasureDuration = record.MeasureDuration
+const MeasureDuration = journal.MeasureDuration
 
-const MeasureNone = record.MeasureNone
+const MeasureNone = journal.MeasureNone
 
 // order amounts before discounts, in minor units
-const MeasureOrder = record.MeasureOrder
+const MeasureOrder = journal.MeasureOrder
 
 // discounted units; see TagUnits
-const MeasureUnits = record.MeasureUnits
+const MeasureUnits = journal.MeasureUnits
 
 // redemptions
-const MeasureUses = record.MeasureUses
+const MeasureUses = journal.MeasureUses
 
 // Merged identifies a customer to merge and their expected version.
-type Merged = record.Merged
+type Merged = journal.Merged
 
 // MergedInto appends to dst the IDs that rec merged into its customer.
 func MergedInto(dst []coupon.ID, rec *Record) []coupon.ID {
-	return record.MergedInto(dst, rec)
+	return journal.MergedInto(dst, rec)
 }
 
 // NameOfEarlierOrders returns the TagOrderName of a customer's imported order totals.
 func NameOfEarlierOrders(customer coupon.ID) []byte {
-	return record.NameOfEarlierOrders(customer)
+	return journal.NameOfEarlierOrders(customer)
 }
 
 // NameOfOrder returns the name of an order without a source ID, given its first record.
 func NameOfOrder(id coupon.ID) []byte {
-	return record.NameOfOrder(id)
+	return journal.NameOfOrder(id)
 }
 
 // NoCode is the ordinal of a nonexistent code.
-const NoCode = record.NoCode
+const NoCode = journal.NoCode
 
 // NoLine is the SoldCard.Line of a removed line.
-const NoLine = record.NoLine
+const NoLine = journal.NoLine
 
 // Origin is the source of a card's funds. The values are persisted in view keys.
-type Origin = record.Origin
+type Origin = journal.Origin
 
 // imported balance
-const OriginBrought = record.OriginBrought
+const OriginBrought = journal.OriginBrought
 
-const OriginGiven = record.OriginGiven
+const OriginGiven = journal.OriginGiven
 
-const OriginGoodwill = record.OriginGoodwill
+const OriginGoodwill = journal.OriginGoodwill
 
 // also the default
-const OriginSold = record.OriginSold
+const OriginSold = journal.OriginSold
 
 // Published appends the codes of a publication record to dst.
 func Published(dst []CodePlace, rec *Record) []CodePlace {
-	return record.Published(dst, rec)
+	return journal.Published(dst, rec)
 }
 
 // ReceiptTrace returns the nonzero history index key of a receipt. anchor is the code's ordinal, or
 // the packed ID of a rollback's redemption.
 func ReceiptTrace(kind Kind, slot uint16, anchor uint64, key coupon.Hash) uint64 {
-	return record.ReceiptTrace(kind, slot, anchor, key)
+	return journal.ReceiptTrace(kind, slot, anchor, key)
 }
 
 // Record is a journal record. It serves as idempotency receipt, redemption, ledger entry and event,
 // so it must hold everything that a later response needs. Customers appear only by ID.
-type Record = record.Record
+type Record = journal.Record
 
 // RecordChild marks a redemption whose parent is Ref, or a rollback that is part of an order
 // rollback or return.
-const RecordChild = record.RecordChild
+const RecordChild = journal.RecordChild
 
 // KindCustomer: first seen
-const RecordCreated = record.RecordCreated
+const RecordCreated = journal.RecordCreated
 
-const RecordDerived = record.RecordDerived
+const RecordDerived = journal.RecordDerived
 
 // final rollback, ended campaign, or early activation of points
-const RecordEnd = record.RecordEnd
+const RecordEnd = journal.RecordEnd
 
 // RecordForeign corresponds to FlagForeign; see Record.Summed.
-const RecordForeign = record.RecordForeign
+const RecordForeign = journal.RecordForeign
 
 // the code was deleted
-const RecordGone = record.RecordGone
+const RecordGone = journal.RecordGone
 
 // the code is a gift card, or a loyalty card: then Currency is coupon.Points
-const RecordIsGift = record.RecordIsGift
+const RecordIsGift = journal.RecordIsGift
 
-const RecordMinted = record.RecordMinted
+const RecordMinted = journal.RecordMinted
 
 // the code is disabled (KindEnable, RecordShown)
-const RecordOff = record.RecordOff
+const RecordOff = journal.RecordOff
 
-const RecordOrder = record.RecordOrder
+const RecordOrder = journal.RecordOrder
 
 // RecordShared marks a publication that set no holder.
-const RecordShared = record.RecordShared
+const RecordShared = journal.RecordShared
 
 // RecordShown marks a rollback whose RecordOff and RecordGone give the code's status.
-const RecordShown = record.RecordShown
+const RecordShown = journal.RecordShown
 
 // has TagTakes
-const RecordTakes = record.RecordTakes
+const RecordTakes = journal.RecordTakes
 
 // Referred identifies the code that referred the customer of a custom event (TagReferred).
-type Referred = record.Referred
+type Referred = journal.Referred
 
 // Replaced links a rollback to the redemptions that replaced it (TagReplaced).
-type Replaced = record.Replaced
+type Replaced = journal.Replaced
 
 // ReversalTrace returns the nonzero history index key for the rollbacks or returns of a record.
 func ReversalTrace(kind Kind, of coupon.ID) uint64 {
-	return record.ReversalTrace(kind, of)
+	return journal.ReversalTrace(kind, of)
 }
 
 // SaleOrigin is the origin of an empty selection that Scrip adds to a paid order without an active request,
 // before the order's first return, change or rollback.
-type SaleOrigin = record.SaleOrigin
+type SaleOrigin = journal.SaleOrigin
 
 // SoldCard is a gift card sold by an order (TagCards). Each record lists all cards the order ever
 // sold, so indexes are stable. The recipient is stored encrypted in the order line.
-type SoldCard = record.SoldCard
+type SoldCard = journal.SoldCard
 
 // Spot is a location: the catalog ordinals of a store and a register, opaque to the shard. The zero
 // value is no location. Till is 0 if the caller specified only a store.
-type Spot = record.Spot
+type Spot = journal.Spot
 
 // Tag identifies a field in a record's details. The values are persisted and must not change.
-type Tag = record.Tag
+type Tag = journal.Tag
 
 // audited balance change: catalog.Header.Actor
-const TagActor = record.TagActor
+const TagActor = journal.TagActor
 
 // single redemption: cost of added free units, a uvarint
-const TagAdded = record.TagAdded
+const TagAdded = journal.TagAdded
 
-// redemption priced by unit: see promo.AppendAllocation
-const TagAllocation = record.TagAllocation
+// redemption priced by unit: see discount.AppendAllocation
+const TagAllocation = journal.TagAllocation
 
 // order: Scrip selected its promotions; the number that did not fit, a uvarint
-const TagAutomatic = record.TagAutomatic
+const TagAutomatic = journal.TagAutomatic
 
 // sale: previous Counted
-const TagBefore = record.TagBefore
+const TagBefore = journal.TagBefore
 
 // sale: indexes of cards revoked by returns, a byte each
-const TagCameBack = record.TagCameBack
+const TagCameBack = journal.TagCameBack
 
 // custom event: loyalty card, see Card
-const TagCard = record.TagCard
+const TagCard = journal.TagCard
 
 // sale: see SoldCard
-const TagCards = record.TagCards
+const TagCards = journal.TagCards
 
 // return or rollback: see CardsBack
-const TagCardsBack = record.TagCardsBack
+const TagCardsBack = journal.TagCardsBack
 
 // balance change: see Cause
-const TagCause = record.TagCause
+const TagCause = journal.TagCause
 
 // update: set and cleared masks
-const TagChanged = record.TagChanged
+const TagChanged = journal.TagChanged
 
 // of a publication
-const TagChannel = record.TagChannel
+const TagChannel = journal.TagChannel
 
 // order or reversal: see Children
-const TagChildren = record.TagChildren
+const TagChildren = journal.TagChildren
 
 // declined message: the requested command
-const TagCommand = record.TagCommand
+const TagCommand = journal.TagCommand
 
 // order, single redemption or sale: metadata encrypted with the key of another customer
-const TagCopiedTexts = record.TagCopiedTexts
+const TagCopiedTexts = journal.TagCopiedTexts
 
 // child redemption of a tier: see orderstate.AppendCoverage
-const TagCoverage = record.TagCoverage
+const TagCoverage = journal.TagCoverage
 
 // sale: it creates the order as paid, and has an event for each
-const TagCreatedPaid = record.TagCreatedPaid
+const TagCreatedPaid = journal.TagCreatedPaid
 
 // of a ledger entry of a card with debt, see Debt
-const TagDebt = record.TagDebt
+const TagDebt = journal.TagDebt
 
 // internal message: see Deed
-const TagDeed = record.TagDeed
+const TagDeed = journal.TagDeed
 
-// single redemption: see promo.AppendDiscount
-const TagDiscount = record.TagDiscount
+// single redemption: see discount.AppendDiscount
+const TagDiscount = journal.TagDiscount
 
 // replaced order: amounts due from customer and cards, and amount refunded; three varints
-const TagDue = record.TagDue
+const TagDue = journal.TagDue
 
 // balance change: see Earned
-const TagEarned = record.TagEarned
+const TagEarned = journal.TagEarned
 
 // custom event: name
-const TagEvent = record.TagEvent
+const TagEvent = journal.TagEvent
 
 // order, its rollback, return or sale: see Excess
-const TagExcess = record.TagExcess
+const TagExcess = journal.TagExcess
 
 // import: see FailedRow
-const TagFailedRows = record.TagFailedRows
+const TagFailedRows = journal.TagFailedRows
 
 // reconciled record or its rollback: see Former
-const TagFormer = record.TagFormer
+const TagFormer = journal.TagFormer
 
 // items added for free, canonical JSON
-const TagFreeUnits = record.TagFreeUnits
+const TagFreeUnits = journal.TagFreeUnits
 
 // redemption: see GoesOnFrom
-const TagGoesOn = record.TagGoesOn
+const TagGoesOn = journal.TagGoesOn
 
 // import: see Issued
-const TagIssued = record.TagIssued
+const TagIssued = journal.TagIssued
 
 // order items, canonical JSON
-const TagItems = record.TagItems
+const TagItems = journal.TagItems
 
-const TagJob = record.TagJob
+const TagJob = journal.TagJob
 
 // rollback of a code, or empty selection: the order remains a sale without codes
-const TagKeepsSale = record.TagKeepsSale
+const TagKeepsSale = journal.TagKeepsSale
 
 // order: skipped codes and reasons
-const TagLeftOut = record.TagLeftOut
+const TagLeftOut = journal.TagLeftOut
 
 // sale without TagItems: see Record.LinesOf
-const TagLinesOf = record.TagLinesOf
+const TagLinesOf = journal.TagLinesOf
 
 // expiring points moved, see EachLot
-const TagLots = record.TagLots
+const TagLots = journal.TagLots
 
 // import: see Marked
-const TagMarked = record.TagMarked
+const TagMarked = journal.TagMarked
 
 // customer: see MergedInto
-const TagMerged = record.TagMerged
+const TagMerged = journal.TagMerged
 
 // declined message: the sender's ID for it
-const TagMessage = record.TagMessage
+const TagMessage = journal.TagMessage
 
 // of the redemption, canonical JSON
-const TagMetadata = record.TagMetadata
+const TagMetadata = journal.TagMetadata
 
 // order: see Order.Name
-const TagNamed = record.TagNamed
+const TagNamed = journal.TagNamed
 
 // empty selection that Scrip added to a paid order: see Record.Opened
-const TagOpened = record.TagOpened
+const TagOpened = journal.TagOpened
 
 // points redemption: the order's three-letter currency
-const TagOrderCurrency = record.TagOrderCurrency
+const TagOrderCurrency = journal.TagOrderCurrency
 
-const TagOrderID = record.TagOrderID
+const TagOrderID = journal.TagOrderID
 
 // canonical JSON
-const TagOrderMetadata = record.TagOrderMetadata
+const TagOrderMetadata = journal.TagOrderMetadata
 
 // order: name other than the source ID, see OrderName
-const TagOrderName = record.TagOrderName
+const TagOrderName = journal.TagOrderName
 
 // order.source_id
-const TagOrderSource = record.TagOrderSource
+const TagOrderSource = journal.TagOrderSource
 
-const TagOrderStatus = record.TagOrderStatus
+const TagOrderStatus = journal.TagOrderStatus
 
 // transfer: see OtherCard
-const TagOtherCard = record.TagOtherCard
+const TagOtherCard = journal.TagOtherCard
 
 // order, single redemption or sale: see ledger.OverLimit
-const TagOverLimit = record.TagOverLimit
+const TagOverLimit = journal.TagOverLimit
 
 // historical sale, redemption or rollback: see IsPast
-const TagPast = record.TagPast
+const TagPast = journal.TagPast
 
 // sale, order change or return: see orderstate.Payment
-const TagPayment = record.TagPayment
+const TagPayment = journal.TagPayment
 
 // order whose cards paid last: response order of the redemptions, see render.EncodePlaces
-const TagPlaces = record.TagPlaces
+const TagPlaces = journal.TagPlaces
 
 // order or single redemption: no write inherits its TagOrderStatus
-const TagProvisional = record.TagProvisional
+const TagProvisional = journal.TagProvisional
 
 // publication: see Published
-const TagPublished = record.TagPublished
+const TagPublished = journal.TagPublished
 
 // reported order: the total, item offers and gifts of the quote that it was sent with
-const TagQuoted = record.TagQuoted
+const TagQuoted = journal.TagQuoted
 
-const TagReason = record.TagReason
+const TagReason = journal.TagReason
 
 // sale: it is first paid, with a lower amount than it was redeemed on
-const TagReduced = record.TagReduced
+const TagReduced = journal.TagReduced
 
 // custom event: see Referred
-const TagReferred = record.TagReferred
+const TagReferred = journal.TagReferred
 
 // return, rollback, order change or sale: see Record.Refund
-const TagRefund = record.TagRefund
+const TagRefund = journal.TagRefund
 
 // of a transfer of money that repays a debt and replaces no card
-const TagRepays = record.TagRepays
+const TagRepays = journal.TagRepays
 
 // rollback: see Replaced
-const TagReplaced = record.TagReplaced
+const TagReplaced = journal.TagReplaced
 
 // sale: its TagOverLimit replaces that of the order's first requests; their number, a uvarint
-const TagRestated = record.TagRestated
+const TagRestated = journal.TagRestated
 
 // redemption in an order change: granted on the terms of the sale, see Replace
-const TagRestored = record.TagRestored
+const TagRestored = journal.TagRestored
 
-// return: cumulative returned items, see promo.AppendRefund
-const TagReturn = record.TagReturn
+// return: cumulative returned items, see discount.AppendRefund
+const TagReturn = journal.TagReturn
 
 // points redemption: ordinals of the reward assignment and its campaign (0 for none)
-const TagReward = record.TagReward
+const TagReward = journal.TagReward
 
 // redemption: consumed session, 16 bytes
-const TagSession = record.TagSession
+const TagSession = journal.TagSession
 
 // pending points or their activation: the entry holds the points of several orders
-const TagShared = record.TagShared
+const TagShared = journal.TagShared
 
 // source_id of a balance change
-const TagSource = record.TagSource
+const TagSource = journal.TagSource
 
 // store and register, see Spot
-const TagSpot = record.TagSpot
+const TagSpot = journal.TagSpot
 
 // reported order: see pricing.Result.HasStagedCodes
-const TagStaged = record.TagStaged
+const TagStaged = journal.TagStaged
 
 // return: see orderstate.Payout
-const TagPayout = record.TagPayout
+const TagPayout = journal.TagPayout
 
-// child redemption: see promo.AppendStep
-const TagStep = record.TagStep
+// child redemption: see discount.AppendStep
+const TagStep = journal.TagStep
 
 // redemption: deductions from the order that are not its own steps, a uvarint
-const TagTakenBefore = record.TagTakenBefore
+const TagTakenBefore = journal.TagTakenBefore
 
 // redemption: meters charged
-const TagTakes = record.TagTakes
+const TagTakes = journal.TagTakes
 
 // order or single redemption: see saleterms.Record
-const TagTerms = record.TagTerms
+const TagTerms = journal.TagTerms
 
 // metadata encrypted with the customer's key
-const TagTexts = record.TagTexts
+const TagTexts = journal.TagTexts
 
 // creation or redemption: promotion tier name
-const TagTier = record.TagTier
+const TagTier = journal.TagTier
 
 // tracking_id
-const TagTracking = record.TagTracking
+const TagTracking = journal.TagTracking
 
 // capture, order change or order write: reserved amount that is still unpaid, as a uvarint
-const TagUncaptured = record.TagUncaptured
+const TagUncaptured = journal.TagUncaptured
 
 // redemption: units that limits count; partial rollback: those that remain
-const TagUnits = record.TagUnits
+const TagUnits = journal.TagUnits
 
 // order change: charged gifts that Scrip added to its lines, canonical JSON
-const TagUnlisted = record.TagUnlisted
+const TagUnlisted = journal.TagUnlisted
 
 // redemption: see Record.Unquoted
-const TagUnquoted = record.TagUnquoted
+const TagUnquoted = journal.TagUnquoted
 
 // return spanning several requests: their redemptions, see orderstate.JoinSales
-const TagWhole = record.TagWhole
+const TagWhole = journal.TagWhole
 
 // with TagWhole: each one's share of the customer's payment, as uvarints
-const TagWholeTook = record.TagWholeTook
+const TagWholeTook = journal.TagWholeTook
 
 // return: see orderstate.Withheld
-const TagWithheld = record.TagWithheld
+const TagWithheld = journal.TagWithheld
 
 // sale: only a public key has listed its gift cards, so none is issued
-const TagWithheldCards = record.TagWithheldCards
+const TagWithheldCards = journal.TagWithheldCards
 
 // TakesMax bounds the limits of one part. It equals the maximum per campaign.
-const TakesMax = record.TakesMax
+const TakesMax = journal.TakesMax
 
 // Traces holds the keys by which the history indexes a record.
-type Traces = record.Traces
+type Traces = journal.Traces
 
 // TracesOf returns the index keys of an encoded record.
 func TracesOf(encoded []byte) Traces {
-	return record.TracesOf(encoded)
+	return journal.TracesOf(encoded)
 }
 
 // WithField returns a copy of details in which the encoded field replaces the one with its tag.
 func WithField(details, field []byte) (out []byte) {
-	return record.WithField(details, field)
+	return journal.WithField(details, field)
 }
 
 // move codes from memory to the journal
-const KindRetire = record.KindRetire
+const KindRetire = journal.KindRetire
 
 // move a page of the creation log likewise; recorded as KindRetire
-const KindTrimCreations = record.KindTrimCreations
+const KindTrimCreations = journal.KindTrimCreations
 
 // retirement: a retired.Batch
-const TagRetired = record.TagRetired
+const TagRetired = journal.TagRetired
 
 const AlwaysFrom = tables.AlwaysFrom
 

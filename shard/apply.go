@@ -3,8 +3,8 @@ package shard
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // handler decides one kind of command and fills r. It returns an error only for a malformed command.

@@ -3,10 +3,10 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // cardRules changes the balances, points and PIN attempts of gift and loyalty cards.
@@ -64,7 +64,7 @@ func (c *cardRules) applyBalance(h *Header, body []byte, r *Reply) error {
 
 	rec := c.recorder.begin(h)
 	rec.Gift = q.Amount
-	rec.Details = record.AppendDebt(record.AppendLots(slices.Clip(q.Details), moved), debt-v.Debt, debt)
+	rec.Details = journal.AppendDebt(journal.AppendLots(slices.Clip(q.Details), moved), debt-v.Debt, debt)
 	c.editor.finishChange(card, v, rec, r)
 
 	c.ledger.repay(h, card)
@@ -91,7 +91,7 @@ func (c *cardRules) checkBalance(v *CodeView, q *Balance) coupon.Outcome {
 }
 
 // moveLots applies a balance change to the card's lots and returns the lots moved.
-func moveLots(card tables.Code, lots record.Lots, q *Balance) (moved record.Lots) {
+func moveLots(card tables.Code, lots journal.Lots, q *Balance) (moved journal.Lots) {
 	switch {
 	case q.Amount < 0 && lots != nil:
 		lots, moved = lots.Take(-q.Amount, q.Until)

@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // customerRules creates, updates, merges and erases customers.
@@ -114,7 +114,7 @@ func (c *customerRules) isWithinLimits(q *Customer, customer tables.CustomerRef)
 func (c *customerRules) change(h *Header, q *Customer, customer tables.CustomerRef) *Record {
 	rec := c.recorder.begin(h)
 	rec.Project, rec.Ordinal, rec.Customer = q.Project, customer.Ordinal(), customer.ID()
-	rec.Details = record.AppendMerged(nil, q.Merged)
+	rec.Details = journal.AppendMerged(nil, q.Merged)
 	c.recorder.appendReceipt(h.Slot, rec)
 
 	c.customers.Update(customer, q.Profile, &q.DataKey)

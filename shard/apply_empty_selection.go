@@ -3,7 +3,7 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // loadEmptySelections returns the active ones among the empty selections that a command names.

@@ -3,7 +3,7 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 var fiveUnits = Take{Meter: coupon.Hash{Hi: 9, Lo: 9}, Measure: MeasureUnits, Scope: ScopeCampaign, Limit: 5, Until: AlwaysUntil}

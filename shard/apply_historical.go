@@ -3,8 +3,8 @@ package shard
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Historical redemptions are imported during a migration, so that existing customers do not count
@@ -36,7 +36,7 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 
 	for i := range r.Parts[0].Takes {
 		t := &r.Parts[0].Takes[i]
-		ok = ok && record.IgnoresAmounts(t.Measure) && !t.Meter.IsZero()
+		ok = ok && journal.IgnoresAmounts(t.Measure) && !t.Meter.IsZero()
 	}
 
 	if !ok {

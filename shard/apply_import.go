@@ -3,9 +3,9 @@ package shard
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // chunkResult collects the details of an import record.
@@ -66,10 +66,10 @@ func (is *issuer) importChunk(h *Header, q *Import, job tables.Job, r *Reply) er
 
 	rec := is.recorder.begin(h)
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Uses = q.Project, q.Campaign, first, int64(result.created)
-	rec.Details = AppendDetail(rec.Details, TagFailedRows, record.AppendFailed(nil, result.failed))
+	rec.Details = AppendDetail(rec.Details, TagFailedRows, journal.AppendFailed(nil, result.failed))
 	rec.Details = AppendDetail(rec.Details, TagJob, binary.LittleEndian.AppendUint64(nil, q.Job))
 	rec.Details = AppendDetail(rec.Details, TagMarked, result.marked)
-	rec.Details = AppendDetail(rec.Details, TagIssued, record.AppendIssued(nil, result.issued))
+	rec.Details = AppendDetail(rec.Details, TagIssued, journal.AppendIssued(nil, result.issued))
 	is.recorder.append(h.Slot, rec)
 
 	job.Chunk, job.Last = q.Chunk, rec.Seq
@@ -142,7 +142,7 @@ func (is *issuer) noteImported(h *Header, campaign uint32, sp *Spec) {
 	result := &is.chunk
 
 	if sp.Mask&(SpecDisabled|SpecHolder) != 0 {
-		result.marked = record.AppendMarked(result.marked, Marked{Offset: result.created, Off: sp.Mask&SpecDisabled != 0, Holder: sp.Holder})
+		result.marked = journal.AppendMarked(result.marked, Marked{Offset: result.created, Off: sp.Mask&SpecDisabled != 0, Holder: sp.Holder})
 	}
 
 	result.created++
@@ -156,7 +156,7 @@ func (is *issuer) noteImported(h *Header, campaign uint32, sp *Spec) {
 		balance = sp.Opening.Balance
 	}
 
-	result.issued = record.AddIssued(result.issued, Issued{Currency: currency, Origin: sp.Mask.Origin(), Amount: balance})
+	result.issued = journal.AddIssued(result.issued, Issued{Currency: currency, Origin: sp.Mask.Origin(), Amount: balance})
 }
 
 // lastChunkSucceeded reports whether the job's newest chunk is in memory and had no failures.

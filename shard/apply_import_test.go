@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 func (w *world) chunk(job uint64, chunk uint32, oldestActive uint64, codes ...string) Reply {

@@ -3,10 +3,10 @@ package shard
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // issuer creates and imports codes.
@@ -95,7 +95,7 @@ func (is *issuer) findCode(project uint32, rules coupon.CodeRules, n *NewCode) (
 }
 
 // creationReceipt returns the receipt of the code that findCode returned, or of an earlier one with its text.
-func (is *issuer) creationReceipt(newest tables.Code, key coupon.Hash) record.Encoded {
+func (is *issuer) creationReceipt(newest tables.Code, key coupon.Hash) journal.Encoded {
 	if !newest.Exists() {
 		return nil
 	}

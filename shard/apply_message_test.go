@@ -3,7 +3,7 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // message is what the world knows a message by that is called so.

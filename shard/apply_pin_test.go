@@ -3,8 +3,8 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 var rightPIN = coupon.PIN{Hash: 4711, Salt: 9}

@@ -3,9 +3,9 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // publisher assigns codes to customers. A repeated request, by source or under Once, returns the
@@ -196,7 +196,7 @@ func (pb *publisher) publishAll(h *Header, q *Publish, replaced []tables.Code, r
 
 	rec := pb.recorder.begin(h)
 	rec.Project, rec.Campaign, rec.Customer, rec.Uses = q.Project, q.Campaign, q.Customer, int64(len(q.Codes))
-	rec.Details = AppendDetail(slices.Clip(q.Details), TagPublished, record.AppendLocations(nil, q.Codes))
+	rec.Details = AppendDetail(slices.Clip(q.Details), TagPublished, journal.AppendLocations(nil, q.Codes))
 
 	if q.Shared {
 		rec.Flags |= RecordShared

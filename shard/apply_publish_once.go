@@ -1,10 +1,10 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // publicationsMax bounds the indexed codes per customer and campaign.
@@ -20,7 +20,7 @@ func publicationName(of uint64, customer coupon.ID, n int) coupon.Hash {
 // scope identifies the campaign or the standalone code.
 func (q *Publish) scope() uint64 {
 	if q.Campaign == 0 && len(q.Codes) > 0 {
-		return 1<<32 | uint64(record.Pack(q.Codes[0]))
+		return 1<<32 | uint64(journal.Pack(q.Codes[0]))
 	}
 
 	return uint64(q.Campaign)

@@ -3,10 +3,10 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/metermap"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/sys/metermap"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // redeemer redeems and reserves codes, and replaces the redemptions of an order.
@@ -59,7 +59,7 @@ type redemption struct {
 	meters          metermap.Map[limitUse]
 	views           []MeterView
 	children        []coupon.ID
-	takes           []record.Usage
+	takes           []journal.Usage
 	sharedUses      []sharedUse
 	excess          []Excess
 	details         []byte
@@ -165,11 +165,11 @@ func (o *redemption) prepare(h *Header) {
 	for i := range o.Parts {
 		p := &o.Parts[i]
 		p.Foreign = h.Flags&FlagForeign != 0
-		p.Order = o.Amount - record.Added(p.Applied-p.Discount, p.Details)
+		p.Order = o.Amount - journal.Added(p.Applied-p.Discount, p.Details)
 
 		if len(p.Takes) > 0 || p.Keeps {
-			p.Units, _ = record.UnitsOf(p.Details)
-			p.Order = record.LessUnquoted(p.Order, p.Details)
+			p.Units, _ = journal.UnitsOf(p.Details)
+			p.Order = journal.LessUnquoted(p.Order, p.Details)
 		}
 	}
 
@@ -208,7 +208,7 @@ func (rd *redeemer) reviveCodes(h *Header, o *redemption, r *Reply) bool {
 }
 
 // receiptOf returns the receipt for the key under the order's name or first code, or nil.
-func (rd *redeemer) receiptOf(h *Header, o *redemption, anchor tables.Code) record.Encoded {
+func (rd *redeemer) receiptOf(h *Header, o *redemption, anchor tables.Code) journal.Encoded {
 	if o.Name != 0 {
 		if f := rd.receipts.Find(KindOrder, h.Slot, o.Name, h.Key); f != nil {
 			return f

@@ -1,10 +1,10 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/invariant"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Deduplication by order (P3). Shops without idempotency keys resend a paid order whenever it
@@ -50,7 +50,7 @@ func (rd *redeemer) mayPayAgain(h *Header, code tables.Code) bool {
 }
 
 // replayRedemption replies with an order's earlier redemption, or with its parent if it has one.
-func (rd *redeemer) replayRedemption(h *Header, f record.Encoded, amount int64, r *Reply) {
+func (rd *redeemer) replayRedemption(h *Header, f journal.Encoded, amount int64, r *Reply) {
 	var rec Record
 	invariant.Check(DecodeRecord(f, &rec) == nil, "S8: a receipt cannot be decoded")
 

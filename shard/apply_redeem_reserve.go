@@ -6,10 +6,10 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // reserve replaces the session's reservation with the order.
@@ -28,7 +28,7 @@ func (rd *redeemer) reserve(h *Header, o *redemption, r *Reply) {
 	}
 
 	parts := make([]tables.ReservedPart, len(o.Parts))
-	usage := make([]record.Usage, 0, o.estimateUsage())
+	usage := make([]journal.Usage, 0, o.estimateUsage())
 
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A redemption can carry the write that marks its order as paid (Order.Paid). The proposer cannot know
@@ -43,8 +43,8 @@ func (rd *redeemer) writePaidOrder(h *Header, o *redemption, request coupon.ID, 
 		codes = []coupon.ID{request}
 	}
 
-	o.details = record.AppendChildren(append(o.details[:0], o.Paid.Sale.Details...), codes)
-	record.ResolvePendingLines(o.details, request)
+	o.details = journal.AppendChildren(append(o.details[:0], o.Paid.Sale.Details...), codes)
+	journal.ResolvePendingLines(o.details, request)
 
 	sale := o.Paid.Sale
 	sale.Order, sale.Details = cmp.Or(sale.Order, request), o.details
@@ -68,7 +68,7 @@ func (rd *redeemer) writeSale(h *Header, slot uint16, sale *Sale) {
 // IDs are provisional; see PendingPart. If q has no parent record, parent is its only redemption.
 func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView) (parent Record, codes []Record) {
 	parent = Record{
-		Kind: KindOrder, ID: coupon.ID{Seq: record.PendingParentSeq}, Seq: last + 1, Stamp: now,
+		Kind: KindOrder, ID: coupon.ID{Seq: journal.PendingParentSeq}, Seq: last + 1, Stamp: now,
 		Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer, Currency: q.Currency, Order: q.Amount,
 	}
 
@@ -76,7 +76,7 @@ func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView)
 	ids := make([]coupon.ID, len(q.Parts))
 
 	for i := range q.Parts {
-		ids[i] = coupon.ID{Slot: q.Parts[i].Slot, Seq: record.PendingParentSeq + 1 + uint64(i)}
+		ids[i] = coupon.ID{Slot: q.Parts[i].Slot, Seq: journal.PendingParentSeq + 1 + uint64(i)}
 		codes[i] = previewPart(&parent, &q.Parts[i], codeOf(i))
 		codes[i].ID, codes[i].Seq = ids[i], parent.Seq+1+uint64(i)
 
@@ -92,7 +92,7 @@ func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView)
 		return codes[0], codes
 	}
 
-	parent.Details = record.AppendChildren(q.Details[:len(q.Details):len(q.Details)], ids)
+	parent.Details = journal.AppendChildren(q.Details[:len(q.Details):len(q.Details)], ids)
 
 	return parent, codes
 }
@@ -114,9 +114,9 @@ func previewPart(parent *Record, p *Part, v *CodeView) Record {
 // PendingPart returns the index of the part that an ID from Order.Preview refers to. For a committed
 // record, ok is false.
 func PendingPart(id coupon.ID) (part int, ok bool) {
-	if id.Seq <= record.PendingParentSeq {
+	if id.Seq <= journal.PendingParentSeq {
 		return 0, false
 	}
 
-	return int(id.Seq - record.PendingParentSeq - 1), true
+	return int(id.Seq - journal.PendingParentSeq - 1), true
 }

@@ -3,11 +3,11 @@ package shard
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/invariant"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A request for one code writes one redemption record. A request for several writes a parent
@@ -92,13 +92,13 @@ func (rd *redeemer) recordOrder(h *Header, o *redemption, r *Reply) {
 		p := &o.Parts[i]
 		rec.Discount += p.Discount
 		rec.Applied += p.Applied
-		rec.Gift += record.Money(o.codes[i].view.Currency, p.Gift)
+		rec.Gift += journal.Money(o.codes[i].view.Currency, p.Gift)
 		o.children = append(o.children, coupon.ID{Slot: p.Slot})
 	}
 
 	rd.recorder.planIDs(h.Slot, o.children)
 	o.startDetails(o.Details, o.own != nil)
-	o.details = record.AppendNamed(record.AppendChildren(o.details, o.children), o.Name)
+	o.details = journal.AppendNamed(journal.AppendChildren(o.details, o.children), o.Name)
 	rec.Details = o.details
 	rd.recorder.appendReceipt(h.Slot, rec)
 	r.fill(rec)
@@ -109,7 +109,7 @@ func (rd *redeemer) recordOrder(h *Header, o *redemption, r *Reply) {
 func (o *redemption) startDetails(request []byte, session bool) {
 	o.details = append(o.details[:0], request...)
 	if session {
-		o.details = codec.AppendHash(append(o.details, byte(TagSession), record.SessionBytes), o.Session)
+		o.details = codec.AppendHash(append(o.details, byte(TagSession), journal.SessionBytes), o.Session)
 		if o.own.IsMultiCapture() && o.replaces == nil {
 			o.details = AppendDetail(o.details, TagUncaptured, binary.AppendUvarint(nil, uint64(o.uncaptured().Credits())))
 		}
@@ -137,7 +137,7 @@ func (rd *redeemer) redeemPart(h *Header, o *redemption, i int, parent coupon.ID
 		code.AllocateExtra() // needed to index a redemption that consumes no use
 	} else if lots := tables.CardLots(v); lots != nil {
 		left, spent := o.spendLots(p, lots, rec.Gift)
-		o.details = record.AppendLots(o.details, spent)
+		o.details = journal.AppendLots(o.details, spent)
 		code.SetLots(left)
 	}
 
@@ -200,18 +200,18 @@ func (rd *redeemer) addUsageDetails(o *redemption, part int, rec *Record) {
 
 	if len(o.takes) > 0 {
 		rec.Flags |= RecordTakes
-		o.details = record.AppendUsageDetail(o.details, o.takes)
+		o.details = journal.AppendUsageDetail(o.details, o.takes)
 	}
 
 	if o.replaces != nil {
 		o.details = o.replaces.appendPredecessor(o.details, &o.Parts[part])
-		o.details = record.AppendDebt(o.details, 0, o.codes[part].view.Debt)
+		o.details = journal.AppendDebt(o.details, 0, o.codes[part].view.Debt)
 	}
 }
 
 // appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a
 // rollback always refunds them.
-func (rd *redeemer) appendUsage(all []record.Usage, o *redemption, part int) []record.Usage {
+func (rd *redeemer) appendUsage(all []journal.Usage, o *redemption, part int) []journal.Usage {
 	p := &o.Parts[part]
 
 	for i := range p.Takes {
@@ -220,14 +220,14 @@ func (rd *redeemer) appendUsage(all []record.Usage, o *redemption, part int) []r
 		switch name := t.meterOf(p.Campaign, o.customer); {
 		case t.Meter.IsZero(), t.PerOrder && o.ReserveUntil == 0:
 		case t.PerOrder:
-			all = append(all, record.Usage{Meter: name, Measure: record.MeasureSharedUse})
-		case record.Enrolls(t.Measure) && o.ReserveUntil == 0:
+			all = append(all, journal.Usage{Meter: name, Measure: journal.MeasureSharedUse})
+		case journal.Enrolls(t.Measure) && o.ReserveUntil == 0:
 			all = append(all, rd.usage.enrollment(t, p.Campaign, o.customer))
 		case t.Measure == MeasureDuration, rd.usage.hasPlace(t, o.customer): // nothing to reserve
 		case o.isShared(part, i):
-			all = append(all, record.Usage{Meter: name, Measure: record.MeasureShared})
+			all = append(all, journal.Usage{Meter: name, Measure: journal.MeasureShared})
 		case !t.Again, t.Measure == MeasureCustomers:
-			all = append(all, record.Usage{Meter: name, Measure: t.Measure})
+			all = append(all, journal.Usage{Meter: name, Measure: t.Measure})
 		}
 	}
 
@@ -245,7 +245,7 @@ func (rd *redeemer) chargeAll(o *redemption, part int, parent coupon.ID) {
 			continue
 		}
 
-		if record.Enrolls(t.Measure) {
+		if journal.Enrolls(t.Measure) {
 			rd.usage.enroll(rd.usage.enrollment(t, p.Campaign, o.customer), p.usedAt(rd.clock.Now()), until)
 			continue
 		}

@@ -4,10 +4,10 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/invariant"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
 )
 
 // Replace follows the normal redemption path. The checks exclude the order's existing usage, which
@@ -28,7 +28,7 @@ type replacement struct {
 // carriedTake is the usage that a retained code keeps in its original period.
 type carriedTake struct {
 	part int
-	record.Usage
+	journal.Usage
 	used, until int64 // of the meter
 }
 
@@ -156,7 +156,7 @@ func (rd *redeemer) rollBackReplaced(h *Header, o *redemption) {
 	rollbacks, parent, children := rd.planReplacementIDs(h, o)
 
 	for i := range x.selections {
-		details := record.AppendReplaced(slices.Clip(x.Empty[i].Details), Replaced{By: parent})
+		details := journal.AppendReplaced(slices.Clip(x.Empty[i].Details), Replaced{By: parent})
 		rd.refunder.endEmptySelection(&x.selections[i], rd.newReplacedRecord(h), details)
 	}
 
@@ -169,7 +169,7 @@ func (rd *redeemer) rollBackReplaced(h *Header, o *redemption) {
 			}
 		}
 
-		q.Details = record.AppendReplaced(slices.Clip(q.Details), by)
+		q.Details = journal.AppendReplaced(slices.Clip(q.Details), by)
 
 		rec := rd.newReplacedRecord(h)
 		rd.refunder.writeRollback(b, q, rec)

@@ -3,9 +3,9 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // An order change is checked without the usage of the redemptions that it replaces, and a retained
@@ -19,11 +19,11 @@ func (o *redemption) addRefundedUsage() {
 		b := &o.replaces.refunds[i]
 
 		for m := MeasureUses; m <= MeasureCredits && !b.red.IsPast(); m++ {
-			free(record.CampaignMeter(b.red.Campaign, m), b.amountIn(m))
+			free(journal.CampaignMeter(b.red.Campaign, m), b.amountIn(m))
 		}
 
-		record.EachUsage(&b.red, func(t record.Usage) {
-			if t.Measure != record.MeasureShared || o.replaces.isFirstFreed(i, t) {
+		journal.EachUsage(&b.red, func(t journal.Usage) {
+			if t.Measure != journal.MeasureShared || o.replaces.isFirstFreed(i, t) {
 				free(t.Meter, b.amountIn(t.Measure))
 			}
 		})
@@ -32,12 +32,12 @@ func (o *redemption) addRefundedUsage() {
 
 // spendLots takes points from a card's lots. A retained payment takes those that it was just
 // refunded, so that an order change never extends an expiration.
-func (o *redemption) spendLots(p *Part, all record.Lots, points int64) (left, spent record.Lots) {
+func (o *redemption) spendLots(p *Part, all journal.Lots, points int64) (left, spent journal.Lots) {
 	if !p.Keeps {
 		return all.Take(points, 0)
 	}
 
-	var refunded record.Lots
+	var refunded journal.Lots
 	for i := range o.replaces.refunds {
 		if b := &o.replaces.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
 			refunded = refunded.Merge(b.lots())
@@ -55,12 +55,12 @@ func (o *redemption) spendLots(p *Part, all record.Lots, points int64) (left, sp
 }
 
 // isFirstFreed reports whether no earlier refund counted the same order on the meter.
-func (x *replacement) isFirstFreed(at int, t record.Usage) bool {
+func (x *replacement) isFirstFreed(at int, t journal.Usage) bool {
 	first := true
 
 	for i := range at {
 		if x.refunds[i].red.Ref == x.refunds[at].red.Ref {
-			record.EachUsage(&x.refunds[i].red, func(other record.Usage) { first = first && other != t })
+			journal.EachUsage(&x.refunds[i].red, func(other journal.Usage) { first = first && other != t })
 		}
 	}
 
@@ -157,12 +157,12 @@ func (rd *redeemer) carry(o *redemption) {
 			}
 
 			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
-			record.EachUsage(&b.red, func(t record.Usage) {
-				if t.Measure == record.MeasureSharedUse {
+			journal.EachUsage(&b.red, func(t journal.Usage) {
+				if t.Measure == journal.MeasureSharedUse {
 					return // see continueSharedUse
 				}
 
-				if !record.IgnoresAmounts(t.Measure) && !carries {
+				if !journal.IgnoresAmounts(t.Measure) && !carries {
 					return
 				}
 
@@ -176,7 +176,7 @@ func (rd *redeemer) carry(o *redemption) {
 	}
 }
 
-func (x *replacement) appendCarried(all []record.Usage, part int) []record.Usage {
+func (x *replacement) appendCarried(all []journal.Usage, part int) []journal.Usage {
 	for _, t := range x.carried {
 		if t.part == part {
 			all = append(all, t.Usage)
@@ -191,7 +191,7 @@ func (rd *redeemer) chargeCarried(o *redemption, part int) {
 	for _, t := range o.replaces.carried {
 		switch {
 		case t.part != part:
-		case record.Enrolls(t.Measure):
+		case journal.Enrolls(t.Measure):
 			rd.usage.enroll(t.Usage, t.used, t.until)
 		default:
 			take := Take{Measure: t.Measure}

@@ -3,10 +3,10 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // applyReversal applies a KindOrderRollback or KindReturn, ignoring fences. It writes a parent
@@ -203,7 +203,7 @@ func (rf *refunder) recordReversal(h *Header, q *Reversal, order *Record) *Recor
 		ids = append(ids, coupon.ID{Slot: b.red.ID.Slot})
 		isFinal = isFinal && b.isFinal()
 
-		rec.Gift += record.Money(b.red.Currency, b.credits())
+		rec.Gift += journal.Money(b.red.Currency, b.credits())
 		if b.red.IsDiscount() {
 			rec.Discount += b.discount()
 		}
@@ -214,7 +214,7 @@ func (rf *refunder) recordReversal(h *Header, q *Reversal, order *Record) *Recor
 	}
 
 	rf.recorder.planIDs(h.Slot, ids)
-	rec.Details = record.AppendChildren(slices.Clip(rf.excess.lower(q.Details)), ids)
+	rec.Details = journal.AppendChildren(slices.Clip(rf.excess.lower(q.Details)), ids)
 	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
 	rf.recorder.appendReceipt(h.Slot, rec)
 

@@ -3,11 +3,11 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/invariant"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // refunder applies rollbacks and returns. An order change uses it for the redemptions that it replaces.
@@ -110,7 +110,7 @@ func (rf *refunder) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome
 	f := rf.receipts.NewestReversal(KindRollback, q.Redemption)
 
 	if f == nil && len(q.Back) > 0 {
-		f = record.Encoded(q.Back)
+		f = journal.Encoded(q.Back)
 	}
 
 	if f != nil {
@@ -154,7 +154,7 @@ func (rf *refunder) loadRedemption(q *Rollback, seen uint64, rec *Record) (known
 }
 
 // recordOrAttached returns a record from the journal or, if it is archived, the command's copy.
-func (rf *refunder) recordOrAttached(id coupon.ID, attached []byte, seen uint64) (f record.Encoded, missed bool) {
+func (rf *refunder) recordOrAttached(id coupon.ID, attached []byte, seen uint64) (f journal.Encoded, missed bool) {
 	if !rf.journal.IsArchived(id) {
 		return rf.journal.ByID(id), false
 	}
@@ -177,7 +177,7 @@ func (rf *refunder) writeRollback(b *refund, q *Rollback, rec *Record) {
 
 	refundedLots := b.lots()
 	b.fillRecord(rec, q, v)
-	rec.Details = record.AppendDebt(record.AppendLots(slices.Clip(rec.Details), refundedLots), 0, v.Debt)
+	rec.Details = journal.AppendDebt(journal.AppendLots(slices.Clip(rec.Details), refundedLots), 0, v.Debt)
 	receipt := rf.recorder.append(v.Slot, rec)
 
 	code.StoreRollback(rec)
@@ -200,10 +200,10 @@ func (rf *refunder) refundMeters(b *refund) {
 	red, end := &b.red, b.isFinal()
 	b.useRemains = end && rf.usage.leaveSharedUse(red)
 
-	record.EachUsage(red, func(t record.Usage) {
-		if record.Enrolls(t.Measure) && end {
+	journal.EachUsage(red, func(t journal.Usage) {
+		if journal.Enrolls(t.Measure) && end {
 			rf.usage.unenroll(t)
-		} else if t.Measure != record.MeasureShared || b.isFinal() && rf.usage.releaseShare(t.Meter, red.Ref) {
+		} else if t.Measure != journal.MeasureShared || b.isFinal() && rf.usage.releaseShare(t.Meter, red.Ref) {
 			rf.meters.Charge(t.Meter, -b.amountIn(t.Measure), 0)
 		}
 	})

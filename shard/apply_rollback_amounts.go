@@ -3,8 +3,8 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/invariant"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/sys/invariant"
 )
 
 // refund is the part of a redemption that a rollback or return restores: discount for a discount or
@@ -57,8 +57,8 @@ func (rf *refund) credits() int64 {
 }
 
 // lots returns the expiring points that the refund restores.
-func (rf *refund) lots() record.Lots {
-	return record.LotsOf(&rf.red).Refunded(rf.red.Gift, rf.red.CreditsFor(rf.refunded), rf.credits())
+func (rf *refund) lots() journal.Lots {
+	return journal.LotsOf(&rf.red).Refunded(rf.red.Gift, rf.red.CreditsFor(rf.refunded), rf.credits())
 }
 
 func (rf *refund) discount() int64 {
@@ -82,10 +82,10 @@ func (rf *refund) amountIn(m Measure) int64 {
 		return rf.red.Summed(rf.discount())
 	case m == MeasureUnits:
 		return rf.units
-	case !rf.isFinal(), record.Enrolls(m):
-	case m == record.MeasureSharedUse && rf.useRemains:
-	case m == MeasureOrder || m == record.MeasureShared:
-		return record.LimitedOrder(&rf.red)
+	case !rf.isFinal(), journal.Enrolls(m):
+	case m == journal.MeasureSharedUse && rf.useRemains:
+	case m == MeasureOrder || m == journal.MeasureShared:
+		return journal.LimitedOrder(&rf.red)
 	default:
 		return 1
 	}
@@ -115,7 +115,7 @@ func (rf *refund) setAmount(amount int64) bool {
 }
 
 // setUnits computes the units that q releases. newest is the redemption's latest rollback, or nil.
-func (rf *refund) setUnits(q *Rollback, newest record.Encoded) {
+func (rf *refund) setUnits(q *Rollback, newest journal.Encoded) {
 	held, counted := rf.red.Units()
 	if !counted {
 		return
@@ -126,7 +126,7 @@ func (rf *refund) setUnits(q *Rollback, newest record.Encoded) {
 		held, _ = rollback.Units()
 	}
 
-	retained, _ := record.UnitsOf(q.Details)
+	retained, _ := journal.UnitsOf(q.Details)
 	rf.units = max(held-retained, 0)
 }
 

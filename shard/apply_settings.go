@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/internal/codec"
+import "github.com/scrip-engine/scrip/internal/journal/codec"
 
 // Settings changes parameters that affect Apply. They go through the log because every replica and
 // replay must use the same values.

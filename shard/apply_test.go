@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A shard that decided for slots it does not own would be a second truth about
@@ -62,7 +62,7 @@ func TestApplyRejectsMalformedCommands(t *testing.T) {
 	f("text of a code", w.now, AppendImport(w.header(KindImport, 0, ""), &Import{Project: 1, Rules: testRules, Job: 1, Chunk: 1, Codes: []NewCode{{Issued: []byte{0xff}}}}))
 	f("rules", w.now, AppendCreate(w.header(KindCreate, 0, ""), &Create{Project: 1, Code: NewCode{Issued: []byte("a")}}))
 	for _, q := range []Redeem{{Order: -1}, {Order: coupon.AmountMax + 1}, {Applied: math.MaxInt64}, {Discount: math.MinInt64}, {GiftMax: -1},
-		{Lines: []int64{1 << 62}}, {Lines: make([]int64, record.LinesMax+1)}, {NewCustomer: &Customer{}}, {Details: make([]byte, longDetailsMax+1)},
+		{Lines: []int64{1 << 62}}, {Lines: make([]int64, journal.LinesMax+1)}, {NewCustomer: &Customer{}}, {Details: make([]byte, longDetailsMax+1)},
 		{Customer: coupon.ID{Slot: coupon.Slots}}} {
 		f("command 1 of 1", w.now, AppendRedeem(w.header(KindRedeem, 0, ""), &q))
 	}

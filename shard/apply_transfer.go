@@ -3,10 +3,10 @@ package shard
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Transfer moves points to the loyalty card at (Header.Slot, Ordinal) from another card of the same
@@ -95,11 +95,11 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 
 	c.ledger.recordDuePoints(h, source, &from)
 	left, moved := tables.CardLots(&from).Take(amount, 0)
-	c.writeTransfer(h, source, &from, left, -amount, record.AppendLots(appendOtherCard(q.Details, &to), moved))
+	c.writeTransfer(h, source, &from, left, -amount, journal.AppendLots(appendOtherCard(q.Details, &to), moved))
 
 	c.ledger.recordDuePoints(h, target, &to)
 	merged := tables.CardLots(&to).Merge(moved)
-	r.fill(c.writeTransfer(h, target, &to, merged, amount, record.AppendLots(appendOtherCard(q.Details, &from), moved)))
+	r.fill(c.writeTransfer(h, target, &to, merged, amount, journal.AppendLots(appendOtherCard(q.Details, &from), moved)))
 
 	c.ledger.repay(h, target)
 
@@ -150,12 +150,12 @@ func (c *cardRules) sameMember(a, b *CodeView) bool {
 }
 
 func appendOtherCard(details []byte, v *CodeView) []byte {
-	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, record.PackPlace(v.Slot, v.Ordinal)))
+	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, journal.PackPlace(v.Slot, v.Ordinal)))
 }
 
 // writeTransfer applies and records one side of a transfer. v is the card before the change, and lots
 // are its lots afterward.
-func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *CodeView, lots record.Lots, amount int64, details []byte) *Record {
+func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *CodeView, lots journal.Lots, amount int64, details []byte) *Record {
 	card.SetBalance(v.Balance+amount, v.Issued+amount, c.clock.Now())
 	card.IncrementVersion()
 
@@ -164,7 +164,7 @@ func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *CodeView, lots
 	}
 
 	rec := c.recorder.beginLedgerEntry(h, v, KindBalance)
-	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, record.AppendDebt(details, 0, v.Debt)
+	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, journal.AppendDebt(details, 0, v.Debt)
 
 	c.recorder.append(v.Slot, rec)
 	c.campaigns.CountAdjustment(v.Campaign, amount)

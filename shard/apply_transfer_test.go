@@ -3,7 +3,7 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Without it points move twice for one command, or to the card of a stranger or of another program.

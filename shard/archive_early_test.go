@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func (w *world) archiveEarly() {
@@ -66,7 +66,7 @@ func TestEarlyArchiveCountsWhatASnapshotHolds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, unfreed := range []int64{before.Records - (ChangeBytes - record.HeaderBytes), 0} {
+	for _, unfreed := range []int64{before.Records - (ChangeBytes - journal.HeaderBytes), 0} {
 		w.archiveEarly()
 		w.archiveEarly() // memory is freed by the next entry
 		if p := w.s.Pressure(); p.Records != 0 || p.Unfreed != unfreed || p.Permanent != before.Permanent {

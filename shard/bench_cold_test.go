@@ -3,9 +3,9 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // A batch of unique codes out of very many: each row, text and index page is in
@@ -105,11 +105,11 @@ func BenchmarkColdApply(b *testing.B) {
 			h.Kind, places = KindRedeem, places[:0]
 			for i := range uint32(coldCodes) {
 				slot, ordinal, _ := s.Place(i * 0x9E3779B1 % coldCodes)
-				places = append(places, record.PackPlace(slot, ordinal))
+				places = append(places, journal.PackPlace(slot, ordinal))
 			}
 			b.StartTimer()
 		}
-		h.Slot, q.Ordinal = record.UnpackPlace(places[n%coldCodes])
+		h.Slot, q.Ordinal = journal.UnpackPlace(places[n%coldCodes])
 		h.Key = coupon.Hash{Hi: codec.SeqHash(n), Lo: n + 1}
 		i := n % coldBatch
 		cmds[i] = AppendRedeem(AppendHeader(cmds[i][:0], h), &q)

@@ -3,7 +3,7 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // BenchmarkApplyRedeem is the time that a shard itself takes for one redemption of a code with

@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/internal/tables"
+import "github.com/scrip-engine/scrip/shard/tables"
 
 // BudgetNeeds returns the log version that a budget requires.
 func BudgetNeeds(budget int64) uint32 {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // filler fills a shard with what a Load says, by commands.
@@ -101,6 +101,6 @@ func TestEstimateMatchesArenas(t *testing.T) {
 	check("customers", Load{Customers: n})
 	check("redemptions of codes", Load{Codes: n, Records: n})
 	check("redemptions of cards", Load{Cards: n, Records: n, KeyedCards: n})
-	check("limits", Load{Codes: n, Records: n, Limits: n, RecordBytes: record.HeaderBytes + 18 + 2 + record.UsageBytes})
+	check("limits", Load{Codes: n, Records: n, Limits: n, RecordBytes: journal.HeaderBytes + 18 + 2 + journal.UsageBytes})
 	check("everything", Load{Codes: n, Cards: n / 2, Customers: n / 2, Records: n + n/2, KeyedCards: n / 2})
 }

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/retired"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Apply cannot read the index of retired codes. The proposer searches it, and appends what it finds to

@@ -1,8 +1,8 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Facts holds the inputs to the checks that come from outside the shard. In Apply, the fence

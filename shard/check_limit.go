@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Scope identifies the limit or setting that caused a decline. The values are sent between nodes;
@@ -176,7 +176,7 @@ func examineTake(t *Take, p *Part, f *Facts, m MeterView) Check {
 // meterOf resolves the take's meter for a customer.
 func (t *Take) meterOf(campaign uint32, customer coupon.ID) coupon.Hash {
 	if t.Meter.IsZero() {
-		return record.CampaignMeter(campaign, t.Measure)
+		return journal.CampaignMeter(campaign, t.Measure)
 	}
 
 	if !t.ByCustomer {

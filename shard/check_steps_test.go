@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Without this a refusal that the engine finds could be told after others that come behind

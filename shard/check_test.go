@@ -3,7 +3,7 @@ package shard
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // examineSteps is how many steps Examine has.

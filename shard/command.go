@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Command flags.
@@ -152,7 +152,7 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	dst = le.AppendUint64(dst, h.Fingerprint)
 	dst = le.AppendUint32(dst, h.Actor)
 	if dst = le.AppendUint64(dst, h.Seen); h.At.Branch != 0 {
-		return record.AppendLocation(dst, h.At)
+		return journal.AppendLocation(dst, h.At)
 	}
 	return dst
 }
@@ -198,9 +198,9 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if body = b[HeaderBytes:]; layoutOf(b) == CommandVersion {
 		return body, nil
 	}
-	if len(body) < record.LocationBytes || record.DecodeLocation(body).Branch == 0 {
+	if len(body) < journal.LocationBytes || journal.DecodeLocation(body).Branch == 0 {
 		return nil, fmt.Errorf("spot of a command: %w", ErrFormat)
 	}
-	h.At = record.DecodeLocation(body)
-	return body[record.LocationBytes:], nil
+	h.At = journal.DecodeLocation(body)
+	return body[journal.LocationBytes:], nil
 }

@@ -3,10 +3,10 @@ package shard
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/ordersize"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Excess is a discount that a shop has granted on an order, and that could not be redeemed. It is a cost of
@@ -147,7 +147,7 @@ func readExcess(c *codec.Cursor) Excess {
 func withExcess(details []byte, all []Excess) (out []byte) {
 	for c := codec.NewCursor(details); c.Len() > 0; {
 		tag, value := Tag(c.U8()), c.Bytes(longDetailsMax)
-		if tag&^record.CompressedBit != TagExcess {
+		if tag&^journal.CompressedBit != TagExcess {
 			out = codec.AppendBytes(append(out, byte(tag)), value)
 		}
 	}

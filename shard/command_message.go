@@ -3,8 +3,8 @@ package shard
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Message identifies a queue message. It is recorded atomically with its command, so redelivery has

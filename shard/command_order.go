@@ -6,12 +6,12 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/internal/ordersize"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Order atomically redeems or reserves the codes of an order. A single code without a session or
@@ -78,7 +78,7 @@ func (q *Order) orderDetails() []byte {
 }
 
 // NameOf returns the idempotency key anchor for the code text with lookup hash h.
-func NameOf(h coupon.Hash) uint64 { return h.Lo | record.NameBit }
+func NameOf(h coupon.Hash) uint64 { return h.Lo | journal.NameBit }
 
 // Part is one code of an Order and its evaluation.
 type Part struct {
@@ -167,7 +167,7 @@ func appendPart(dst []byte, p *Part) []byte {
 	for _, v := range [...]int64{p.Discount, p.Applied, p.Gift, p.GiftMax, p.GiftAsked} {
 		dst = binary.AppendVarint(dst, v)
 	}
-	dst = record.AppendLines(dst, p.Lines)
+	dst = journal.AppendLines(dst, p.Lines)
 	dst = binary.AppendUvarint(dst, uint64(len(p.Takes)))
 	for i := range p.Takes {
 		dst = appendTake(dst, &p.Takes[i])
@@ -214,7 +214,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	}
 	r.Parts = parts
 	switch {
-	case flags&^orderFlags != 0 || (flags&orderNamed != 0) != (r.Name&record.NameBit != 0):
+	case flags&^orderFlags != 0 || (flags&orderNamed != 0) != (r.Name&journal.NameBit != 0):
 		c.Fail("flags of an order")
 	case r.NewCustomer != nil && r.NewCustomer.Source.IsZero():
 		c.Fail("new customer without source")
@@ -278,7 +278,7 @@ func readPart(c *codec.Cursor, p *Part) {
 	p.Discount, p.Applied = binread.Signed(amounts[0]), binread.Signed(amounts[1])
 	p.Gift, p.GiftMax, p.GiftAsked = binread.Signed(amounts[2]), binread.Signed(amounts[3]), binread.Signed(amounts[4])
 
-	p.Lines = record.ReadLines(c, lines, true)
+	p.Lines = journal.ReadLines(c, lines, true)
 	n := c.Count(TakesMax)
 	p.Takes = slices.Grow(takes, n)[:n]
 	for i := range p.Takes {
@@ -304,7 +304,7 @@ func readTake(c *codec.Cursor) Take {
 	t, flags := Take{Meter: codec.HashAt(fixed), Measure: Measure(fixed[16]), Scope: Scope(fixed[17])}, fixed[18]
 	t.ByCustomer, t.PerOrder = flags&takeByCustomer != 0, flags&takePerOrder != 0
 	t.Limit, t.Until = c.Varint(), c.I64()
-	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == record.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
+	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == journal.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
 		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
 		c.Fail("take")
 	}
@@ -319,7 +319,7 @@ func (t *Take) allowsFlags(flags uint8) bool {
 func readRequestDetails(c *codec.Cursor) []byte {
 	details := c.Bytes(longDetailsMax)
 	for f := codec.NewCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
-		switch Tag(f.U8()) &^ record.CompressedBit {
+		switch Tag(f.U8()) &^ journal.CompressedBit {
 		case TagTakes, TagSession, TagChildren, TagNamed, TagLots:
 			c.Fail("detail reserved for the shard")
 			return nil

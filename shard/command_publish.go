@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Publish atomically assigns codes to a customer. The proposer picks candidates and the shard
@@ -48,7 +48,7 @@ func (r *Publish) fields(c *codec.Coder) *codec.Coder {
 	if lasts {
 		c.Natural(&r.Lasts)
 	}
-	record.PlaceFields(c, &r.Codes, coupon.PublishedCodesMax)
+	journal.PlaceFields(c, &r.Codes, coupon.PublishedCodesMax)
 	if issues {
 		rulesFields(c, &r.Rules)
 		codec.Length(c, &r.New, coupon.PublishedCodesMax)

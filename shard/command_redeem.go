@@ -4,10 +4,10 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Decoded bodies alias the command. Hand-written encoders and decoders must list the same fields.
@@ -55,7 +55,7 @@ func AppendRedeem(dst []byte, r *Redeem) []byte {
 	dst = binary.AppendVarint(dst, r.GiftMax)
 	dst = binary.AppendVarint(dst, r.GiftAsked)
 	dst = le.AppendUint64(dst, codec.PackID(r.Customer))
-	dst = record.AppendLines(dst, r.Lines)
+	dst = journal.AppendLines(dst, r.Lines)
 	dst = codec.AppendBytes(dst, r.Details)
 	if r.NewCustomer != nil {
 		dst = AppendCustomer(dst, r.NewCustomer)
@@ -90,7 +90,7 @@ func readRedeem(b []byte, r *Redeem, customer *Customer, keepLines bool) (create
 		Order: c.Varint(), Discount: c.Varint(), Applied: c.Varint(), GiftMax: c.Varint(), GiftAsked: c.Varint(),
 		Customer: c.ID(),
 	}
-	r.Lines = record.ReadLines(&c, lines, keepLines)
+	r.Lines = journal.ReadLines(&c, lines, keepLines)
 	r.Details = c.Bytes(longDetailsMax)
 	if creates = flags&redeemCreates != 0; creates {
 		readCustomer(&c, customer)
@@ -140,8 +140,8 @@ func decodeRollback(b []byte, r *Rollback) error {
 
 // readRollback decodes a Rollback. The amount may be zero in a return.
 func readRollback(c *codec.Cursor, r *Rollback, isReturn bool) {
-	*r = Rollback{Redemption: c.ID(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax + record.RefundFieldsBytesMax)}
-	r.Archived, r.Back = c.Bytes(record.ArchivedBytesMax), c.Bytes(record.ArchivedBytesMax)
+	*r = Rollback{Redemption: c.ID(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax + journal.RefundFieldsBytesMax)}
+	r.Archived, r.Back = c.Bytes(journal.ArchivedBytesMax), c.Bytes(journal.ArchivedBytesMax)
 	if r.Amount < RollbackAll || r.Amount == 0 && !isReturn || r.Amount == RollbackAll && isReturn || r.Amount > coupon.AmountMax {
 		c.Fail("amount of a rollback")
 	}

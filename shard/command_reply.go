@@ -1,8 +1,8 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Reply is the result of a command. The outcome and command kind determine which fields are set.
@@ -74,7 +74,7 @@ func (r *Reply) replay(rec *Record) {
 
 // ReplayChunk fills r from the record of an import chunk.
 func ReplayChunk(rec *Record, r *Reply) error {
-	failed, err := record.DecodeFailed(DetailOf(rec.Details, TagFailedRows))
+	failed, err := journal.DecodeFailed(DetailOf(rec.Details, TagFailedRows))
 	if err != nil {
 		return err
 	}

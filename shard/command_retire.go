@@ -3,7 +3,7 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // RetireCodesMax limits one Retire to under a millisecond of Apply.

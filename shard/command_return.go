@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/ordersize"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Release releases a reservation, or one code of it. It writes no record. The reply is NotFound if
@@ -99,7 +99,7 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 	if isReturn {
 		before = c.U64()
 	}
-	*r = Reversal{Parent: c.ID(), Project: c.U32(), Details: readRequestDetails(&c), Archived: c.Bytes(record.ArchivedBytesMax), Goods: isReturn, Before: before}
+	*r = Reversal{Parent: c.ID(), Project: c.U32(), Details: readRequestDetails(&c), Archived: c.Bytes(journal.ArchivedBytesMax), Goods: isReturn, Before: before}
 	n := c.Count(ordersize.RedemptionsMax)
 	for range n {
 		children = append(children, Rollback{})

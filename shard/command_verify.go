@@ -3,7 +3,7 @@ package shard
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/shard/internal/codec"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Verify decodes a command without applying it. Proposers must call it, because a malformed

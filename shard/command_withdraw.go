@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Withdraw suspends codes ahead of their deletion, or reinstates them.
@@ -19,7 +19,7 @@ type Withdraw struct {
 func (r *Withdraw) fields(c *codec.Coder) *codec.Coder {
 	c.U32(&r.Project)
 	c.Bits(&r.Back, &r.Used)
-	record.PlaceFields(c, &r.Codes, coupon.ImportChunkCodesMax)
+	journal.PlaceFields(c, &r.Codes, coupon.ImportChunkCodesMax)
 	return c
 }
 

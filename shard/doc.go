@@ -10,7 +10,7 @@
 //
 // # Structure
 //
-// Package internal/record defines the journal's records, and internal/tables stores the state with
+// Package internal/journal defines the records, and shard/tables stores the state with
 // its locks and snapshots. api_gen.go exports their public names. This package has the rest:
 //
 //	command_….go  commands and their encoding

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 func formatHeader(kind Kind) Header {
@@ -104,11 +104,11 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 func formatReversal(kind Kind, details []byte) *command {
 	dropped := slices.Clip(AppendDetail(nil, TagMetadata, []byte("{}"))) // by AppendArchived
 	children := []coupon.ID{{Slot: 0x123, Seq: 10}, {Slot: 1, Seq: 2}}
-	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: record.AppendChildren(dropped, children)}
+	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: journal.AppendChildren(dropped, children)}
 	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0, nil}
 	for i, id := range children {
 		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
-			Details: record.AppendUsageDetail(dropped, []record.Usage{{Meter: coupon.Hash{Hi: 7, Lo: 8}, Measure: MeasureUses}})}
+			Details: journal.AppendUsageDetail(dropped, []journal.Usage{{Meter: coupon.Hash{Hi: 7, Lo: 8}, Measure: MeasureUses}})}
 		back := Record{Kind: KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
 		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, AppendArchived(nil, &child), AppendArchived(nil, &back)})
 		if kind == KindReturn {
@@ -133,7 +133,7 @@ func TestFormatsAreFrozen(t *testing.T) {
 		fmt.Fprintf(&got, "command %v %x\n", c.h.Kind, c.encode())
 	}
 	rec := formatRecord()
-	fmt.Fprintf(&got, "record %x\n", record.Append(nil, &rec))
+	fmt.Fprintf(&got, "record %x\n", journal.Append(nil, &rec))
 	got.WriteString(snapshotSections(t, formatWorld(t, life1+life2+life3).s))
 	golden(t, "testdata/formats.golden", got.String())
 }
@@ -318,7 +318,7 @@ func TestRoundTrips(t *testing.T) {
 	}
 	want := formatRecord()
 	var got Record
-	if err := DecodeRecord(record.Append(nil, &want), &got); err != nil || !reflect.DeepEqual(got, want) {
+	if err := DecodeRecord(journal.Append(nil, &want), &got); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("record %+v, %v; want %+v", got, err, want)
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"math"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // fuzzShard is small and has something to meet in slot 0x123: a code, a gift card, a
@@ -150,7 +150,7 @@ func FuzzDecodeHeader(f *testing.F) {
 // Journal records come from snapshots and, later, from segments on disk.
 func FuzzDecodeRecord(f *testing.F) {
 	rec := formatRecord()
-	f.Add(record.Append(nil, &rec))
+	f.Add(journal.Append(nil, &rec))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var rec, again Record
 		if err := DecodeRecord(b, &rec); err != nil {
@@ -162,7 +162,7 @@ func FuzzDecodeRecord(f *testing.F) {
 		for tag := range Tag(20) {
 			DetailOf(rec.Details, tag)
 		}
-		if err := DecodeRecord(record.Append(nil, &rec), &again); err != nil || again.Seq != rec.Seq || record.Encoded(b).Anchor() == math.MaxUint64 {
+		if err := DecodeRecord(journal.Append(nil, &rec), &again); err != nil || again.Seq != rec.Seq || journal.Encoded(b).Anchor() == math.MaxUint64 {
 			t.Fatalf("%+v, read again: %+v, %v", rec, again, err)
 		}
 	})

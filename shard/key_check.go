@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Apply cannot read the history. While that holds live idempotency keys, the proposer searches it
@@ -23,7 +23,7 @@ const (
 
 type keyCheck struct {
 	upTo    uint64
-	receipt record.Encoded // empty if the key is unused
+	receipt journal.Encoded // empty if the key is unused
 }
 
 // WithKeyCheck returns a copy of cmd with the result of searching the history up to a record.

@@ -1,7 +1,7 @@
 package shard
 
 // Limits of commands. Those of the state are in package tables, and those visible to callers in
-// coupon/limits.go.
+// internal/coupon/limits.go.
 const (
 	// namesPerCommandMax bounds the identifiers in one command: source ID, email and phone.
 	namesPerCommandMax = 4

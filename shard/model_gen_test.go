@@ -3,7 +3,7 @@ package shard
 import (
 	"pgregory.net/rapid"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // generator draws commands: every kind, over so few codes, customers and keys

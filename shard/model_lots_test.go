@@ -6,9 +6,9 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Points that end once more, point by point.
@@ -187,7 +187,7 @@ func (p *pair) lots(c *modelCode, v *CodeView) {
 // endings compares the cards whose records the engine is to ask for.
 func (p *pair) endings(s *Shard) {
 	got := s.EndedCards(nil, p.m.now, 1000)
-	slices.SortFunc(got, func(a, b CodePlace) int { return int(record.Pack(a)) - int(record.Pack(b)) })
+	slices.SortFunc(got, func(a, b CodePlace) int { return int(journal.Pack(a)) - int(journal.Pack(b)) })
 	var want []CodePlace
 	next := AlwaysUntil
 	for _, c := range p.m.codes {
@@ -201,7 +201,7 @@ func (p *pair) endings(s *Shard) {
 			next = min(next, end)
 		}
 	}
-	slices.SortFunc(want, func(a, b CodePlace) int { return int(record.Pack(a)) - int(record.Pack(b)) })
+	slices.SortFunc(want, func(a, b CodePlace) int { return int(journal.Pack(a)) - int(journal.Pack(b)) })
 	if !slices.Equal(got, want) || s.NextEnd() > next {
 		p.t.Fatalf("the points of %v have ended, and the next end at %d; want %v and at most %d", got, s.NextEnd(), want, next)
 	}

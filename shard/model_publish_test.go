@@ -3,7 +3,7 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // modelPublication is one that happened. A customer has its codes for as long as they are

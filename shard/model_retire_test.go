@@ -7,8 +7,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/retired"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // The model knows nothing of retirement, so any reply or read that it changes shows here (S18).

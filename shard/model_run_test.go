@@ -9,8 +9,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 const modelStart = int64(1_700_000_000_000)

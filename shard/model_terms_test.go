@@ -3,7 +3,7 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // What the model knows of terms that change: of a code, and of a campaign for its codes.

@@ -3,7 +3,7 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // The decisions of a shard once more, over plain maps and lists, written from the promises and

@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Readers run concurrently with Apply and never see a partial command, since one view covers all
@@ -121,7 +121,7 @@ func (s *Shard) read(q *Query, code tables.Code, l *Look) {
 }
 
 func (l *Look) readReceipt(receipts *tables.Receipts, q *Query, code tables.Code) {
-	var f record.Encoded
+	var f journal.Encoded
 	if q.Kind == KindCreate {
 		f = receipts.OfCreation(l.Now, code, q.Key)
 	} else {

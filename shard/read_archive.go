@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Archived returns the last archived sequence and the digest of all records up to it. A history
@@ -11,7 +11,7 @@ import (
 func (s *Shard) Archived() (seq, chain uint64) { return s.tables.Journal.ArchivedDigest() }
 
 // Chain extends a running digest by one record; see Archived.
-func Chain(chain uint64, encoded []byte) uint64 { return record.ChainDigest(chain, encoded) }
+func Chain(chain uint64, encoded []byte) uint64 { return journal.ChainDigest(chain, encoded) }
 
 // IsArchived reports whether the record with the given ID has been archived.
 func (s *Shard) IsArchived(id coupon.ID) bool {
@@ -42,9 +42,9 @@ func (s *Shard) HasArchivedKeys() bool { return s.tables.Journal.HasArchivedKeys
 // CheckReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
 // whether a rollback has released the key. An error wraps ErrUndecided.
 func (s *Shard) CheckReceipt(k *KeyRef, encoded []byte) (isReceipt bool, err error) {
-	f := record.Encoded(encoded)
+	f := journal.Encoded(encoded)
 
-	isInScope := record.KeyKind(f.Kind()) == record.KeyKind(k.Kind) && f.ID().Slot == k.Slot && f.AnchoredAt(k.anchor())
+	isInScope := journal.KeyKind(f.Kind()) == journal.KeyKind(k.Kind) && f.ID().Slot == k.Slot && f.AnchoredAt(k.anchor())
 	if f.Key() != k.Key || !isInScope || !tables.IsLive(s.Now(), f) {
 		return false, nil
 	}

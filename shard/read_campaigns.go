@@ -1,7 +1,7 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Campaign returns a campaign's state as applied on this replica.
@@ -13,7 +13,7 @@ func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 		return info, false
 	}
 
-	reserved := func(m Measure) int64 { return s.tables.Reservations.Meter(record.CampaignMeter(ordinal, m)) }
+	reserved := func(m Measure) int64 { return s.tables.Reservations.Meter(journal.CampaignMeter(ordinal, m)) }
 	info.ReservedUses, info.ReservedApplied, info.ReservedCredits = reserved(MeasureUses), reserved(MeasureDiscount), reserved(MeasureCredits)
 
 	return info, true

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"sort"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // CodeID returns the public ID of a code, including its generation, or zero if there is no such
@@ -59,7 +59,7 @@ func (s *Shard) locate(log *tables.CreationLog, ordinal uint32) (CodePlace, erro
 
 	packed, err := s.trimmedPlace(ordinal)
 
-	return record.Unpack(packed), err
+	return journal.Unpack(packed), err
 }
 
 // Place is Locate for callers that treat all errors alike.

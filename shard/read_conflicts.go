@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import "github.com/scrip-engine/scrip/internal/coupon"
 
 // Newest returns an upper bound on the sequence of the last change to a customer's order history,
 // across merged IDs, or 0 if none is in memory.

@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/internal/tables"
+import "github.com/scrip-engine/scrip/shard/tables"
 
 // DeadCodes is the result of Shard.FindDead for one slot. Sizes are parts of the budget.
 type DeadCodes struct {

@@ -5,8 +5,8 @@ import (
 	"sort"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // FreeCodes is a cursor over a campaign's unassigned codes in creation order. Codes behind it may

@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import "github.com/scrip-engine/scrip/internal/coupon"
 
 // These reads supply the limits and reservations for running ExaminePart before proposing.
 

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/retired"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // ErrUndecided is wrapped by the error of a read that needs retired codes while their index lags or is

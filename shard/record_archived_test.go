@@ -5,8 +5,8 @@ import (
 	"encoding/binary"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // guardedHeader returns the header of a command whose proposer has read the journal up to seen.
@@ -77,15 +77,15 @@ func TestArchivedReturnConflictsWithNewRedemption(t *testing.T) {
 func TestLargestArchivedRedemptionFitsInCommand(t *testing.T) {
 	t.Parallel()
 
-	var spent record.Lots
+	var spent journal.Lots
 	for day := range int64(LotsMax) {
 		spent = spent.With(1<<45+day, coupon.AmountMax/LotsMax)
 	}
 
-	details := record.AppendLots(nil, spent)
+	details := journal.AppendLots(nil, spent)
 	for tag, size := range map[Tag]int{
 		TagOrderSource: coupon.SourceIDBytesMax,
-		TagTakes:       TakesMax * (record.UsageBytes + record.UsageCustomerBytes),
+		TagTakes:       TakesMax * (journal.UsageBytes + journal.UsageCustomerBytes),
 		TagPast:        binary.MaxVarintLen64,
 		TagAdded:       binary.MaxVarintLen64,
 		TagUnits:       binary.MaxVarintLen64,
@@ -94,7 +94,7 @@ func TestLargestArchivedRedemptionFitsInCommand(t *testing.T) {
 	}
 
 	const numbers = 14 * binary.MaxVarintLen64
-	if size := len(AppendArchived(nil, &Record{Details: details})) + numbers; size > record.ArchivedBytesMax {
-		t.Errorf("size = %d, want at most %d", size, record.ArchivedBytesMax)
+	if size := len(AppendArchived(nil, &Record{Details: details})) + numbers; size > journal.ArchivedBytesMax {
+		t.Errorf("size = %d, want at most %d", size, journal.ArchivedBytesMax)
 	}
 }

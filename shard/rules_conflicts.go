@@ -3,9 +3,9 @@ package shard
 import (
 	"bytes"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // conflictGuards decides whether state that the engine derives from the journal may have changed
@@ -90,7 +90,7 @@ func (g *conflictGuards) paymentsUnchanged(seen uint64, project uint32, details 
 // isRefundOutdated reports whether a command's refund may miss a record that followed seen. The rollback of a
 // code refunds no cash, whatever has happened to the order.
 func (g *conflictGuards) isRefundOutdated(seen uint64, redemption *Record, details []byte) bool {
-	order, isStated := record.RefundedOrder(details)
+	order, isStated := journal.RefundedOrder(details)
 	if !isStated || HasField(details, TagKeepsSale) {
 		return false
 	}

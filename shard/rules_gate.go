@@ -3,9 +3,9 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // gate holds the checks that precede every family's own: routing, idempotency, deadline and fence.
@@ -69,7 +69,7 @@ func (g *gate) missesArchivedKeys(h *Header) bool {
 
 // carriedReceipt returns the receipt that came with the command, unless it has expired or a
 // rollback has released its key since.
-func (g *gate) carriedReceipt(h *Header) record.Encoded {
+func (g *gate) carriedReceipt(h *Header) journal.Encoded {
 	f := g.keyCheck.receipt
 	if len(f) == 0 || f.ID().Slot != h.Slot || !g.receipts.Matches(g.clock.Now(), f, f.Kind(), h.Key) {
 		return nil
@@ -79,13 +79,13 @@ func (g *gate) carriedReceipt(h *Header) record.Encoded {
 }
 
 // receipt returns the receipt of a command whose key is scoped only by its kind and slot, or nil.
-func (g *gate) receipt(h *Header) record.Encoded {
+func (g *gate) receipt(h *Header) journal.Encoded {
 	return g.receipts.Find(h.Kind, h.Slot, tables.NoAnchor, h.Key)
 }
 
 // replayReceipt makes a retry idempotent: it replies with the stored receipt, or with KeyConflict if
 // the request differs.
-func replayReceipt(f record.Encoded, h *Header, r *Reply) error {
+func replayReceipt(f journal.Encoded, h *Header, r *Reply) error {
 	v, fp := f.Fingerprint()
 	if v == h.FingerprintVersion && fp != h.Fingerprint {
 		r.Outcome = coupon.KeyConflict

@@ -3,8 +3,8 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // cardLedger writes the ledger entries that accompany any change to a card's balance: for due points
@@ -32,7 +32,7 @@ func (l *cardLedger) recordDuePoints(h *Header, card tables.Code, v *CodeView) (
 		expired, _ := lots.Expired(l.clock.Now())
 
 		rec = l.recorder.beginLedgerEntry(h, v, KindExpire)
-		rec.Gift, rec.Balance, rec.Details = -v.Ended, v.Balance, record.AppendLots(nil, lots[:expired*record.LotBytes])
+		rec.Gift, rec.Balance, rec.Details = -v.Ended, v.Balance, journal.AppendLots(nil, lots[:expired*journal.LotBytes])
 		l.recorder.append(v.Slot, rec)
 	}
 
@@ -54,13 +54,13 @@ func (l *cardLedger) recordActivations(h *Header, funds tables.Funds, v *CodeVie
 
 		details := slices.Clone(entry.Details)
 		if entry.Until != 0 {
-			details = record.AppendLots(details, record.Lots(nil).With(entry.Until, entry.Amount))
+			details = journal.AppendLots(details, journal.Lots(nil).With(entry.Until, entry.Amount))
 		}
 
 		balance += entry.Amount
 
 		rec = l.recorder.beginLedgerEntry(h, v, KindBalance)
-		rec.Gift, rec.Balance, rec.Ref, rec.Details = entry.Amount, balance, entry.ID, record.AppendDebt(details, 0, debt)
+		rec.Gift, rec.Balance, rec.Ref, rec.Details = entry.Amount, balance, entry.ID, journal.AppendDebt(details, 0, debt)
 		l.recorder.append(v.Slot, rec)
 
 		if repaid := min(entry.Amount, debt); repaid > 0 {
@@ -95,7 +95,7 @@ func (l *cardLedger) repay(h *Header, card tables.Code) {
 // recordRepayment writes the ledger entry of a repayment, with the balance and debt that remain.
 func (l *cardLedger) recordRepayment(h *Header, v *CodeView, amount, balance, debt int64) *Record {
 	rec := l.recorder.beginLedgerEntry(h, v, KindBalance)
-	rec.Gift, rec.Balance, rec.Details = -amount, balance, record.AppendDebt(nil, -amount, debt)
+	rec.Gift, rec.Balance, rec.Details = -amount, balance, journal.AppendDebt(nil, -amount, debt)
 
 	l.recorder.append(v.Slot, rec)
 	l.campaigns.CountAdjustment(v.Campaign, -amount)

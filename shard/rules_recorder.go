@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // recorder builds and appends journal records, one at a time.
@@ -41,9 +41,9 @@ func (rc *recorder) beginLedgerEntry(h *Header, v *CodeView, kind Kind) *Record 
 }
 
 // append appends the record under the next ID of a slot.
-func (rc *recorder) append(slot uint16, rec *Record) record.Encoded {
+func (rc *recorder) append(slot uint16, rec *Record) journal.Encoded {
 	if rc.location.Branch != 0 {
-		record.SetLocation(rec, rc.location)
+		journal.SetLocation(rec, rc.location)
 	}
 
 	return rc.journal.Append(slot, rec)

@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/internal/tables"
+import "github.com/scrip-engine/scrip/shard/tables"
 
 // residenceRules decides which codes cannot be retired (S18). It has no state of its own, so readers use
 // it too, within a view.

@@ -1,10 +1,10 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/retired"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // reviver makes retired codes resident again, so that the other rules deal only with rows in memory. A
@@ -30,7 +30,7 @@ func (rv *reviver) begin(carried *carriedCodes, r *Reply) bool {
 	rv.searchedUpTo = carried.UpTo
 
 	for stored := range carried.Codes.All() {
-		place := record.Unpack(stored.Place)
+		place := journal.Unpack(stored.Place)
 
 		// A newer batch takes precedence over the proposer's copy.
 		rv.reviveAt(place, retired.Found{UpTo: carried.UpTo, Codes: retired.List(nil).With(&stored)}, r)
@@ -74,7 +74,7 @@ func (rv *reviver) reviveAt(place CodePlace, found retired.Found, r *Reply) {
 // ofRedemptions revives the codes of archived redemptions. Those of the others are resident.
 func (rv *reviver) ofRedemptions(rollbacks []Rollback, r *Reply) bool {
 	for i := range rollbacks {
-		if f := record.Encoded(rollbacks[i].Archived); len(f) > 0 && f.Kind() == KindRedeem {
+		if f := journal.Encoded(rollbacks[i].Archived); len(f) > 0 && f.Kind() == KindRedeem {
 			rv.at(CodePlace{Slot: f.ID().Slot, Ordinal: f.Ordinal()}, r)
 		}
 	}

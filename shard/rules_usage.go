@@ -1,8 +1,8 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // usageRules counts a customer's uses and limit usage, across their merged IDs and other sessions'

@@ -1,9 +1,9 @@
 package shard
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/codec"
-	"github.com/scrip-engine/scrip/shard/internal/record"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // A customer's first redemption enrolls them in a limit: it takes one place of a MeasureCustomers
@@ -32,8 +32,8 @@ func (ur *usageRules) hasPlace(t *Take, customer coupon.ID) (found bool) {
 }
 
 // enrollment resolves a take whose measure enrolls.
-func (ur *usageRules) enrollment(t *Take, campaign uint32, customer coupon.ID) record.Usage {
-	u := record.Usage{Meter: t.meterOf(campaign, customer), Measure: t.Measure}
+func (ur *usageRules) enrollment(t *Take, campaign uint32, customer coupon.ID) journal.Usage {
+	u := journal.Usage{Meter: t.meterOf(campaign, customer), Measure: t.Measure}
 	if t.Measure == MeasureCustomers {
 		id, _ := ur.enrolledID(u.Meter, customer)
 		u.Customer = codec.PackID(id)
@@ -43,7 +43,7 @@ func (ur *usageRules) enrollment(t *Take, campaign uint32, customer coupon.ID) r
 }
 
 // enroll counts a redemption that was made at the given time.
-func (ur *usageRules) enroll(u record.Usage, at, until int64) {
+func (ur *usageRules) enroll(u journal.Usage, at, until int64) {
 	refs, used := refCountMeter(u.Meter, codec.UnpackID(u.Customer)), ur.meters.Used(u.Meter)
 
 	switch {
@@ -57,7 +57,7 @@ func (ur *usageRules) enroll(u record.Usage, at, until int64) {
 }
 
 // unenroll reverses enroll.
-func (ur *usageRules) unenroll(u record.Usage) {
+func (ur *usageRules) unenroll(u journal.Usage) {
 	switch last := ur.releaseShare(u.Meter, codec.UnpackID(u.Customer)); {
 	case last && u.Measure == MeasureCustomers:
 		ur.meters.Charge(u.Meter, -1, 0)

@@ -3,9 +3,9 @@ package shard
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // The parts of a campaign with a PerOrder take share one use of it. Each of their records lists all
@@ -29,7 +29,7 @@ type sharedMeter struct {
 
 // sharedUseRefs names the reference count, which is in the slot of the parent record.
 func sharedUseRefs(campaign uint32, parent coupon.ID) coupon.Hash {
-	return refCountMeter(record.CampaignMeter(campaign, MeasureUses), parent).In(parent.Slot)
+	return refCountMeter(journal.CampaignMeter(campaign, MeasureUses), parent).In(parent.Slot)
 }
 
 // sharedUseOf returns nil if a part has a use of its own.
@@ -104,8 +104,8 @@ func (ur *usageRules) continueSharedUse(o *redemption, p *Part) {
 		use := o.addSharedUse(p.Campaign)
 		use.isHeld = true
 
-		record.EachUsage(red, func(t record.Usage) {
-			if meter, exists := ur.meters.Get(t.Meter); exists && t.Measure == record.MeasureSharedUse {
+		journal.EachUsage(red, func(t journal.Usage) {
+			if meter, exists := ur.meters.Get(t.Meter); exists && t.Measure == journal.MeasureSharedUse {
 				use.meters = append(use.meters, sharedMeter{t.Meter, meter.Until})
 			}
 		})
@@ -128,7 +128,7 @@ func (o *redemption) shareTake(p *Part, t *Take) {
 
 // appendSharedUse appends a part's shared use to its usage. A reserved part lists only the meters of
 // its own takes, which appendUsage adds.
-func (o *redemption) appendSharedUse(all []record.Usage, p *Part) []record.Usage {
+func (o *redemption) appendSharedUse(all []journal.Usage, p *Part) []journal.Usage {
 	use := o.sharedUseOf(p)
 	if use == nil {
 		return all
@@ -136,11 +136,11 @@ func (o *redemption) appendSharedUse(all []record.Usage, p *Part) []record.Usage
 
 	if o.ReserveUntil == 0 {
 		for _, meter := range use.meters {
-			all = append(all, record.Usage{Meter: meter.name, Measure: record.MeasureSharedUse})
+			all = append(all, journal.Usage{Meter: meter.name, Measure: journal.MeasureSharedUse})
 		}
 	}
 
-	return append(all, record.SharedUseMark(p.Campaign))
+	return append(all, journal.SharedUseMark(p.Campaign))
 }
 
 // addsSharedUseRefs reports whether a new use needs a reference count.

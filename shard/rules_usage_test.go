@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/shard/internal/record"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // meterWorld has a code that is used under limits by device, each with a period that
@@ -142,7 +142,7 @@ func TestReservationsAreBounded(t *testing.T) {
 	}
 	reserve("first", 2, coupon.OK)
 	// As if there were so many others.
-	others := []tables.ReservedPart{{Takes: make([]record.Usage, tables.ReservedUnitsMax-3-5-1)}}
+	others := []tables.ReservedPart{{Takes: make([]journal.Usage, tables.ReservedUnitsMax-3-5-1)}}
 	w.s.tables.Reservations.Replace(nil, tables.NewReservation(tables.Session{Name: coupon.Hash{Lo: 1}, Until: AlwaysUntil}, others))
 	reserve("second", 5, coupon.CapacityExceeded)
 	reserve("second", 4, coupon.OK)

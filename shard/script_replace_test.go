@@ -3,7 +3,7 @@ package shard
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // replaceLine has an order redeem anew, in the place of redemptions that have names:

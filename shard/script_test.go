@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the answers of the scripts in testdata anew; read them as a diff")

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 func (sc *script) key(name string) coupon.Hash {

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/retired"
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Config configures a Shard.

@@ -18,15 +18,15 @@ var constants = regexp.MustCompile(`(?m)^(?:\s+|const )((?:Kind|Tag|Flag|Record|
 // after Core.Require has allowed it.
 func TestFormatAdditionsAreVersioned(t *testing.T) {
 	names := map[string]bool{}
-	files, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
+	var files []string
+	for _, dir := range []string{".", "tables", "../internal/journal", "../internal/journal/codec"} {
+		found, err := filepath.Glob(dir + "/*.go")
+		if err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, found...)
 	}
-	internal, err := filepath.Glob("internal/*/*.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, file := range append(files, internal...) {
+	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

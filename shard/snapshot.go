@@ -3,7 +3,7 @@ package shard
 import (
 	"io"
 
-	"github.com/scrip-engine/scrip/shard/internal/tables"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Snapshot captures the current state. It runs on the Apply goroutine, does no I/O, and copies only

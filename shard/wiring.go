@@ -1,6 +1,6 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/internal/tables"
+import "github.com/scrip-engine/scrip/shard/tables"
 
 // This file gives each family of rules the tables that it needs. No rule gets the Set, from which
 // views are opened, or the Shard.

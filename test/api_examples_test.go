@@ -20,8 +20,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/dev/oidctest"
-	"github.com/scrip-engine/scrip/staff"
 )
 
 const exampleSteps = "testdata/api_examples.txt"

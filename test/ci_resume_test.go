@@ -26,7 +26,7 @@ type ciTree struct {
 
 func newCITree(t *testing.T) ciTree {
 	tree := ciTree{t, t.TempDir()}
-	for _, folder := range []string{".ci", "scripts"} {
+	for _, folder := range []string{".ci", "tools/scripts"} {
 		if err := os.CopyFS(filepath.Join(tree.dir, folder), os.DirFS(filepath.Join("..", folder))); err != nil {
 			t.Fatal(err)
 		}
@@ -92,7 +92,7 @@ func TestReleaseGateResumesByInputs(t *testing.T) {
 func TestCIStepRepeatsUnlessItsLastRunPassed(t *testing.T) {
 	t.Parallel()
 
-	const step = "CI_RESULTS=.cache scripts/ci-step.sh sim"
+	const step = "CI_RESULTS=.cache tools/scripts/ci-step.sh sim"
 
 	tree := newCITree(t)
 	for _, c := range []struct {

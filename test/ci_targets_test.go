@@ -47,10 +47,10 @@ func TestCISelectsTargetsByChanges(t *testing.T) {
 		{"shared library", "change connectors/node/src/a.ts", "mutants-changed test-medusa test-connectors"},
 	} {
 		dir := t.TempDir()
-		if err := os.CopyFS(filepath.Join(dir, "scripts"), os.DirFS("../scripts")); err != nil {
+		if err := os.CopyFS(filepath.Join(dir, "tools/scripts"), os.DirFS("../tools/scripts")); err != nil {
 			t.Fatal(err)
 		}
-		cmd := exec.Command("bash", "-ec", setup+"\n"+c.script+"\nscripts/ci-targets.sh")
+		cmd := exec.Command("bash", "-ec", setup+"\n"+c.script+"\ntools/scripts/ci-targets.sh")
 		cmd.Dir, cmd.Env = dir, []string{"PATH=" + os.Getenv("PATH")}
 		out, err := cmd.Output()
 		if got := strings.TrimSpace(string(out)); err != nil || got != c.want {

@@ -74,7 +74,7 @@ func (s *strikes) silence(what string, begin, end func(*node)) {
 
 func (s *strikes) tell(what string, took []time.Duration) {
 	slices.Sort(took)
-	s.t.Logf("| %s | %d | %.3f | %.3f |", what, len(took), took[(len(took)-1)/2].Seconds(), took[len(took)-1].Seconds()) // scripts/bench-cluster.sh reads it
+	s.t.Logf("| %s | %d | %.3f | %.3f |", what, len(took), took[(len(took)-1)/2].Seconds(), took[len(took)-1].Seconds()) // tools/scripts/bench-cluster.sh reads it
 }
 
 // restarts stops one node after the other under clients that retry as the Go client does by itself.

@@ -28,7 +28,7 @@ type place struct {
 }
 
 const (
-	// apartEnv is set by scripts/nemesis.sh when the tests have a network of their own.
+	// apartEnv is set by tools/scripts/nemesis.sh when the tests have a network of their own.
 	apartEnv = "SCRIP_NEMESIS_APART"
 	bridge   = "between"
 	// nowhere is the hardware address of nobody.

@@ -19,7 +19,7 @@ func TestLintersReportOnlyNewCode(t *testing.T) {
 		printf '%s\n' 1 new new 2 3 4 5 6 new 8 >edited.go
 		git mv before.go renamed.go
 		echo new >untracked.go
-		report() { echo "$1" | scripts/new-code.sh findings errcheck; }
+		report() { echo "$1" | tools/scripts/new-code.sh findings errcheck; }
 		commit() { git -c user.name=test -c user.email=test@example.com commit -qam "$1"; }
 		requalify() {
 			export LINT_BASE=$(git rev-parse HEAD)
@@ -43,13 +43,13 @@ func TestLintersReportOnlyNewCode(t *testing.T) {
 		{"line of a package move", "requalify; report 'old.go:2: errcheck'", "", 0},
 		{"edit after a package move", "requalify; report 'old.go:5: errcheck'", "old.go:5: errcheck", 1},
 		{"linter error", "report 'errcheck crashed'", "errcheck crashed", 1},
-		{"added files", "scripts/new-code.sh added '*.go'", "untracked.go", 0},
-		{"changed files", "scripts/new-code.sh changed '*.go'", "edited.go\nrenamed.go\nuntracked.go", 0},
-		{"missing base", "LINT_BASE=missing scripts/new-code.sh added", "", 2},
+		{"added files", "tools/scripts/new-code.sh added '*.go'", "untracked.go", 0},
+		{"changed files", "tools/scripts/new-code.sh changed '*.go'", "edited.go\nrenamed.go\nuntracked.go", 0},
+		{"missing base", "LINT_BASE=missing tools/scripts/new-code.sh added", "", 2},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
-			if err := os.CopyFS(filepath.Join(dir, "scripts"), os.DirFS("../scripts")); err != nil {
+			if err := os.CopyFS(filepath.Join(dir, "tools/scripts"), os.DirFS("../tools/scripts")); err != nil {
 				t.Fatal(err)
 			}
 

@@ -31,9 +31,9 @@ func fitEvents(s *surface) (cursor string) {
 		for _, event := range page.Data {
 			kind, _ := event.(map[string]any)["type"].(string)
 			if schemas[kind] == nil {
-				s.Errorf("no schema of %s: enter it in internal/eventtypes", kind)
+				s.Errorf("no schema of %s: enter it in internal/delivery/eventtypes", kind)
 			} else if err := schemas[kind].Validate(event); err != nil {
-				s.Errorf("%v\nof %v. If the event is right, internal/eventtypes is wrong", err, event)
+				s.Errorf("%v\nof %v. If the event is right, internal/delivery/eventtypes is wrong", err, event)
 			}
 			seen[kind] = true
 		}

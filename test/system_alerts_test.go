@@ -12,7 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/scrip-engine/scrip/monitoring"
+	"github.com/scrip-engine/scrip/packaging/monitoring"
 )
 
 // Without this an alert that nobody has seen fire is trusted, and a panel of the dashboard shows
@@ -23,8 +23,8 @@ func TestSystemAlerts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	said(t, promtool, "test", "rules", "../monitoring/alerts_test.yaml")
-	tests, err := os.ReadFile("../monitoring/alerts_test.yaml")
+	said(t, promtool, "test", "rules", "../packaging/monitoring/alerts_test.yaml")
+	tests, err := os.ReadFile("../packaging/monitoring/alerts_test.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -89,7 +89,7 @@ func browse(t *testing.T, url string) string {
 		"--virtual-time-budget=20000", "--dump-dom", url)
 	dom, err := cmd.Output()
 	if err != nil {
-		t.Fatalf("chromium: %v (is it there? scripts/browser-deps.sh installs it)", err)
+		t.Fatalf("chromium: %v (is it there? tools/scripts/browser-deps.sh installs it)", err)
 	}
 	return string(dom)
 }

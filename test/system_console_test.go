@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/dev/xlsxtest"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 // Without them a page is empty, asks another host, or cannot be used by keyboard, on a phone or by who sees little, and

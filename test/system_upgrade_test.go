@@ -137,7 +137,7 @@ func (u *upgrade) refusesTheOlder(node string) {
 	delete(u.pids, node) // it ends by itself
 }
 
-// previousRelease returns the directory and version of the binary that scripts/previous-release.sh built.
+// previousRelease returns the directory and version of the binary that tools/scripts/previous-release.sh built.
 func previousRelease(t *testing.T) (dir, version string) {
 	t.Helper()
 
@@ -148,7 +148,7 @@ func previousRelease(t *testing.T) (dir, version string) {
 
 	commit, err := os.ReadFile(filepath.Join(dir, "commit"))
 	if err != nil {
-		t.Fatalf("run scripts/previous-release.sh first: %v", err)
+		t.Fatalf("run tools/scripts/previous-release.sh first: %v", err)
 	}
 
 	return dir, strings.TrimSpace(string(commit))

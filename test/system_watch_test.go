@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/monitoring"
+	"github.com/scrip-engine/scrip/packaging/monitoring"
 )
 
 // watch has Prometheus read the nodes' metrics by the alert rules that come with Scrip. No rule waits

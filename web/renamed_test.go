@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
 )
 
 // releasedShopperKeys are the keys of the shoppers section in v1.2.0.
@@ -44,7 +44,7 @@ var releasedShopperKeys = []string{
 }
 
 // The server and shoppers sections of a language file are keyed by English text, so rewording a
-// released message requires an entry in languages/renamed.txt, and deleting one in testdata/removed_texts.txt.
+// released message requires an entry in internal/i18n/languages/renamed.txt, and deleting one in testdata/removed_texts.txt.
 func TestReleasedMessageKeys(t *testing.T) {
 	eachReleasedText(t, checkReleasedMessages)
 }
@@ -61,7 +61,7 @@ func checkReleasedMessages(t *testing.T, pages languages.Pages) {
 	}
 	for _, rejected := range withoutRemoved(t, loaded.Unfit) {
 		_, key, _ := strings.Cut(rejected[:strings.LastIndex(rejected, ": ")], ".")
-		t.Errorf("%s (checksum for languages/renamed.txt: %08x)", rejected, crc32.ChecksumIEEE([]byte(key)))
+		t.Errorf("%s (checksum for internal/i18n/languages/renamed.txt: %08x)", rejected, crc32.ChecksumIEEE([]byte(key)))
 	}
 }
 
@@ -98,7 +98,7 @@ func TestCurrentMessageKeyTakesPrecedence(t *testing.T) {
 // loadMessages loads a language file against the messages in the sources, which may be newer than dist.
 func loadMessages(t *testing.T, file languages.File) *languages.Language {
 	t.Helper()
-	shoppers := serverSentences(t, []place{{"../engine/internal/declines/shopper_languages.go", nil}})
+	shoppers := serverSentences(t, []place{{"../engine/internal/checkout/declines/shopper_languages.go", nil}})
 	english, err := languages.English([]byte(`{"server": {}}`), shoppers)
 	if err != nil {
 		t.Fatal(err)

@@ -24,20 +24,24 @@ type place struct {
 var dryRun = []place{
 	{"../internal/importer/codefile/csv_*.go", nil}, {"../internal/importer/codefile/voucher_*.go", nil}, {"../wire/voucher_*.go", nil},
 	{"../internal/importer/dialect/*.go", nil}, {"../internal/importer/spreadsheet/*.go", nil},
-	{"../internal/datetext/date.go", nil}, {"../internal/datetext/birthdate.go", nil},
-	{"../jobs/analyze*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/importer/spelling/persons.go", nil},
+	{"../internal/text/datetext/date.go", nil}, {"../internal/text/datetext/birthdate.go", nil},
+	{"../internal/jobs/analyze*.go", nil}, {"../internal/jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/text/spelling/persons.go", nil},
 }
+
+// engineErrors are the functions with which the engine creates an error.
+var engineErrors = []string{"Field", "Fail", "Declined", "OperatorRequired", "NewError", "rateLimitError", "errKeyConflict", "abandonMail", "notReady"}
 
 // elsewhere the server refuses people and programs alike.
 var elsewhere = []place{
-	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
-	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/declines/details.go", nil},
-	{"../internal/importer/planfile/*.go", []string{"Invalid", "check"}}, {"../engine/internal/plans/*.go", []string{"Invalid", "add", "append"}},
+	{"../internal/jobs/generate.go", nil}, {"../internal/jobs/campaigns.go", nil}, {"../internal/jobs/work.go", nil}, {"../internal/jobs/import.go", nil},
+	{"../internal/i18n/messages/messages.go", nil}, {"../internal/auth/staff/password.go", nil}, {"../engine/internal/checkout/declines/details.go", nil},
+	{"../internal/importer/planfile/*.go", []string{"Invalid", "check"}}, {"../engine/internal/campaigns/plans/*.go", []string{"Invalid", "add", "append"}},
 	{"../internal/importer/mapping/plan.go", nil}, {"../internal/importer/mapping/plan_unused.go", nil}, {"../internal/importer/codefile/cell.go", nil},
 	{"../engine/internal/campaigns/campaign_limits.go", []string{"bad"}},
 	{"../internal/importer/codefile/*.go", []string{"fieldErr"}},
-	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Declined", "OperatorRequired", "NewError", "rateLimitError", "errKeyConflict", "abandonMail", "notReady"}},
-	{"../httpapi/*.go", []string{"reject", "rejectField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../internal/demo/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},
+	{"../wire/*.go", []string{"fieldErr"}},
+	{"../engine/internal/*/*.go", engineErrors}, {"../engine/internal/*/*/*.go", engineErrors},
+	{"../httpapi/*.go", []string{"reject", "rejectField", "NewError"}}, {"../internal/jobs/*.go", []string{"NewError"}}, {"../internal/server/demo/*.go", []string{"NewError"}}, {"../internal/delivery/mails/text.go", []string{"Errorf"}},
 }
 
 const (
@@ -94,7 +98,7 @@ func TestEachErrorIsInGermanOrAPIOnly(t *testing.T) {
 	all := serverSentences(t, elsewhere)
 	for _, sentence := range all {
 		if !german[sentence] && !slices.Contains(forPrograms, sentence) {
-			t.Errorf("no German for %q: give it a key in internal/messages/keyed.go, or write it into %s, or into %s if no page can cause it", sentence, germanFiles, programsFile)
+			t.Errorf("no German for %q: give it a key in internal/i18n/messages/keyed.go, or write it into %s, or into %s if no page can cause it", sentence, germanFiles, programsFile)
 		}
 	}
 	for _, sentence := range forPrograms {

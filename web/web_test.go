@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/codeimage"
+	"github.com/scrip-engine/scrip/internal/encoding/codeimage"
 )
 
 // Without it a change of the console is committed and never served.

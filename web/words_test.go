@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
 )
 
 // A translation of a released version has that version's keys, placeholders and plural forms.

@@ -1,8 +1,8 @@
 package wire
 
-import "github.com/scrip-engine/scrip/coupon"
+import "github.com/scrip-engine/scrip/internal/coupon"
 
-// Message limits (P10). The transport limits total body size before decoding. See coupon/limits.go
+// Message limits (P10). The transport limits total body size before decoding. See internal/coupon/limits.go
 // for the rationale of product limits.
 const (
 	IntMax          = coupon.IntMax

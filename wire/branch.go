@@ -4,8 +4,8 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 )
 
 // HeaderBranch carries the ID or source ID of the caller's store. A register's store is implied.

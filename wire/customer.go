@@ -6,8 +6,8 @@ import (
 
 	"github.com/go-faster/jx"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 )
 
 // Customer is the customer in a request, and the body for creating one. Lookup is by ID, then

@@ -3,7 +3,7 @@ package wire
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 )
 
 // Without this a birthdate is kept as text that no rule about age can read, or as another day.

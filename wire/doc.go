@@ -26,7 +26,7 @@
 // copy. AppendJSON methods retain nothing.
 //
 // The package is stateless and validates form only, not business rules. Its check of unknown
-// fields shares the word lists of imports, through internal/columnname.
+// fields shares the word lists of imports, through internal/text/columnname.
 //
 // Encoders for frequent responses are generated from struct tags (encode_gen.go). Decoders for hot
 // requests are handwritten, because most fields accept nonstandard input and a generator would be

@@ -1,6 +1,6 @@
 package wire
 
-import "github.com/scrip-engine/scrip/internal/dryrun"
+import "github.com/scrip-engine/scrip/internal/api/dryrun"
 
 // The server scans most bodies for a dry run flag before it decodes them. The decoders of checkout
 // requests detect the flag themselves, which saves that pass.

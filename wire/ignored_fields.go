@@ -9,7 +9,7 @@ import (
 	"github.com/agnivade/levenshtein"
 	"github.com/go-faster/jx"
 
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // IgnoredField is a field of a request body that has no effect. Fields of the response are not reported,

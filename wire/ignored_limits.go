@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/columnname"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/columnname"
 )
 
 // Some unknown fields would limit an offer or a refund, but v1.2.0 accepted and ignored them.

@@ -1,7 +1,7 @@
 package wire
 
 // Error keys. Programs branch on them, so a key never changes its meaning; each
-// has a page docs/errors/<key>.md, and its status and text in coupon/outcome.go or in
+// has a page docs/errors/<key>.md, and its status and text in internal/coupon/outcome.go or in
 // keys_table.go.
 const (
 	// Decline reasons, in order of precedence (P6).

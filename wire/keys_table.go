@@ -1,6 +1,6 @@
 package wire
 
-import "github.com/scrip-engine/scrip/coupon"
+import "github.com/scrip-engine/scrip/internal/coupon"
 
 // Family classifies errors by how a caller should react.
 type Family uint8
@@ -93,7 +93,7 @@ func outcomeInfo(o coupon.Outcome) KeyInfo {
 }
 
 // otherKeys defines every key that is not a coupon.Outcome. To add a decline reason, see
-// coupon/outcome.go.
+// internal/coupon/outcome.go.
 var otherKeys = [...]KeyInfo{
 	{KeyInvalidRedemptionParent, 400, FamilyRefusal, "Part of a stacked redemption cannot be rolled back alone."},
 	{KeyDuplicateResourceKey, 409, FamilyRefusal, "A resource with this key already exists."},

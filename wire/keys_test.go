@@ -47,7 +47,7 @@ func TestEveryKeyHasARowAndAPage(t *testing.T) {
 	for key, name := range keys {
 		info, ok := Lookup(key)
 		if !ok {
-			t.Errorf("%s has no row in coupon/outcome.go, nor in keys_table.go", name)
+			t.Errorf("%s has no row in internal/coupon/outcome.go, nor in keys_table.go", name)
 			continue
 		}
 		checkPage(t, info)

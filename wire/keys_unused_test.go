@@ -40,7 +40,7 @@ func TestNeverReturnedKeysAreUnused(t *testing.T) {
 		}
 		return nil
 	}
-	for _, dir := range []string{".", "../engine", "../httpapi", "../jobs", "../promo"} {
+	for _, dir := range []string{".", "../engine", "../httpapi", "../internal/jobs", "../internal/discount"} {
 		if err := filepath.WalkDir(dir, check); err != nil {
 			t.Fatal(err)
 		}

@@ -3,7 +3,7 @@ package wire
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Money formats minor units for display, as in 12.50 EUR.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/ordersize"
 )
 
 func description(t *testing.T) *openapi3.T {

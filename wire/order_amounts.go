@@ -7,8 +7,8 @@ import (
 
 	"github.com/go-faster/jx"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // Shops send amounts as strings ("13785.00"), with floating-point noise (7284.999999999999), with

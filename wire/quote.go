@@ -1,6 +1,6 @@
 package wire
 
-import "github.com/scrip-engine/scrip/internal/ordersize"
+import "github.com/scrip-engine/scrip/internal/coupon/ordersize"
 
 // A reported sale can send the order of its quote back. This file reads what Scrip has calculated in
 // such an order, and ignores the other fields of a response.

@@ -3,8 +3,8 @@ package wire
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/internal/ordersize"
-	"github.com/scrip-engine/scrip/internal/prefetch"
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/sys/prefetch"
 )
 
 // RedeemRequest is the body of POST /v1/redemptions and /v1/validations, and of the legacy POST

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Time is an instant in Unix milliseconds. Zero means absent. It is encoded as RFC 3339 in UTC with

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/columnname"
-	"github.com/scrip-engine/scrip/internal/dryrun"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/api/dryrun"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/columnname"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // Unknown fields are skipped (W4) unless their name suggests, or nearly matches, a limit,

@@ -31,7 +31,7 @@ jobs:
           check-latest: true
       - uses: mamba-org/setup-micromamba@v2
 
-      - run: scripts/release-notes.sh "$VERSION" >notes.md
+      - run: tools/scripts/release-notes.sh "$VERSION" >notes.md
       - run: make dist MACOS_ARCHS='amd64 arm64'
       - run: make connectors
       - run: make release-files

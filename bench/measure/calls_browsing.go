@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 func smallCalls(t *testing.T, dir string) callsRun {

@@ -16,7 +16,7 @@ import (
 const (
 	// peerCommand is the subcommand that runs a peer in its own process.
 	peerCommand = "serve-peer"
-	redisHint   = "Redis is not installed: apt-get install redis-server (or scripts/bench-deps.sh)"
+	redisHint   = "Redis is not installed: apt-get install redis-server (or tools/scripts/bench-deps.sh)"
 )
 
 // startService starts the service, and a Redis that syncs each write and never rewrites its log.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // TestWorkloads runs every workload on every system, including the response checks and the audit.

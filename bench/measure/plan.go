@@ -11,7 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/wire"
 )

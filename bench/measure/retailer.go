@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 const agedName, firstWeekName = "aged", "first-week"

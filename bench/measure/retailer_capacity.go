@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 // capacityArgs describe the retailer as its operator would.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 // firstPage is a request that a screen of the console starts with.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
 )
 
 // TestRetailer runs every stage, each of which checks its responses.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
 

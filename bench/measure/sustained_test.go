@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 func startTarget(t *testing.T, s system, w *workload) *target {

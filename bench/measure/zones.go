@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 const (

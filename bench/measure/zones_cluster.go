@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 )
 
 const zoneCount = 3

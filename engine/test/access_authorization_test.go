@@ -88,7 +88,7 @@ func calledMethods(t *testing.T, e *engine.Engine) map[string]reflect.Value {
 		methods["Engine."+method.Name] = value
 	}
 
-	source := sourceOf(t, "httpapi", "bench", "internal/cli", "internal/demo", "internal/server")
+	source := sourceOf(t, "httpapi", "bench", "internal/cli", "internal/server/demo", "internal/server")
 	source = strings.ReplaceAll(source, ".calls.checkout.", ".Redemption.")
 
 	selectors := map[string]bool{}

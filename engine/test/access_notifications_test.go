@@ -3,8 +3,8 @@ package test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/mails"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
 )
 
 // Without it nobody of the team hears that a shop's server takes no events any more.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/mailtest"
-	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/automation"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/events/automation"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )

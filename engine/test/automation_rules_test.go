@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/internal/eventtypes"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/delivery/eventtypes"
 	"github.com/scrip-engine/scrip/wire"
 )
 

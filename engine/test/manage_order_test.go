@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -311,15 +311,15 @@ func TestEarlierOrdersCountAsHistory(t *testing.T) {
 	_, err := w.putOrder(`{"source_id":"o-1","amount":500,"status":"PAID","customer":{"source_id":"ann"}}`)
 	w.ok(err)
 	w.shop().Create("PLAIN", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
-	f := func(order string, want promo.Past) {
+	f := func(order string, want discount.Past) {
 		t.Helper()
 		if got, ok := w.asking("PLAIN", `,"customer":{"source_id":"ann"},"order":`+order).Past(); !ok || got != want {
 			t.Errorf("%s: %+v %v, want %+v", order, got, ok, want)
 		}
 	}
-	f(`{"amount":100}`, promo.Past{Orders: 1, Spent: 500})
-	f(`{"amount":500,"source_id":"o-1"}`, promo.Past{})
-	f(`{"amount":500,"id":"`+w.order("o-1").ID+`"}`, promo.Past{})
+	f(`{"amount":100}`, discount.Past{Orders: 1, Spent: 500})
+	f(`{"amount":500,"source_id":"o-1"}`, discount.Past{})
+	f(`{"amount":500,"id":"`+w.order("o-1").ID+`"}`, discount.Past{})
 	for _, count := range []int64{7, 3} {
 		c, err := w.customers.SetEarlierOrders(t.Context(), w.c, "ann", &wire.EarlierOrders{Count: count, Amount: 9000})
 		w.ok(err)
@@ -327,7 +327,7 @@ func TestEarlierOrdersCountAsHistory(t *testing.T) {
 			t.Errorf("%+v", o)
 		}
 	}
-	f(`{"amount":500,"source_id":"o-1"}`, promo.Past{Orders: 3, Spent: 9000})
+	f(`{"amount":500,"source_id":"o-1"}`, discount.Past{Orders: 3, Spent: 9000})
 	if list, err := w.orders.Orders(t.Context(), w.c, OrderQuery{Customer: "ann"}); err != nil || list.Total != 1 {
 		t.Errorf("%+v, %v", list, err)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // writingFormat makes each start write the log and the archive of a format.

@@ -10,9 +10,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -151,7 +151,7 @@ func (o *archivedShop) wantOutage(w *world) {
 	w.usedTimes(map[string]int64{"FIFTH": int64(len(o.ids)) + 1})
 }
 
-func (w *world) segments() []history.Info { return w.core.Shards[0].History.Segments() }
+func (w *world) segments() []archive.Info { return w.core.Shards[0].History.Segments() }
 
 // awaitPlacement waits until nothing is left to move, and checks the number of remote segments.
 func (w *world) awaitPlacement(wantRemote int) {
@@ -281,7 +281,7 @@ func TestLostArchiveLocationIsRefilledFromTheBackup(t *testing.T) {
 
 			await.Until(t, "the first record to be readable", func() bool {
 				_, err := w.core.Shards[0].History.Record(nil, 1)
-				if errors.Is(err, history.ErrNotFound) {
+				if errors.Is(err, archive.ErrNotFound) {
 					t.Error("a lost record counts as absent")
 				}
 
@@ -307,8 +307,8 @@ func TestOneLostObjectRevealsTheOthers(t *testing.T) {
 	w.ok(err)
 
 	_, err = io.Copy(io.Discard, file)
-	if w.ok(file.Close()); err != nil && !errors.Is(err, history.ErrUnavailable) {
-		t.Errorf("error = %v, want %v", err, history.ErrUnavailable)
+	if w.ok(file.Close()); err != nil && !errors.Is(err, archive.ErrUnavailable) {
+		t.Errorf("error = %v, want %v", err, archive.ErrUnavailable)
 	}
 
 	w.awaitPlacement(2)

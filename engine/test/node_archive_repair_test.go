@@ -9,9 +9,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,7 +35,7 @@ func (w *world) flipSegmentBit(index int, at int64) {
 }
 
 func (w *world) verifyArchiveFiles() error {
-	return history.Verify(w.fs, "data/history/shard-0", w.archivedRecords())
+	return archive.Verify(w.fs, "data/history/shard-0", w.archivedRecords())
 }
 
 // settleArchive leaves archived records only in the archive, with no reader but the test.

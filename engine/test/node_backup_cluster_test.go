@@ -8,9 +8,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore/buckettest"
 )
 
 // Without it: a backup would end with the node that kept it, or begin anew with each leader.

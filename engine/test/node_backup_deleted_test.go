@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
 )
 
 // deleted removes the pieces whose names have a part, as somebody does who needs room.

@@ -18,10 +18,10 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/linear"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 	"github.com/scrip-engine/scrip/wire"
 )
 

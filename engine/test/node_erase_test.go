@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
 

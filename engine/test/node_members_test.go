@@ -6,7 +6,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // firstWarning notices the start of an upgrade, which logs the removed settings before it writes anything.

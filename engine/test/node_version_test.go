@@ -5,9 +5,9 @@ import (
 	"math"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/shard"
 )
 

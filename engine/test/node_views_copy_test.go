@@ -13,10 +13,10 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
 

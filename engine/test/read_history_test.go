@@ -11,11 +11,11 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -285,7 +285,7 @@ func TestADirectoryNeedsItsHistory(t *testing.T) {
 			other.archiveAll()
 			from := other.fs.PathJoin(other.cfg.Dir, node.HistoryDir, "shard-0")
 			p.ok(p.fs.RemoveAll(dir))
-			_, _, err := history.Copy(other.fs, from, p.fs, dir, 1)
+			_, _, err := archive.Copy(other.fs, from, p.fs, dir, 1)
 			p.ok(err)
 		},
 	} {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,15 +36,15 @@ func TestCustomerHistory(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("PLAIN", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	const ann, order = `,"customer":{"source_id":"ann"}`, `,"order":{"amount":5000}`
-	f := func(identity string, want promo.Past) {
+	f := func(identity string, want discount.Past) {
 		t.Helper()
 		if got, ok := w.asking("PLAIN", order+identity).Past(); !ok || got != want {
 			t.Errorf("%s: %+v %v, want %+v", identity, got, ok, want)
 		}
 	}
-	f("", promo.Past{Nobody: true})
-	f(`,"customer":{"name":"Ann"}`, promo.Past{Nobody: true})
-	f(ann, promo.Past{})
+	f("", discount.Past{Nobody: true})
+	f(`,"customer":{"name":"Ann"}`, discount.Past{Nobody: true})
+	f(ann, discount.Past{})
 
 	one, other := w.asking("PLAIN", ann+order), w.asking("PLAIN", ann+order)
 	if reply := w.land(one); reply.Outcome != coupon.OK {
@@ -54,7 +54,7 @@ func TestCustomerHistory(t *testing.T) {
 		t.Fatalf("a second first order: %+v", reply)
 	}
 	w.look(other)
-	if got, ok := other.Past(); !ok || got != (promo.Past{Orders: 1, Spent: 5000, Redemptions: 1}) {
+	if got, ok := other.Past(); !ok || got != (discount.Past{Orders: 1, Spent: 5000, Redemptions: 1}) {
 		t.Errorf("looked again: %+v %v", got, ok)
 	}
 	if reply := w.land(other); reply.Outcome != coupon.OK {
@@ -66,8 +66,8 @@ func TestCustomerHistory(t *testing.T) {
 	if reply := w.land(late); reply.Outcome != coupon.Reevaluate {
 		t.Fatalf("rests on an order that was given back: %+v", reply)
 	}
-	f(ann, promo.Past{Orders: 1, Spent: 5000, Redemptions: 1})
-	f(`,"customer":{"source_id":"bob"}`, promo.Past{})
+	f(ann, discount.Past{Orders: 1, Spent: 5000, Redemptions: 1})
+	f(`,"customer":{"source_id":"bob"}`, discount.Past{})
 }
 
 func (w *world) newestOfKind(kind shard.Kind) coupon.ID {

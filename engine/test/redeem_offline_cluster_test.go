@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 

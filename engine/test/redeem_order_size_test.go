@@ -10,13 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -271,7 +271,7 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	}
 	q, err := f("")
 	w.ok(err)
-	if got, err := orderstate.DecodeReturn(&shard.Record{Details: q.Details}); err != nil || got.Policy != promo.Keep || got.Sum.Total() != 1800 {
+	if got, err := orderstate.DecodeReturn(&shard.Record{Details: q.Details}); err != nil || got.Policy != discount.Keep || got.Sum.Total() != 1800 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

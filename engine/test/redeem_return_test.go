@@ -7,14 +7,14 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -268,7 +268,7 @@ func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
 		if d := steps.Steps[0].Discount; (d == nil) != (rec.Flags&shard.RecordIsGift != 0) {
 			t.Fatalf("the discount is %+v", d)
 		}
-		var again promo.Stack
+		var again discount.Stack
 		again.Start(&steps.Order)
 		if d := steps.Steps[0].Discount; d != nil && (again.Discount(d) != coupon.OK || again.Steps()[0].Taken() != steps.Steps[0].Taken()) {
 			t.Fatalf("computed again it is %+v, and was %+v", again.Steps(), steps.Steps[0])

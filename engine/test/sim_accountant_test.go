@@ -12,8 +12,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // The accountant oracle: the amounts in a healthy server's responses add up. Under faults it audits

@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore/buckettest"
 )
 
 // With simArchiveLocation, every node keeps only its newest segment, and the location has outages. Nodes

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // compareQuotas checks what digests cannot, since no snapshot stores it: a node that applied the log

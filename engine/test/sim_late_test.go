@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // TestLatePaymentsAreQuoted checks late payments on -sim.shops shops without earlier orders. Half of them

@@ -17,7 +17,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
-	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // TestPaidOrdersAreRefunded checks the accountant's paid orders on shops without earlier orders, which

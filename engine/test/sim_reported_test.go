@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 var simShops = flag.Uint64("sim.shops", 4, "shops that TestReportsEqualRedemptions checks")

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // With simRetiredCodes, the cluster retires even live codes: all of them before each healthy step, and

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore/buckettest"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // simulation is one run of a plan. Real time never decides a verdict, except that a run fails once

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore/buckettest"
 )
 
 // The defaults select one short run, which keeps the simulation itself working. See `make sim`.

@@ -11,14 +11,14 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// scripts/compare-shops.sh copies this file into other revisions, so it uses only what v1.5.0 has.
+// tools/scripts/compare-shops.sh copies this file into other revisions, so it uses only what v1.5.0 has.
 
 var simTranscripts = flag.String("sim.transcripts", "", "directory for the files of TestTranscripts")
 
@@ -26,7 +26,7 @@ var simTranscripts = flag.String("sim.transcripts", "", "directory for the files
 // the accountant's findings, because an older revision may have known faults.
 func TestTranscripts(t *testing.T) {
 	if *simTranscripts == "" {
-		t.Fatal("-sim.transcripts is missing; run scripts/compare-shops.sh")
+		t.Fatal("-sim.transcripts is missing; run tools/scripts/compare-shops.sh")
 	}
 
 	for i := range *simSeeds {

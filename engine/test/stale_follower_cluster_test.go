@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // The nodes' initial roles. After an election they may swap, which fails no test.

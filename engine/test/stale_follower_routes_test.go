@@ -18,9 +18,9 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/scrip-engine/scrip/docs"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -8,7 +8,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 type auditCmd struct {

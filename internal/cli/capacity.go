@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/bench"
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/server"
 )
 

@@ -17,9 +17,9 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/demo"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/internal/server"
+	"github.com/scrip-engine/scrip/internal/server/demo"
 	"github.com/scrip-engine/scrip/wire"
 )
 

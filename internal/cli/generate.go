@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/wire"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/server"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -239,8 +239,8 @@ func formatTerms(row *wire.ImportRow) string {
 			add(d.Buy.Repeat.Or(1) == 1 && d.AggregatedQuantityLimit.Set, "once per order")
 			add(d.Buy.Repeat.Or(1) > 1, "one in every %d", d.Buy.Quantity.Value)
 		}
-		add(d.UnitType == promo.ShippingUnit, "free shipping")
-		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
+		add(d.UnitType == discount.ShippingUnit, "free shipping")
+		add(d.UnitType != discount.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
 		add(d.ApplicableTo != nil, "for %s", formatTargets(d.ApplicableTo))
 	}
 	if holder := v.Holder; holder != nil {

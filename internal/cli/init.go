@@ -7,8 +7,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
 	"github.com/scrip-engine/scrip/internal/server"
-	"github.com/scrip-engine/scrip/webhooks"
 )
 
 type initCmd struct{ server.Settings }

@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
 	"github.com/scrip-engine/scrip/internal/server"
-	"github.com/scrip-engine/scrip/languages"
 )
 
 type languageCmds struct {

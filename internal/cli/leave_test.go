@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/demo"
 	"github.com/scrip-engine/scrip/internal/server"
+	"github.com/scrip-engine/scrip/internal/server/demo"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/certfiles/certtest"
 	"github.com/scrip-engine/scrip/internal/server"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles/certtest"
 )
 
 // Without it: whoever has read the token in a file or a log can do all that operators can, or probes and scrapers stop when

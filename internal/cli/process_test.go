@@ -19,9 +19,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/certfiles/certtest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/server"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles/certtest"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/server"
 	"github.com/scrip-engine/scrip/wire"

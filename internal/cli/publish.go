@@ -12,9 +12,9 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	lists "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -222,7 +222,7 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 	if !namesCustomers(header) {
 		return yield(wire.Customer{}, usage(fmt.Errorf("--from %s: the first line has none of the columns source_id, email and phone", c.From)))
 	}
-	columns := headers.Customers.Of(header)
+	columns := fieldnames.Customers.Of(header)
 	for {
 		row, err := rows.Read()
 		if errors.Is(err, io.EOF) {
@@ -242,16 +242,16 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 }
 
 // customerOf parses a row as a customer import does.
-func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
+func customerOf(columns []fieldnames.Column, row []string) (wire.Customer, error) {
 	values := map[string]any{}
 	for i, cell := range row[:min(len(row), len(columns))] {
-		cell = headers.Cell(cell)
-		if problem := headers.CheckIdentifier(columns[i].Member, cell); problem != "" {
+		cell = fieldnames.Cell(cell)
+		if problem := fieldnames.CheckIdentifier(columns[i].Member, cell); problem != "" {
 			return wire.Customer{}, fmt.Errorf("%s is %q, which %s", columns[i].Member, cell, problem)
 		}
 		values[columns[i].MemberOf(cell)] = cell
 	}
-	headers.JoinName(values)
+	fieldnames.JoinName(values)
 	text := func(member string) string {
 		cell, _ := values[member].(string)
 		return cell
@@ -284,7 +284,7 @@ func customersIn(f *os.File) (*lists.Table, error) {
 }
 
 func namesCustomers(header []string) bool {
-	return slices.ContainsFunc(headers.Customers.Of(header), func(c headers.Column) bool {
+	return slices.ContainsFunc(fieldnames.Customers.Of(header), func(c fieldnames.Column) bool {
 		return slices.Contains([]string{"source_id", "email", "phone"}, c.Member)
 	})
 }

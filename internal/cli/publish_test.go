@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +38,7 @@ func TestPublishParsesFilesLikeImport(t *testing.T) {
 
 // Without this a list whose only number is called ID publishes nothing, or takes the ids of an export for the shop's.
 func TestFileIDSelectsCodeRecipient(t *testing.T) {
-	columns := headers.Customers.Of([]string{"ID", "Név"})
+	columns := fieldnames.Customers.Of([]string{"ID", "Név"})
 	for cell, want := range map[string]wire.Customer{"901": {SourceID: "901", Name: "Juli"}, "cust_1": {ID: "cust_1", Name: "Juli"}} {
 		if got, err := customerOf(columns, []string{cell, "Juli"}); err != nil || got.ID != want.ID || got.SourceID != want.SourceID || got.Name != want.Name {
 			t.Errorf("%s: %v, %+v", cell, err, got)

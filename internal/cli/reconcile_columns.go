@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 )
 
 // knownColumn is a supported input column.
@@ -121,5 +121,5 @@ func (c *columnMapping) cell(cells []string, column string) string {
 	if !ok || i >= len(cells) {
 		return ""
 	}
-	return strings.TrimSpace(headers.Cell(strings.TrimSpace(cells[i])))
+	return strings.TrimSpace(fieldnames.Cell(strings.TrimSpace(cells[i])))
 }

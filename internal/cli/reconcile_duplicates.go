@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/messages"
+	"github.com/scrip-engine/scrip/internal/i18n/messages"
 )
 
 // orderDigitsMax is the longest zero-padded order number that is compared.

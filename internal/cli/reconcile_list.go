@@ -10,9 +10,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	files "github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -101,7 +101,7 @@ func (l *rowParser) row(line int) (row *reconcileRow, reason string) {
 	state, kind := strings.ToUpper(l.cell("state")), strings.ToUpper(l.cell("object")+" "+l.cell("kind"))
 	row = &reconcileRow{Line: line, Code: l.cell("code"), Order: l.cell("order"), Kind: kindRedemption, cells: l.cells}
 	for _, column := range [...]string{"order", "customer"} {
-		if problem := headers.CheckIdentifier("source_id", l.cell(column)); problem != "" {
+		if problem := fieldnames.CheckIdentifier("source_id", l.cell(column)); problem != "" {
 			row.fail(l.cell(column) + " " + problem)
 		}
 	}

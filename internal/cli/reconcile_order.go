@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 

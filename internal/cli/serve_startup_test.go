@@ -14,8 +14,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/httpapi"
-	"github.com/scrip-engine/scrip/internal/certfiles/certtest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles/certtest"
 	"github.com/scrip-engine/scrip/wire"
 )
 

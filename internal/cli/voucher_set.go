@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
 	"github.com/scrip-engine/scrip/internal/server"
-	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/demo"
-	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/internal/server/demo"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -14,8 +14,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/clock"
-	"github.com/scrip-engine/scrip/internal/demo"
+	"github.com/scrip-engine/scrip/internal/server/demo"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // A demo starts with three weeks of history, simulated by an in-memory engine on a fake clock so

@@ -14,9 +14,9 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/demo"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/webhooks"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
+	"github.com/scrip-engine/scrip/internal/server/demo"
 	"github.com/scrip-engine/scrip/wire"
 )
 

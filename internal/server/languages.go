@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
 	"github.com/scrip-engine/scrip/web"
 )
 

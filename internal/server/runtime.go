@@ -8,7 +8,7 @@ import (
 	"runtime/debug"
 	"runtime/metrics"
 
-	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/internal/sys/machine"
 )
 
 // spareThreads adds Ps on small machines, because a goroutine in fsync holds its P until the

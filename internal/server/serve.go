@@ -21,14 +21,14 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/auth"
-	"github.com/scrip-engine/scrip/internal/certfiles"
-	"github.com/scrip-engine/scrip/internal/demo"
-	"github.com/scrip-engine/scrip/internal/diskspace"
-	"github.com/scrip-engine/scrip/internal/machine"
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
+	"github.com/scrip-engine/scrip/internal/server/demo"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles"
+	"github.com/scrip-engine/scrip/internal/sys/machine"
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/sinks"
-	"github.com/scrip-engine/scrip/webhooks"
 )
 
 // Process connects a server to its command line and terminal.
@@ -198,7 +198,7 @@ func OpenEngine(ctx context.Context, s *Settings, added languages.Set, sender *w
 		AppID: key.AppID, AppToken: key.AppToken,
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow), PurgeInterval: s.PurgeInterval,
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: s.Version,
-		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: exitHandler(log),
+		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: queues.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: exitHandler(log),
 		Archive: s.archive(),
 	})
 	if errors.Is(err, raftstore.ErrLocked) {

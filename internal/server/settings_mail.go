@@ -8,7 +8,7 @@ import (
 	"net/url"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
 )
 
 type mailSettings struct {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/httpapi"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 )
 
 // signInSettings configures single sign-on.

@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"net"
 
-	"github.com/scrip-engine/scrip/internal/certfiles"
+	"github.com/scrip-engine/scrip/internal/sys/certfiles"
 )
 
 type tlsListener struct {

@@ -3,8 +3,8 @@ package server
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/internal/otlp"
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/server/otlp"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 )
 
 // startTracing returns nil if tracing is off. An invalid configuration does not prevent startup,

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/crc32c"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 )
 
 // Frame is a request or response. The wire format is little endian:

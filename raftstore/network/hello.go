@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/internal/crc32c"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 )
 
 // hello is the handshake message, sent by the client and then the server. Little endian:

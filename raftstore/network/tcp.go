@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/loglimit"
+	"github.com/scrip-engine/scrip/internal/sys/loglimit"
 )
 
 // TCPConfig configures a TCP network. Listen is required.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/opsapi"
 )
 
 // Without it: a shop that began with one server years ago has to move its data to get a cluster,

@@ -1,4 +1,4 @@
-// Captures the manual's screenshots: node screenshot.mjs ADDRESS LINK DIRECTORY. See scripts/screenshot.sh.
+// Captures the manual's screenshots: node screenshot.mjs ADDRESS LINK DIRECTORY. See tools/scripts/screenshot.sh.
 import { writeFile } from 'node:fs/promises'
 import { address, asks, opened, owner, settler, test } from '../test/browser.mjs'
 

@@ -15,8 +15,8 @@ quietly=(--ignore-scripts --no-audit --no-fund --loglevel=error)
 fail() { echo "test-medusa: $1" >&2 && exit 1; }
 sum() { cat "$@" | sha256sum; }
 
-compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || fail "Medusa needs PostgreSQL: run scripts/system-deps.sh, or apt-get install postgresql"
-command -v chromium >/dev/null || fail "the admin page tests need a browser: run scripts/browser-deps.sh, or apt-get install chromium"
+compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || fail "Medusa needs PostgreSQL: run tools/scripts/system-deps.sh, or apt-get install postgresql"
+command -v chromium >/dev/null || fail "the admin page tests need a browser: run tools/scripts/browser-deps.sh, or apt-get install chromium"
 
 if ! [ node_modules/.package-lock.json -nt package-lock.json ]; then
 	npm ci "${quietly[@]}"

@@ -6,12 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -139,7 +139,7 @@ func (s *auditSide) put(path string, value any, currency string) {
 		switch {
 		case value == "" || name == "discount" && s.putDiscount(path, value):
 		case path == "code": // some readers may not see codes
-			s.set(path, "…"+refusals.TailOf(value), "")
+			s.set(path, "…"+declinelog.TailOf(value), "")
 		default:
 			s.set(path, s.resolveName(name, value), "")
 		}
@@ -295,7 +295,7 @@ func (s *auditSide) putDiscount(path, text string) bool {
 	if err != nil {
 		return false
 	}
-	d, _, err := promo.DecodeDiscount(stored)
+	d, _, err := discount.DecodeDiscount(stored)
 	if err != nil {
 		return false
 	}

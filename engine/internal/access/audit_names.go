@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,7 +48,7 @@ func (p *Service) nameOfObject(v catalog.View, r *catalog.Record) (string, bool)
 			return m.Name, true
 		}
 	case "voucher":
-		if tail := refusals.TailOf(string(p.codeOfRecord(v, r).Code)); tail != "" {
+		if tail := declinelog.TailOf(string(p.codeOfRecord(v, r).Code)); tail != "" {
 			return "…" + tail, true
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"net/netip"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // Authenticate returns the Caller for an app ID and token. It does not allocate.

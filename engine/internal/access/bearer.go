@@ -8,10 +8,10 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
 

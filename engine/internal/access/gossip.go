@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Nodes share their counts of wrong guesses, public key actions and wrong passwords, so using

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/internal/messages"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/i18n/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -8,14 +8,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/mails"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -133,7 +133,7 @@ func (p *Service) encodeNewMail(body *mailBody) ([]byte, error) {
 
 // mailLanguage returns the first wanted language that has a template.
 func (p *Service) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, wanted []string) string {
-	there := promo.Message{Text: mails.English, In: map[string]string{}}
+	there := discount.Message{Text: mails.English, In: map[string]string{}}
 	for tag := range p.core.Languages.Mail(kind) {
 		there.In[tag] = tag
 	}

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
 )
 
 // An email with a sold gift card carries money and may wait in the queue for days, so it is checked

@@ -1,10 +1,10 @@
 package access
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
 

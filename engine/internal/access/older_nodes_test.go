@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/feature"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -3,11 +3,11 @@ package access
 import (
 	"context"
 
+	"github.com/scrip-engine/scrip/engine/internal/checkout/qualification"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/engine/internal/qualification"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/auth"
-	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 

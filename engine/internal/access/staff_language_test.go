@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -4,10 +4,10 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // forgetProductRecord leaves the catalog as v1.6.0 and earlier releases wrote it.

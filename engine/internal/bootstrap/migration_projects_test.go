@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // oldSettings are commands that v1.7.0 accepted, by the setting that their audit record names.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 )
 
 // indexStallSeconds is how long the end of recovery waits for views that make no progress.

@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/checkpoint"
-	"github.com/scrip-engine/scrip/internal/retiredindex"
+	"github.com/scrip-engine/scrip/internal/storage/checkpoint"
+	"github.com/scrip-engine/scrip/internal/storage/retiredindex"
 )
 
 // attachRetiredIndex gives a new shard its index. That is among the views, since it can be rebuilt too.

@@ -3,8 +3,8 @@ package bootstrap
 import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/checkpoint"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/storage/checkpoint"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 )
 
 func (b *Base) openViews() error {

@@ -7,9 +7,9 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/campaignfield"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog/campaignfield"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // checkImportFormat fails the dry run of a code import if its new rules and campaigns cannot be stored.

@@ -3,7 +3,7 @@ package bulk
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // A checkpoint's cursor refers to records by sequences that a merge changes.

@@ -10,16 +10,16 @@ import (
 	"math/rand/v2"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
-	"github.com/scrip-engine/scrip/jobs"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -8,15 +8,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/i18n/messages"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/messages"
-	"github.com/scrip-engine/scrip/jobs"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -291,7 +291,7 @@ func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportReq
 		if opts.Quantity = wire.Some(v.Quantity); v.Quantity == catalog.Unlimited {
 			opts.Quantity = wire.Cleared[int64]()
 		}
-		if d, _, err := promo.DecodeDiscount(v.Discount); err == nil && len(v.Discount) > 0 {
+		if d, _, err := discount.DecodeDiscount(v.Discount); err == nil && len(v.Discount) > 0 {
 			opts.Discount = d.Kind.String()
 		}
 	}

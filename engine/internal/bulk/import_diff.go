@@ -11,12 +11,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/jobs"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -145,8 +145,8 @@ func another(has bool) string {
 // onOtherTerms reports whether row differs from the existing discount in terms that words.gives
 // omits.
 func onOtherTerms(row, existing string) bool {
-	input, _, err := promo.DecodeDiscount([]byte(row))
-	stored, _, storedErr := promo.DecodeDiscount([]byte(existing))
+	input, _, err := discount.DecodeDiscount([]byte(row))
+	stored, _, storedErr := discount.DecodeDiscount([]byte(existing))
 	if err != nil || storedErr != nil {
 		return true // the encodings differ
 	}
@@ -157,12 +157,12 @@ func onOtherTerms(row, existing string) bool {
 		input.Same != stored.Same || input.ExcludeSaleItems != stored.ExcludeSaleItems ||
 		input.Buy.Quantity != 0 && input.Buy.Quantity != stored.Buy.Quantity ||
 		input.AggregatedQuantityLimit != 0 && input.AggregatedQuantityLimit != stored.AggregatedQuantityLimit ||
-		slices.ContainsFunc(input.ApplicableTo, func(item promo.Target) bool { return !mayHave(stored.ApplicableTo, item) })
+		slices.ContainsFunc(input.ApplicableTo, func(item discount.Target) bool { return !mayHave(stored.ApplicableTo, item) })
 }
 
 // mayHave reports whether the list may contain the target. An ID may match any source ID.
-func mayHave(all []promo.Target, item promo.Target) bool {
-	return slices.ContainsFunc(all, func(t promo.Target) bool {
+func mayHave(all []discount.Target, item discount.Target) bool {
+	return slices.ContainsFunc(all, func(t discount.Target) bool {
 		if t.SourceID != "" && item.SourceID != "" {
 			return t.SourceID == item.SourceID
 		}
@@ -250,7 +250,7 @@ func (w termsFormatter) lastDay(until int64) string {
 }
 
 func (w termsFormatter) benefit(s codeTerms) string {
-	d, _, err := promo.DecodeDiscount([]byte(s.discount))
+	d, _, err := discount.DecodeDiscount([]byte(s.discount))
 	currency := w.currency
 	if d.Currency != 0 {
 		currency = d.Currency.String()

@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -116,7 +116,7 @@ func (b *Bulk) makeShippingPromotion(ctx context.Context, c core.Call, codes *ca
 
 	const shownAs = "Free shipping"
 
-	free := &wire.Discount{Type: wire.DiscountUnit, UnitOff: wire.Some[int64](1), UnitType: promo.ShippingUnit, Effect: wire.EffectAddMissingItems}
+	free := &wire.Discount{Type: wire.DiscountUnit, UnitOff: wire.Some[int64](1), UnitType: discount.ShippingUnit, Effect: wire.EffectAddMissingItems}
 	tier := wire.PromotionTierCreate{Name: shownAs, Action: &wire.PromotionAction{Discount: free}}
 
 	req := &wire.CampaignCreate{Name: name, CampaignType: wire.CampaignPromotion, Promotion: &wire.PromotionTiers{Tiers: []wire.PromotionTierCreate{tier}}}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/jobs"
 )
 
 func TestLabelsInScripsFormatBecomeMetadata(t *testing.T) {

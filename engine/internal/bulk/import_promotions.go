@@ -5,10 +5,10 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns/plans"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/plans"
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/wire"
 )
 

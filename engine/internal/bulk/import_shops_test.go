@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/jobs"
 )
 
 // Without this a list as people write it gives back what was spent, takes off where a card should pay, or opens to

@@ -3,9 +3,9 @@ package bulk
 import (
 	"sync"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // initiators caches the initiator of each active job.

@@ -13,16 +13,16 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -45,7 +45,7 @@ type matchingRow struct {
 
 var (
 	matchingHeader = []string{"id", "code", "set", "was"}
-	matchingCells  = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}, "set": {Member: "set"}, "was": {Member: "was"}}
+	matchingCells  = map[string]fieldnames.Column{"id": {Member: "id"}, "code": {Member: "code"}, "set": {Member: "set"}, "was": {Member: "was"}}
 )
 
 // PreviewMatching counts the codes that ChangeMatching would affect.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/jobs"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 

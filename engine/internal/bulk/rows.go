@@ -11,34 +11,34 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A row job creates or updates one object per row. Register new kinds here and in jobs/rows.go.
+// A row job creates or updates one object per row. Register new kinds here and in internal/jobs/rows.go.
 
 // rowKind defines how a job handles a row, given as a JSON request.
 type rowKind struct {
 	read func(e *Bulk, c *core.Call, row []byte) (parsedRow, error)
 	// columns lists the non-metadata CSV columns.
-	columns headers.Table
+	columns fieldnames.Table
 	needs   []string // required columns
 	schema  string   // metadata schema
 	persons bool
 	list    string // namespace for saved answers
 
-	resolved []headers.Column // see columnsOf
+	resolved []fieldnames.Column // see columnsOf
 }
 
 // columnsOf resolves the header on its first call, so a rowKind serves only one file.
-func (k *rowKind) columnsOf(header []string) []headers.Column {
+func (k *rowKind) columnsOf(header []string) []fieldnames.Column {
 	if k.resolved == nil {
 		k.resolved = k.columns.Of(header)
 	}
@@ -49,11 +49,11 @@ func (k *rowKind) columnsOf(header []string) []headers.Column {
 func rowKindOf(kind string) rowKind {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata:
-		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: headers.Customers, schema: domain.SchemaCustomer, persons: true}
+		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: fieldnames.Customers, schema: domain.SchemaCustomer, persons: true}
 	case wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata:
-		return rowKind{read: (*Bulk).productRow, list: "products", columns: headers.Products, needs: []string{"source_id"}, schema: domain.SchemaProduct}
+		return rowKind{read: (*Bulk).productRow, list: "products", columns: fieldnames.Products, needs: []string{"source_id"}, schema: domain.SchemaProduct}
 	case wire.AsyncSKUsImport:
-		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: headers.SKUs, needs: []string{"product_id", "source_id"}, schema: domain.SchemaSKU}
+		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: fieldnames.SKUs, needs: []string{"product_id", "source_id"}, schema: domain.SchemaSKU}
 	case wire.AsyncOrdersImport:
 		return rowKind{read: (*Bulk).orderRow}
 	case wire.AsyncHistoryImport:
@@ -61,11 +61,11 @@ func rowKindOf(kind string) rowKind {
 	case wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata:
 		return rowKind{read: (*Bulk).voucherRow}
 	case wire.AsyncVouchersMatching:
-		return rowKind{read: (*Bulk).matchingChange, columns: headers.Table{Own: matchingCells}, needs: []string{"id"}}
+		return rowKind{read: (*Bulk).matchingChange, columns: fieldnames.Table{Own: matchingCells}, needs: []string{"id"}}
 	case wire.AsyncVouchersMatchingDelete:
-		return rowKind{read: (*Bulk).matchingDeletion, columns: headers.Table{Own: matchingCells}, needs: []string{"id"}}
+		return rowKind{read: (*Bulk).matchingDeletion, columns: fieldnames.Table{Own: matchingCells}, needs: []string{"id"}}
 	case wire.AsyncVouchersUndo:
-		return rowKind{read: (*Bulk).undoRow, columns: headers.Table{Own: undoCells}, needs: []string{"id"}}
+		return rowKind{read: (*Bulk).undoRow, columns: fieldnames.Table{Own: undoCells}, needs: []string{"id"}}
 	}
 	return rowKind{}
 }
@@ -240,7 +240,7 @@ func (j *jobRunner) RowKey(kind string, header []string) int {
 	k := rowKindOf(kind)
 	columns := k.columns.Of(header)
 	for _, member := range [...]string{"source_id", "email", "phone", "id", "name"} {
-		at := slices.IndexFunc(columns, func(c headers.Column) bool { return c.Member == member })
+		at := slices.IndexFunc(columns, func(c fieldnames.Column) bool { return c.Member == member })
 		if at >= 0 || len(k.needs) > 0 {
 			return at
 		}

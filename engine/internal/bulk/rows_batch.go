@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 

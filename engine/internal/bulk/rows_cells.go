@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
-	"github.com/scrip-engine/scrip/internal/productkeys"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/text/productkeys"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // cleanProductCells trims the cells of a product or SKU, rounds a computed price and drops a damaged
@@ -30,7 +30,7 @@ func (b *Bulk) cleanProductCells(c *core.Call, k *rowKind, row *jobs.Row, curren
 		switch {
 		case cell != written && strings.HasSuffix(columns[i].Member, "_id") && hasItem(v, c.Caller.Project, written):
 			cell = written // an earlier import stored this ID with its spaces
-		case columns[i].As == headers.Money && slices.Contains(row.Numeric, i):
+		case columns[i].As == fieldnames.Money && slices.Contains(row.Numeric, i):
 			cell, _ = roundPrice(cell, currency)
 		case productkeys.IsDamaged(cell) && isBarcodeColumn(row.Header[i]):
 			cell = ""
@@ -101,7 +101,7 @@ func (s *cellSurvey) notes(k *rowKind, header []string) (notes []string) {
 	}
 
 	for i, column := range k.columns.Of(header) {
-		if s.rounded[i] > 0 && column.As == headers.Money {
+		if s.rounded[i] > 0 && column.As == fieldnames.Money {
 			notes = append(notes, fmt.Sprintf("prices rounded to the precision of the currency: %d", s.rounded[i]))
 		}
 

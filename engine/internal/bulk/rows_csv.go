@@ -6,17 +6,17 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/products"
-	"github.com/scrip-engine/scrip/jobs"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +29,7 @@ func checkHeader(c *core.Call, k *rowKind, header []string, filled map[int]bool)
 		if cell == "" {
 			continue
 		}
-		if columns[i].As == headers.Ignored {
+		if columns[i].As == fieldnames.Ignored {
 			secret = append(secret, cell)
 			continue
 		}
@@ -85,7 +85,7 @@ func (b *Bulk) objectOf(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error)
 // objectOfCells converts a CSV row to a JSON request, omitting empty cells.
 func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
 	v, header, cells := b.core.Catalog.View(), row.Header, row.Cells
-	var schema *promo.Schema
+	var schema *discount.Schema
 	if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentSchema, k.schema); ok {
 		schema, _ = b.domain.Schemas.Of(d)
 	}
@@ -98,34 +98,34 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	object, metadata, address := map[string]any{}, map[string]json.RawMessage{}, map[string]string{}
 	own, unit := isDefaultExport(header), unitOfPrices(header, cells)
 	for i, cell := range cells {
-		cell = headers.Cell(cell)
+		cell = fieldnames.Cell(cell)
 		if i >= len(header) {
 			return nil, core.Fail(c, wire.KeyInvalidPayload, "The row has more cells than the header")
 		}
 		column := columns[i]
-		column.Member, cell = column.MemberOf(cell), headers.Plain(column.Member, cell)
-		if problem := headers.CheckIdentifier(column.Member, cell); problem != "" {
+		column.Member, cell = column.MemberOf(cell), fieldnames.Plain(column.Member, cell)
+		if problem := fieldnames.CheckIdentifier(column.Member, cell); problem != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}
 		switch part, isAddress := strings.CutPrefix(column.Member, "address."); {
-		case cell == "" || column.As == headers.Ignored || column.As == headers.ProjectCurrency:
+		case cell == "" || column.As == fieldnames.Ignored || column.As == fieldnames.ProjectCurrency:
 		case isAddress:
 			address[part] = cell
 		case k.persons && header[i] == "address" && strings.HasPrefix(cell, "{"): // export format
 			if json.Unmarshal([]byte(cell), &address) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "address", "must be a JSON object")
 			}
-		case column.As == headers.Metadata:
+		case column.As == fieldnames.Metadata:
 			if json.Unmarshal([]byte(cell), &metadata) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "must be a JSON object")
 			}
 		case own && isGeneratedColumn(header[i]) || unit != "" && header[i] == priceUnit:
-		case column.As == headers.Money && unit == wire.AmountsMinor:
+		case column.As == fieldnames.Money && unit == wire.AmountsMinor:
 			if !json.Valid([]byte(cell)) {
 				return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "must be in minor units, as in the export")
 			}
 			object[column.Member] = json.RawMessage(cell)
-		case own && column.As == headers.Date:
+		case own && column.As == fieldnames.Date:
 			object[column.Member] = cell
 		case column.Member == "currency":
 			object[column.Member] = currency
@@ -157,7 +157,7 @@ func joinObject(k *rowKind, object map[string]any, metadata map[string]json.RawM
 		}
 	}
 
-	headers.JoinName(object)
+	fieldnames.JoinName(object)
 	if len(metadata) > 0 {
 		object["metadata"] = metadata
 	}
@@ -168,11 +168,11 @@ func joinObject(k *rowKind, object map[string]any, metadata map[string]json.RawM
 }
 
 // currencyOfPrices returns the row's currency, defaulting to home.
-func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells []string) (string, error) {
-	cell := func(member string) (string, headers.Kind) {
-		i := slices.IndexFunc(columns, func(column headers.Column) bool { return column.Member == member })
+func currencyOfPrices(c *core.Call, home string, columns []fieldnames.Column, cells []string) (string, error) {
+	cell := func(member string) (string, fieldnames.Kind) {
+		i := slices.IndexFunc(columns, func(column fieldnames.Column) bool { return column.Member == member })
 		if i < 0 || i >= len(cells) {
-			return "", headers.Ignored
+			return "", fieldnames.Ignored
 		}
 		return strings.TrimSpace(cells[i]), columns[i].As
 	}
@@ -181,7 +181,7 @@ func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells
 	switch {
 	case input == "":
 		return home, nil
-	case as != headers.ProjectCurrency:
+	case as != fieldnames.ProjectCurrency:
 		return codefile.CurrencyOf(input), nil
 	case price == "":
 		return home, nil
@@ -219,9 +219,9 @@ func isGeneratedColumn(header string) bool {
 	return header == "id" || header == "created_at" || header == "updated_at"
 }
 
-func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any, error) {
+func valueOf(c *core.Call, r *fieldnames.Column, cell, currency, dates string) (any, error) {
 	switch r.As {
-	case headers.Money:
+	case fieldnames.Money:
 		unit, err := coupon.ParseCurrency(currency)
 		if err != nil {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
@@ -231,13 +231,13 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}
 		return amount, nil
-	case headers.Date:
+	case fieldnames.Date:
 		day, problem := datetext.Birthdate(cell, dates)
 		if problem != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+problem)
 		}
 		return day, nil
-	case headers.List:
+	case fieldnames.List:
 		var list []string
 		if json.Unmarshal([]byte(cell), &list) == nil { // export format
 			return list, nil
@@ -246,7 +246,7 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 			list = append(list, strings.TrimSpace(part))
 		}
 		return list, nil
-	case headers.Object:
+	case fieldnames.Object:
 		for _, text := range [...]string{cell, strings.ReplaceAll(cell, "'", `"`)} {
 			if json.Valid([]byte(text)) {
 				return json.RawMessage(text), nil

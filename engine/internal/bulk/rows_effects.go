@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns/plans"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/plans"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/jobs"
 )
 
 // productEffects finds what an import of products or SKUs would do to prices and promotions.

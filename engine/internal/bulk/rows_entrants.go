@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // namedPromotionsMax bounds the promotions that a note lists.

@@ -8,14 +8,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -170,7 +170,7 @@ func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest
 // detect returns the field of each column, or "" for metadata.
 func (k *rowKind) detect(header []string) (fields []string) {
 	for _, column := range k.columns.Of(header) {
-		if column.As == headers.Ignored {
+		if column.As == fieldnames.Ignored {
 			column.Member = "ignore"
 		}
 		fields = append(fields, column.Member)

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/importer/products"
-	"github.com/scrip-engine/scrip/promo"
 )
 
 func (k *rowKind) isProduct() bool {
@@ -30,7 +30,7 @@ func (l *longDescriptions) add(k *rowKind, header, fields, cells []string) {
 		return
 	}
 
-	var untyped *promo.Schema
+	var untyped *discount.Schema
 	metadata := map[string]json.RawMessage{}
 	for i, cell := range cells[:min(len(cells), len(header))] {
 		if name := metadataName(header[i]); cell != "" && (fields[i] == "" || fields[i] == "metadata") {

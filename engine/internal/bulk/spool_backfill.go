@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
 )
 
 // fetchFromAnyPeer fetches a file that only a minority may have; see backfillSpool. Absence is

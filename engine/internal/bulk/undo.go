@@ -8,13 +8,13 @@ import (
 	"errors"
 	"io"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -150,7 +150,7 @@ func (b *Bulk) eachChunk(maker *jobs.Maker, visit func(g *core.ShardGroup, proje
 	return nil
 }
 
-var undoCells = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}}
+var undoCells = map[string]fieldnames.Column{"id": {Member: "id"}, "code": {Member: "code"}}
 
 func (b *Bulk) undoRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	var stored struct {

@@ -3,9 +3,9 @@ package campaigns
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // documentEdit creates, changes or deletes a document.

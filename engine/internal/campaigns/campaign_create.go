@@ -11,15 +11,15 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -316,7 +316,7 @@ func checkPublishedFor(c *core.Call, text string) error {
 	if text == "" {
 		return nil
 	}
-	if _, err := promo.ReadSpan("activity_duration_after_publishing", text); err != nil {
+	if _, err := discount.ReadSpan("activity_duration_after_publishing", text); err != nil {
 		var bad *wire.FieldError
 		if errors.As(err, &bad) {
 			return core.Field(c, wire.KeyInvalidCampaignParams, "activity_duration_after_publishing", bad.Message)

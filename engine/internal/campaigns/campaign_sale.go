@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +44,7 @@ func checkSaleDiscount(c *core.Call, campaign *catalog.Campaign, encoded []byte)
 		return nil
 	}
 
-	d, _, err := promo.DecodeDiscount(encoded)
+	d, _, err := discount.DecodeDiscount(encoded)
 	if err != nil {
 		return core.AsWire(c, err)
 	}

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,22 +48,22 @@ func (o *offer) mayFollowCodes(hasCondition func(*catalog.ValidationRule) bool) 
 
 // discountsOnlyShipping also recognizes the project's own shipping IDs. A collection could gain other products.
 func (o *offer) discountsOnlyShipping(tier *offerterms.TierBody) bool {
-	d, _, err := promo.DecodeDiscount(tier.Discount)
+	d, _, err := discount.DecodeDiscount(tier.Discount)
 	if err != nil {
 		return false
 	}
 
-	if d.Kind == promo.Unit {
+	if d.Kind == discount.Unit {
 		return o.isShipping(d.UnitType)
 	}
 
-	isOther := func(t promo.Target) bool { return t.Collection || !o.isShipping(cmp.Or(t.ID, t.SourceID)) }
+	isOther := func(t discount.Target) bool { return t.Collection || !o.isShipping(cmp.Or(t.ID, t.SourceID)) }
 
 	return len(d.ApplicableTo) > 0 && !slices.ContainsFunc(d.ApplicableTo, isOther)
 }
 
 func (o *offer) isShipping(ref string) bool {
-	project, item := o.view.Project(o.campaign.Project), promo.Item{ProductID: ref}
+	project, item := o.view.Project(o.campaign.Project), discount.Item{ProductID: ref}
 
 	if d, ok := o.view.DocumentByRef(project.Ordinal, catalog.DocumentProduct, ref); ok {
 		item.SourceID = d.Key

@@ -1,10 +1,10 @@
 package campaigns
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,7 +35,7 @@ var tierFields = map[string]tierField{
 
 // shownDiscount returns nil for an absent or unreadable discount, which applies to nothing.
 func shownDiscount(encoded []byte) *wire.Discount {
-	discount, _, err := promo.DecodeDiscount(encoded)
+	discount, _, err := discount.DecodeDiscount(encoded)
 	if err != nil {
 		return nil
 	}

@@ -5,16 +5,16 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -149,10 +149,10 @@ func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g
 // Product reads a product by its id or source id.
 func (svc *Service) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
 	d, err := svc.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
-	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
+	if core.IsKey(err, wire.KeyNotFound) && (ref == discount.ShippingUnit || ref == discount.ShippingSource) {
 		createdAt := domain.ProjectOf(&c, svc.core.Catalog.View()).Created
-		return render.ProductWithSKUs(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: createdAt, Updated: createdAt,
-			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + promo.ShippingName + `"}`)}), nil
+		return render.ProductWithSKUs(svc.core.Catalog.View(), &catalog.Document{ID: discount.ShippingUnit, Key: discount.ShippingSource, Created: createdAt, Updated: createdAt,
+			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + discount.ShippingName + `"}`)}), nil
 	}
 	if err != nil {
 		return nil, err

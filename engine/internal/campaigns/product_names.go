@@ -3,9 +3,9 @@ package campaigns
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // ProductNames finds a project's products by name.
@@ -28,7 +28,7 @@ func (svc *Service) ProductNames(ctx context.Context, project uint32) (ProductNa
 func (n ProductNames) Find(requested string) (ids []string, isID bool) {
 	_, isProduct := n.view.DocumentByRef(n.project, catalog.DocumentProduct, requested)
 	_, isSKU := n.view.DocumentByRef(n.project, catalog.DocumentSKU, requested)
-	isShipping := requested == promo.ShippingUnit || requested == promo.ShippingSource
+	isShipping := requested == discount.ShippingUnit || requested == discount.ShippingSource
 
 	if isProduct || isSKU || isShipping {
 		return nil, true

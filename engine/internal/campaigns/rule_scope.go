@@ -6,21 +6,21 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A rule's applicable_to is stored among its conditions under promo.ScopeKey, but rendered
+// A rule's applicable_to is stored among its conditions under discount.ScopeKey, but rendered
 // separately.
 
 // splitRules separates stored rules from their scope, if any.
 func splitRules(stored wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
 	var members map[string]json.RawMessage
 	scope = new(wire.RuleTargetsAsked)
-	if json.Unmarshal(stored, &members) != nil || members[promo.ScopeKey] == nil || wire.Decode(members[promo.ScopeKey], scope) != nil {
+	if json.Unmarshal(stored, &members) != nil || members[discount.ScopeKey] == nil || wire.Decode(members[discount.ScopeKey], scope) != nil {
 		return stored, nil
 	}
-	delete(members, promo.ScopeKey)
+	delete(members, discount.ScopeKey)
 	return wire.Raw(domain.MustJSON(members)), scope
 }
 
@@ -33,7 +33,7 @@ func joinRules(c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire
 	if len(rules) > 0 && json.Unmarshal(rules, &members) != nil {
 		return nil, core.Field(c, wire.KeyInvalidValidationRules, "rules", "must be an object of rules")
 	}
-	members[promo.ScopeKey] = json.RawMessage(domain.MustJSON(scope))
+	members[discount.ScopeKey] = json.RawMessage(domain.MustJSON(scope))
 	return wire.Raw(domain.MustJSON(members)), nil
 }
 

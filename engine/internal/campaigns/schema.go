@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,7 +41,7 @@ func (svc *Service) PutMetadataSchema(ctx context.Context, c core.Call, ref stri
 				return nil, err
 			}
 			s.Properties, s.DefinedOnly = s.Properties.Patch(req.Properties), req.AllowDefinedOnly.Or(s.DefinedOnly)
-			if _, err := promo.ReadSchema(s.Properties, s.DefinedOnly); err != nil {
+			if _, err := discount.ReadSchema(s.Properties, s.DefinedOnly); err != nil {
 				return nil, err
 			}
 			return json.Marshal(&s)

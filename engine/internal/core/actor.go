@@ -1,7 +1,7 @@
 package core
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // A shard record's actor is an API key ordinal, a team member ordinal with catalog.ActorStaff, or

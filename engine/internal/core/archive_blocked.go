@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +52,7 @@ const archiveRemoteDetails = "The request needs old records that are not on this
 // unreachable, or nil for any other error. The outcome can be unknown, because responses are rendered
 // from the archive too.
 func archiveBlockedError(c *Call, err error) *wire.Error {
-	if errors.Is(err, history.ErrUnavailable) {
+	if errors.Is(err, archive.ErrUnavailable) {
 		return temporaryFailure(c, archiveRemoteDetails)
 	}
 
@@ -60,7 +60,7 @@ func archiveBlockedError(c *Call, err error) *wire.Error {
 		return Fail(c, wire.KeyOutcomeUnknown, archiveBlockedDetails)
 	}
 
-	if errors.Is(err, history.ErrDamaged) {
+	if errors.Is(err, archive.ErrDamaged) {
 		return Fail(c, wire.KeyOutcomeUnknown, archiveDamagedDetails)
 	}
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -31,7 +31,7 @@ func (g *ShardGroup) NewestArchived(search *ArchiveSearch, rec *shard.Record) (b
 	}
 
 	b, err := g.History.Newest(nil, search.Trace, max(search.From, search.Candidates.UpTo+1), search.Match)
-	if errors.Is(err, history.ErrNotFound) {
+	if errors.Is(err, archive.ErrNotFound) {
 		b, err = g.newestCandidate(search)
 	}
 	if err != nil || b == nil {

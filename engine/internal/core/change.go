@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -9,12 +9,12 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/clock"
-	"github.com/scrip-engine/scrip/internal/loglimit"
-	"github.com/scrip-engine/scrip/internal/pace"
-	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/i18n/languages"
+	"github.com/scrip-engine/scrip/internal/storage/pace"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
+	"github.com/scrip-engine/scrip/internal/sys/loglimit"
 )
 
 // Core holds an engine's state and write paths. After New, the code that opens the data directory

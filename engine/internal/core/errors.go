@@ -7,12 +7,12 @@ import (
 	"io/fs"
 	"net/http"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/messages"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/i18n/messages"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,7 +96,7 @@ func Replication(c *Call, err error) *wire.Error {
 		return Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
 	case errors.Is(err, shard.ErrUndecided):
 		return Fail(c, wire.KeyUnavailable, undecidedDetails)
-	case errors.Is(err, history.ErrUnavailable): // while checking the command's key
+	case errors.Is(err, archive.ErrUnavailable): // while checking the command's key
 		return Fail(c, wire.KeyUnavailable, archiveRemoteDetails)
 	case errors.Is(err, raftstore.ErrRemoved):
 		return Fail(c, wire.KeyUnavailable, "This node was removed from the cluster: use another node")

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestFailedReadIsTemporary(t *testing.T) {
-	for _, cause := range []error{views.ErrNotReady, history.ErrUnavailable} {
+	for _, cause := range []error{views.ErrNotReady, archive.ErrUnavailable} {
 		for hasCommand, want := range map[bool]string{false: wire.KeyUnavailable, true: wire.KeyOutcomeUnknown} {
 			var c Call
 			c.Caller.state.HasCommand = hasCommand

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // runIdleInterval is the time without a change after which a run of changes is ended.

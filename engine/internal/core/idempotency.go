@@ -5,8 +5,8 @@ import (
 	"errors"
 	"math/rand/v2"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -199,7 +199,7 @@ func (co *Core) TracesOf(b []byte) (t shard.Traces, traces [2]uint64, err error)
 	}
 	var rec shard.Record
 	if err := shard.DecodeRecord(b, &rec); err != nil {
-		return t, traces, errors.Join(history.ErrDamaged, err)
+		return t, traces, errors.Join(archive.ErrDamaged, err)
 	}
 	if source := rec.OrderNumber(); len(source) > 0 {
 		own := shard.ReceiptTrace(shard.KindRedeem, rec.ID.Slot, uint64(rec.Ordinal), co.OrderKey(rec.Project, string(source)))

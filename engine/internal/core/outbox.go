@@ -7,8 +7,8 @@ import (
 
 	"github.com/cenkalti/backoff/v7"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Outbound emails and events are queued in the catalog and retried with backoff.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 func TestEveryQuotaErrorStatesItsMaximum(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"encoding/base32"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // TokenBytes gives 256 random bits, so storing a plain SHA-256 is both safe and fast.

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/retired"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -19,7 +19,7 @@ type ShardGroup struct {
 	Log   *shardLog
 	Bloom *bloomFilter
 	// History stores the shard's archived records.
-	History *history.Store
+	History *archive.Store
 	// Retired finds the shard's retired codes.
 	Retired  RetiredIndex
 	freeOnce sync.Once

@@ -1,7 +1,7 @@
 package core
 
 import (
-	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/internal/sys/tracing"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )

@@ -52,7 +52,7 @@ func (svc *Service) CheckConsentNames(c *core.Call, requested wire.Raw) error {
 		Name  json.RawMessage `json:"display_name"`
 		Names json.RawMessage `json:"display_names"`
 	}
-	_ = json.Unmarshal(requested, &properties) // promo.ReadSchema reports type errors, here and below
+	_ = json.Unmarshal(requested, &properties) // discount.ReadSchema reports type errors, here and below
 	for _, id := range slices.Sorted(maps.Keys(properties)) {
 		p, name := properties[id], ""
 		if p.Name == nil && p.Names == nil {

@@ -3,11 +3,11 @@ package customers
 import (
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -63,6 +63,6 @@ func (svc *Service) summaryOf(p *catalog.Project, id coupon.ID) (wire.Raw, bool)
 }
 
 // meetsFilter evaluates the filter of a segment.
-func (svc *Service) meetsFilter(p *catalog.Project, filter *promo.Filter, now int64, field func(string) []byte) bool {
+func (svc *Service) meetsFilter(p *catalog.Project, filter *discount.Filter, now int64, field func(string) []byte) bool {
 	return filter.Meets(now, svc.domain.ZoneOf(p, new(catalog.Campaign)), field)
 }

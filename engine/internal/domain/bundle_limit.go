@@ -4,20 +4,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // CheckBundleFits rejects an encoded discount whose bundle exceeds a unit limit, and reports field.
 // Store limits are ignored, since the bundle may still apply elsewhere.
-func CheckBundleFits(c *core.Call, key, field string, discount []byte, limits []catalog.Limit) error {
+func CheckBundleFits(c *core.Call, key, field string, benefit []byte, limits []catalog.Limit) error {
 	limitsUnits := func(l catalog.Limit) bool { return l.Measure == wire.MeasureUnits && l.Scope != wire.ScopePerBranch }
-	if len(discount) == 0 || !slices.ContainsFunc(limits, limitsUnits) {
+	if len(benefit) == 0 || !slices.ContainsFunc(limits, limitsUnits) {
 		return nil
 	}
-	d, _, err := promo.DecodeDiscount(discount)
+	d, _, err := discount.DecodeDiscount(benefit)
 	if err != nil {
 		return core.AsWire(c, err)
 	}

@@ -1,8 +1,8 @@
 package domain
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // limitCaches bounds the caches that promotions fill, by estimated bytes. Each has room for 10,000

@@ -10,9 +10,9 @@ import (
 
 	"golang.org/x/text/language"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -72,7 +72,7 @@ func DisplayName(c *core.Call, m *catalog.Campaign) string {
 }
 
 func DisplayNameIn(c *core.Call, name string, byLanguage json.RawMessage) string {
-	names := promo.Message{Text: name}
+	names := discount.Message{Text: name}
 	if len(byLanguage) > 0 && json.Unmarshal(byLanguage, &names.In) != nil {
 		return name // written by a newer version
 	}
@@ -100,8 +100,8 @@ func (n *DisplayNames) Of(m *catalog.Campaign) string {
 		return m.DisplayName
 	}
 
-	names, ok := n.svc.displayNames.Find(m, func() (promo.Message, error) {
-		decoded := promo.Message{Text: m.DisplayName}
+	names, ok := n.svc.displayNames.Find(m, func() (discount.Message, error) {
+		decoded := discount.Message{Text: m.DisplayName}
 		err := json.Unmarshal(m.DisplayNames, &decoded.In)
 
 		return decoded, err

@@ -5,11 +5,11 @@ import (
 	"encoding/hex"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +30,7 @@ func (k *termsCache) Of(d *catalog.Document) (*offerterms.CompiledTerms, bool) {
 		if err := json.Unmarshal(t.Schedule, &w); err != nil {
 			return t, err
 		}
-		schedule, err := promo.ReadSchedule(&w)
+		schedule, err := discount.ReadSchedule(&w)
 		t.CompiledSchedule = &schedule
 		return t, err
 	})

@@ -1,9 +1,9 @@
 package domain
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,7 +29,7 @@ func CheckSpec(c *core.Call, sp *shard.Spec) error {
 		{"metadata", sp.Metadata, coupon.MetadataBytesMax},
 		{"additional_info", sp.Info, coupon.MetadataBytesMax},
 		{"category", sp.Category, coupon.NameBytesMax},
-		{"discount", sp.Discount, promo.DiscountBytesMax},
+		{"discount", sp.Discount, discount.DiscountBytesMax},
 	} {
 		if err := core.CheckBytes(c, wire.KeyInvalidVoucher, f.name, len(f.value), f.most); err != nil {
 			return err

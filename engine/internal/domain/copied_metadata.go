@@ -3,7 +3,7 @@ package domain
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
 

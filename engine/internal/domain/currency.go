@@ -1,8 +1,8 @@
 package domain
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // CheckCurrency rejects a requested currency that differs from the expected one. An empty one is

@@ -5,9 +5,9 @@ import (
 	"crypto/rand"
 	"errors"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -50,7 +50,7 @@ func isMetadata(tag shard.Tag) bool {
 
 func isMetadataOrLines(tag shard.Tag) bool { return isMetadata(tag) || tag == shard.TagItems }
 
-func (t *MetadataCipher) schema(object string) *promo.Schema {
+func (t *MetadataCipher) schema(object string) *discount.Schema {
 	return t.E.schemaOf(t.V, t.Project, object)
 }
 
@@ -62,7 +62,7 @@ func (t *MetadataCipher) redact(tag shard.Tag, requested []byte) []byte {
 	case tag == shard.TagMetadata && (t.Kind == shard.KindRedeem || t.Kind == shard.KindOrder):
 		return t.schema(SchemaRedemption).WithoutTexts(requested, t.schema)
 	case tag == shard.TagMetadata:
-		return (*promo.Schema)(nil).WithoutTexts(requested, t.schema)
+		return (*discount.Schema)(nil).WithoutTexts(requested, t.schema)
 	}
 	return t.redactLines(requested)
 }

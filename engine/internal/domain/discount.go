@@ -7,16 +7,16 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // CompileDiscount validates and encodes a discount. Errors use key, and field prefixes their path.
 func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key string) ([]byte, error) {
-	d, err := promo.FromRequest(w)
+	d, err := discount.FromRequest(w)
 	var invalid *wire.FieldError
 	if errors.As(err, &invalid) {
 		return nil, core.Field(c, key, field+invalid.Field, invalid.Message)
@@ -24,7 +24,7 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	return promo.AppendDiscount(nil, &d), nil
+	return discount.AppendDiscount(nil, &d), nil
 }
 
 // capsOnlyProducts reports whether a discount, which may be nil, has a cap on each product but is silent on
@@ -54,36 +54,36 @@ func (svc *Service) CheckTotalCap(c *core.Call, d *wire.Discount, path string) e
 
 // discountCache holds decoded discounts, which are shared and must not be modified.
 type discountCache struct {
-	campaigns core.Decoded[catalog.Campaign, promo.Discount]
+	campaigns core.Decoded[catalog.Campaign, discount.Discount]
 	// codes caches the discounts of individual codes by checksum. A collision evicts the older entry.
 	codes [256]atomic.Pointer[codeDiscount]
 }
 
 type codeDiscount struct {
 	encoded  string
-	discount promo.Discount
+	discount discount.Discount
 }
 
 // Of returns a code's own discount, or else its campaign's.
-func (d *discountCache) Of(c *catalog.Campaign, v *shard.CodeView) (*promo.Discount, bool) {
+func (d *discountCache) Of(c *catalog.Campaign, v *shard.CodeView) (*discount.Discount, bool) {
 	if len(v.Discount) > 0 {
 		return d.decode(v.Discount)
 	}
 	if c == nil || len(c.Voucher.Discount) == 0 {
 		return nil, false
 	}
-	return d.campaigns.Find(c, func() (promo.Discount, error) {
-		discount, _, err := promo.DecodeDiscount(c.Voucher.Discount)
+	return d.campaigns.Find(c, func() (discount.Discount, error) {
+		discount, _, err := discount.DecodeDiscount(c.Voucher.Discount)
 		return discount, err
 	})
 }
 
-func (d *discountCache) decode(encoded []byte) (*promo.Discount, bool) {
+func (d *discountCache) decode(encoded []byte) (*discount.Discount, bool) {
 	slot := &d.codes[uint8(xxhash.Sum64(encoded))]
 	if cached := slot.Load(); cached != nil && cached.encoded == string(encoded) {
 		return &cached.discount, true
 	}
-	discount, _, err := promo.DecodeDiscount(bytes.Clone(encoded))
+	discount, _, err := discount.DecodeDiscount(bytes.Clone(encoded))
 	if err != nil {
 		return nil, false
 	}

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"log/slog"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/retiredindex"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/retiredindex"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,11 +20,11 @@ import (
 // move cannot hide it.
 
 // HistoryFiltersMax bounds the memory of all history filters.
-const HistoryFiltersMax = history.DefaultFilterBytes
+const HistoryFiltersMax = archive.DefaultFilterBytes
 
 // OpenHistory opens a shard's archive. It must run before log replay.
 func (svc *Service) OpenHistory(g *core.ShardGroup) error {
-	err := svc.node.OpenArchive(g, history.Config{Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
+	err := svc.node.OpenArchive(g, archive.Config{Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
 		FilterBytes: HistoryFiltersMax / int64(svc.core.Catalog.View().Cluster().Shards)})
 	if err != nil {
 		return fmt.Errorf("history of shard %d: %w", g.Index, err)
@@ -35,7 +35,7 @@ func (svc *Service) OpenHistory(g *core.ShardGroup) error {
 	return nil
 }
 
-// SeqOfRecord satisfies history.Config.
+// SeqOfRecord satisfies archive.Config.
 func SeqOfRecord(b []byte) uint64 {
 	if !shard.IsRecord(b) {
 		return 0
@@ -68,7 +68,7 @@ func CheckHistory(g *core.ShardGroup) error {
 
 func decodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
 	switch {
-	case errors.Is(err, history.ErrNotFound):
+	case errors.Is(err, archive.ErrNotFound):
 		return false, nil
 	case err != nil:
 		return false, fmt.Errorf("%w: %w", node.ErrHistory, err)

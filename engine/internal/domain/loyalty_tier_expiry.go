@@ -6,9 +6,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,7 +53,7 @@ func checkTiersExpiration(w *wire.TiersExpiration) (field, reason string) {
 		return ".expiration_date.rounding", "needs a type, and with CUSTOM a value from 0 for January to 11"
 	}
 	var bad *wire.FieldError
-	if _, err := promo.ReadSpan("extend", end.Extend); end.Extend != "" && errors.As(err, &bad) {
+	if _, err := discount.ReadSpan("extend", end.Extend); end.Extend != "" && errors.As(err, &bad) {
 		return ".expiration_date.extend", bad.Message
 	}
 	return "", ""
@@ -75,7 +75,7 @@ type tierClock struct {
 	zone   *time.Location
 	months int // qualification period; 0 if tiers follow the balance
 	end    wire.TierEnd
-	extend *promo.Span
+	extend *discount.Span
 }
 
 // tierClockOf returns nil if tiers expire as soon as the balance drops.
@@ -85,7 +85,7 @@ func (svc *Service) tierClockOf(v catalog.View, program *catalog.Campaign) *tier
 		return nil
 	}
 	k := &tierClock{zone: svc.ZoneOf(v.Project(program.Project), program), months: monthsOfPeriod[w.QualificationPeriod], end: *w.ExpirationDate}
-	if span, err := promo.ReadSpan("extend", k.end.Extend); err == nil { // otherwise unset
+	if span, err := discount.ReadSpan("extend", k.end.Extend); err == nil { // otherwise unset
 		k.extend = &span
 	}
 	return k

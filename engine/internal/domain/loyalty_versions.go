@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // ProgramAt returns a loyalty program as it was at a catalog index, or nil if it has been deleted.

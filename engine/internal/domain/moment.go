@@ -3,10 +3,10 @@ package domain
 import (
 	"errors"
 
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 )
 
 // RollbackAsOf reads the last rollback of a redemption up to a moment.

@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // ResolveUnits completes a unit discount with IDs, names and prices from the catalog. Its own values
 // take precedence.
-func (svc *Service) ResolveUnits(v catalog.View, project uint32, d *promo.Discount) *promo.Discount {
+func (svc *Service) ResolveUnits(v catalog.View, project uint32, d *discount.Discount) *discount.Discount {
 	products := svc.HasProducts(v, project)
 	full := *d
 	if full.UnitType != "" {
@@ -26,9 +26,9 @@ func (svc *Service) ResolveUnits(v catalog.View, project uint32, d *promo.Discou
 	return &full
 }
 
-func (svc *Service) fillUnits(v catalog.View, project uint32, products bool, unit string, product, sku *promo.Ref) {
-	if unit == promo.ShippingUnit || unit == promo.ShippingSource {
-		fillRef(product, promo.ShippingUnit, promo.ShippingSource, promo.ShippingName, nil)
+func (svc *Service) fillUnits(v catalog.View, project uint32, products bool, unit string, product, sku *discount.Ref) {
+	if unit == discount.ShippingUnit || unit == discount.ShippingSource {
+		fillRef(product, discount.ShippingUnit, discount.ShippingSource, discount.ShippingName, nil)
 	}
 	if !products {
 		return
@@ -47,7 +47,7 @@ func (svc *Service) fillUnits(v catalog.View, project uint32, products bool, uni
 	}
 }
 
-func fillRef(to *promo.Ref, id, source, name string, price *int64) {
+func fillRef(to *discount.Ref, id, source, name string, price *int64) {
 	to.ID, to.SourceID, to.Name = cmp.Or(to.ID, id), cmp.Or(to.SourceID, source), cmp.Or(to.Name, name)
 	if price != nil && !to.HasPrice {
 		to.Price, to.HasPrice = *price, true

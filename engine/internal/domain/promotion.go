@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,7 +48,7 @@ func DecodeTier(d *catalog.Document) (t offerterms.Tier, err error) {
 	if err = json.Unmarshal(d.Body, &t.TierBody); err != nil {
 		return t, err
 	}
-	if t.CompiledDiscount, _, err = promo.DecodeDiscount(t.Discount); err != nil {
+	if t.CompiledDiscount, _, err = discount.DecodeDiscount(t.Discount); err != nil {
 		return t, err
 	}
 	t.CompiledSchedule, err = ReadSchedule(t.Schedule)
@@ -59,7 +59,7 @@ func DecodeTier(d *catalog.Document) (t offerterms.Tier, err error) {
 	return t, err
 }
 
-func ReadSchedule(text json.RawMessage) (*promo.Schedule, error) {
+func ReadSchedule(text json.RawMessage) (*discount.Schedule, error) {
 	if len(text) == 0 {
 		return nil, nil
 	}
@@ -67,7 +67,7 @@ func ReadSchedule(text json.RawMessage) (*promo.Schedule, error) {
 	if err := json.Unmarshal(text, &w); err != nil {
 		return nil, err
 	}
-	schedule, err := promo.ReadSchedule(&w)
+	schedule, err := discount.ReadSchedule(&w)
 	return &schedule, err
 }
 

@@ -3,9 +3,9 @@ package domain
 import (
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,7 +26,7 @@ func CompileSchedule(c *core.Call, w *wire.Schedule) (json.RawMessage, error) {
 	if w.Empty() {
 		return nil, nil
 	}
-	if _, err := promo.ReadSchedule(w); err != nil {
+	if _, err := discount.ReadSchedule(w); err != nil {
 		return nil, core.AsWire(c, err)
 	}
 	text, err := json.Marshal(w)

@@ -7,9 +7,9 @@ import (
 	"errors"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,16 +22,16 @@ type SchemaContent struct {
 }
 
 type schemaCache struct {
-	core.Decoded[catalog.Document, promo.Schema]
+	core.Decoded[catalog.Document, discount.Schema]
 }
 
-func (k *schemaCache) Of(d *catalog.Document) (*promo.Schema, bool) {
-	return k.Find(d, func() (schema promo.Schema, err error) {
+func (k *schemaCache) Of(d *catalog.Document) (*discount.Schema, bool) {
+	return k.Find(d, func() (schema discount.Schema, err error) {
 		var content SchemaContent
 		if err := json.Unmarshal(d.Body, &content); err != nil {
 			return schema, err
 		}
-		read, err := promo.ReadSchema(content.Properties, content.DefinedOnly)
+		read, err := discount.ReadSchema(content.Properties, content.DefinedOnly)
 		if err != nil {
 			return schema, err
 		}
@@ -68,7 +68,7 @@ func (svc *Service) CheckChangedMetadata(c *core.Call, object string, before, no
 }
 
 // schemaOf returns nil if there is no schema.
-func (svc *Service) schemaOf(v catalog.View, project uint32, name string) *promo.Schema {
+func (svc *Service) schemaOf(v catalog.View, project uint32, name string) *discount.Schema {
 	d, ok := v.DocumentByRef(project, catalog.DocumentSchema, name)
 	if !ok {
 		return nil
@@ -79,19 +79,19 @@ func (svc *Service) schemaOf(v catalog.View, project uint32, name string) *promo
 }
 
 func (svc *Service) CheckSchema(v catalog.View, c *core.Call, object, field string, metadata []byte) error {
-	return svc.checkSchema(v, c, object, field, metadata, func(s *promo.Schema) *promo.Schema { return s })
+	return svc.checkSchema(v, c, object, field, metadata, func(s *discount.Schema) *discount.Schema { return s })
 }
 
 // CheckPartialSchema is CheckSchema for metadata to which a later request may add required keys.
 func (svc *Service) CheckPartialSchema(v catalog.View, c *core.Call, object, field string, metadata []byte) error {
-	return svc.checkSchema(v, c, object, field, metadata, (*promo.Schema).WithoutRequired)
+	return svc.checkSchema(v, c, object, field, metadata, (*discount.Schema).WithoutRequired)
 }
 
-func (svc *Service) checkSchema(v catalog.View, c *core.Call, object, field string, metadata []byte, adapt func(*promo.Schema) *promo.Schema) error {
+func (svc *Service) checkSchema(v catalog.View, c *core.Call, object, field string, metadata []byte, adapt func(*discount.Schema) *discount.Schema) error {
 	if len(metadata) <= len("{}") || !v.HasDocuments() {
 		return nil
 	}
-	named := func(name string) *promo.Schema { return svc.schemaOf(v, c.Caller.Project, name) }
+	named := func(name string) *discount.Schema { return svc.schemaOf(v, c.Caller.Project, name) }
 	schema := named(object)
 	if schema == nil {
 		return nil

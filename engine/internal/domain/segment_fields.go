@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -90,7 +90,7 @@ func CustomerFilter(c *core.Call, text wire.Raw) error {
 }
 
 func checkFilter(c *core.Call, text wire.Raw, known func(field string) bool) error {
-	f, err := promo.ReadFilter("filter", text)
+	f, err := discount.ReadFilter("filter", text)
 	if err != nil {
 		return core.AsWire(c, err)
 	}

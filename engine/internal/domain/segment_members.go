@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -60,7 +60,7 @@ func (m Members) Sorted() Members { return slices.Compact(slices.Sorted(slices.V
 
 // MemberSet is a decoded segment or collection.
 type MemberSet struct {
-	Filter  *promo.Filter // nil if static
+	Filter  *discount.Filter // nil if static
 	Members Members
 }
 
@@ -92,7 +92,7 @@ func (k *setCache) ofVersion(v catalog.View, d *catalog.Document) (*MemberSet, b
 			return set, err
 		}
 		if len(content.Filter) > 0 {
-			if set.Filter, err = promo.ReadFilter("filter", content.Filter); err == nil {
+			if set.Filter, err = discount.ReadFilter("filter", content.Filter); err == nil {
 				set.Filter.Fold("email") // case-insensitive, as in rules and lists
 			}
 			return set, err

@@ -8,8 +8,8 @@ import (
 	"time"
 	_ "time/tzdata"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // zones caches time zones by IANA name, since loading one reads a file. There are about 600.

@@ -3,9 +3,9 @@ package domain
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 )
 
 // Views forwards to a views.Views, and keeps its type out of the engine's packages. Each package whose

@@ -3,10 +3,10 @@ package events
 import (
 	"regexp"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/sinks"
-	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,7 +39,7 @@ var plainPath = regexp.MustCompile(`^(\w+://[^/?]*)/[\w.-]*(\?.*)?$`)
 
 // checkSecretReuse rejects a new address that would send the stored secret to other servers, or
 // with other TLS settings. An empty address leaves the stored one unchanged.
-func checkSecretReuse(c *core.Call, stored *sinks.Settings, address string, secret wire.Opt[string]) error {
+func checkSecretReuse(c *core.Call, stored *queues.Settings, address string, secret wire.Opt[string]) error {
 	endpoint := func(address string) string { return plainPath.ReplaceAllString(address, "$1$2") }
 	if _, given := secret.Get(); given || stored.Secret == "" || address == "" || endpoint(address) == endpoint(stored.Address) {
 		return nil

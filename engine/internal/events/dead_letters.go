@@ -14,12 +14,12 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -216,7 +216,7 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	if l.Truncated {
 		return core.Fail(&c, wire.KeyPayloadTooLarge, "The stored message is truncated: send it again")
 	}
-	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: input})
+	m := readMessage(&queues.Received{ID: l.MessageID, Place: d.ID, Body: input})
 	m.dedupKey = cmp.Or(l.KnownBy, m.dedupKey)
 	policy := body.policy(e.sourceState(sourceDoc))
 	policy.isReviewed = true

@@ -3,8 +3,8 @@ package events
 import (
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // Renumber implements core.Renumber for webhooks and sinks. They may repeat events, but skip none.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 type upperCursors struct{ core.Sequences }

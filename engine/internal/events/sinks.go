@@ -7,10 +7,10 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,15 +20,15 @@ import (
 // SinkOpener validates sink addresses and connects to them.
 type SinkOpener interface {
 	// CheckSink validates a sink's settings.
-	CheckSink(s *sinks.Settings) error
-	OpenSink(ctx context.Context, s *sinks.Settings) (sinks.Sink, error)
+	CheckSink(s *queues.Settings) error
+	OpenSink(ctx context.Context, s *queues.Settings) (queues.Sink, error)
 	// OpenTables is OpenSink for a database, whose tables belong to one sink.
-	OpenTables(ctx context.Context, s *sinks.Settings, sink string) (sinks.Tables, error)
+	OpenTables(ctx context.Context, s *queues.Settings, sink string) (queues.Tables, error)
 }
 
 type sinkBody struct {
 	Name string `json:"name"`
-	sinks.Settings
+	queues.Settings
 	Events    []string `json:"events"`
 	Campaigns []string `json:"campaigns,omitempty"`
 	Active    bool     `json:"active"`
@@ -85,7 +85,7 @@ func (e *Events) CreateSink(ctx context.Context, c core.Call, req *wire.SinkPut)
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSink) >= sinksMax {
 		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d sinks", sinksMax))
 	}
-	body := sinkBody{Active: true, Settings: sinks.Settings{Subject: sinks.DefaultSubject}, Events: []string{allEvents}}
+	body := sinkBody{Active: true, Settings: queues.Settings{Subject: queues.DefaultSubject}, Events: []string{allEvents}}
 	if err := e.changeSink(ctx, &c, &body, req); err != nil {
 		return nil, err
 	}
@@ -171,7 +171,7 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 	if err := e.queues.CheckSink(&body.Settings); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "address", err.Error())
 	}
-	if err := sinks.CheckSubject(body.Subject); err != nil {
+	if err := queues.CheckSubject(body.Subject); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "subject", err.Error())
 	}
 	if req.Events != nil {

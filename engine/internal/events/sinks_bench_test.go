@@ -12,9 +12,9 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/internal/dev/natstest"
 	"github.com/scrip-engine/scrip/internal/dev/rabbittest"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ const hotEvents = 10 * sinkBatch
 // that publishes the same messages from memory. Each iteration runs both, in alternating order.
 func BenchmarkHotCode(b *testing.B) {
 	w := bootstraptest.New(b, 1)
-	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, sinks.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }})
+	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, queues.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }})
 	sellHotCode(w, hotEvents)
 	sink := func(address, subject string, pipeline bool) *sinkWorker {
 		return manualSink(w, e, &wire.SinkPut{Address: address, Subject: subject, Pipeline: wire.Some(pipeline), Events: []string{"redemption.succeeded"}})
@@ -47,8 +47,8 @@ func BenchmarkHotCode(b *testing.B) {
 
 // bareClient uses a broker's client library directly.
 type bareClient struct {
-	publish func([]*sinks.Message) // returns once all are confirmed
-	drain   func() int             // empties the destination and returns how many messages it had
+	publish func([]*queues.Message) // returns once all are confirmed
+	drain   func() int              // empties the destination and returns how many messages it had
 }
 
 func compareRates(b *testing.B, l *sinkWorker, bare bareClient) {
@@ -59,7 +59,7 @@ func compareRates(b *testing.B, l *sinkWorker, bare bareClient) {
 			b.Fatal("cannot open the journal")
 		}
 	}
-	var batches [][]*sinks.Message
+	var batches [][]*queues.Message
 	for rewind(); l.read(); l.pending = nil {
 		batches = append(batches, l.pending)
 	}
@@ -108,7 +108,7 @@ func bareNATS(b *testing.B, js jetstream.JetStream) bareClient {
 	stream, err := js.CreateStream(b.Context(), config)
 	benchOK(b, err)
 	return bareClient{
-		publish: func(batch []*sinks.Message) {
+		publish: func(batch []*queues.Message) {
 			for _, m := range batch {
 				_, err := js.PublishAsync("scrip."+m.Type, m.Body, jetstream.WithMsgID(m.ID))
 				benchOK(b, err)
@@ -130,7 +130,7 @@ func bareRabbitMQ(b *testing.B, ch *amqp.Channel, queue string) bareClient {
 	benchOK(b, ch.Confirm(false))
 	confirms := ch.NotifyPublish(make(chan amqp.Confirmation, sinkBatch))
 	return bareClient{
-		publish: func(batch []*sinks.Message) {
+		publish: func(batch []*queues.Message) {
 			for _, m := range batch {
 				benchOK(b, ch.Publish(queue, m.Type, false, false, amqp.Publishing{MessageId: m.ID, Body: m.Body, DeliveryMode: amqp.Persistent}))
 			}

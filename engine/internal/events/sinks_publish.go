@@ -6,7 +6,7 @@ import (
 	"hash/fnv"
 	"sync"
 
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 )
 
 const (
@@ -16,13 +16,13 @@ const (
 	pipelineMin = 8
 )
 
-// batchPublisher is an optional interface of sinks.Sink. Package sinks documents its contract.
+// batchPublisher is an optional interface of queues.Sink. Package queues documents its contract.
 type batchPublisher interface {
-	PublishBatch(ctx context.Context, batch []*sinks.Message, confirmed []bool, mayReorder bool) error
+	PublishBatch(ctx context.Context, batch []*queues.Message, confirmed []bool, mayReorder bool) error
 }
 
 // publish sends a batch. It returns the messages to retry and the error of one of them.
-func (l *sinkWorker) publish(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+func (l *sinkWorker) publish(ctx context.Context, batch []*queues.Message) (left []*queues.Message, err error) {
 	if l.to == nil {
 		connecting, cancel := context.WithTimeout(ctx, sinkTimeout)
 		defer cancel()
@@ -43,7 +43,7 @@ func (l *sinkWorker) publish(ctx context.Context, batch []*sinks.Message) (left 
 
 // pipeline sends what the broker allows without waiting for each confirmation, and returns the
 // rest. Retries are not pipelined, because a broker that keeps rejecting would reorder them further.
-func (l *sinkWorker) pipeline(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+func (l *sinkWorker) pipeline(ctx context.Context, batch []*queues.Message) (left []*queues.Message, err error) {
 	to, ok := l.to.(batchPublisher)
 	if !ok || len(batch) < pipelineMin || l.state.Failing != 0 {
 		return batch, nil
@@ -65,7 +65,7 @@ func (l *sinkWorker) pipeline(ctx context.Context, batch []*sinks.Message) (left
 }
 
 // publishTogether calls PublishBatch, and counts the confirmed messages.
-func (l *sinkWorker) publishTogether(ctx context.Context, to batchPublisher, batch []*sinks.Message, mayReorder bool) ([]bool, error) {
+func (l *sinkWorker) publishTogether(ctx context.Context, to batchPublisher, batch []*queues.Message, mayReorder bool) ([]bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
 	defer cancel()
 
@@ -84,8 +84,8 @@ func (l *sinkWorker) publishTogether(ctx context.Context, to batchPublisher, bat
 }
 
 // publishInLanes sends each message once its predecessor with the same key is confirmed.
-func (l *sinkWorker) publishInLanes(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
-	lanes := map[uint32][]*sinks.Message{}
+func (l *sinkWorker) publishInLanes(ctx context.Context, batch []*queues.Message) (left []*queues.Message, err error) {
+	lanes := map[uint32][]*queues.Message{}
 	for _, m := range batch {
 		h := fnv.New32a()
 		_, _ = h.Write([]byte(m.Key)) // never fails
@@ -101,7 +101,7 @@ func (l *sinkWorker) publishInLanes(ctx context.Context, batch []*sinks.Message)
 				failed := l.to.Publish(sending, m)
 				cancel()
 				mu.Lock()
-				var rejection *sinks.Refusal
+				var rejection *queues.Refusal
 				switch {
 				case failed == nil:
 					l.countSent(1)

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,14 +20,14 @@ type partialBroker struct {
 	singly []string
 }
 
-func (p *partialBroker) PublishBatch(_ context.Context, _ []*sinks.Message, confirmed []bool, mayReorder bool) error {
+func (p *partialBroker) PublishBatch(_ context.Context, _ []*queues.Message, confirmed []bool, mayReorder bool) error {
 	for i := range 5 {
 		confirmed[i] = mayReorder
 	}
 	return p.err
 }
 
-func (p *partialBroker) Publish(_ context.Context, m *sinks.Message) error {
+func (p *partialBroker) Publish(_ context.Context, m *queues.Message) error {
 	p.singly = append(p.singly, m.ID)
 	return nil
 }
@@ -47,11 +47,11 @@ func TestUnconfirmedEventsFollowThePipeline(t *testing.T) {
 	t.Parallel()
 	w := bootstraptest.New(t, 1)
 	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, new(queue))
-	var batch []*sinks.Message
+	var batch []*queues.Message
 	var ids []string
 	for i := range pipelineMin {
 		ids = append(ids, fmt.Sprint(i))
-		batch = append(batch, &sinks.Message{ID: ids[i]})
+		batch = append(batch, &queues.Message{ID: ids[i]})
 	}
 	for _, tc := range []struct {
 		name     string

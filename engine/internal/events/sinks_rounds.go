@@ -4,26 +4,26 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 )
 
 // publishInRounds sends the first message of every key together, then the second, and so on. No round
 // has two messages with one key, so a rejection cannot reorder them. It returns the messages of keys
 // that had a rejection, and those that remain when a round would be too small.
-func (l *sinkWorker) publishInRounds(ctx context.Context, to batchPublisher, batch []*sinks.Message) (left []*sinks.Message, err error) {
-	queues := queuesByKey(batch)
+func (l *sinkWorker) publishInRounds(ctx context.Context, to batchPublisher, batch []*queues.Message) (left []*queues.Message, err error) {
+	byKey := queuesByKey(batch)
 
-	for len(queues) >= pipelineMin && err == nil {
-		round := make([]*sinks.Message, len(queues))
-		for i, queue := range queues {
+	for len(byKey) >= pipelineMin && err == nil {
+		round := make([]*queues.Message, len(byKey))
+		for i, queue := range byKey {
 			round[i] = queue[0]
 		}
 
 		var confirmed []bool
 		confirmed, err = l.publishTogether(ctx, to, round, true)
 
-		remaining := queues[:0]
-		for i, queue := range queues {
+		remaining := byKey[:0]
+		for i, queue := range byKey {
 			switch {
 			case !confirmed[i]:
 				left = append(left, queue...)
@@ -31,14 +31,14 @@ func (l *sinkWorker) publishInRounds(ctx context.Context, to batchPublisher, bat
 				remaining = append(remaining, queue[1:])
 			}
 		}
-		queues = remaining
+		byKey = remaining
 	}
 
-	return append(left, slices.Concat(queues...)...), err
+	return append(left, slices.Concat(byKey...)...), err
 }
 
 // queuesByKey groups messages by key, and keeps the order within each key.
-func queuesByKey(batch []*sinks.Message) (queues [][]*sinks.Message) {
+func queuesByKey(batch []*queues.Message) (queues [][]*queues.Message) {
 	indexes := map[string]int{}
 
 	for _, m := range batch {

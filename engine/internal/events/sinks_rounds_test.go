@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +23,7 @@ type unorderedBroker struct {
 	batched int
 }
 
-func (b *unorderedBroker) PublishBatch(_ context.Context, batch []*sinks.Message, confirmed []bool, mayReorder bool) (err error) {
+func (b *unorderedBroker) PublishBatch(_ context.Context, batch []*queues.Message, confirmed []bool, mayReorder bool) (err error) {
 	if !mayReorder {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (b *unorderedBroker) PublishBatch(_ context.Context, batch []*sinks.Message
 	return err
 }
 
-func (b *unorderedBroker) Publish(_ context.Context, m *sinks.Message) error {
+func (b *unorderedBroker) Publish(_ context.Context, m *queues.Message) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 
@@ -60,12 +60,12 @@ func TestRoundsKeepTheOrderOfEachKey(t *testing.T) {
 	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, new(queue))
 
 	// Order n has n events, so the rounds have 12, 11, 10, 9 and 8 messages.
-	var batch []*sinks.Message
+	var batch []*queues.Message
 	want := map[string][]string{}
 
 	for order := 1; order <= 12; order++ {
 		for event := range order {
-			m := &sinks.Message{ID: fmt.Sprint(order, "/", event), Key: fmt.Sprint(order)}
+			m := &queues.Message{ID: fmt.Sprint(order, "/", event), Key: fmt.Sprint(order)}
 			batch = append(batch, m)
 			want[m.Key] = append(want[m.Key], m.ID)
 		}

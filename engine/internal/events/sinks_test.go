@@ -14,9 +14,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,12 +27,12 @@ type queue struct {
 	flaky   *rand.Rand // takes some messages and loses the answer, and loses others
 	refuses string     // the code whose events it will never take
 	got     []wire.Event
-	asked   *sinks.Settings
+	asked   *queues.Settings
 }
 
-func (q *queue) CheckSink(s *sinks.Settings) error { return s.Check() }
+func (q *queue) CheckSink(s *queues.Settings) error { return s.Check() }
 
-func (q *queue) OpenSink(_ context.Context, s *sinks.Settings) (sinks.Sink, error) {
+func (q *queue) OpenSink(_ context.Context, s *queues.Settings) (queues.Sink, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.asked = s; q.away {
@@ -41,13 +41,13 @@ func (q *queue) OpenSink(_ context.Context, s *sinks.Settings) (sinks.Sink, erro
 	return q, nil
 }
 
-func (q *queue) OpenTables(context.Context, *sinks.Settings, string) (sinks.Tables, error) {
+func (q *queue) OpenTables(context.Context, *queues.Settings, string) (queues.Tables, error) {
 	return nil, errors.New("no database")
 }
 
 func (q *queue) Close() {}
 
-func (q *queue) Publish(_ context.Context, m *sinks.Message) error {
+func (q *queue) Publish(_ context.Context, m *queues.Message) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	lost := errors.New("connection lost")
@@ -59,7 +59,7 @@ func (q *queue) Publish(_ context.Context, m *sinks.Message) error {
 		return fmt.Errorf("%+v is no event: %w", m, err)
 	}
 	if q.refuses != "" && event.Data.Code == q.refuses {
-		return &sinks.Refusal{Reason: "too large"}
+		return &queues.Refusal{Reason: "too large"}
 	}
 	if !slices.ContainsFunc(q.got, func(other wire.Event) bool { return other.ID == event.ID }) { // as by the id of the message
 		q.got = append(q.got, event)

@@ -9,12 +9,12 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/mails"
-	"github.com/scrip-engine/scrip/sinks"
-	"github.com/scrip-engine/scrip/webhooks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -58,9 +58,9 @@ type sinkWorker struct {
 	body  *sinkBody
 	state *sinkState
 	at    reports.EventCursor
-	to    sinks.Sink // nil while there is no connection
+	to    queues.Sink // nil while there is no connection
 	// pending holds the undelivered events before at; until is the time of the newest.
-	pending []*sinks.Message
+	pending []*queues.Message
 	until   int64
 	ahead   *sinkPage // the batch after at, if it has been prefetched
 
@@ -154,7 +154,7 @@ func (l *sinkWorker) step(ctx context.Context) (more bool) {
 
 // sinkPage is the result of reading one batch from the journals.
 type sinkPage struct {
-	messages   []*sinks.Message
+	messages   []*queues.Message
 	invalid    []sinkRejection // events that cannot be encoded
 	end        reports.EventCursor
 	until      int64 // the time of the last event read
@@ -239,12 +239,12 @@ func (l *sinkWorker) mayShareBroker() (shared bool) {
 	return shared
 }
 
-func messageOf(event *wire.Event) (*sinks.Message, error) {
+func messageOf(event *wire.Event) (*queues.Message, error) {
 	text, err := webhooks.Body(event)
 	if err != nil {
-		return nil, &sinks.Refusal{Reason: err.Error()}
+		return nil, &queues.Refusal{Reason: err.Error()}
 	}
-	return &sinks.Message{ID: event.ID, Type: event.Type, Key: orderKey(&event.Data), At: time.UnixMilli(int64(event.CreatedAt)), Body: text}, nil
+	return &queues.Message{ID: event.ID, Type: event.Type, Key: orderKey(&event.Data), At: time.UnixMilli(int64(event.CreatedAt)), Body: text}, nil
 }
 
 func (l *sinkWorker) reject(id, eventType, reason string) {

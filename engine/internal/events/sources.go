@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,13 +18,13 @@ import (
 // sourceOpener validates source addresses and connects to them.
 type sourceOpener interface {
 	// CheckSource validates a source's settings.
-	CheckSource(s *sinks.Settings) error
-	OpenSource(ctx context.Context, s *sinks.Settings, from sinks.From) (sinks.Source, error)
+	CheckSource(s *queues.Settings) error
+	OpenSource(ctx context.Context, s *queues.Settings, from queues.From) (queues.Source, error)
 }
 
 type sourceBody struct {
 	Name string `json:"name"`
-	sinks.Settings
+	queues.Settings
 	KeyID  string `json:"key_id"` // commands run with this key's permissions
 	Active bool   `json:"active"`
 	// Generation is the catalog generation in which the source was enabled. A restore changes it,
@@ -75,7 +75,7 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSource) >= sourcesMax {
 		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d sources", sourcesMax))
 	}
-	body := sourceBody{Active: true, RequireIDs: true, Generation: e.generation(), Settings: sinks.Settings{Subject: defaultSourceSubject}}
+	body := sourceBody{Active: true, RequireIDs: true, Generation: e.generation(), Settings: queues.Settings{Subject: defaultSourceSubject}}
 	if k := e.core.Catalog.View().Key(c.Caller.Key); k != nil && k.Project == c.Caller.Project {
 		body.KeyID = k.ID
 	}
@@ -142,7 +142,7 @@ func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePu
 	if err := opener.CheckSource(&body.Settings); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "address", err.Error())
 	}
-	if err := sinks.CheckSubject(body.Subject); err != nil {
+	if err := queues.CheckSubject(body.Subject); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "subject", err.Error())
 	}
 	if _, ok := e.access.ActsAs(c.Caller.Project, body.KeyID); !ok {
@@ -186,7 +186,7 @@ func (e *Events) renderSource(d *catalog.Document) *wire.Source {
 
 // sourceState is a source's progress, checkpointed in the catalog for the next leader.
 type sourceState struct {
-	Place      string `json:"place,omitempty"` // see sinks.Source
+	Place      string `json:"place,omitempty"` // see queues.Source
 	Taken      int64  `json:"taken,omitempty"`
 	Refused    int64  `json:"refused,omitempty"`
 	Known      int64  `json:"known,omitempty"`

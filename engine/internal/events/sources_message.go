@@ -8,11 +8,11 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/dryrun"
+	"github.com/scrip-engine/scrip/internal/api/dryrun"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +51,7 @@ const (
 
 const noID = "the message has no ID or stream position for deduplication: set id in the body, or message_id"
 
-func readMessage(r *sinks.Received) *inMessage {
+func readMessage(r *queues.Received) *inMessage {
 	m := &inMessage{body: r.Body, id: r.ID}
 	m.read()
 	if wire.Unkeyed(m.id) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ func TestMessageOrderingResolvesAliases(t *testing.T) {
 		t.Helper()
 		var batch []*inMessage
 		for i, body := range bodies {
-			batch = append(batch, readMessage(&sinks.Received{ID: fmt.Sprint("m", i), Body: []byte(body)}))
+			batch = append(batch, readMessage(&queues.Received{ID: fmt.Sprint("m", i), Body: []byte(body)}))
 		}
 		w.OK(w.events.resolveSubjects(t.Context(), w.Call.Caller.Project, batch))
 		order := dependencies{map[string]*inMessage{}, map[string][]string{}}
@@ -57,8 +57,8 @@ func TestMessageOrderingResolvesAliases(t *testing.T) {
 
 // Without it a message that another program sends again is a dead letter.
 func TestMessageIdentityIgnoresFieldOrder(t *testing.T) {
-	one := readMessage(&sinks.Received{Body: []byte(`{"id":"1","type":"order.put","body":{"source_id":"17","amount":9007199254740991}}`)})
-	other := readMessage(&sinks.Received{Body: []byte(`{"body":{"amount": 9007199254740991, "source_id":"17"},"type":"order.put","id":"1"}`)})
+	one := readMessage(&queues.Received{Body: []byte(`{"id":"1","type":"order.put","body":{"source_id":"17","amount":9007199254740991}}`)})
+	other := readMessage(&queues.Received{Body: []byte(`{"body":{"amount": 9007199254740991, "source_id":"17"},"type":"order.put","id":"1"}`)})
 	if string(one.content) != string(other.content) {
 		t.Errorf("%s is not %s", one.content, other.content)
 	}

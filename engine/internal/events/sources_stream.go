@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -61,7 +61,7 @@ func (l *sourceWorker) trackStream(ctx context.Context, stream string) error {
 	}
 	earlier := l.body.policy(l.state).streams
 	if len(earlier) == 0 { // v1.2.0 stores only the position
-		earlier = []string{sinks.StreamOf(l.state.Place)}
+		earlier = []string{queues.StreamOf(l.state.Place)}
 	}
 	l.state.Streams = []string{stream}
 	for _, other := range earlier {
@@ -83,7 +83,7 @@ func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []stri
 	if !ok {
 		return false, nil
 	}
-	own := sinks.StreamOf(place)
+	own := queues.StreamOf(place)
 	for _, stream := range streams {
 		if stream == own {
 			continue
@@ -98,7 +98,7 @@ func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []stri
 	return false, nil
 }
 
-// gapReporter is a sinks.Source that notices when its stream removes unread messages.
+// gapReporter is a queues.Source that notices when its stream removes unread messages.
 type gapReporter interface{ TakeGaps() []string }
 
 // messageGap is the dead letter type and the metric outcome for a gap.
@@ -112,7 +112,7 @@ func (l *sourceWorker) reportGaps(ctx context.Context) error {
 	}
 	c := core.SystemCall(l.d.Project)
 	for _, gap := range reporter.TakeGaps() {
-		m := &inMessage{dedupKey: dedupByGap + sinks.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
+		m := &inMessage{dedupKey: dedupByGap + queues.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
 		cause := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and raise the stream's retention limits", gap)
 		outcome, err := l.e.storeDeadLetter(ctx, &c, l.d, m, cause)
 		if err != nil {

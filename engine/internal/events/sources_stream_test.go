@@ -8,15 +8,15 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 const reusableCode = `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":100}}`
 
-func received(id, place, body string) sinks.Received {
-	return sinks.Received{ID: id, Place: place, Body: []byte(body)}
+func received(id, place, body string) queues.Received {
+	return queues.Received{ID: id, Place: place, Body: []byte(body)}
 }
 
 // restartWith restarts the engine on a stream of commands without IDs. place formats a position.
@@ -128,11 +128,11 @@ func TestBlockedSourceDoesNotConsume(t *testing.T) {
 type trimmedInbox struct{ *inbox }
 
 type trimmedReader struct {
-	sinks.Source
+	queues.Source
 	gaps []string
 }
 
-func (q trimmedInbox) OpenSource(ctx context.Context, s *sinks.Settings, from sinks.From) (sinks.Source, error) {
+func (q trimmedInbox) OpenSource(ctx context.Context, s *queues.Settings, from queues.From) (queues.Source, error) {
 	source, err := q.inbox.OpenSource(ctx, s, from)
 	return &trimmedReader{source, []string{"sequences 6 to 25"}}, err
 }

@@ -12,35 +12,35 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/mails"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // inbox is a queue of the shop that keeps everything, and is read from its beginning by whoever comes.
 type inbox struct {
 	queue
-	messages []sinks.Received // guarded by mu, like what follows
-	done     int              // up to where it was told that everything is durable
-	readers  []string         // the sources that were opened
-	lost     *rand.Rand       // loses connections, also after a batch was carried out
+	messages []queues.Received // guarded by mu, like what follows
+	done     int               // up to where it was told that everything is durable
+	readers  []string          // the sources that were opened
+	lost     *rand.Rand        // loses connections, also after a batch was carried out
 }
 
-func (q *inbox) CheckSource(s *sinks.Settings) error { return s.CheckSource() }
+func (q *inbox) CheckSource(s *queues.Settings) error { return s.CheckSource() }
 
-func (q *inbox) OpenSource(_ context.Context, _ *sinks.Settings, from sinks.From) (sinks.Source, error) {
+func (q *inbox) OpenSource(_ context.Context, _ *queues.Settings, from queues.From) (queues.Source, error) {
 	q.set(func() { q.readers = append(q.readers, from.Name) })
 	return &inboxReader{q: q}, nil
 }
 
 func (q *inbox) put(id, body string) {
 	q.set(func() {
-		q.messages = append(q.messages, sinks.Received{ID: id, Place: fmt.Sprint("inbox/", len(q.messages)), Body: []byte(body)})
+		q.messages = append(q.messages, queues.Received{ID: id, Place: fmt.Sprint("inbox/", len(q.messages)), Body: []byte(body)})
 	})
 }
 
@@ -55,7 +55,7 @@ type inboxReader struct {
 	at int
 }
 
-func (r *inboxReader) Receive(_ context.Context, limit int) ([]sinks.Received, error) {
+func (r *inboxReader) Receive(_ context.Context, limit int) ([]queues.Received, error) {
 	r.q.mu.Lock()
 	defer r.q.mu.Unlock()
 	got := r.q.messages[r.at:min(len(r.q.messages), r.at+min(limit, 10))]
@@ -212,7 +212,7 @@ func TestInvalidCommandIsDeadLettered(t *testing.T) {
 	w.Create("POT", plainCode)
 	q.put("a", "hello")
 	q.put("b", `{"type":"redemption.steal"}`)
-	q.set(func() { q.messages = append(q.messages, sinks.Received{Body: []byte(redeems("POT"))}) }) // of a queue without places
+	q.set(func() { q.messages = append(q.messages, queues.Received{Body: []byte(redeems("POT"))}) }) // of a queue without places
 	q.put("c", redeems("TEA"))
 	q.put("c", redeems("OTHER"))
 	await.Until(t, "all messages", func() bool { return q.isDone() && state().Taken == 1 })
@@ -258,7 +258,7 @@ func TestDeadLetterWithoutIDIsDeduplicated(t *testing.T) {
 	w.Create("POT", plainCode)
 	for range 2 {
 		for range 3 {
-			q.set(func() { q.messages = append(q.messages, sinks.Received{Body: []byte(redeems("POT"))}) })
+			q.set(func() { q.messages = append(q.messages, queues.Received{Body: []byte(redeems("POT"))}) })
 		}
 		await.Until(t, "the dead letter", func() bool { return q.isDone() && state().DeadLetters > 0 })
 		letters, err := w.events.DeadLetters(t.Context(), w.Call, state().ID)
@@ -279,7 +279,7 @@ func TestDeadLetterListShowsExcerpt(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	w.Create("POT", plainCode)
 	q.set(func() {
-		q.messages = append(q.messages, sinks.Received{Body: []byte(strings.Repeat(" ", 2*deadLetterPreviewBytes) + redeems("POT"))})
+		q.messages = append(q.messages, queues.Received{Body: []byte(strings.Repeat(" ", 2*deadLetterPreviewBytes) + redeems("POT"))})
 	})
 	await.Until(t, "the dead letter", func() bool { return state().DeadLetters == 1 })
 	letters, err := w.events.DeadLetters(t.Context(), w.Call, state().ID)
@@ -413,8 +413,8 @@ func TestMessagesAboutOneCustomerKeepTheirOrder(t *testing.T) {
 	f := func(first, second string, want bool) {
 		t.Helper()
 		order := dependencies{map[string]*inMessage{}, map[string][]string{}}
-		one := readMessage(&sinks.Received{ID: "1", Body: []byte(`{"type":"customer.put","body":` + first + `}`)})
-		other := readMessage(&sinks.Received{ID: "2", Body: []byte(`{"type":"redemption.create","body":{"customer":` + second + `}}`)})
+		one := readMessage(&queues.Received{ID: "1", Body: []byte(`{"type":"customer.put","body":` + first + `}`)})
+		other := readMessage(&queues.Received{ID: "2", Body: []byte(`{"type":"redemption.create","body":{"customer":` + second + `}}`)})
 		w.OK(w.events.resolveSubjects(t.Context(), w.Call.Caller.Project, []*inMessage{one, other}))
 		order.add(one)
 		order.add(other)

@@ -9,10 +9,10 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/mails"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -72,7 +72,7 @@ type sourceWorker struct {
 	body   *sourceBody
 	opener sourceOpener
 	state  *sourceState
-	from   sinks.Source // nil while there is no connection
+	from   queues.Source // nil while there is no connection
 	// pending holds received messages that are not yet processed.
 	pending []*inMessage
 	lag     int64 // see setLag
@@ -130,7 +130,7 @@ func (l *sourceWorker) step(ctx context.Context) error {
 		}
 		opening, cancel := context.WithTimeout(ctx, sinkTimeout)
 		defer cancel()
-		from, err := l.opener.OpenSource(opening, &l.body.Settings, sinks.From{Name: l.d.ID, Place: l.state.Place})
+		from, err := l.opener.OpenSource(opening, &l.body.Settings, queues.From{Name: l.d.ID, Place: l.state.Place})
 		if err != nil {
 			return err
 		}
@@ -142,7 +142,7 @@ func (l *sourceWorker) step(ctx context.Context) error {
 			err = l.measureLag(ctx, len(got))
 		}
 		if err == nil && len(got) > 0 {
-			err = l.trackStream(ctx, sinks.StreamOf(got[0].Place))
+			err = l.trackStream(ctx, queues.StreamOf(got[0].Place))
 		}
 		if err == nil {
 			err = l.reportGaps(ctx)

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 )
 
 // A table sink replicates current state. The catalog leader collects the objects that journal
@@ -27,7 +27,7 @@ const (
 // tableWorker is a sinkWorker whose sink is a database.
 type tableWorker struct {
 	sinkWorker
-	tables  sinks.Tables // nil while there is no connection
+	tables  queues.Tables // nil while there is no connection
 	cursor  reports.EventCursor
 	rebuild bool  // the tables may reflect a divergent history
 	replay  int64 // replay starting with the next batch (sinkReplay.RequestedAt), or 0
@@ -108,7 +108,7 @@ func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 	}
 	batch.Place, batch.Until, batch.Anew = l.e.reports.EventCursorText(at), time.UnixMilli(touched.until), l.rebuild
 	rejected, err := l.tables.Put(ctx, batch)
-	if errors.Is(err, sinks.ErrMoved) {
+	if errors.Is(err, queues.ErrMoved) {
 		l.disconnect() // another leader wrote; reload the position
 		return true, nil
 	}

@@ -7,21 +7,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // rowsOf reads the current rows of the touched objects.
-func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks.Batch, error) {
+func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*queues.Batch, error) {
 	c := core.SystemCall(project)
 	c.Stale = true // local state is as new as the local journals
-	r := &rowReader{e: e, c: &c, v: e.core.Catalog.View(), out: new(sinks.Batch), orders: map[coupon.ID]string{}, read: map[string]bool{}}
+	r := &rowReader{e: e, c: &c, v: e.core.Catalog.View(), out: new(queues.Batch), orders: map[coupon.ID]string{}, read: map[string]bool{}}
 	r.p = r.v.Project(project)
 	for ordinal := range t.campaigns {
 		r.campaign(ordinal)
@@ -61,7 +61,7 @@ type rowReader struct {
 	c      *core.Call
 	v      catalog.View
 	p      *catalog.Project
-	out    *sinks.Batch
+	out    *queues.Batch
 	orders map[coupon.ID]string // order IDs by record ID
 	read   map[string]bool      // orders that have a row
 }
@@ -89,7 +89,7 @@ func (r *rowReader) campaign(ordinal uint32) {
 	if m.Deleted != 0 {
 		r.out.Ended = append(r.out.Ended, m.ID)
 	}
-	row := sinks.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: columnTime(m.Start), EndsAt: columnTime(m.End),
+	row := queues.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: columnTime(m.Start), EndsAt: columnTime(m.End),
 		Metadata: m.Metadata, CreatedAt: columnTime(m.Created), Deleted: m.Deleted != 0}
 	if template, err := json.Marshal(r.e.render.CampaignVoucher(m)); err == nil && !offerterms.IsPromotion(m) {
 		row.Gives = template
@@ -109,7 +109,7 @@ func (r *rowReader) codes(t *touched) (map[shard.CodePlace]*shard.CodeView, erro
 		if !code.Found {
 			continue // deleted with its campaign
 		}
-		row := sinks.Code{ID: r.e.domain.VoucherID(place.Slot, place.Ordinal), Code: string(code.Code), Type: wire.VoucherDiscount, Active: !code.Disabled && !code.Deleted,
+		row := queues.Code{ID: r.e.domain.VoucherID(place.Slot, place.Ordinal), Code: string(code.Code), Type: wire.VoucherDiscount, Active: !code.Disabled && !code.Deleted,
 			Uses: code.Used, CreatedAt: columnTime(code.Created), Deleted: code.Deleted}
 		if m := r.v.Campaign(code.Campaign); m != nil {
 			row.CampaignID = m.ID
@@ -152,7 +152,7 @@ func (r *rowReader) order(id coupon.ID) error {
 		return nil
 	}
 	r.read[o.ID] = true
-	row := sinks.Order{ID: o.ID, SourceID: o.SourceID, CustomerID: string(o.CustomerID), Status: o.Status, Currency: cmp.Or(o.Currency, r.p.Currency), Amount: o.Amount,
+	row := queues.Order{ID: o.ID, SourceID: o.SourceID, CustomerID: string(o.CustomerID), Status: o.Status, Currency: cmp.Or(o.Currency, r.p.Currency), Amount: o.Amount,
 		DiscountAmount: o.TotalDiscountAmount, TotalAmount: o.TotalAmount, ReturnedAmount: o.ReturnedAmount.Or(0), Past: o.Past, CreatedAt: columnTime(int64(o.CreatedAt))}
 	if string(o.Metadata) != "{}" {
 		row.Metadata = json.RawMessage(o.Metadata)
@@ -166,7 +166,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 	if err != nil {
 		return err
 	}
-	row := sinks.Redemption{ID: about.RedemptionID, OrderID: r.orders[red.OrderID()], CodeID: about.VoucherID, PromotionTierID: about.TierID, CampaignID: about.CampaignID,
+	row := queues.Redemption{ID: about.RedemptionID, OrderID: r.orders[red.OrderID()], CodeID: about.VoucherID, PromotionTierID: about.TierID, CampaignID: about.CampaignID,
 		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: columnTime(domain.HappenedAt(red))}
 	taken := red.Applied
 	switch {
@@ -204,7 +204,7 @@ func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.Code
 	if !ok {
 		return nil
 	}
-	row := sinks.Entry{ID: tx.ID, CodeID: tx.VoucherID, CampaignID: string(tx.CampaignID), Type: tx.Type, Amount: tx.Details.Balance.Amount, Balance: tx.Details.Balance.Total,
+	row := queues.Entry{ID: tx.ID, CodeID: tx.VoucherID, CampaignID: string(tx.CampaignID), Type: tx.Type, Amount: tx.Details.Balance.Amount, Balance: tx.Details.Balance.Total,
 		SourceID: string(tx.SourceID), Reason: string(tx.Reason), HappenedAt: columnTime(int64(tx.CreatedAt))}
 	if tx.Details.Redemption != nil {
 		row.RedemptionID = tx.Details.Redemption.ID
@@ -221,7 +221,7 @@ func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.Code
 func (r *rowReader) customers(t *touched) error {
 	for id, now := range t.merged {
 		delete(t.customers, id)
-		r.out.Customers = append(r.out.Customers, sinks.Customer{ID: r.e.domain.CustomerID(id), MergedInto: r.e.domain.CustomerID(now)})
+		r.out.Customers = append(r.out.Customers, queues.Customer{ID: r.e.domain.CustomerID(id), MergedInto: r.e.domain.CustomerID(now)})
 	}
 	for id := range t.customers {
 		customer, err := r.e.customers.Profile(r.c, id)
@@ -231,7 +231,7 @@ func (r *rowReader) customers(t *touched) error {
 		if err != nil {
 			return err
 		}
-		row := sinks.Customer{ID: r.e.domain.CustomerID(id), SourceID: customer.SourceID, Name: customer.Name, Email: customer.Email, Phone: customer.Phone, CreatedAt: columnTime(int64(customer.CreatedAt))}
+		row := queues.Customer{ID: r.e.domain.CustomerID(id), SourceID: customer.SourceID, Name: customer.Name, Email: customer.Email, Phone: customer.Phone, CreatedAt: columnTime(int64(customer.CreatedAt))}
 		if customer.Address != nil {
 			row.City, row.Country = customer.Address.City, customer.Address.Country
 		}

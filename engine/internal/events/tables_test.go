@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,12 +24,12 @@ type warehouse struct {
 	mu          sync.Mutex // guards the fields below
 	flaky       *rand.Rand
 	place       string
-	campaigns   map[string]sinks.Campaign
-	codes       map[string]sinks.Code
-	customers   map[string]sinks.Customer
-	orders      map[string]sinks.Order
-	redemptions map[string]sinks.Redemption
-	ledger      map[string]sinks.Entry
+	campaigns   map[string]queues.Campaign
+	codes       map[string]queues.Code
+	customers   map[string]queues.Customer
+	orders      map[string]queues.Order
+	redemptions map[string]queues.Redemption
+	ledger      map[string]queues.Entry
 }
 
 // connection is one to a warehouse, with the place that it began at.
@@ -38,7 +38,7 @@ type connection struct {
 	from string
 }
 
-func (w *warehouse) OpenTables(context.Context, *sinks.Settings, string) (sinks.Tables, error) {
+func (w *warehouse) OpenTables(context.Context, *queues.Settings, string) (queues.Tables, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return &connection{w, w.place}, nil
@@ -46,29 +46,29 @@ func (w *warehouse) OpenTables(context.Context, *sinks.Settings, string) (sinks.
 
 func (c *connection) Place() string { return c.from }
 
-func (c *connection) Put(_ context.Context, b *sinks.Batch) ([]sinks.RefusedRow, error) {
+func (c *connection) Put(_ context.Context, b *queues.Batch) ([]queues.RefusedRow, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.from != c.place {
-		return nil, sinks.ErrMoved
+		return nil, queues.ErrMoved
 	}
 	lost := errors.New("connection lost")
 	if c.flaky.IntN(10) == 0 {
 		return nil, lost
 	}
 	if b.Anew || c.codes == nil {
-		c.campaigns, c.codes, c.customers = map[string]sinks.Campaign{}, map[string]sinks.Code{}, map[string]sinks.Customer{}
-		c.orders, c.redemptions, c.ledger = map[string]sinks.Order{}, map[string]sinks.Redemption{}, map[string]sinks.Entry{}
+		c.campaigns, c.codes, c.customers = map[string]queues.Campaign{}, map[string]queues.Code{}, map[string]queues.Customer{}
+		c.orders, c.redemptions, c.ledger = map[string]queues.Order{}, map[string]queues.Redemption{}, map[string]queues.Entry{}
 	}
-	put(c.campaigns, b.Campaigns, func(r sinks.Campaign) string { return r.ID })
-	put(c.codes, b.Codes, func(r sinks.Code) string { return r.ID })
-	put(c.customers, b.Customers, func(r sinks.Customer) string { return r.ID })
-	put(c.orders, b.Orders, func(r sinks.Order) string { return r.ID })
-	put(c.redemptions, b.Redemptions, func(r sinks.Redemption) string { return r.ID })
-	put(c.ledger, b.Ledger, func(r sinks.Entry) string { return r.ID })
+	put(c.campaigns, b.Campaigns, func(r queues.Campaign) string { return r.ID })
+	put(c.codes, b.Codes, func(r queues.Code) string { return r.ID })
+	put(c.customers, b.Customers, func(r queues.Customer) string { return r.ID })
+	put(c.orders, b.Orders, func(r queues.Order) string { return r.ID })
+	put(c.redemptions, b.Redemptions, func(r queues.Redemption) string { return r.ID })
+	put(c.ledger, b.Ledger, func(r queues.Entry) string { return r.ID })
 	for _, id := range b.Erased {
 		delete(c.customers, id)
-		maps.DeleteFunc(c.customers, func(_ string, r sinks.Customer) bool { return r.MergedInto == id })
+		maps.DeleteFunc(c.customers, func(_ string, r queues.Customer) bool { return r.MergedInto == id })
 	}
 	c.place, c.from = b.Place, b.Place
 	if c.flaky.IntN(10) == 0 { // the answer is lost, and nobody knows
@@ -215,7 +215,7 @@ func TestTablesReflectCurrentState(t *testing.T) {
 		defer db.mu.Unlock()
 		return db.codes[gone].Deleted
 	})
-	if slices.ContainsFunc(slices.Collect(maps.Values(db.customers)), func(c sinks.Customer) bool { return c.Name == "N 1" }) {
+	if slices.ContainsFunc(slices.Collect(maps.Values(db.customers)), func(c queues.Customer) bool { return c.Name == "N 1" }) {
 		t.Error("the table still has the erased customer")
 	}
 	db.mu.Lock()

@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/eventtypes"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/eventtypes"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -107,7 +107,7 @@ func (e *Events) rebuildTestEvent(sent *webhookAttempt, project uint32) *wire.Ev
 }
 
 // publishTestEvent opens its own connection, since the sink's belongs to the leader.
-func (e *Events) publishTestEvent(ctx context.Context, to *sinks.Settings, event *wire.Event) error {
+func (e *Events) publishTestEvent(ctx context.Context, to *queues.Settings, event *wire.Event) error {
 	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
 	defer cancel()
 	queue, err := e.queues.OpenSink(ctx, to)

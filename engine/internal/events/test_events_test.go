@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -105,17 +105,17 @@ func TestListenersHearTestEvents(t *testing.T) {
 }
 
 // trialQueue takes everything.
-type trialQueue struct{ got []*sinks.Message }
+type trialQueue struct{ got []*queues.Message }
 
-func (*trialQueue) CheckSink(*sinks.Settings) error { return nil }
+func (*trialQueue) CheckSink(*queues.Settings) error { return nil }
 
-func (q *trialQueue) OpenSink(context.Context, *sinks.Settings) (sinks.Sink, error) { return q, nil }
+func (q *trialQueue) OpenSink(context.Context, *queues.Settings) (queues.Sink, error) { return q, nil }
 
-func (*trialQueue) OpenTables(context.Context, *sinks.Settings, string) (sinks.Tables, error) {
+func (*trialQueue) OpenTables(context.Context, *queues.Settings, string) (queues.Tables, error) {
 	return nil, errors.New("no tables")
 }
 
-func (q *trialQueue) Publish(_ context.Context, m *sinks.Message) error {
+func (q *trialQueue) Publish(_ context.Context, m *queues.Message) error {
 	q.got = append(q.got, m)
 	return nil
 }

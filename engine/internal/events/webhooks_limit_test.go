@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/webhooks"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
 

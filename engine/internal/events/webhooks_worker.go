@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/internal/workerpool"
-	"github.com/scrip-engine/scrip/mails"
-	"github.com/scrip-engine/scrip/webhooks"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
+	"github.com/scrip-engine/scrip/internal/sys/workerpool"
 )
 
 // Events are retried independently, so a failing one blocks no other. A webhook is disabled when

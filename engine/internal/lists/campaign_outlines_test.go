@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 func applyCommand(t *testing.T, c *catalog.Catalog, body catalog.Body) {

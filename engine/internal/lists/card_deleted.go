@@ -4,11 +4,11 @@ import (
 	"context"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/staff"
 )
 
 // A deleted gift card remains in past liability reports, so team members who can read those can

@@ -5,13 +5,13 @@ import (
 	"context"
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/listindex"
-	"github.com/scrip-engine/scrip/internal/productkeys"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/engine/internal/lists/listindex"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/storage/views"
+	"github.com/scrip-engine/scrip/internal/text/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -4,11 +4,11 @@ import (
 	"context"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/listindex"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/lists/listindex"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +40,7 @@ func (svc *Service) CollectionMembers(ctx context.Context, v catalog.View, p *ca
 }
 
 // filterRows applies a filter to the columns of its fields, which have the same rows.
-func filterRows(columns []listindex.Column, filter *promo.Filter, now int64, zone *time.Location) (found listindex.Set) {
+func filterRows(columns []listindex.Column, filter *discount.Filter, now int64, zone *time.Location) (found listindex.Set) {
 	if len(columns) == 1 { // there are far fewer values than rows
 		test := newFilterTest[[]byte](filter, now, zone)
 		test.readers = append(test.readers, func(value []byte) []byte { return value })

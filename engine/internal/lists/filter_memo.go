@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // The results that a filterTest remembers are bounded in number and size.
@@ -17,7 +17,7 @@ const (
 // filterTest applies a filter to many objects. Evaluating a filter parses JSON, so the test remembers
 // the result for each combination of values.
 type filterTest[O any] struct {
-	filter *promo.Filter
+	filter *discount.Filter
 	now    int64
 	zone   *time.Location
 
@@ -31,7 +31,7 @@ type filterTest[O any] struct {
 	lastResult bool
 }
 
-func newFilterTest[O any](filter *promo.Filter, now int64, zone *time.Location) *filterTest[O] {
+func newFilterTest[O any](filter *discount.Filter, now int64, zone *time.Location) *filterTest[O] {
 	fields := filter.Fields()
 
 	return &filterTest[O]{filter: filter, now: now, zone: zone, fields: fields, values: make([][]byte, len(fields)), results: map[string]bool{}}

@@ -1,8 +1,8 @@
 package lists
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // SizeOf returns the page size.

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,7 +35,7 @@ func IsPlain(p *queries.Page) bool {
 
 // ListFilter applies a request's filters. A nil value matches everything.
 type ListFilter struct {
-	filters []*promo.Filter
+	filters []*discount.Filter
 	sources []wire.Raw // JSON of filters
 	search  []search
 	paths   map[string]string // by field name
@@ -67,7 +67,7 @@ func (svc *Service) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, requ
 			w.identifiers = append(w.identifiers, identifiers)
 			continue
 		}
-		f, err := promo.ReadFilter("filters", wire.Raw(text))
+		f, err := discount.ReadFilter("filters", wire.Raw(text))
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}
@@ -96,7 +96,7 @@ func (w *ListFilter) Matches(object []byte) bool {
 	}
 	w.members.Read(object)
 	fieldValue := func(field string) []byte { return w.at(&w.members, w.paths[field]) }
-	return !slices.ContainsFunc(w.filters, func(f *promo.Filter) bool { return !f.Meets(w.now, w.zone, fieldValue) })
+	return !slices.ContainsFunc(w.filters, func(f *discount.Filter) bool { return !f.Meets(w.now, w.zone, fieldValue) })
 }
 
 // Only returns the single value that the filters allow for a field, for an index lookup.

@@ -3,8 +3,8 @@ package lists
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/engine/internal/lists/listindex"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // ProductLookup finds products by their own exact values, ignoring case. Results are oldest first.

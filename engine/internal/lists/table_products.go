@@ -7,11 +7,11 @@ import (
 
 	"github.com/go-faster/jx"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/listindex"
+	"github.com/scrip-engine/scrip/engine/internal/lists/listindex"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/productkeys"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/text/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/follower"
+	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/shard"
 )
 

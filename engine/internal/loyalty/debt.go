@@ -5,15 +5,15 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 )
 
-// Reversing value that was already spent leaves a debt on the card (shard/internal/tables/code_debt.go). The shard repays
+// Reversing value that was already spent leaves a debt on the card (shard/tables/code_debt.go). The shard repays
 // it from credits to that card; collectDebts repays it from the holder's other cards.
 
 // debit removes up to amount from a card through q, and returns the shortfall that can be recorded

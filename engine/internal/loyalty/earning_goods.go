@@ -3,11 +3,11 @@ package loyalty
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/internal/owed"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 

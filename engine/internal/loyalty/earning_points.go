@@ -8,12 +8,12 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -240,7 +240,7 @@ func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, 
 	it := ly.redemption.ItemAt(rec.Project, item, rec.Stamp)
 	eligible := ly.redemption.IsMerchandise(rec.Project, item)
 	for _, t := range targets {
-		target := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
+		target := discount.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
 		if target.Covers(&it) && (eligible || !target.Collection) {
 			return true
 		}

@@ -6,12 +6,12 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -126,7 +126,7 @@ func (ly *Loyalty) meetsCondition(ctx context.Context, c *core.Call, r *earningR
 }
 
 // compileCondition keeps superseded versions out of the cache that checkouts use.
-func (ly *Loyalty) compileCondition(v catalog.View, rule *catalog.ValidationRule) (*promo.Rules, bool) {
+func (ly *Loyalty) compileCondition(v catalog.View, rule *catalog.ValidationRule) (*discount.Rules, bool) {
 	if rule == nil || v.ValidationRule(rule.Ordinal) == rule {
 		return ly.redemption.Rules.Of(rule)
 	}

@@ -8,14 +8,14 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
 	tenPercent   = `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`
-	shippingLine = `{"product_id":"` + promo.ShippingUnit + `","price":500}`
+	shippingLine = `{"product_id":"` + discount.ShippingUnit + `","price":500}`
 	potAndSofa   = `,"customer":"ann","order":{"source_id":"o","items":[{"product_id":"pot","price":1000},{"product_id":"sofa","price":9000}]}`
 )
 
@@ -100,7 +100,7 @@ func TestShippingEarnsItemPointsOnlyWhenNamed(t *testing.T) {
 	for _, tc := range []struct {
 		target string
 		want   int64
-	}{{"", 10}, {`,"object":"product","id":"` + promo.ShippingUnit + `"`, 5}} {
+	}{{"", 10}, {`,"object":"product","id":"` + discount.ShippingUnit + `"`, 5}} {
 		w := newWorld(t, 1)
 		w.club("[" + itemsRule("AMOUNT", "amount", `"every":100,"points":1`+tc.target) + "]")
 		w.sell("o", `,"status":"PAID","items":[{"product_id":"mug","price":1000},`+shippingLine+`]`)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers/publications"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 

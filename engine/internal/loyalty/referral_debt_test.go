@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/internal/queries"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 const (

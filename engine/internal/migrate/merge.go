@@ -8,13 +8,13 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/diskspace"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -108,8 +108,8 @@ func (m *merger) sources(ctx context.Context) (logs []shard.Log) {
 	return logs
 }
 
-func (d *Directory) openHistory(folder string, g *core.ShardGroup) (*history.Store, error) {
-	return history.Open(history.Config{
+func (d *Directory) openHistory(folder string, g *core.ShardGroup) (*archive.Store, error) {
+	return archive.Open(archive.Config{
 		FS:          d.FS,
 		Dir:         d.join(folder, node.HistoryName(g)),
 		Seq:         domain.SeqOfRecord,
@@ -129,7 +129,7 @@ func (m *merger) writeHistory(ctx context.Context) (err error) {
 
 	fillKeys := node.HistoryIndexer(&core.Core{Secret: m.catalog.Cluster().Derived()}, h)
 	for err == nil && h.Durable() < m.joining.Archived() {
-		err = h.Write(m.joining.Archived(), func(_ uint64, out *history.Entry) (err error) {
+		err = h.Write(m.joining.Archived(), func(_ uint64, out *archive.Entry) (err error) {
 			if b, err = m.joining.Next(b[:0]); err != nil {
 				return err
 			}

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,7 +34,7 @@ func (p *oldProject) offerChange(id, name string, evaluation uint8) Change {
 // offerChanges lists the running and scheduled offers that have an older evaluation.
 func (p *oldProject) offerChanges() (all []Change, err error) {
 	for m := range p.view.LiveCampaigns(p.Ordinal) {
-		if evaluation := promo.StoredEvaluation(m.Voucher.Discount); evaluation != wire.Evaluation3 {
+		if evaluation := discount.StoredEvaluation(m.Voucher.Discount); evaluation != wire.Evaluation3 {
 			all = append(all, p.offerChange(m.ID, m.Name, evaluation))
 		}
 	}
@@ -45,7 +45,7 @@ func (p *oldProject) offerChanges() (all []Change, err error) {
 			return nil, fmt.Errorf("tier %s: %w", d.ID, err)
 		}
 
-		if evaluation := promo.StoredEvaluation(tier.Discount); evaluation != wire.Evaluation3 {
+		if evaluation := discount.StoredEvaluation(tier.Discount); evaluation != wire.Evaluation3 {
 			all = append(all, p.offerChange(d.ID, p.view.Campaign(d.Campaign).Name+": "+tier.Name, evaluation))
 		}
 	}
@@ -91,7 +91,7 @@ func findOlderCodes(state *shard.Shard, v catalog.View) map[uint32]olderCodes {
 	found := map[uint32]olderCodes{}
 
 	state.EachResidentCode(func(code *shard.CodeView) {
-		evaluation := promo.StoredEvaluation(code.Discount)
+		evaluation := discount.StoredEvaluation(code.Discount)
 		if evaluation == wire.Evaluation3 || !isUsable(code, v) {
 			return
 		}

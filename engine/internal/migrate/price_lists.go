@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/internal/timespan"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog/timespan"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // prefersLowestPrice spares a project that has never had a price list, so that its cluster can roll.
@@ -33,7 +33,7 @@ type priceRow struct {
 
 	rank offerterms.ListRank
 	// products is nil for a row that names a collection, or covers all products.
-	products []promo.Target
+	products []discount.Target
 }
 
 // priceChanges lists the rows that a newer list overlaps, and thus overrules even if they are lower.
@@ -43,17 +43,17 @@ func (p *oldProject) priceChanges() (all []Change, err error) {
 	}
 
 	rows, err := p.priceRows()
-	newer := map[promo.Target][]priceRow{} // the zero target has the rows without products
+	newer := map[discount.Target][]priceRow{} // the zero target has the rows without products
 
 	for i, row := range rows {
-		rivals := slices.Clip(newer[promo.Target{}])
+		rivals := slices.Clip(newer[discount.Target{}])
 		for _, product := range row.products {
 			rivals = append(rivals, newer[product]...)
 		}
 
 		if row.products == nil {
 			rivals = rows[:i]
-			newer[promo.Target{}] = append(newer[promo.Target{}], row)
+			newer[discount.Target{}] = append(newer[discount.Target{}], row)
 		}
 
 		for _, product := range row.products {
@@ -85,13 +85,13 @@ func (p *oldProject) priceRows() (rows []priceRow, err error) {
 		var tier offerterms.TierBody
 
 		bodyErr := json.Unmarshal(d.Body, &tier)
-		discount, _, err := promo.DecodeDiscount(tier.Discount)
+		benefit, _, err := discount.DecodeDiscount(tier.Discount)
 		if err := cmp.Or(bodyErr, err); err != nil {
 			return nil, fmt.Errorf("tier %s: %w", d.ID, err)
 		}
 
-		row := priceRow{Campaign: m, rank: offerterms.RankOf(m, d), products: discount.ApplicableTo}
-		if slices.ContainsFunc(row.products, func(t promo.Target) bool { return t.Collection }) {
+		row := priceRow{Campaign: m, rank: offerterms.RankOf(m, d), products: benefit.ApplicableTo}
+		if slices.ContainsFunc(row.products, func(t discount.Target) bool { return t.Collection }) {
 			row.products = nil
 		}
 

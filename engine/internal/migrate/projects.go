@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Change is a difference between the behaviour of the stored settings and that of this release.

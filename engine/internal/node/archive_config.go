@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
 
 // ArchiveConfig bounds the disk space of a node's archive. The zero value keeps all of it on that disk.

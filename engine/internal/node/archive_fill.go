@@ -7,9 +7,9 @@ import (
 	"io"
 	"strings"
 
-	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
 )
 
 // ensureLocal copies the segment with a record to this node, unless it is there.
@@ -25,7 +25,7 @@ func (r *remoteArchive) ensureLocal(ctx context.Context, g *core.ShardGroup, seq
 }
 
 // fill makes a remote segment local. The caller holds archiveHealth.repairing.
-func (r *remoteArchive) fill(ctx context.Context, g *core.ShardGroup, s *history.Info) error {
+func (r *remoteArchive) fill(ctx context.Context, g *core.ShardGroup, s *archive.Info) error {
 	if _, err := r.node.Disk.Space.Ask(s.Bytes); err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (r *remoteArchive) fill(ctx context.Context, g *core.ShardGroup, s *history
 
 // fillError starts with the remedy. It wraps nothing and avoids the word "damaged", since the sources are
 // usually just unreachable.
-func (r *remoteArchive) fillError(s *history.Info, ofFiles, ofRecords error) error {
+func (r *remoteArchive) fillError(s *archive.Info, ofFiles, ofRecords error) error {
 	advice := "it needs a node or a backup that has it"
 
 	switch origin := r.origin.Load(); {
@@ -62,7 +62,7 @@ func (r *remoteArchive) fillError(s *history.Info, ofFiles, ofRecords error) err
 		advice = fmt.Sprintf("it needs the restored backup %s; if that has moved, edit %s and restart", origin.From, originFile)
 	}
 
-	rebuild := strings.TrimPrefix(ofRecords.Error(), history.ErrDamaged.Error()+": ")
+	rebuild := strings.TrimPrefix(ofRecords.Error(), archive.ErrDamaged.Error()+": ")
 
 	return fmt.Errorf("segment %s cannot be copied: %s (%s; %s)", s.Name, advice, ofFiles.Error(), rebuild)
 }
@@ -88,7 +88,7 @@ func (r *remoteArchive) continuousCopy(ctx context.Context, g *core.ShardGroup) 
 	return backups.OpenArchiveCopy(ctx, r.node.BackupState.Store, backups.Latest, r.node.Host.ClusterID(), HistoryName(g))
 }
 
-func (r *remoteArchive) fillFromFile(ctx context.Context, g *core.ShardGroup, s *history.Info, copies []backupCopy) error {
+func (r *remoteArchive) fillFromFile(ctx context.Context, g *core.ShardGroup, s *archive.Info, copies []backupCopy) error {
 	fillFrom := func(file io.ReadCloser, err error) error {
 		if err != nil {
 			return err
@@ -126,7 +126,7 @@ func (r *remoteArchive) fillFromFile(ctx context.Context, g *core.ShardGroup, s 
 }
 
 // fillFromRecords rebuilds a segment from copies with other boundaries.
-func (r *remoteArchive) fillFromRecords(ctx context.Context, g *core.ShardGroup, s *history.Info, copies []backupCopy) error {
+func (r *remoteArchive) fillFromRecords(ctx context.Context, g *core.ShardGroup, s *archive.Info, copies []backupCopy) error {
 	r.node.writtenByAll(ctx, g, s.Last)
 
 	repairer := r.node.peerRepairer(ctx, g)

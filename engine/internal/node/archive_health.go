@@ -8,7 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // archiveSegment identifies a segment of this node's archive.
@@ -18,8 +18,8 @@ type archiveSegment struct {
 }
 
 // info returns the segment's current description.
-func (s archiveSegment) info() history.Info {
-	first, _, _ := history.SegmentRange(s.name)
+func (s archiveSegment) info() archive.Info {
+	first, _, _ := archive.SegmentRange(s.name)
 	info, _ := s.shard.History.SegmentWith(first)
 
 	return info

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
 
 // The archive location holds copies of segment files, which are never changed or deleted:
@@ -119,7 +119,7 @@ func (r *remoteArchive) probeOldest(ctx context.Context, objects []string) {
 
 // upload copies a local segment to the location, and returns its object once both that and the copy in
 // the continuous backup are verified. The caller holds archiveHealth.repairing, so the file is stable.
-func (r *remoteArchive) upload(ctx context.Context, g *core.ShardGroup, s *history.Info) (object string, err error) {
+func (r *remoteArchive) upload(ctx context.Context, g *core.ShardGroup, s *archive.Info) (object string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, uploadTimeout)
 	defer cancel()
 
@@ -177,7 +177,7 @@ func objectName(segment string, sum []byte, version int) string {
 // hashSegment verifies a segment's file, and returns its SHA-256.
 func hashSegment(name string, file io.Reader) ([]byte, error) {
 	hash := sha256.New()
-	if _, err := history.ReadSegment(name, io.TeeReader(file, hash), nil); err != nil {
+	if _, err := archive.ReadSegment(name, io.TeeReader(file, hash), nil); err != nil {
 		return nil, err
 	}
 
@@ -207,15 +207,15 @@ func (r *remoteArchive) compareObject(ctx context.Context, object string, sum []
 }
 
 // verifyObject reads all of a remote segment from the location, and marks a damaged object as lost. The
-// error is then history.ErrUnavailable, as for an outage.
-func (r *remoteArchive) verifyObject(ctx context.Context, g *core.ShardGroup, s *history.Info) error {
+// error is then archive.ErrUnavailable, as for an outage.
+func (r *remoteArchive) verifyObject(ctx context.Context, g *core.ShardGroup, s *archive.Info) error {
 	file, err := g.History.OpenSegment(s.Name)
 	if err != nil {
 		return err
 	}
 
 	source := &failureRecorder{Reader: &pacedReader{ctx, file, unthrottled}}
-	_, err = history.ReadSegment(s.Name, source, nil)
+	_, err = archive.ReadSegment(s.Name, source, nil)
 	if err = errors.Join(err, file.Close()); err == nil {
 		return nil
 	}
@@ -224,7 +224,7 @@ func (r *remoteArchive) verifyObject(ctx context.Context, g *core.ShardGroup, s 
 		r.markLost(s.Object, err)
 	}
 
-	return fmt.Errorf("segment %s: %w: %s", s.Name, history.ErrUnavailable, err.Error())
+	return fmt.Errorf("segment %s: %w: %s", s.Name, archive.ErrUnavailable, err.Error())
 }
 
 // failureRecorder distinguishes a failed read from bad content.

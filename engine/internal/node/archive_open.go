@@ -12,7 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -26,8 +26,8 @@ func archiveDir(fsys vfs.FS, dataDir string, g *core.ShardGroup) string {
 
 // storedArchive describes a shard's archive and what its newest snapshot needs of it. Later records
 // are in that snapshot or the log. The error is fs.ErrNotExist if the shard was never opened.
-func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (history.Directory, error) {
-	d := history.Directory{FS: fsys, Dir: archiveDir(fsys, dataDir, g)}
+func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (archive.Directory, error) {
+	d := archive.Directory{FS: fsys, Dir: archiveDir(fsys, dataDir, g)}
 
 	err := raftstore.ReadNewestSnapshot(fsys, fsys.PathJoin(dataDir, ReplicaDir), FirstShardGroup+uint32(g.Index), func(state io.Reader) (err error) {
 		d.Archived, d.Digest, err = shard.SnapshotArchived(state)
@@ -40,7 +40,7 @@ func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (history.Dir
 
 // OpenArchive sets g.History, after repairing what would keep the shard from starting. Call it for
 // the shards in order. It supplies the location and the format in cfg.
-func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
+func (n *Node) OpenArchive(g *core.ShardGroup, cfg archive.Config) (err error) {
 	if g.Index == 0 {
 		if err := n.remote.loadOrigin(); err != nil {
 			return err
@@ -55,7 +55,7 @@ func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 
 	if snapshotErr != nil && !errors.Is(snapshotErr, fs.ErrNotExist) {
 		// The needed records are unknown. Opening the log handles the unreadable snapshots.
-		g.History, err = history.Open(cfg)
+		g.History, err = archive.Open(cfg)
 	} else {
 		g.History, err = n.openRepaired(g, cfg, stored)
 	}
@@ -68,8 +68,8 @@ func (n *Node) OpenArchive(g *core.ShardGroup, cfg history.Config) (err error) {
 	return nil
 }
 
-func (n *Node) openRepaired(g *core.ShardGroup, cfg history.Config, stored history.Directory) (*history.Store, error) {
-	h, err := history.Open(cfg)
+func (n *Node) openRepaired(g *core.ShardGroup, cfg archive.Config, stored archive.Directory) (*archive.Store, error) {
+	h, err := archive.Open(cfg)
 	if err == nil && h.Durable() >= stored.Archived {
 		return h, nil
 	}
@@ -92,14 +92,14 @@ func (n *Node) openRepaired(g *core.ShardGroup, cfg history.Config, stored histo
 
 	n.Log.Info("the archive is repaired", "shard", g.Index)
 
-	return history.Open(cfg)
+	return archive.Open(cfg)
 }
 
 // ReadArchiveAtStartup runs a repeatable read of an open archive, and repairs the segments on which
 // it fails. Opening an archive does not verify its records.
 func (n *Node) ReadArchiveAtStartup(g *core.ShardGroup, read func() error) error {
 	err := read()
-	for left := g.History.Stats().Segments; left > 0 && errors.Is(err, history.ErrDamaged); left-- {
+	for left := g.History.Stats().Segments; left > 0 && errors.Is(err, archive.ErrDamaged); left-- {
 		for _, s := range n.archiveHealth.takeSuspects() {
 			repair := func() error { return n.ensureIntact(n.Running, s, unthrottled) }
 			if err := n.repairBeforeStart(g, repair); err != nil {
@@ -118,7 +118,7 @@ func (n *Node) ReadArchiveAtStartup(g *core.ShardGroup, read func() error) error
 func (n *Node) repairBeforeStart(g *core.ShardGroup, repair func() error) error {
 	attempt := func() (struct{}, error) {
 		err := repair()
-		if !errors.Is(err, history.ErrDamaged) || len(n.Others()) == 0 {
+		if !errors.Is(err, archive.ErrDamaged) || len(n.Others()) == 0 {
 			err = backoff.Permanent(err)
 		}
 
@@ -142,7 +142,7 @@ func (n *Node) repairBeforeStart(g *core.ShardGroup, repair func() error) error 
 
 // withArchiveRemedy adds instructions to an error that reports damage.
 func (n *Node) withArchiveRemedy(err error) error {
-	if !errors.Is(err, history.ErrDamaged) {
+	if !errors.Is(err, archive.ErrDamaged) {
 		return err
 	}
 

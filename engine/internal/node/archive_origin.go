@@ -12,12 +12,12 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/blobstore"
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -66,7 +66,7 @@ func (cfg *RestoreConfig) addIndex(folder, name string, index io.Reader) error {
 		return errors.New("invalid file name for a data directory")
 	}
 
-	archive := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.Dir, folder)}
+	archive := archive.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.Dir, folder)}
 	if err := durable.MakeDir(archive.FS, archive.Dir); err != nil {
 		return err
 	}
@@ -150,16 +150,16 @@ func (r *remoteArchive) serveDemands(ctx context.Context) {
 
 // backupCopy reads a shard's archive in a backup of either format.
 type backupCopy struct {
-	openSegment func(history.Info) (io.ReadCloser, error)
-	records     history.Source
+	openSegment func(archive.Info) (io.ReadCloser, error)
+	records     archive.Source
 }
 
 func (o *archiveOrigin) open(ctx context.Context, fsys vfs.FS, g *core.ShardGroup) (backupCopy, error) {
 	cfg := RestoreConfig{FS: fsys, From: o.From, Bucket: o.Bucket}
 
 	if cfg.isSnapshotBackup() {
-		files := history.Directory{FS: fsys, Dir: archiveDir(fsys, o.From, g)}
-		openSegment := func(s history.Info) (io.ReadCloser, error) { return fsys.Open(fsys.PathJoin(files.Dir, s.Name)) }
+		files := archive.Directory{FS: fsys, Dir: archiveDir(fsys, o.From, g)}
+		openSegment := func(s archive.Info) (io.ReadCloser, error) { return fsys.Open(fsys.PathJoin(files.Dir, s.Name)) }
 
 		return backupCopy{openSegment, directorySource(files)}, nil
 	}

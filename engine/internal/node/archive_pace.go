@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/pace"
+	"github.com/scrip-engine/scrip/internal/storage/pace"
 	"github.com/scrip-engine/scrip/shard"
 )
 

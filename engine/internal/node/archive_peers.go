@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // These RPCs serve the remote segments of peers. Each request is a historyRequest and a number.
@@ -69,7 +69,7 @@ func (r *remoteArchive) fromAnyPeer(try func(peer string) error) error {
 	return failures
 }
 
-// askPeers is history.Remote.Records.
+// askPeers is archive.Remote.Records.
 func (r *remoteArchive) askPeers(g *core.ShardGroup, after uint64, bytes int, visit func(uint64, []byte) error) error {
 	return r.fromAnyPeer(func(peer string) error {
 		ctx, cancel := context.WithTimeout(r.node.Running, remoteReadTimeout)
@@ -80,7 +80,7 @@ func (r *remoteArchive) askPeers(g *core.ShardGroup, after uint64, bytes int, vi
 			return err
 		}
 
-		return history.ReadRecords(response, after, visit)
+		return archive.ReadRecords(response, after, visit)
 	})
 }
 
@@ -111,7 +111,7 @@ func (r *remoteArchive) fetchIndex(ctx context.Context, g *core.ShardGroup, send
 		return r.node.fetchUnlessSilent(ctx, sender, core.RPCSegmentIndex, remoteRequest(g, after, hasLocation), w)
 	}
 
-	err = receiveOffer(fetch, func(offer history.Offer, index io.Reader) error {
+	err = receiveOffer(fetch, func(offer archive.Offer, index io.Reader) error {
 		if offer.Last <= after {
 			return nil
 		}
@@ -146,7 +146,7 @@ func (r *remoteArchive) sendIndex(ctx context.Context, peer string, request []by
 	w, done := r.node.Host.Slowly(ctx, peer, "the history of "+g.Name(), w)
 	defer done()
 
-	return g.History.SendIndex(w, after, func(s history.Info) bool {
+	return g.History.SendIndex(w, after, func(s archive.Info) bool {
 		isOld := s.Last <= archived && s.Last < g.History.Durable()
 
 		return isOld && (isLearner || hasLocation != 0 && r.isInLocation(&s))
@@ -154,7 +154,7 @@ func (r *remoteArchive) sendIndex(ctx context.Context, peer string, request []by
 }
 
 // fillFromPeer copies the file of a remote segment from a peer that has one with the same boundaries.
-func (r *remoteArchive) fillFromPeer(ctx context.Context, g *core.ShardGroup, s *history.Info, peer string) error {
+func (r *remoteArchive) fillFromPeer(ctx context.Context, g *core.ShardGroup, s *archive.Info, peer string) error {
 	fetch := func(w io.Writer) error {
 		return r.node.fetchUnlessSilent(ctx, peer, core.RPCSegmentFile, remoteRequest(g, s.First, s.Last), w)
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/cenkalti/backoff/v7"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // The placement moves one segment at a time between this node's disk and other copies:
@@ -156,7 +156,7 @@ func (r *remoteArchive) probePeers() error {
 }
 
 // oldestSurplus returns the next segment to drop from a shard's archive.
-func (r *remoteArchive) oldestSurplus(g *core.ShardGroup) (s history.Info, exists bool) {
+func (r *remoteArchive) oldestSurplus(g *core.ShardGroup) (s archive.Info, exists bool) {
 	limit := r.node.Settings.Archive.limitBytes() / int64(len(r.node.Shards))
 	hasOtherCopy := r.location != nil && r.node.BackupState.Store != nil || r.reliesOnPeers()
 	if !hasOtherCopy || g.History.Stats().Bytes <= limit {
@@ -165,7 +165,7 @@ func (r *remoteArchive) oldestSurplus(g *core.ShardGroup) (s history.Info, exist
 
 	archived, _ := g.State.Archived()
 	all := g.History.Segments()
-	i := slices.IndexFunc(all, func(s history.Info) bool { return !s.Remote })
+	i := slices.IndexFunc(all, func(s archive.Info) bool { return !s.Remote })
 
 	// A start reads the newest segment, and recovery may have to discard records that are not archived.
 	if i < 0 || i == len(all)-1 || all[i].Last > archived {
@@ -175,7 +175,7 @@ func (r *remoteArchive) oldestSurplus(g *core.ShardGroup) (s history.Info, exist
 	return all[i], true
 }
 
-func (r *remoteArchive) newestMissing(g *core.ShardGroup) (s history.Info, exists bool) {
+func (r *remoteArchive) newestMissing(g *core.ShardGroup) (s archive.Info, exists bool) {
 	if g.History.LastRemote() == 0 {
 		return s, false
 	}

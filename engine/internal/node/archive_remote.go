@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
 
 // A segment is remote if this node has only its index (docs/adr/0088-remote-segments.md). Its records
@@ -53,8 +53,8 @@ func newRemoteArchive(n *Node) *remoteArchive {
 }
 
 // readsOf returns the remote reads of a shard's history.
-func (r *remoteArchive) readsOf(g *core.ShardGroup) history.Remote {
-	reads := history.Remote{Records: func(after uint64, bytes int, visit func(uint64, []byte) error) error {
+func (r *remoteArchive) readsOf(g *core.ShardGroup) archive.Remote {
+	reads := archive.Remote{Records: func(after uint64, bytes int, visit func(uint64, []byte) error) error {
 		return r.noteRead(r.otherReads.do(func() error { return r.readRecords(g, after, bytes, visit) }))
 	}}
 
@@ -131,7 +131,7 @@ func (r *remoteArchive) isLost(object string) bool {
 }
 
 // isInLocation reports whether this node can read a remote segment from the archive location.
-func (r *remoteArchive) isInLocation(s *history.Info) bool {
+func (r *remoteArchive) isInLocation(s *archive.Info) bool {
 	return s.Object != "" && r.location != nil && !r.isLost(s.Object)
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cenkalti/backoff/v7"
 
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // A failed repair is retried with backoff, since each attempt can transfer a whole segment.
@@ -64,9 +64,9 @@ func (n *Node) ensureReadable(ctx context.Context, s archiveSegment) error {
 	case n.remote.isInLocation(&info):
 		return n.remote.verifyObject(ctx, s.shard, &info)
 	case n.remote.reliesOnPeers():
-		return fmt.Errorf("%w: this node keeps only a cache, so back up a voter", history.ErrUnavailable)
+		return fmt.Errorf("%w: this node keeps only a cache, so back up a voter", archive.ErrUnavailable)
 	default:
-		return fmt.Errorf("%w: this node has no copy of segment %s", history.ErrUnavailable, s.name)
+		return fmt.Errorf("%w: this node has no copy of segment %s", archive.ErrUnavailable, s.name)
 	}
 }
 

@@ -9,12 +9,12 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -51,7 +51,7 @@ func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, e
 		}
 
 		stored.Thorough = true
-		repairer := history.Repairer{Sources: sources, Index: recordIndexer(&core.Core{Secret: coupon.NewSecret(secret)})}
+		repairer := archive.Repairer{Sources: sources, Index: recordIndexer(&core.Core{Secret: coupon.NewSecret(secret)})}
 		names, err := repairer.RepairDirectory(stored)
 		for _, name := range names {
 			repaired = append(repaired, cfg.FS.PathJoin(stored.Dir, name))
@@ -63,7 +63,7 @@ func RepairArchive(ctx context.Context, cfg RestoreConfig) (repaired []string, e
 }
 
 // archiveSources returns the copies of a shard's archive in the backup.
-func (cfg *RestoreConfig) archiveSources(ctx context.Context, g *core.ShardGroup, secret catalog.Secret) ([]history.Source, error) {
+func (cfg *RestoreConfig) archiveSources(ctx context.Context, g *core.ShardGroup, secret catalog.Secret) ([]archive.Source, error) {
 	if cfg.From == "" {
 		return nil, nil
 	}
@@ -74,9 +74,9 @@ func (cfg *RestoreConfig) archiveSources(ctx context.Context, g *core.ShardGroup
 			return nil, err
 		}
 
-		files := history.Directory{FS: cfg.FS, Dir: archiveDir(cfg.FS, cfg.From, g)}
+		files := archive.Directory{FS: cfg.FS, Dir: archiveDir(cfg.FS, cfg.From, g)}
 
-		return []history.Source{directorySource(files)}, cfg.checkSameCluster(secret, theirs)
+		return []archive.Source{directorySource(files)}, cfg.checkSameCluster(secret, theirs)
 	}
 
 	store, err := cfg.openStore()
@@ -97,11 +97,11 @@ func (cfg *RestoreConfig) archiveSources(ctx context.Context, g *core.ShardGroup
 	return point.ArchiveSources(ctx, HistoryName(g))
 }
 
-func directorySource(files history.Directory) history.Source {
+func directorySource(files archive.Directory) archive.Source {
 	return func(after uint64, visit func(uint64, []byte) error) error {
 		send := func(w io.Writer) error { return files.Send(w, after) }
 
-		return receiveOffer(send, func(offer history.Offer, records io.Reader) error { return offer.Records(records, after, visit) })
+		return receiveOffer(send, func(offer archive.Offer, records io.Reader) error { return offer.Records(records, after, visit) })
 	}
 }
 

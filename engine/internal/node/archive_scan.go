@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // Every node rereads its archive in the background, to find damage while other copies are intact
@@ -83,8 +83,8 @@ func (n *Node) verifySegment(ctx context.Context, s archiveSegment, timePerByte 
 		err = n.verifyFile(ctx, s, timePerByte)
 	}
 
-	if err != nil && !errors.Is(err, history.ErrDamaged) {
-		return fmt.Errorf("%w: %w", history.ErrDamaged, err)
+	if err != nil && !errors.Is(err, archive.ErrDamaged) {
+		return fmt.Errorf("%w: %w", archive.ErrDamaged, err)
 	}
 
 	return err
@@ -96,7 +96,7 @@ func (n *Node) verifyFile(ctx context.Context, s archiveSegment, timePerByte tim
 		return err
 	}
 
-	_, err = history.ReadSegment(s.name, &pacedReader{ctx, f, timePerByte}, nil)
+	_, err = archive.ReadSegment(s.name, &pacedReader{ctx, f, timePerByte}, nil)
 
 	return errors.Join(err, f.Close())
 }

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/blobstore"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
 
 // ArchiveStatus returns the state of the archive from memory.

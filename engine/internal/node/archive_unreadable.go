@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
 
 // A location can list an object that it does not let this node read, and can deny one object but not the
@@ -91,7 +91,7 @@ func (r *remoteArchive) probeUnreadable(ctx context.Context) {
 
 // dependsOn reports whether a remote segment is read from an object.
 func (r *remoteArchive) dependsOn(object string) bool {
-	isReadThere := func(s history.Info) bool { return s.Object == object && r.isInLocation(&s) }
+	isReadThere := func(s archive.Info) bool { return s.Object == object && r.isInLocation(&s) }
 
 	for _, g := range r.node.Shards {
 		if slices.ContainsFunc(g.History.Segments(), isReadThere) {

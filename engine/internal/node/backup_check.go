@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 

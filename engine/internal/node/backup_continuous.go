@@ -11,8 +11,8 @@ import (
 	"github.com/cenkalti/backoff/v7"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 

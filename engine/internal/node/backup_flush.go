@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
 	"github.com/scrip-engine/scrip/wire"
 )
 

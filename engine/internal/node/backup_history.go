@@ -5,8 +5,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // A backup includes the history that its snapshots omit. Segments are immutable, so they are copied
@@ -29,9 +29,9 @@ func (n *Node) copyHistory(info *opsapi.BackupInfo, to vfs.FS, dir string, archi
 			continue
 		}
 		var err error
-		h.Bytes, _, err = history.Copy(n.FS, n.FS.PathJoin(n.Settings.Dir, HistoryDir, h.Name),
+		h.Bytes, _, err = archive.Copy(n.FS, n.FS.PathJoin(n.Settings.Dir, HistoryDir, h.Name),
 			to, to.PathJoin(dir, HistoryDir, h.Name), h.Sealed)
-		if errors.Is(err, history.ErrDamaged) {
+		if errors.Is(err, archive.ErrDamaged) {
 			wake(n.archiveHealth.scanNow)
 			return n.withArchiveRemedy(err)
 		}
@@ -47,13 +47,13 @@ func (n *Node) copyHistory(info *opsapi.BackupInfo, to vfs.FS, dir string, archi
 // restoreHistory copies and verifies what the manifest names.
 func restoreHistory(cfg *RestoreConfig, info *opsapi.BackupInfo) (err error) {
 	for _, h := range info.History {
-		from := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.From, HistoryDir, h.Name)}
-		to := history.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.Dir, HistoryDir, h.Name)}
+		from := archive.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.From, HistoryDir, h.Name)}
+		to := archive.Directory{FS: cfg.FS, Dir: cfg.FS.PathJoin(cfg.Dir, HistoryDir, h.Name)}
 
 		if cfg.leavesOldSegments(len(info.Groups)) {
 			info.OnDemandBytes, err = from.CopyIndexes(&to, h.Sealed)
 		} else {
-			_, _, err = history.Copy(from.FS, from.Dir, to.FS, to.Dir, h.Sealed)
+			_, _, err = archive.Copy(from.FS, from.Dir, to.FS, to.Dir, h.Sealed)
 		}
 		if err != nil {
 			return err
@@ -69,5 +69,5 @@ func (cfg *RestoreConfig) omittableBytes(info *opsapi.BackupInfo) int64 {
 		return 0
 	}
 
-	return max(0, info.History[0].Bytes-history.SegmentBytesMax)
+	return max(0, info.History[0].Bytes-archive.SegmentBytesMax)
 }

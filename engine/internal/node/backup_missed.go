@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 

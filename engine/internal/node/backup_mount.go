@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
 
 // If a dedicated backup disk is not mounted, writes to its mount point silently go to the system

@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/blobstore"
-	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
+	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
 // away is a place that answers nothing at all.

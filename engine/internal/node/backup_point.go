@@ -9,11 +9,11 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/blobstore"
-	"github.com/scrip-engine/scrip/internal/diskspace"
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"

@@ -10,9 +10,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/blobstore"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 

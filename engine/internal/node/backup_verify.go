@@ -3,11 +3,11 @@ package node
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/checkpoint"
-	"github.com/scrip-engine/scrip/internal/opsapi"
-	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/checkpoint"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -54,7 +54,7 @@ func verifySnapshotBackup(cfg *RestoreConfig) (*opsapi.BackupReport, error) {
 	check(ReplicaDir, err)
 	check(SpoolDir, jobs.VerifySpool(cfg.FS, cfg.FS.PathJoin(cfg.From, SpoolDir), info.Spool))
 	for _, h := range info.History {
-		check(HistoryDir+"/"+h.Name, history.Verify(cfg.FS, cfg.FS.PathJoin(cfg.From, HistoryDir, h.Name), h.Sealed))
+		check(HistoryDir+"/"+h.Name, archive.Verify(cfg.FS, cfg.FS.PathJoin(cfg.From, HistoryDir, h.Name), h.Sealed))
 	}
 	_, err = cfg.FS.Stat(cfg.FS.PathJoin(cfg.From, SecretFile))
 	check(SecretFile, err)

@@ -8,10 +8,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/checkpoint"
-	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/storage/backups"
+	"github.com/scrip-engine/scrip/internal/storage/checkpoint"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 // viewsFile holds the stream of a checkpoint, in a snapshot-only backup.

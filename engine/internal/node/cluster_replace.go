@@ -11,7 +11,7 @@ import (
 	"github.com/cenkalti/backoff/v7"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 )
 
 // Without it: nodes pass for equal that have come after all were compared.

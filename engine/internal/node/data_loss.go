@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )

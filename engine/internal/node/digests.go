@@ -13,7 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/opsapi"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
 )
 
 // Without this the alert counts a node that is down, or a node that is right.

@@ -11,11 +11,11 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/crc32c"
-	"github.com/scrip-engine/scrip/internal/diskspace"
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/shard"
 )
 

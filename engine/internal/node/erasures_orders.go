@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/views"
 )
 
 // After a restore, a shop resends its checkouts with their customers' data. The erasure list therefore

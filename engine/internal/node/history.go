@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/internal/diskspace"
-	"github.com/scrip-engine/scrip/internal/pace"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
+	"github.com/scrip-engine/scrip/internal/storage/diskspace"
+	"github.com/scrip-engine/scrip/internal/storage/pace"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -35,12 +35,12 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 		return nil
 	}
 	_, bytes := g.State.Archivable(n.Clock.UnixMilli())
-	if _, err := n.Disk.Space.Ask(min(bytes+bytes/4, history.SegmentBytesMax)); err != nil {
+	if _, err := n.Disk.Space.Ask(min(bytes+bytes/4, archive.SegmentBytesMax)); err != nil {
 		return err // the extra quarter is for indexes, and records may not compress
 	}
 	var b []byte
 	indexer, schedule := HistoryIndexer(n.Core, g.History), newSegmentSchedule(g, upTo)
-	next := func(seq uint64, out *history.Entry) error {
+	next := func(seq uint64, out *archive.Entry) error {
 		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
 			return fmt.Errorf("record %d is not in memory", seq)
 		}
@@ -52,10 +52,10 @@ func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 
 // HistoryIndexer returns a function that computes index entries for records appended to h. It uses only the
 // core's secret.
-func HistoryIndexer(e *core.Core, h *history.Store) func(record []byte, out *history.Entry) error {
+func HistoryIndexer(e *core.Core, h *archive.Store) func(record []byte, out *archive.Entry) error {
 	_, chain := h.End()
 	index := recordIndexer(e)
-	return func(b []byte, out *history.Entry) error {
+	return func(b []byte, out *archive.Entry) error {
 		err := index(chain, b, out)
 		chain = out.Chain
 		return err
@@ -81,7 +81,7 @@ func (n *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 }
 
 // CaughtUpHistory returns the history once it contains every archived record.
-func CaughtUpHistory(g *core.ShardGroup) (*history.Store, error) {
+func CaughtUpHistory(g *core.ShardGroup) (*archive.Store, error) {
 	if err := g.CompleteHistory(); err != nil {
 		return nil, err
 	}

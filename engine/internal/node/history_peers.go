@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 )
 
 // FetchHistory copies segments, or their indexes, until this node has all that the sender of a snapshot
@@ -65,7 +65,7 @@ func (n *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, peer string
 	defer g.Writing.Unlock()
 
 	before := g.History.Durable()
-	err = n.download(ctx, g, peer, before, func(offer history.Offer, records io.Reader) error {
+	err = n.download(ctx, g, peer, before, func(offer archive.Offer, records io.Reader) error {
 		return g.History.Receive(records, offer, HistoryIndexer(n.Core, g.History))
 	})
 	if err != nil || g.History.Durable() == before {
@@ -79,12 +79,12 @@ func (n *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, peer string
 
 // download passes a peer's records after a sequence, up to the end of their segment, to store. It
 // does nothing if the peer has none.
-func (n *Node) download(ctx context.Context, g *core.ShardGroup, peer string, after uint64, store func(history.Offer, io.Reader) error) error {
+func (n *Node) download(ctx context.Context, g *core.ShardGroup, peer string, after uint64, store func(archive.Offer, io.Reader) error) error {
 	fetch := func(w io.Writer) error {
 		return n.fetchUnlessSilent(ctx, peer, core.RPCHistory, historyRequest(g, after), w)
 	}
 
-	return receiveOffer(fetch, func(offer history.Offer, records io.Reader) error {
+	return receiveOffer(fetch, func(offer archive.Offer, records io.Reader) error {
 		if offer.Last <= after {
 			return nil
 		}
@@ -132,9 +132,9 @@ func (w *progressWriter) Write(b []byte) (int, error) {
 }
 
 // receiveOffer streams the output of send to receive.
-func receiveOffer(send func(io.Writer) error, receive func(history.Offer, io.Reader) error) error {
+func receiveOffer(send func(io.Writer) error, receive func(archive.Offer, io.Reader) error) error {
 	return pipe(send, func(r io.Reader) error {
-		offer, err := history.ReadOffer(r)
+		offer, err := archive.ReadOffer(r)
 		if err != nil {
 			return err
 		}
@@ -159,11 +159,11 @@ func pipe(send func(io.Writer) error, receive func(io.Reader) error) error {
 }
 
 // peerRepairer rebuilds segments from the other nodes, which may run any version.
-func (n *Node) peerRepairer(ctx context.Context, g *core.ShardGroup) *history.Repairer {
-	repairer := &history.Repairer{Index: recordIndexer(n.Core)}
+func (n *Node) peerRepairer(ctx context.Context, g *core.ShardGroup) *archive.Repairer {
+	repairer := &archive.Repairer{Index: recordIndexer(n.Core)}
 	for _, peer := range n.Others() {
 		repairer.Sources = append(repairer.Sources, func(after uint64, visit func(uint64, []byte) error) error {
-			return n.download(ctx, g, peer, after, func(offer history.Offer, records io.Reader) error {
+			return n.download(ctx, g, peer, after, func(offer archive.Offer, records io.Reader) error {
 				return offer.Records(records, after, visit)
 			})
 		})
@@ -184,7 +184,7 @@ func (n *Node) SendHistory(ctx context.Context, peer string, request []byte, w i
 	defer done()
 
 	if isOpen := int(n.openArchives.Load()) > g.Index; !isOpen {
-		files := history.Directory{FS: n.FS, Dir: archiveDir(n.FS, n.Settings.Dir, g)}
+		files := archive.Directory{FS: n.FS, Dir: archiveDir(n.FS, n.Settings.Dir, g)}
 
 		return files.Send(w, after)
 	}

@@ -2,7 +2,7 @@ package node
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -33,8 +33,8 @@ func (n *Node) DropLostHistory(g *core.ShardGroup) error {
 }
 
 // recordIndexer computes the lookup keys of a record. It uses only the core's secret.
-func recordIndexer(c *core.Core) history.Indexer {
-	return func(before uint64, record []byte, out *history.Entry) error {
+func recordIndexer(c *core.Core) archive.Indexer {
+	return func(before uint64, record []byte, out *archive.Entry) error {
 		keys, traces, err := c.TracesOf(record)
 		out.Stamp, out.Traces = keys.Stamp, traces
 		out.Group, out.Number = keys.ID.Slot, uint32(keys.ID.Seq)

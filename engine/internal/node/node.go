@@ -8,9 +8,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/opsapi"
-	"github.com/scrip-engine/scrip/jobs"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/api/opsapi"
+	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 )
 
 // Node extends a Core with disk, clock, cluster and backup management.
@@ -29,7 +29,7 @@ type Node struct {
 	Uploads     *jobs.Runner       // owns import files, which backups include
 
 	// Declines is the decline log, from which erased customers are purged.
-	Declines *refusals.Recorder
+	Declines *declinelog.Recorder
 
 	// Services of higher layers, set before the node opens.
 	Views     viewsProgress

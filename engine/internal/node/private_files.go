@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"os"
 
-	"github.com/scrip-engine/scrip/internal/durable"
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 // Top-level files in a data directory or backup must be owner-only, because an operator may have

@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/checkpoint"
+	"github.com/scrip-engine/scrip/internal/storage/checkpoint"
 )
 
 // Backups and snapshot transfers carry a checkpoint of the views (docs/adr/0087). It only saves work: if

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/checkpoint"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/storage/checkpoint"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 )
 
 // heldFilesMax keeps a request within the limit of an RPC. It covers views of 200 GB.

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -80,7 +80,7 @@ func (r *ItemReturn) isCard(line int) bool {
 }
 
 // readSpent sets r.spent to what has been spent from the gift cards among some units.
-func (r *ItemReturn) readSpent(ctx context.Context, units []int64, earlier *promo.Refund) (err error) {
+func (r *ItemReturn) readSpent(ctx context.Context, units []int64, earlier *discount.Refund) (err error) {
 	var lines []cardLine
 
 	before := make([]int64, len(units))
@@ -140,7 +140,7 @@ func (r *ItemReturn) spentByLine(o *orderstate.ShopOrder, lines []cardLine) ([]i
 
 // withholdSpent takes a spent amount out of the refunds of the gift cards' lines, as far as the customer
 // would get it. It returns that part.
-func (r *ItemReturn) withholdSpent(shares *promo.Refund, amount int64) int64 {
+func (r *ItemReturn) withholdSpent(shares *discount.Refund, amount int64) int64 {
 	if amount == 0 {
 		return 0
 	}

@@ -7,13 +7,13 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -157,11 +157,11 @@ func (svc *Service) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {
 	return svc.core.FingerprintOf(core.OpReturn, parts...)
 }
 
-func policyOf(req *wire.ReturnRequest) promo.Policy {
+func policyOf(req *wire.ReturnRequest) discount.Policy {
 	if req.Policy == wire.PolicyRecompute {
-		return promo.Recompute
+		return discount.Recompute
 	}
-	return promo.Keep
+	return discount.Keep
 }
 
 // ItemReturn holds the state of one attempt at a return.
@@ -244,7 +244,7 @@ func (r *ItemReturn) coin() int64 {
 }
 
 // loadUnits returns the requested units, and reads what was spent from the gift cards among them.
-func (r *ItemReturn) loadUnits(ctx context.Context, refunded *promo.Refund) ([]int64, error) {
+func (r *ItemReturn) loadUnits(ctx context.Context, refunded *discount.Refund) ([]int64, error) {
 	units, err := r.units(refunded)
 	if err != nil {
 		return nil, err
@@ -269,7 +269,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 		return nil, domain.HistoryError(c, err)
 	}
 	policy := policyOf(r.Req)
-	if policy == promo.Recompute && s.LacksDiscount() {
+	if policy == discount.Recompute && s.LacksDiscount() {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not stored with this redemption; use KEEP to refund the amount paid")
 	}
 	units, err := r.loadUnits(ctx, &sum)
@@ -308,7 +308,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	q.Details = shard.AppendSpent(q.Details, spent)
 	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Released()))
 	q.Details = r.appendRefund(q.Details, cash)
-	if policy == promo.Recompute && len(q.Details) > recomputedBytesMax {
+	if policy == discount.Recompute && len(q.Details) > recomputedBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The order has too many discounts and items to recompute; use KEEP to refund the amount paid")
 	}
 	if err := r.attachArchived(q, moved.Uses); err != nil {

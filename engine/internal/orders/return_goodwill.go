@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +43,7 @@ func (r *ItemReturn) loadGoodwill() error {
 }
 
 // addGoodwill books the request's amount, if it has one, as an over-limit amount on the kept goods.
-func (r *ItemReturn) addGoodwill(sale *promo.Sale) error {
+func (r *ItemReturn) addGoodwill(sale *discount.Sale) error {
 	amount, isGoodwill := r.Req.Amount.Get()
 	if !isGoodwill {
 		return nil
@@ -103,7 +103,7 @@ func (r *ItemReturn) roomForGoodwill(unpaid owed.Unpaid) ([]int64, error) {
 
 // extendGoodwill adds the request's shares to those of the sale, and returns their sum as they are stored. A refund
 // of 6.00 for the last of two shirts is stored as 12.00 for both.
-func (r *ItemReturn) extendGoodwill(sale *promo.Sale) (stored int64) {
+func (r *ItemReturn) extendGoodwill(sale *discount.Sale) (stored int64) {
 	items, shares := r.Sold.Order.Items, r.payout.Goodwill
 
 	all := make([]int64, len(items)+1)

@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/ordersize"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -203,7 +203,7 @@ func (svc *Service) areParcels(c *core.Call, all []*orderstate.OrderRequest) boo
 // order amount.
 func paySeparateParts(all []*orderstate.OrderRequest) bool {
 	var paid, largest int64
-	var lines []promo.Item
+	var lines []discount.Item
 	differ := false
 	for _, s := range all {
 		if slices.ContainsFunc(s.ReturnBasis, func(u render.PaidUse) bool { return s.IndexOf(u.ID) < 0 }) {

@@ -6,13 +6,13 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // units resolves the requested lines and rejects more units than remain.
-func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
+func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 	res, err := r.Sold.Replay()
 	if err != nil {
 		return nil, domain.HistoryError(r.Call, err)
@@ -61,7 +61,7 @@ func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
 }
 
 // mergedLines returns a line of the sale, followed by those that the order shows as one with it.
-func (r *ItemReturn) mergedLines(items []promo.Item, line int) ([]int, error) {
+func (r *ItemReturn) mergedLines(items []discount.Item, line int) ([]int, error) {
 	if r.order == nil {
 		return []int{line}, nil
 	}
@@ -82,7 +82,7 @@ func (r *ItemReturn) mergedLines(items []promo.Item, line int) ([]int, error) {
 //
 // It returns several lines only if separate requests added the same free item, which the order shows as
 // one line.
-func (r *ItemReturn) findLines(items []promo.Item, requested *wire.ReturnItem) (lines []int, reason string) {
+func (r *ItemReturn) findLines(items []discount.Item, requested *wire.ReturnItem) (lines []int, reason string) {
 	lines = matchingLines(items, requested, func(i int) bool { return hasIDsOf(&items[i], requested) })
 	if len(lines) == 0 {
 		lines = matchingLines(items, requested, func(i int) bool { return r.isKnownAs(&items[i], i, requested) })
@@ -101,7 +101,7 @@ func (r *ItemReturn) findLines(items []promo.Item, requested *wire.ReturnItem) (
 	return lines, ""
 }
 
-func matchingLines(items []promo.Item, requested *wire.ReturnItem, matches func(line int) bool) (lines []int) {
+func matchingLines(items []discount.Item, requested *wire.ReturnItem, matches func(line int) bool) (lines []int) {
 	for i := range items {
 		if requested.Line.Or(int64(i)) == int64(i) && matches(i) {
 			lines = append(lines, i)
@@ -112,14 +112,14 @@ func matchingLines(items []promo.Item, requested *wire.ReturnItem, matches func(
 }
 
 // hasIDsOf reports whether an item has each ID of the request in the same field.
-func hasIDsOf(it *promo.Item, requested *wire.ReturnItem) bool {
+func hasIDsOf(it *discount.Item, requested *wire.ReturnItem) bool {
 	return (requested.SourceID == "" || requested.SourceID == it.SourceID) &&
 		(requested.ProductID == "" || requested.ProductID == it.ProductID) &&
 		(requested.SKUID == "" || requested.SKUID == it.SKUID)
 }
 
 // isKnownAs reports whether a line has each ID of the request in any field.
-func (r *ItemReturn) isKnownAs(it *promo.Item, line int, requested *wire.ReturnItem) bool {
+func (r *ItemReturn) isKnownAs(it *discount.Item, line int, requested *wire.ReturnItem) bool {
 	names := []string{"", it.SourceID, it.ProductID, it.SKUID}
 	if line < len(r.Sold.Items) {
 		known := &r.Sold.Items[line]

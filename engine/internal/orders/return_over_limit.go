@@ -3,12 +3,12 @@ package orders
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -16,7 +16,7 @@ import (
 //
 // It reads the order after sale.Refunded was read, so the shard rejects the result if a concurrent
 // return made them differ.
-func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) error {
+func (r *ItemReturn) withholdOverLimit(sale *discount.Sale, refund *discount.Refund) error {
 	if err := r.loadGoodwill(); err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) e
 		return err
 	}
 
-	booked, shares := unpaid.Withhold(owed.Amounts{Cash: refund.Lines, Steps: refund.Steps}, policyOf(r.Req) == promo.Recompute)
+	booked, shares := unpaid.Withhold(owed.Amounts{Cash: refund.Lines, Steps: refund.Steps}, policyOf(r.Req) == discount.Recompute)
 	refund.Lines, refund.Steps = booked.Cash, booked.Steps
 
 	r.withheld = orderstate.Withheld{
@@ -51,7 +51,7 @@ func (r *ItemReturn) withholdOverLimit(sale *promo.Sale, refund *promo.Refund) e
 
 // restateOverLimit sets the order's over-limit discounts and goodwill for the goods that remain after the return of
 // some units.
-func (r *ItemReturn) restateOverLimit(order *ledger.Ledger, sale *promo.Sale, units []int64, unitemized int64) {
+func (r *ItemReturn) restateOverLimit(order *ledger.Ledger, sale *discount.Sale, units []int64, unitemized int64) {
 	kept := sale.HeldUnits()
 	for line := range kept {
 		kept[line] -= units[line]
@@ -69,7 +69,7 @@ func (r *ItemReturn) restateOverLimit(order *ledger.Ledger, sale *promo.Sale, un
 }
 
 // unpaidOf places the remaining over-limit amounts on a sale, from which some units are being returned.
-func (r *ItemReturn) unpaidOf(order *ledger.Ledger, sale *promo.Sale, units []int64) (owed.Unpaid, error) {
+func (r *ItemReturn) unpaidOf(order *ledger.Ledger, sale *discount.Sale, units []int64) (owed.Unpaid, error) {
 	sold, err := r.Sold.Replay()
 	if err != nil {
 		return owed.Unpaid{}, err
@@ -104,7 +104,7 @@ func (r *ItemReturn) unpaidOf(order *ledger.Ledger, sale *promo.Sale, units []in
 
 // payable returns what the held units of each line cost in cash and cards, followed by the unitemized
 // amount.
-func payable(sale *promo.Sale, lines int) []int64 {
+func payable(sale *discount.Sale, lines int) []int64 {
 	held := sale.Held()
 	amounts := held.Totals(lines).Cash
 
@@ -122,7 +122,7 @@ func payable(sale *promo.Sale, lines int) []int64 {
 }
 
 // paidByCards returns the payment of each step that is a card, less its refunds.
-func paidByCards(sale *promo.Sale) []int64 {
+func paidByCards(sale *discount.Sale) []int64 {
 	paid, refunded := make([]int64, len(sale.Steps)), make([]int64, len(sale.Steps))
 	copy(refunded, sale.Refunded.Steps)
 
@@ -136,10 +136,10 @@ func paidByCards(sale *promo.Sale) []int64 {
 }
 
 // lessWithheld returns what the customer gets of a return's refund.
-func lessWithheld(refund promo.Refund, withheld orderstate.Withheld) promo.Refund {
+func lessWithheld(refund discount.Refund, withheld orderstate.Withheld) discount.Refund {
 	if withheld.Shares == nil {
 		return refund
 	}
 
-	return refund.Since(&promo.Refund{Lines: withheld.Shares})
+	return refund.Since(&discount.Refund{Lines: withheld.Shares})
 }

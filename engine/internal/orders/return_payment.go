@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -50,7 +50,7 @@ func (r *ItemReturn) loadPayment(order []byte, requests []*orderstate.OrderReque
 
 // orderToRefund returns the sold order, or nil. A sale without discounts stores no allocation, and needs
 // none to be refunded by unit, which makes the refunds of cash and cards add up to the item's price.
-func (r *ItemReturn) orderToRefund() *promo.Order {
+func (r *ItemReturn) orderToRefund() *discount.Order {
 	hasDiscount := slices.ContainsFunc(r.Sold.Children, func(red shard.Record) bool { return red.IsDiscount() })
 	if !r.Sold.HasOrder || hasDiscount || !r.hasRecordedPayment() {
 		return r.Sold.OrderOrNil()

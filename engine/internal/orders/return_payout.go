@@ -5,15 +5,15 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/feature"
-	"github.com/scrip-engine/scrip/engine/internal/settlement"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/shard"
-	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +23,7 @@ import (
 func hasPayout(req *wire.ReturnRequest) bool { return req.Amount.Set || req.Fee > 0 || req.StoreCredit }
 
 // payOut settles what the customer gets for some returned goods, or as goodwill, and returns the cash.
-func (r *ItemReturn) payOut(sale *promo.Sale, goods *promo.Refund) (int64, error) {
+func (r *ItemReturn) payOut(sale *discount.Sale, goods *discount.Refund) (int64, error) {
 	if hasPayout(r.Req) && !r.Sold.HasOrder {
 		return 0, core.Field(r.Call, wire.KeyInvalidRollbackParams, "", "The redemption has no order, and so no cash to refund")
 	}

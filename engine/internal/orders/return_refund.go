@@ -3,19 +3,19 @@ package orders
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderchange"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderchange"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // saleToRefund returns the sale with the sum of its earlier returns.
-func (r *ItemReturn) saleToRefund(refunded promo.Refund) (*promo.Sale, error) {
+func (r *ItemReturn) saleToRefund(refunded discount.Refund) (*discount.Sale, error) {
 	r.Sold.Order.Coin = r.coin()
 	r.Sold.RestoreTies(r.Sold.Steps)
 
@@ -24,7 +24,7 @@ func (r *ItemReturn) saleToRefund(refunded promo.Refund) (*promo.Sale, error) {
 		return nil, err
 	}
 
-	return &promo.Sale{
+	return &discount.Sale{
 		Order:    r.orderToRefund(),
 		Steps:    steps,
 		Tax:      ledger.LineTaxes(r.Sold.Items),
@@ -46,7 +46,7 @@ func (r *ItemReturn) replacesDiscount() bool {
 }
 
 // refund calculates the refund for some units, as the return stores it.
-func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
+func (r *ItemReturn) refund(ctx context.Context, sale *discount.Sale, units []int64) (discount.Refund, error) {
 	refund, err := r.refundByPolicy(ctx, sale, units)
 	if err != nil {
 		return refund, err
@@ -60,20 +60,20 @@ func (r *ItemReturn) refund(ctx context.Context, sale *promo.Sale, units []int64
 }
 
 // refundByPolicy applies the request's policy.
-func (r *ItemReturn) refundByPolicy(ctx context.Context, sale *promo.Sale, units []int64) (promo.Refund, error) {
-	if policyOf(r.Req) == promo.Keep || !r.Sold.HasOrder {
+func (r *ItemReturn) refundByPolicy(ctx context.Context, sale *discount.Sale, units []int64) (discount.Refund, error) {
+	if policyOf(r.Req) == discount.Keep || !r.Sold.HasOrder {
 		return r.checkRefund(sale.Refund(units, r.Req.Rest))
 	}
 
 	kept, err := r.priceAsSold(ctx, sale, units)
 	if err != nil {
-		return promo.Refund{}, err
+		return discount.Refund{}, err
 	}
 
 	return r.checkRefund(sale.RefundAt(units, r.Req.Rest, kept))
 }
 
-func (r *ItemReturn) priceAsSold(ctx context.Context, sale *promo.Sale, units []int64) (_ []owed.Kept, err error) {
+func (r *ItemReturn) priceAsSold(ctx context.Context, sale *discount.Sale, units []int64) (_ []owed.Kept, err error) {
 	order := r.order
 	if order == nil {
 		project := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
@@ -89,7 +89,7 @@ func (r *ItemReturn) priceAsSold(ctx context.Context, sale *promo.Sale, units []
 	return r.Service.changes.PriceReturn(ctx, r.Call, returned)
 }
 
-func (r *ItemReturn) checkRefund(refund promo.Refund, outcome coupon.Outcome) (promo.Refund, error) {
+func (r *ItemReturn) checkRefund(refund discount.Refund, outcome coupon.Outcome) (discount.Refund, error) {
 	switch outcome {
 	case coupon.OK:
 		return refund, nil

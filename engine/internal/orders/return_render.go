@@ -1,13 +1,13 @@
 package orders
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -41,7 +41,7 @@ func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Reco
 }
 
 // renderReturn renders a return without its per-code refunds.
-func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *orderstate.ReturnTotals, back *promo.Refund) (*wire.Return, error) {
+func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *orderstate.ReturnTotals, back *discount.Refund) (*wire.Return, error) {
 	res, err := s.Replay()
 	if err != nil {
 		return nil, err
@@ -66,7 +66,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 
 	renderSpent(out, rec.Spent())
 	out.BranchID, out.TillID = domain.LocationIDs(svc.core.Catalog.View(), rec.Spot())
-	if r.Policy == promo.Recompute {
+	if r.Policy == discount.Recompute {
 		out.Policy = wire.PolicyRecompute
 	}
 	if rec.Customer != (coupon.ID{}) {
@@ -101,7 +101,7 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) (out wire
 
 // ReadReturn decodes a return's cumulative totals and its own refund: the difference from the
 // previous one, less what it withheld, or else its goodwill.
-func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotals, back promo.Refund, err error) {
+func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotals, back discount.Refund, err error) {
 	if r, err = orderstate.DecodeReturn(rec); err != nil {
 		return r, back, err
 	}
@@ -118,7 +118,7 @@ func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotal
 	}
 
 	back = lessWithheld(r.Sum.Since(&last.Sum), r.Withheld)
-	back.Add(&promo.Refund{Lines: r.Payout.Goodwill})
+	back.Add(&discount.Refund{Lines: r.Payout.Goodwill})
 
 	return r, back, err
 }

@@ -1,16 +1,16 @@
 package orders
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/engine/internal/settlement"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 )
 
 // settle returns the movements for the shares of the returned goods, and limits the cash of those shares
 // to what leaves the order. earlier is the sum of the sale's earlier returns.
-func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlement.Movements, error) {
+func (r *ItemReturn) settle(shares *discount.Refund, earlier discount.Refund) (settlement.Movements, error) {
 	order := settlement.Order{Cash: shares.Total(), Uses: make([]settlement.Use, len(r.Sold.Children))}
 	if r.hasRecordedPayment() {
 		order.Cash = r.payment.Cash()
@@ -53,7 +53,7 @@ func (r *ItemReturn) settle(shares *promo.Refund, earlier promo.Refund) (settlem
 
 // sharesOfSteps returns each redemption's share of the returned goods, which is all of it once everything
 // is returned. Two requests may have deducted more than the order total, and no line carries that excess.
-func (r *ItemReturn) sharesOfSteps(shares *promo.Refund, returned promo.Refund) ([]int64, error) {
+func (r *ItemReturn) sharesOfSteps(shares *discount.Refund, returned discount.Refund) ([]int64, error) {
 	if !r.Sold.IsJoined {
 		return shares.Steps, nil
 	}

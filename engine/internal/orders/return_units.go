@@ -3,14 +3,14 @@ package orders
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // limitedSteps returns the sale's steps, each limited to the units that its redemption still holds.
-func (r *ItemReturn) limitedSteps() ([]promo.Step, error) {
+func (r *ItemReturn) limitedSteps() ([]discount.Step, error) {
 	steps := slices.Clone(r.Sold.Steps)
 	for i := range r.Sold.Children {
 		held, err := redemption.HeldUnits(r.Group, &r.Sold.Children[i])
@@ -25,7 +25,7 @@ func (r *ItemReturn) limitedSteps() ([]promo.Step, error) {
 }
 
 // retainUnits records the units that each redemption holds after the return. The shard releases the rest.
-func (r *ItemReturn) retainUnits(q *shard.Reversal, sale *promo.Sale, back *promo.Refund) {
+func (r *ItemReturn) retainUnits(q *shard.Reversal, sale *discount.Sale, back *discount.Refund) {
 	for i := range q.Children {
 		units, counted := r.Sold.Children[i].Units()
 		if !counted {

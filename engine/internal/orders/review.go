@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"reflect"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -86,11 +86,11 @@ func (v *Review) Validity(path string, campaign *catalog.Campaign, start, end wi
 
 // schedule checks that the weekdays and hours include a time in [from, until). Zero is unbounded.
 func (v *Review) schedule(path string, campaign *catalog.Campaign, from, until int64, w *wire.Schedule) {
-	schedule, err := promo.ReadSchedule(w)
+	schedule, err := discount.ReadSchedule(w)
 	if err != nil {
 		return // rejected when the offer is compiled
 	}
-	weekly := promo.Schedule{Days: schedule.Days, Hours: schedule.Hours}
+	weekly := discount.Schedule{Days: schedule.Days, Hours: schedule.Hours}
 	if at, opens := weekly.Opens(from, from, v.e.domain.ZoneOf(v.Project, campaign)); opens && (until == 0 || at < until) {
 		return
 	}

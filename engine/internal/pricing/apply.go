@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -162,7 +162,7 @@ func (p *Verdict) beginUse(in *Input) {
 }
 
 // applyTerms applies an offer on its current terms. addStep adds a discount to the limiter's cart.
-func (ps *pass) applyTerms(p *Verdict, addStep func(*limiter, *Verdict, *promo.Discount) coupon.Outcome) coupon.Outcome {
+func (ps *pass) applyTerms(p *Verdict, addStep func(*limiter, *Verdict, *discount.Discount) coupon.Outcome) coupon.Outcome {
 	switch v := &p.Look.View; {
 	case v.InPoints():
 		return applyLoyaltyCard(ps.cart, p)
@@ -182,7 +182,7 @@ func (ps *pass) applyTerms(p *Verdict, addStep func(*limiter, *Verdict, *promo.D
 	return outcome
 }
 
-func addNamedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
+func addNamedStep(u *limiter, p *Verdict, d *discount.Discount) coupon.Outcome {
 	d, hasUnits := restrictNamed(u.cart.in, p, withSharingRules(u.cart.in, p, d))
 	if !hasUnits {
 		return coupon.NoEffect
@@ -191,7 +191,7 @@ func addNamedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
 	return u.cart.Stack.Discount(u.limitUnits(p, d))
 }
 
-func addSelectedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
+func addSelectedStep(u *limiter, p *Verdict, d *discount.Discount) coupon.Outcome {
 	if isOnlyShown(u.cart.in, p) {
 		return u.cart.Stack.Try(d, p.Selection.use)
 	}
@@ -207,7 +207,7 @@ func isOnlyShown(in *Input, p *Verdict) bool {
 }
 
 // currentDiscount returns an offer's discount for the cart, or why it has none.
-func currentDiscount(cart *Cart, p *Verdict) (*promo.Discount, coupon.Outcome) {
+func currentDiscount(cart *Cart, p *Verdict) (*discount.Discount, coupon.Outcome) {
 	d, ok := cart.DiscountOf(p)
 
 	switch {
@@ -226,7 +226,7 @@ func currentDiscount(cart *Cart, p *Verdict) (*promo.Discount, coupon.Outcome) {
 
 // discountInOrderCurrency returns the discount in the order's currency. It returns false if there is no such
 // amount, or if a budget in the project's currency would have to count it.
-func discountInOrderCurrency(cart *Cart, p *Verdict, d *promo.Discount) (*promo.Discount, bool) {
+func discountInOrderCurrency(cart *Cart, p *Verdict, d *discount.Discount) (*discount.Discount, bool) {
 	one, ok := d.In(cart.Currency, cart.Home)
 	if !ok || cart.Currency == orderlines.UnknownCurrency {
 		return nil, false

@@ -3,9 +3,9 @@ package pricing
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -54,7 +54,7 @@ func applyGiftCard(cart *Cart, p *Verdict, applied []*Verdict) coupon.Outcome {
 }
 
 // requestedPayment returns the payment that the cart can take, and the credits that the request asks for.
-func requestedPayment(cart *Cart, p *Verdict) (g promo.Gift, requested int64) {
+func requestedPayment(cart *Cart, p *Verdict) (g discount.Gift, requested int64) {
 	g.Balance = p.Look.View.Balance - p.Look.View.ReservedBalance
 
 	g.Credits, g.HasCredits = p.Requested.Gift.Credits.Get()
@@ -86,7 +86,7 @@ func offlineCredits(cart *Cart, p *Verdict) int64 {
 // capAtReserved caps a card's payment at the amount that the session reserved, and returns the cap. The
 // customer has already been charged the rest by other means. Order changes use difference_due
 // instead.
-func capAtReserved(in *Input, p *Verdict, g *promo.Gift) int64 {
+func capAtReserved(in *Input, p *Verdict, g *discount.Gift) int64 {
 	v := &p.Look.View
 	if in.isQuote() || in.Change != nil || g.HasCredits || v.OwnReservedBalance == 0 {
 		return coupon.AmountMax

@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,12 +15,12 @@ type Cart struct {
 	orderlines.Cart
 	cartState
 
-	Stack promo.Stack
+	Stack discount.Stack
 
-	lines     []resolvedLine // catalog data of each line; empty if the project has no products
-	purchased promo.Goods    // the purchased part of the order
-	freeUnits []int64        // free units of each line; empty if there are none
-	scratch   *promo.Stack   // for evaluating a single code
+	lines     []resolvedLine  // catalog data of each line; empty if the project has no products
+	purchased discount.Goods  // the purchased part of the order
+	freeUnits []int64         // free units of each line; empty if there are none
+	scratch   *discount.Stack // for evaluating a single code
 }
 
 // cartState holds the fields of a Cart that are zeroed on release.
@@ -100,7 +100,7 @@ func (c *Cart) restart(sequence []*Verdict) {
 }
 
 // stageOf classifies a discount by the lines that it applies to.
-func (c *Cart) stageOf(d *promo.Discount) promo.Stage {
+func (c *Cart) stageOf(d *discount.Discount) discount.Stage {
 	if c.isStarted && c.HasOrder {
 		return c.Stack.StageOf(d)
 	}
@@ -108,21 +108,21 @@ func (c *Cart) stageOf(d *promo.Discount) promo.Stage {
 	return d.StageIn(c.Order.Items)
 }
 
-func (c *Cart) LastStep() *promo.Step {
+func (c *Cart) LastStep() *discount.Step {
 	steps := c.Stack.Steps()
 	return &steps[len(steps)-1]
 }
 
-func (c *Cart) OwnSteps() []promo.Step { return c.Stack.Steps()[c.stepsBefore:] }
+func (c *Cart) OwnSteps() []discount.Step { return c.Stack.Steps()[c.stepsBefore:] }
 
 // OwnResult returns the order with only this request's steps, as its record stores it.
-func (c *Cart) OwnResult() (*promo.Result, coupon.Outcome) {
+func (c *Cart) OwnResult() (*discount.Result, coupon.Outcome) {
 	if c.stepsBefore == 0 {
 		return c.Stack.Result(), coupon.OK
 	}
-	own := new(promo.Result)
+	own := new(discount.Result)
 
-	return own, promo.Replay(c.OrNil(), c.OwnSteps(), own)
+	return own, discount.Replay(c.OrNil(), c.OwnSteps(), own)
 }
 
 // checkPriced returns why the order has no amount in the project's currency, or OK.
@@ -139,7 +139,7 @@ func (c *Cart) checkPriced() coupon.Outcome {
 }
 
 // DiscountOf returns the code's discount for this order. Cards and unreadable discounts have none.
-func (c *Cart) DiscountOf(p *Verdict) (*promo.Discount, bool) {
+func (c *Cart) DiscountOf(p *Verdict) (*discount.Discount, bool) {
 	if p.Discount == nil {
 		return nil, false
 	}

@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -95,7 +95,7 @@ func (c *Cart) setPurchasedLines(items []wire.OrderItem, given int64) {
 
 // amountWithoutFreeUnits returns the order amount excluding free units, which o.Amount may or may not
 // include.
-func amountWithoutFreeUnits(o *promo.Order, given int64) int64 {
+func amountWithoutFreeUnits(o *discount.Order, given int64) int64 {
 	var lines int64
 	for i := range o.Items {
 		lines += ledger.CostOf(&o.Items[i])

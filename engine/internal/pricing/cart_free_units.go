@@ -3,8 +3,8 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // Discounts and their rules consider purchased items only. Free items echoed from an
@@ -12,7 +12,7 @@ import (
 
 // countFreeUnits counts the units of each line that the pass's codes make free, evaluating each code
 // alone, after the sales among steps.
-func (c *Cart) countFreeUnits(sequence []*Verdict, steps []promo.Step) {
+func (c *Cart) countFreeUnits(sequence []*Verdict, steps []discount.Step) {
 	c.freeUnits = c.freeUnits[:0]
 	lines := len(c.Order.Items)
 	for i := range c.Order.Items {
@@ -24,11 +24,11 @@ func (c *Cart) countFreeUnits(sequence []*Verdict, steps []promo.Step) {
 			continue
 		}
 		d, ok := c.DiscountOf(p)
-		if competes := p.IsAutomatic() && p.stage() == promo.StageItems; !ok || d.Kind != promo.Unit || competes {
+		if competes := p.IsAutomatic() && p.stage() == discount.StageItems; !ok || d.Kind != discount.Unit || competes {
 			continue
 		}
 		if c.scratch == nil {
-			c.scratch = new(promo.Stack)
+			c.scratch = new(discount.Stack)
 		}
 		p.freeUnits = make([]int64, lines)
 		d.FreesAfterSales(steps, &c.Order, c.scratch, p.freeUnits)
@@ -102,7 +102,7 @@ func (c *Cart) countPriorFreeUnits(lines int) {
 // carryFreeUnits matches, by product, the free units of the steps that replayPriorSteps cannot repeat
 // line by line. Otherwise reordering or extending the cart would make them count as purchased.
 func (c *Cart) carryFreeUnits(lines int) {
-	var run []promo.Step // consecutive steps on the same lines
+	var run []discount.Step // consecutive steps on the same lines
 	for i := range c.priorSteps {
 		prior := &c.priorSteps[i]
 		if i > 0 && !ledger.AreSameLines(prior.OrderItems, c.priorSteps[i-1].OrderItems) {
@@ -112,7 +112,7 @@ func (c *Cart) carryFreeUnits(lines int) {
 		if ledger.AddsNothing(&prior.Step) && c.sameLines(prior.OrderItems) {
 			continue
 		}
-		then := promo.Order{Items: prior.OrderItems, Coin: c.Order.Coin}
+		then := discount.Order{Items: prior.OrderItems, Coin: c.Order.Coin}
 		c.freeUnits = append(c.freeUnits, make([]int64, lines-len(c.freeUnits))...)
 		for line := range then.Items {
 			free := then.UnitsMadeFree(run, line) - then.UnitsMadeFree(run[:len(run)-1], line)
@@ -128,7 +128,7 @@ func (c *Cart) carryFreeUnits(lines int) {
 }
 
 // LacksShipping reports whether a free shipping code found no shipping line.
-func (c *Cart) LacksShipping(p *Verdict, step *promo.Step) bool {
+func (c *Cart) LacksShipping(p *Verdict, step *discount.Step) bool {
 	d, ok := c.DiscountOf(p)
-	return ok && d.Kind == promo.Unit && c.HasOrder && len(step.Units) == 0
+	return ok && d.Kind == discount.Unit && c.HasOrder && len(step.Units) == 0
 }

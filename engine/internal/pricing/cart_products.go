@@ -3,12 +3,12 @@ package pricing
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/internal/idfilter"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/sys/idfilter"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,10 +19,10 @@ type resolvedLine struct {
 	sold *saleterms.Line // overrides the catalog; nil unless a change keeps the line
 }
 
-var _ promo.Known = (*resolvedLine)(nil)
+var _ discount.Known = (*resolvedLine)(nil)
 
-// In satisfies promo.Known.
-func (k *resolvedLine) In(name string) promo.Answer {
+// In satisfies discount.Known.
+func (k *resolvedLine) In(name string) discount.Answer {
 	if k.sold != nil {
 		return k.sold.InCollection(name)
 	}
@@ -32,7 +32,7 @@ func (k *resolvedLine) In(name string) promo.Answer {
 	return k.Line.In(name)
 }
 
-// AddNames lets package promo rule out most lines without calling In or Is.
+// AddNames lets package discount rule out most lines without calling In or Is.
 func (k *resolvedLine) AddNames(to *idfilter.Filter, collections bool) {
 	if k.sold != nil {
 		*to = idfilter.Full()
@@ -43,12 +43,12 @@ func (k *resolvedLine) AddNames(to *idfilter.Filter, collections bool) {
 	k.Line.AddNames(to, collections)
 }
 
-// Is satisfies promo.Known.
+// Is satisfies discount.Known.
 func (k *resolvedLine) Is(sku bool, id string) bool {
 	return k.Line.Is(sku, id) || k.sold != nil && k.sold.Is(sku, id)
 }
 
-// Family lets package promo count the variants of a product together. An order that is priced as in
+// Family lets package discount count the variants of a product together. An order that is priced as in
 // v1.5.0 keeps them apart; see chooseTies.
 func (k *resolvedLine) Family() string {
 	switch {
@@ -119,7 +119,7 @@ func (c *Cart) InCollection(collection string, line int) (in, known bool) {
 		return false, known
 	}
 	a := it.Known.In(collection)
-	return a == promo.Yes, a != promo.Unknown
+	return a == discount.Yes, a != discount.Unknown
 }
 
 func (c *Cart) ProductOf(line int) (metadata wire.Raw, price int64, priced bool) {

@@ -3,9 +3,9 @@ package pricing
 import (
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // Catalog is one immutable version of a project's catalog.
@@ -20,7 +20,7 @@ type Decoded interface {
 	saleterms.Decoded
 
 	// RulesOf returns nil for a rule that is nil or unreadable.
-	RulesOf(rule *catalog.ValidationRule) *promo.Rules
+	RulesOf(rule *catalog.ValidationRule) *discount.Rules
 	HierarchyOf(category *catalog.Document) int64
 }
 

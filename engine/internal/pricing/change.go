@@ -3,11 +3,11 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -42,9 +42,9 @@ type Change struct {
 
 // OrderRequest is an earlier request on a changed order.
 type OrderRequest struct {
-	Items    []promo.Item
+	Items    []discount.Item
 	Children []shard.Record
-	Steps    []promo.Step // parallel to Children
+	Steps    []discount.Step // parallel to Children
 
 	IsActive, IsChange bool
 }
@@ -73,7 +73,7 @@ func (c *Change) TierOf(campaign uint32, tier saleterms.Code) *HeldOffer {
 type cartChange struct {
 	*Change
 
-	items []promo.Item
+	items []discount.Item
 	added []int64 // units per line; they are the last of their line
 
 	addsAmount bool // an order without priced lines grows; never set for a report
@@ -105,7 +105,7 @@ func (c *Cart) cartChange() *cartChange {
 func (c *cartChange) addsUnits() bool { return c.addsAmount || owed.Sum(c.added) > 0 }
 
 // isExtendedBy reports whether added goods may account for some of a step.
-func (c *cartChange) isExtendedBy(step *promo.Step) bool {
+func (c *cartChange) isExtendedBy(step *discount.Step) bool {
 	if !step.Discount.Use().Competes || len(step.Units) > 0 {
 		return c.addsUnits()
 	}

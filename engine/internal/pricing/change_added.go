@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 )
 
 // Before selection, each held item promotion is reduced to what it can fund, so that it wins no added
@@ -26,7 +26,7 @@ func (s screener) offerAddedUnits(tiers []*Verdict) {
 	}
 
 	competing := slices.DeleteFunc(slices.Clone(tiers), func(p *Verdict) bool {
-		return p.Selection.offer.Discount == nil || p.stage() != promo.StageItems
+		return p.Selection.offer.Discount == nil || p.stage() != discount.StageItems
 	})
 
 	var held, funded []*Verdict
@@ -41,7 +41,7 @@ func (s screener) offerAddedUnits(tiers []*Verdict) {
 		}
 	}
 
-	onOwnTerms := make([]*promo.Discount, len(held))
+	onOwnTerms := make([]*discount.Discount, len(held))
 
 	for i, p := range held {
 		keepRevision(s.cart, p)
@@ -103,7 +103,7 @@ func (w *HeldOffer) unitCeiling() int64 {
 }
 
 // withinCeiling returns the offer of a held promotion that cannot grow. rivals can fund what they offer.
-func withinCeiling(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Verdict) *promo.Discount {
+func withinCeiling(cart *Cart, p *Verdict, offered *discount.Discount, rivals []*Verdict) *discount.Discount {
 	change, use := cart.cartChange(), offered.Use()
 	use.Excluded = units.Union(use.Excluded, p.Selection.unheld)
 
@@ -205,7 +205,7 @@ type contestedRun struct {
 
 // spendFreed spends what the old units leave of a promotion's ceiling on the added units where it gains
 // the most, and excludes the others. If no rival wants them, the ceiling is spread over all instead.
-func spendFreed(cart *Cart, p *Verdict, offered *promo.Discount, rivals []*Verdict) promo.Use {
+func spendFreed(cart *Cart, p *Verdict, offered *discount.Discount, rivals []*Verdict) discount.Use {
 	change, use := cart.cartChange(), offered.Use()
 	added := change.lastUnits(change.added)
 	savings := cart.Stack.Bid(offered).Savings(cart.Stack.Runs())

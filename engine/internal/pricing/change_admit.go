@@ -3,8 +3,8 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -55,7 +55,7 @@ func (c *cartChange) admit(cart *Cart, p *Verdict) {
 	switch {
 	case c.stacksWithOwnCampaign(cart, p):
 		offer.Discount = nil
-	case p.stage() == promo.StageItems:
+	case p.stage() == discount.StageItems:
 		use := offer.Discount.Use()
 		use.Late, use.Excluded = true, c.allButLast(c.added)
 		offer.Discount = offer.Discount.WithUse(use)
@@ -72,11 +72,11 @@ func (c *cartChange) stacksWithOwnCampaign(cart *Cart, p *Verdict) bool {
 			return false
 		}
 
-		if !p.isSale() || held.Discount == nil || held.Discount.Stage() != promo.StageItems {
+		if !p.isSale() || held.Discount == nil || held.Discount.Stage() != discount.StageItems {
 			return true
 		}
 
-		competes := promo.Use{Competes: true}
+		competes := discount.Use{Competes: true}
 		lines := cart.Stack.BidWith(p.Selection.offer.Discount, competes).Lines()
 
 		return slices.ContainsFunc(lines, cart.Stack.BidWith(held.Discount, competes).Involves)

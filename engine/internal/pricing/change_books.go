@@ -5,11 +5,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -69,7 +69,7 @@ func goodsSince(cart *Cart, held *HeldOrder) owed.Goods {
 }
 
 // goodsFrom is goodsSince for the items of any order.
-func goodsFrom(cart *Cart, before []promo.Item, heldOrder *wire.Order) owed.Goods {
+func goodsFrom(cart *Cart, before []discount.Item, heldOrder *wire.Order) owed.Goods {
 	after := cart.Order.Items
 	goods := owed.Goods{Before: articleLines(before, heldOrder.Items), After: articleLines(after, cart.Completed.Items)}
 
@@ -92,7 +92,7 @@ func goodsFrom(cart *Cart, before []promo.Item, heldOrder *wire.Order) owed.Good
 }
 
 // articleLines is linesOf with the article of each line. requested are the same items in request form.
-func articleLines(items []promo.Item, requested []wire.OrderItem) []owed.Line {
+func articleLines(items []discount.Item, requested []wire.OrderItem) []owed.Line {
 	lines := linesOf(items)
 
 	isEqual := func(a, b int) bool {
@@ -112,7 +112,7 @@ func articleLines(items []promo.Item, requested []wire.OrderItem) []owed.Line {
 }
 
 // hasUnitPriceOf allows for rounding, if the amount of a held line is no multiple of its quantity.
-func hasUnitPriceOf(line, held *promo.Item) bool {
+func hasUnitPriceOf(line, held *discount.Item) bool {
 	if line.IsAtPriceOf(held) {
 		return true
 	}
@@ -124,8 +124,8 @@ func hasUnitPriceOf(line, held *promo.Item) bool {
 }
 
 // unitemizedLine returns the line of the unitemized amount. It is merchandise if no item has a price.
-func unitemizedLine(items []promo.Item, amount int64) owed.Line {
-	if slices.ContainsFunc(items, func(it promo.Item) bool { return ledger.CostOf(&it) > 0 }) {
+func unitemizedLine(items []discount.Item, amount int64) owed.Line {
+	if slices.ContainsFunc(items, func(it discount.Item) bool { return ledger.CostOf(&it) > 0 }) {
 		amount = 0
 	}
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 )
 
 // An order redeems a tier once. If the tier has been edited since the sale, that redemption has the terms
@@ -15,7 +15,7 @@ import (
 
 // revise returns the offer of a held promotion with today's savings on the added units where those are
 // larger, or nil if there are none.
-func (s screener) revise(p *Verdict) *promo.Discount {
+func (s screener) revise(p *Verdict) *discount.Discount {
 	in, change, offered := s.cart.in, s.cart.cartChange(), p.Selection.offer.Discount
 
 	mayJoin := in.selectsPromotions() && change.addsUnits() && p.mayGrow()
@@ -42,7 +42,7 @@ func (s screener) revise(p *Verdict) *promo.Discount {
 }
 
 // screenCurrentTerms returns the discount that a new order would be offered by a held tier, or nil.
-func (s screener) screenCurrentTerms(p *Verdict) *promo.Discount {
+func (s screener) screenCurrentTerms(p *Verdict) *discount.Discount {
 	var current Verdict
 
 	current.copyFrom(s.cart.in.Offers[p.Index])
@@ -57,7 +57,7 @@ func (s screener) screenCurrentTerms(p *Verdict) *promo.Discount {
 }
 
 // exceeding returns the savings that are larger than those of a bid, however that is rounded.
-func exceeding(savings units.Runs, bid *promo.Bid) units.Runs {
+func exceeding(savings units.Runs, bid *discount.Bid) units.Runs {
 	return savings.Where(func(run *units.Run) bool {
 		unit := *run
 		unit.Count = 1

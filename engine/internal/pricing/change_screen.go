@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // screenRetained offers a promotion of the changed order on its original terms.
@@ -19,7 +19,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	}
 
 	use := p.Discount.Use()
-	use.Competes = p.stage() == promo.StageItems // its terms alone do not identify a shop's own shipping
+	use.Competes = p.stage() == discount.StageItems // its terms alone do not identify a shop's own shipping
 
 	if keepsItsUnits(use) {
 		use.Excluded = change.allButLast(change.heldOrAdded(p.Held.Record.ID))
@@ -37,7 +37,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 }
 
 // keepsItsUnits reports whether a promotion must not move to other old units of a changed order.
-func keepsItsUnits(use promo.Use) bool { return use.Late || use.Confined }
+func keepsItsUnits(use discount.Use) bool { return use.Late || use.Confined }
 
 // heldOrAdded returns, per line, the added units and those that took part in a redemption before.
 func (c *cartChange) heldOrAdded(redemption coupon.ID) []int64 {
@@ -67,7 +67,7 @@ func (c *cartChange) addHeld(counts []int64, redemption coupon.ID) []int64 {
 }
 
 // continues reports whether a line of the changed order has the goods of a sold one.
-func (c *cartChange) continues(line, sold *promo.Item) bool {
+func (c *cartChange) continues(line, sold *discount.Item) bool {
 	isOtherSize := isVariantOf(line, sold) && line.IsAtPriceOf(sold)
 
 	return isOtherSize || line.IsSame(sold)
@@ -107,14 +107,14 @@ func (c *cartChange) competeAgain(p *Verdict) {
 	offer.Budget = c.budgetOfAlternative(p)
 
 	// Removing goods earns no gift of another campaign.
-	if onOrder == nil && p.stage() == promo.StageGifts && !c.addsUnits() {
+	if onOrder == nil && p.stage() == discount.StageGifts && !c.addsUnits() {
 		offer.Discount = nil
 	}
 }
 
 // budgetOfAlternative returns the most that selection lets an alternative deduct.
 func (c *cartChange) budgetOfAlternative(p *Verdict) int64 {
-	extendsOrder := c.addsUnits() && p.stage() != promo.StageItems
+	extendsOrder := c.addsUnits() && p.stage() != discount.StageItems
 
 	switch {
 	case extendsOrder && p.IsRunning():

@@ -3,7 +3,7 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/selection"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 )
 
 // sizeOf counts the automatic promotions among offers.

@@ -3,8 +3,8 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -124,7 +124,7 @@ func skipsNoEffect(cart *Cart, p *Verdict) bool {
 		return false // an offline sale has already used it
 	}
 	d, ok := cart.DiscountOf(p)
-	if givesUnits := ok && d.Kind == promo.Unit; !givesUnits {
+	if givesUnits := ok && d.Kind == discount.Unit; !givesUnits {
 		return true
 	}
 

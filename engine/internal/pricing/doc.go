@@ -6,7 +6,7 @@
 //
 // The input also has the available features, so a price never sees both sides of an upgrade.
 //
-// The package does no I/O and imports no service. Package promo has the arithmetic of one discount, and
+// The package does no I/O and imports no service. Package discount has the arithmetic of one discount, and
 // package selection the stacking rules and the choice among promotions. The files in testdata show
 // examples.
 package pricing

@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -47,10 +47,10 @@ type PaidByCard struct {
 
 // PriorStep is the step of a code in an earlier request.
 type PriorStep struct {
-	promo.Step
+	discount.Step
 	Redemption coupon.ID
-	Off        int64        // net of rollbacks and added units
-	OrderItems []promo.Item // the lines at that time; nil if partly rolled back
+	Off        int64           // net of rollbacks and added units
+	OrderItems []discount.Item // the lines at that time; nil if partly rolled back
 }
 
 // PriorOverLimit is what earlier requests mean for the over-limit amounts of a new one.
@@ -86,8 +86,8 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 		case less == 0 && ledger.AddsNothing(&prior.Step) && c.sameLines(prior.OrderItems):
 			c.Stack.Repeat(&prior.Step, true)
 		case off <= 0:
-		case prior.Discount == nil || c.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off}) != coupon.OK:
-			c.Stack.Repeat(&promo.Step{Order: off}, false)
+		case prior.Discount == nil || c.Stack.Discount(&discount.Discount{Kind: discount.Amount, Effect: discount.ApplyToOrder, AmountOff: off}) != coupon.OK:
+			c.Stack.Repeat(&discount.Step{Order: off}, false)
 		}
 	}
 	c.replaySales(sequence)
@@ -98,7 +98,7 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 // alignPriorSteps moves the steps of earlier requests to the current lines, so that their units are
 // recognized in a cart that was reordered or extended.
 func (c *Cart) alignPriorSteps() {
-	var lines []promo.Item
+	var lines []discount.Item
 
 	c.priorSteps = slices.Clone(c.priorSteps) // they belong to the input
 
@@ -122,7 +122,7 @@ func (c *Cart) alignPriorSteps() {
 }
 
 // sameLines compares an earlier request's lines with the current ones.
-func (c *Cart) sameLines(before []promo.Item) bool {
+func (c *Cart) sameLines(before []discount.Item) bool {
 	return before != nil && ledger.AreSameLines(before, c.Order.Items)
 }
 

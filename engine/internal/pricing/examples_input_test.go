@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -118,7 +118,7 @@ func (o exampleOffer) addConditions(t *testing.T, offer *Offer) {
 
 	minimum := fmt.Sprintf(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[%d]}}}`, parseAmount(t, o.From))
 
-	rules, err := promo.ReadRules(wire.Raw(minimum), promo.Message{})
+	rules, err := discount.ReadRules(wire.Raw(minimum), discount.Message{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ var discountPhrases = [][2]string{
 	{`free (.+)`, `"type":"UNIT","unit_off":1,"unit_type":"$1","effect":"ADD_MISSING_ITEMS"`},
 }
 
-func parseDiscount(t *testing.T, text string) *promo.Discount {
+func parseDiscount(t *testing.T, text string) *discount.Discount {
 	expand := strings.NewReplacer("<", `[{"source_id":"`, ", ", `"},{"source_id":"`, ">", `"}]`, ":00", ":", ":0", ":")
 
 	for _, phrase := range discountPhrases {
@@ -183,7 +183,7 @@ func parseDiscount(t *testing.T, text string) *promo.Discount {
 			t.Fatalf("%q: %v", text, err)
 		}
 
-		discount, err := promo.FromRequest(&requested)
+		discount, err := discount.FromRequest(&requested)
 		if err != nil {
 			t.Fatalf("%q: %v", text, err)
 		}
@@ -200,7 +200,7 @@ func parseDiscount(t *testing.T, text string) *promo.Discount {
 type emptyCatalog struct{ Decoded }
 
 func (emptyCatalog) ZoneOf(*catalog.Project, *catalog.Campaign) *time.Location { return time.UTC }
-func (emptyCatalog) RulesOf(*catalog.ValidationRule) *promo.Rules              { return nil }
+func (emptyCatalog) RulesOf(*catalog.ValidationRule) *discount.Rules           { return nil }
 
 // guest has no profile. No example has a rule on the customer, so pricing must not ask for one.
 type guest struct{ Facts }

@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ func (list unavailableGifts) hasAny(ids ...string) bool {
 }
 
 // addedBy returns the unit types of the listed gifts that a step added to the cart's items.
-func (list unavailableGifts) addedBy(step *promo.Step, items []promo.Item) (unitTypes []string) {
+func (list unavailableGifts) addedBy(step *discount.Step, items []discount.Item) (unitTypes []string) {
 	for i := range step.Units {
 		freed := &step.Units[i]
 
@@ -46,24 +46,24 @@ func (list unavailableGifts) addedBy(step *promo.Step, items []promo.Item) (unit
 	return unitTypes
 }
 
-func isGiftOf(gift *promo.FreeUnits, item *promo.Item) bool {
-	alone := promo.Discount{Kind: promo.Unit, UnitType: gift.UnitType, Product: gift.Product, SKU: gift.SKU}
+func isGiftOf(gift *discount.FreeUnits, item *discount.Item) bool {
+	alone := discount.Discount{Kind: discount.Unit, UnitType: gift.UnitType, Product: gift.Product, SKU: gift.SKU}
 
 	return alone.Gives(item)
 }
 
-func giftsOf(d *promo.Discount) []promo.FreeUnits {
-	if d.Effect == promo.AddManyItems {
+func giftsOf(d *discount.Discount) []discount.FreeUnits {
+	if d.Effect == discount.AddManyItems {
 		return d.Units
 	}
 
-	return []promo.FreeUnits{{UnitType: d.UnitType, Product: d.Product, SKU: d.SKU}}
+	return []discount.FreeUnits{{UnitType: d.UnitType, Product: d.Product, SKU: d.SKU}}
 }
 
 // withholdGifts reduces the offer of a screened tier to what the shop can supply.
 func withholdGifts(cart *Cart, p *Verdict) {
 	offer := &p.Selection.offer
-	if len(cart.in.UnavailableGifts) == 0 || offer.Discount == nil || offer.Discount.Kind != promo.Unit {
+	if len(cart.in.UnavailableGifts) == 0 || offer.Discount == nil || offer.Discount.Kind != discount.Unit {
 		return
 	}
 
@@ -74,7 +74,7 @@ func withholdGifts(cart *Cart, p *Verdict) {
 
 	supplied := max(inCart, cart.in.Change.unitsGivenBy(p.Held))
 
-	switch hasSeveral := offer.Discount.Effect == promo.AddManyItems; {
+	switch hasSeveral := offer.Discount.Effect == discount.AddManyItems; {
 	case supplied > 0 && !hasSeveral:
 		p.Discount, offer.Discount = p.Discount.AtMostUnits(supplied), offer.Discount.AtMostUnits(supplied)
 	case supplied > 0 && p.Held != nil:
@@ -88,7 +88,7 @@ func withholdGifts(cart *Cart, p *Verdict) {
 
 // tryGifts returns the unavailable unit types that d would add, and how many of the cart's own units
 // it would make free.
-func tryGifts(cart *Cart, d *promo.Discount) (missing []string, inCart int64) {
+func tryGifts(cart *Cart, d *discount.Discount) (missing []string, inCart int64) {
 	defer cart.Stack.Rewind(len(cart.Stack.Steps()))
 
 	if cart.Stack.Try(d, d.Use()) != coupon.OK {
@@ -102,9 +102,9 @@ func tryGifts(cart *Cart, d *promo.Discount) (missing []string, inCart int64) {
 	return cart.in.UnavailableGifts.addedBy(cart.LastStep(), cart.Order.Items), inCart
 }
 
-func withoutGifts(d *promo.Discount, unitTypes []string) *promo.Discount {
+func withoutGifts(d *discount.Discount, unitTypes []string) *discount.Discount {
 	reduced := *d
-	reduced.Units = slices.DeleteFunc(slices.Clone(d.Units), func(gift promo.FreeUnits) bool {
+	reduced.Units = slices.DeleteFunc(slices.Clone(d.Units), func(gift discount.FreeUnits) bool {
 		return slices.Contains(unitTypes, gift.UnitType)
 	})
 
@@ -145,7 +145,7 @@ func dropUnsuppliedGifts(r *Result) (dropped bool) {
 	}
 
 	// Steps of declined codes can lie between those of the chosen ones.
-	steps := slices.DeleteFunc(slices.Clone(r.Cart.OwnSteps()), func(step promo.Step) bool { return !step.Discount.Use().Automatic })
+	steps := slices.DeleteFunc(slices.Clone(r.Cart.OwnSteps()), func(step discount.Step) bool { return !step.Discount.Use().Automatic })
 	promotions := slices.DeleteFunc(slices.Clone(r.Applied), func(p *Verdict) bool { return !p.IsAutomatic() })
 
 	for i, p := range promotions[:min(len(promotions), len(steps))] {

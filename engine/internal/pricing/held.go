@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -118,8 +118,8 @@ func (h heldPricer) discountByTerms(p *Verdict) {
 
 // matchesOnlyEmptyLines reports whether the last step, of discount d, would be declined without the lines
 // that echoed gifts have left empty.
-func matchesOnlyEmptyLines(cart *Cart, d *promo.Discount) bool {
-	needsItems := d.Kind != promo.Unit && len(d.ApplicableTo) > 0
+func matchesOnlyEmptyLines(cart *Cart, d *discount.Discount) bool {
+	needsItems := d.Kind != discount.Unit && len(d.ApplicableTo) > 0
 	if !needsItems || cart.LastStep().Taken() > 0 {
 		return false
 	}
@@ -142,7 +142,7 @@ func (h heldPricer) reapplyGiftCard(p *Verdict) {
 func (h heldPricer) payAtMost(p *Verdict, maximum int64) {
 	maximum = min(maximum, dueBesideOverLimit(h.cart, h.applied))
 
-	if p.Facts.Evaluated = h.cart.Stack.Gift(promo.Gift{Balance: maximum, Credits: maximum, HasCredits: true}); p.Facts.Evaluated == coupon.OK {
+	if p.Facts.Evaluated = h.cart.Stack.Gift(discount.Gift{Balance: maximum, Credits: maximum, HasCredits: true}); p.Facts.Evaluated == coupon.OK {
 		p.Use.Gift = h.cart.LastStep().Taken()
 	}
 	p.Use.GiftMax, p.Use.GiftAsked = p.Use.Gift, 0
@@ -178,9 +178,9 @@ func reapplyImportedDiscount(cart *Cart, p *Verdict) {
 
 // ApplyImported applies an amount whose terms are unknown: to the merchandise, and any excess to the other
 // lines. It returns the discount that substitutes for them.
-func (c *Cart) ApplyImported(off int64) *promo.Discount {
-	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1)} // zero cannot be decoded
-	c.Stack.Repeat(&promo.Step{Discount: d, Order: off}, false)
+func (c *Cart) ApplyImported(off int64) *discount.Discount {
+	d := &discount.Discount{Kind: discount.Amount, Effect: discount.ApplyToOrder, AmountOff: max(off, 1)} // zero cannot be decoded
+	c.Stack.Repeat(&discount.Step{Discount: d, Order: off}, false)
 
 	return d
 }

@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 )
 
 // An added gift has the price of its product in the order. A cap on its offer would therefore charge for a
@@ -17,8 +17,8 @@ import (
 
 // capGifts applies a discount that adds units, for at most limit. It returns false, and applies nothing,
 // if the discount adds none or needs no cap.
-func capGifts(cart *Cart, p *Verdict, d *promo.Discount, limit int64) bool {
-	if d == nil || d.Kind != promo.Unit || cart.Stack.Discount(d) != coupon.OK {
+func capGifts(cart *Cart, p *Verdict, d *discount.Discount, limit int64) bool {
+	if d == nil || d.Kind != discount.Unit || cart.Stack.Discount(d) != coupon.OK {
 		return false
 	}
 
@@ -58,7 +58,7 @@ func (c *Change) heldGifts(offer *HeldOffer) (gifts []owed.Gift) {
 
 // splitGifts divides the gifts that a discount earns into held and further ones. None has a higher price
 // than the held gift of its product.
-func splitGifts(d *promo.Discount, earned, held []owed.Gift) (kept, further []owed.Gift) {
+func splitGifts(d *discount.Discount, earned, held []owed.Gift) (kept, further []owed.Gift) {
 	for _, gift := range earned {
 		i := slices.IndexFunc(held, func(other owed.Gift) bool { return isSameGift(d, gift, other) })
 		if i < 0 {
@@ -78,7 +78,7 @@ func splitGifts(d *promo.Discount, earned, held []owed.Gift) (kept, further []ow
 }
 
 // joinGifts reverses splitGifts, so that each product has one line.
-func joinGifts(d *promo.Discount, kept, further []owed.Gift) []owed.Gift {
+func joinGifts(d *discount.Discount, kept, further []owed.Gift) []owed.Gift {
 	for _, gift := range further {
 		i := slices.IndexFunc(kept, func(other owed.Gift) bool { return isSameGift(d, gift, other) })
 		if i < 0 {
@@ -94,12 +94,12 @@ func joinGifts(d *promo.Discount, kept, further []owed.Gift) []owed.Gift {
 }
 
 // isSameGift allows for the different IDs by which a shop and the catalog name a product.
-func isSameGift(d *promo.Discount, a, b owed.Gift) bool {
-	itemOf := func(gift owed.Gift) *promo.Item {
-		return &promo.Item{ProductID: gift.ProductID, SKUID: gift.SKUID, SourceID: gift.SourceID}
+func isSameGift(d *discount.Discount, a, b owed.Gift) bool {
+	itemOf := func(gift owed.Gift) *discount.Item {
+		return &discount.Item{ProductID: gift.ProductID, SKUID: gift.SKUID, SourceID: gift.SourceID}
 	}
 
-	return slices.ContainsFunc(giftsOf(d), func(free promo.FreeUnits) bool {
+	return slices.ContainsFunc(giftsOf(d), func(free discount.FreeUnits) bool {
 		return isGiftOf(&free, itemOf(a)) && isGiftOf(&free, itemOf(b))
 	})
 }
@@ -118,7 +118,7 @@ func raisesGifts(cart *Cart, p *Verdict) bool {
 
 // namedAsHeld returns the gifts of discount d with the IDs that the order has for them now. An earlier state
 // of the order may have had others.
-func namedAsHeld(d *promo.Discount, gifts, held []owed.Gift) []owed.Gift {
+func namedAsHeld(d *discount.Discount, gifts, held []owed.Gift) []owed.Gift {
 	named := slices.Clone(gifts)
 
 	for i, gift := range gifts {

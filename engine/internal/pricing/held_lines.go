@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 )
 
 // This file assigns a retained code's discount to the lines of a changed order. A return refunds
@@ -35,7 +35,7 @@ func followExchanges(cart *Cart, p *Verdict) {
 	}
 }
 
-func UnitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
+func UnitsOf(thing *discount.Item, lines []discount.Item) (units int64) {
 	for i := range lines {
 		if lines[i].IsSame(thing) {
 			units += lines[i].Quantity
@@ -50,7 +50,7 @@ func excludeAddedLines(cart *Cart, p *Verdict) {
 	if p.Held.Discount == nil {
 		return
 	}
-	var today *promo.Discount
+	var today *discount.Discount
 	if p.Exists && p.Declared != nil {
 		today = p.Scoped(p.Declared)
 	}
@@ -59,13 +59,13 @@ func excludeAddedLines(cart *Cart, p *Verdict) {
 
 // previousLineDiscounts maps the code's previous line discounts to the same lines or their replacements.
 func previousLineDiscounts(cart *Cart, p *Verdict) []int64 {
-	isGoods := func(added, _ *promo.Item) bool { return added.IsGoods() }
+	isGoods := func(added, _ *discount.Item) bool { return added.IsGoods() }
 
 	return mapLineDiscounts(cart, p, isVariantOf, isGoods)
 }
 
 // mapLineDiscounts is previousLineDiscounts for the given kinds of replacement, in order of preference.
-func mapLineDiscounts(cart *Cart, p *Verdict, replacements ...func(added, removed *promo.Item) bool) []int64 {
+func mapLineDiscounts(cart *Cart, p *Verdict, replacements ...func(added, removed *discount.Item) bool) []int64 {
 	if !cart.HasOrder {
 		return nil
 	}
@@ -90,7 +90,7 @@ func mapLineDiscounts(cart *Cart, p *Verdict, replacements ...func(added, remove
 		came := slices.Clone(cart.addedUnits())
 
 		for _, replaces := range replacements {
-			transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return replaces(&items[i], of) })
+			transferDiscount(gone, came, had, func(of *discount.Item, i int) bool { return replaces(&items[i], of) })
 		}
 	}
 
@@ -98,7 +98,7 @@ func mapLineDiscounts(cart *Cart, p *Verdict, replacements ...func(added, remove
 }
 
 // pairDiscounted finds the units of discounted lines among the items of the changed order.
-func pairDiscounted(discounted []LineDiscount, items []promo.Item) owed.Goods {
+func pairDiscounted(discounted []LineDiscount, items []discount.Item) owed.Goods {
 	goods := owed.Goods{After: linesOf(items)}
 	for _, line := range discounted {
 		goods.Before = append(goods.Before, owed.Line{Count: max(line.Of.Quantity, 1)})
@@ -118,19 +118,19 @@ func pairDiscounted(discounted []LineDiscount, items []promo.Item) owed.Goods {
 	return goods
 }
 
-func isVariantOf(it, of *promo.Item) bool {
+func isVariantOf(it, of *discount.Item) bool {
 	return it.ProductID != "" && (of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, of.ProductID))
 }
 
 // removedUnits are units that a change removes from a line, with their discount.
 type removedUnits struct {
-	of         *promo.Item
+	of         *discount.Item
 	units, off int64
 	line       int // of the remaining units, or -1
 }
 
 // removedUnits returns the removed units of each discounted line.
-func (c *Change) removedUnits(lines []LineDiscount, now []promo.Item) []removedUnits {
+func (c *Change) removedUnits(lines []LineDiscount, now []discount.Item) []removedUnits {
 	gone := make([]removedUnits, len(lines))
 	for k, line := range lines {
 		units := c.Held.redeemedUnits(line.Of) - UnitsOf(line.Of, now)
@@ -164,7 +164,7 @@ func (c *Cart) addedUnits() []int64 {
 }
 
 // transferDiscount moves the discount of removed units to matching added units, one for one.
-func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *promo.Item, line int) bool) {
+func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *discount.Item, line int) bool) {
 	for k := range gone {
 		g := &gone[k]
 		for i := range came {

@@ -3,22 +3,22 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // HeldOffer is a redemption of a changed order, or an alternative of its sale.
 type HeldOffer struct {
 	Record      shard.Record
-	First       coupon.ID        // the code's original redemption on this order
-	Since       int64            // time of first
-	Terms       *saleterms.Offer // nil unless they were recorded
-	Discount    *promo.Discount  // original terms; nil for cards or if not stored
-	Remaining   int64            // credits or discount not rolled back
-	Points      int64            // still spent for remaining, in a payment with points
-	Units       int64            // that unit limits count, or Uncounted
+	First       coupon.ID          // the code's original redemption on this order
+	Since       int64              // time of first
+	Terms       *saleterms.Offer   // nil unless they were recorded
+	Discount    *discount.Discount // original terms; nil for cards or if not stored
+	Remaining   int64              // credits or discount not rolled back
+	Points      int64              // still spent for remaining, in a payment with points
+	Units       int64              // that unit limits count, or Uncounted
 	Lines       []LineDiscount
 	CountsOrder bool // a limit counts the order amount, so budgets are checked again
 	capped      bool // the original terms are unknown, so the amount cannot grow
@@ -33,7 +33,7 @@ type HeldOffer struct {
 }
 
 type LineDiscount struct {
-	Of  *promo.Item
+	Of  *discount.Item
 	At  int
 	Off int64
 }

@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ type HeldOrder struct {
 	// discounts then settle nothing.
 	IsRewritten bool
 
-	items     []promo.Item      // the kept items, followed by the charged gifts
+	items     []discount.Item   // the kept items, followed by the charged gifts
 	OverLimit ledger.OverLimits // on the kept items
 }
 
@@ -49,7 +49,7 @@ func (h *HeldOrder) IsPaid() bool {
 }
 
 // redeemedUnits counts the kept units of a product that the order had when it was redeemed.
-func (h *HeldOrder) redeemedUnits(product *promo.Item) (units int64) {
+func (h *HeldOrder) redeemedUnits(product *discount.Item) (units int64) {
 	for i, line := range h.Lines {
 		if h.items[i].Quantity == 0 || !h.items[i].IsSame(product) {
 			continue
@@ -64,7 +64,7 @@ func (h *HeldOrder) redeemedUnits(product *promo.Item) (units int64) {
 }
 
 // linesOf returns the units of some items. A line with an amount but no quantity counts as one.
-func linesOf(items []promo.Item) []owed.Line {
+func linesOf(items []discount.Item) []owed.Line {
 	lines := make([]owed.Line, len(items))
 
 	for i := range items {

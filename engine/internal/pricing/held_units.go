@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -72,15 +72,15 @@ func holdingsOf(cart *Cart, tiers []*Verdict, change *cartChange) (holdings []ho
 	}
 
 	for _, p := range tiers {
-		discount := p.Selection.offer.Discount
-		if !p.isRetained() || discount == nil || p.stage() > promo.StageGifts {
+		benefit := p.Selection.offer.Discount
+		if !p.isRetained() || benefit == nil || p.stage() > discount.StageGifts {
 			continue
 		}
 
-		bid := cart.Stack.BidWith(discount, promo.Use{Competes: true})
+		bid := cart.Stack.BidWith(benefit, discount.Use{Competes: true})
 		if bid.IsIndependent() {
 			if counts := heldUnits(cart, p, bid); counts != nil {
-				holdings = append(holdings, holding{p, counts, discount.Use().Late || change.joinedLate(p)})
+				holdings = append(holdings, holding{p, counts, benefit.Use().Late || change.joinedLate(p)})
 			}
 
 			continue
@@ -97,13 +97,13 @@ func holdingsOf(cart *Cart, tiers []*Verdict, change *cartChange) (holdings []ho
 }
 
 // hasGiftOfCode reports whether a code has made units of an item free.
-func (c *Change) hasGiftOfCode(item *promo.Item) bool {
+func (c *Change) hasGiftOfCode(item *discount.Item) bool {
 	isOfItem := func(line LineDiscount) bool { return line.Of.IsSame(item) }
 
 	for i := range c.Offers {
 		held := &c.Offers[i]
 
-		isGiftCode := held.Discount != nil && held.Discount.Kind == promo.Unit && !held.Discount.Use().Automatic
+		isGiftCode := held.Discount != nil && held.Discount.Kind == discount.Unit && !held.Discount.Use().Automatic
 		if isGiftCode && slices.ContainsFunc(held.Lines, isOfItem) {
 			return true
 		}
@@ -114,7 +114,7 @@ func (c *Change) hasGiftOfCode(item *promo.Item) bool {
 
 // heldUnits returns the units per line that account for a promotion's previous discount. It returns
 // nil if they do not account for all of it, as after lines were split or merged.
-func heldUnits(cart *Cart, p *Verdict, bid *promo.Bid) []int64 {
+func heldUnits(cart *Cart, p *Verdict, bid *discount.Bid) []int64 {
 	items, had := cart.Order.Items, mapLineDiscounts(cart, p, isVariantOf)
 	counts := make([]int64, len(items))
 

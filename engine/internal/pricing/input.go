@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -60,7 +60,7 @@ type Input struct {
 	StoresEmptyReport bool // a report is a sale even if it redeems nothing
 
 	// sameLines, if set, is a stack that may have sorted the order's lines already.
-	sameLines *promo.Stack
+	sameLines *discount.Stack
 }
 
 // Record is the journal record of a request. Its size limits the catalog data that lines can get.
@@ -120,10 +120,10 @@ type Facts interface {
 	Customer() (profile *wire.Customer, created int64)
 
 	// History returns the customer's orders. RoughHistory need only show whether there are any.
-	History() promo.Past
-	RoughHistory() promo.Past
+	History() discount.Past
+	RoughHistory() discount.Past
 	// HistoryUpTo is History for a rule that treats all totals from bound upward alike.
-	HistoryUpTo(bound promo.Past) promo.Past
+	HistoryUpTo(bound discount.Past) discount.Past
 
 	InSegment(segment string) (member, known bool)
 

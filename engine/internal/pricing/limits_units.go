@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -63,7 +63,7 @@ func heldUnitsLeft(cart *Cart, p *Verdict, free, unused int64) (int64, int64) {
 }
 
 // limitUnits restricts d to the units that the code's limits leave, and sets its usage.
-func (u *limiter) limitUnits(p *Verdict, d *promo.Discount) *promo.Discount {
+func (u *limiter) limitUnits(p *Verdict, d *discount.Discount) *discount.Discount {
 	if !slices.ContainsFunc(p.Usages, IsUnitLimit) && (p.Held == nil || p.Held.Units == Uncounted) {
 		return d
 	}
@@ -90,7 +90,7 @@ func (u *limiter) limitUnits(p *Verdict, d *promo.Discount) *promo.Discount {
 }
 
 // limitToPreviousUnits restricts a retained code to the units that it had before the order change.
-func limitToPreviousUnits(cart *Cart, p *Verdict) *promo.Discount {
+func limitToPreviousUnits(cart *Cart, p *Verdict) *discount.Discount {
 	if p.Held.Units == Uncounted || p.Discount == nil {
 		return p.Discount
 	}

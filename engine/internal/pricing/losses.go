@@ -3,8 +3,8 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func (r *Result) explainLosses(tiers []*Verdict) {
 
 // MatchedLines returns the lines that an item promotion could discount or require.
 func (c *Cart) MatchedLines(p *Verdict) (lines []int) {
-	if p.stage() != promo.StageItems {
+	if p.stage() != discount.StageItems {
 		return nil
 	}
 

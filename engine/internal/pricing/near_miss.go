@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -62,7 +62,7 @@ func measureNearMisses(r *Result, tiers []*Verdict) {
 // mayLackAmount reports whether a tier has failed a minimum, or has not been checked after discounts.
 // That happens to free shipping until the cart has a shipping line.
 func mayLackAmount(p *Verdict) bool {
-	awaitsShipping := p.Selection.Lost == wire.LostNoEffect && p.stage() == promo.StageShipping
+	awaitsShipping := p.Selection.Lost == wire.LostNoEffect && p.stage() == discount.StageShipping
 	hasUncheckedRules := awaitsShipping && p.isOptional() && len(p.Rules) > 0
 
 	return p.Selection.MissingAmount > 0 || hasUncheckedRules
@@ -76,7 +76,7 @@ func sequenceWith(r *Result, tier *Verdict) (sequence []*Verdict) {
 	sharesLine := func(span units.Span) bool { return slices.Contains(lines, span.Line) }
 
 	for i, p := range r.Applied {
-		competes := p.IsAutomatic() && p.stage() == promo.StageItems && !p.isSale()
+		competes := p.IsAutomatic() && p.stage() == discount.StageItems && !p.isSale()
 		isOutbid := competes && slices.ContainsFunc(r.Cart.OwnSteps()[i].Involved(), sharesLine)
 		isReplaced := isOutbid || p.Campaign == tier.Campaign || filter.Conflicts(p.Member())
 
@@ -99,7 +99,7 @@ func precedes(cart *Cart, tier, other *Verdict) bool {
 		return order <= 0
 	}
 
-	if tier.stage() == promo.StageItems {
+	if tier.stage() == discount.StageItems {
 		// Independent promotions take the units that the others leave.
 		otherIsIndependent := cart.Stack.Bid(other.Discount).IsIndependent()
 		if cart.Stack.Bid(tier.Discount).IsIndependent() != otherIsIndependent {

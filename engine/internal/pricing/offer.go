@@ -3,11 +3,11 @@ package pricing
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,10 +34,10 @@ type Offer struct {
 	Rules        []Rule
 	Reward       *Reward // what points are spent on; nil if the request gives their number
 
-	Declared    *promo.Discount // as stored; nil for a card
-	Discount    *promo.Discount // the same, within the scopes of the rules
-	current     *promo.Discount // what Discount was before Retain replaced it
-	WithBenefit *promo.Discount // the declared one with its promo.Benefit, if that is cached
+	Declared    *discount.Discount // as stored; nil for a card
+	Discount    *discount.Discount // the same, within the scopes of the rules
+	current     *discount.Discount // what Discount was before Retain replaced it
+	WithBenefit *discount.Discount // the declared one with its discount.Benefit, if that is cached
 
 	Facts             shard.Facts
 	From, Until       int64  // the interval in which the facts are valid
@@ -63,7 +63,7 @@ type OfferBuffers struct {
 
 // Window is a schedule whose intervals count from start.
 type Window struct {
-	*promo.Schedule
+	*discount.Schedule
 	Origin int64
 }
 

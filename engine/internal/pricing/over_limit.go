@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 )
 
 // The list of over-limit sales is for review, and evicts old entries. The order's own records therefore
@@ -70,7 +70,7 @@ func reportedOverLimit(r *Result) (all ledger.OverLimits) {
 	for i := range r.Input.named() {
 		p := &r.Verdicts[i]
 
-		var redeemed promo.Step
+		var redeemed discount.Step
 		if step := slices.Index(r.Applied, p); step >= 0 {
 			redeemed = r.Cart.OwnSteps()[step]
 		} else if slices.Contains(r.Input.Earlier.OverLimit.Redeemed, p.Index) {
@@ -92,7 +92,7 @@ func reportedOverLimit(r *Result) (all ledger.OverLimits) {
 
 // overLimitWeights returns the proportions of a code's amount: as reported, by its discount's terms, on
 // the merchandise, or else on the whole order.
-func overLimitWeights(cart *Cart, p *Verdict, redeemed *promo.Step) []int64 {
+func overLimitWeights(cart *Cart, p *Verdict, redeemed *discount.Step) []int64 {
 	lines := len(cart.Completed.Items)
 
 	if reported := p.Report.Shares; lines > 0 && len(reported) == lines {
@@ -109,11 +109,11 @@ func overLimitWeights(cart *Cart, p *Verdict, redeemed *promo.Step) []int64 {
 	}
 
 	own, _ := cart.DiscountOf(p)
-	onMerchandise := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: p.Report.Amount}
+	onMerchandise := &discount.Discount{Kind: discount.Amount, Effect: discount.ApplyToOrder, AmountOff: p.Report.Amount}
 
-	for _, discount := range []*promo.Discount{own, onMerchandise} {
-		weights := sharesAlone(cart, discount)
-		if weights != nil && discount.StageIn(cart.Order.Items) == promo.StageOrder {
+	for _, benefit := range []*discount.Discount{own, onMerchandise} {
+		weights := sharesAlone(cart, benefit)
+		if weights != nil && benefit.StageIn(cart.Order.Items) == discount.StageOrder {
 			weights = payableOn(cart, weights) // it followed the item discounts
 		}
 
@@ -139,12 +139,12 @@ func payableOn(cart *Cart, shares []int64) []int64 {
 }
 
 // sharesAlone returns what a discount, which may be nil, takes off each line of the undiscounted order.
-func sharesAlone(cart *Cart, discount *promo.Discount) []int64 {
-	var stack promo.Stack
+func sharesAlone(cart *Cart, benefit *discount.Discount) []int64 {
+	var stack discount.Stack
 
 	stack.Start(&cart.Order)
 
-	if discount == nil || stack.Discount(discount) != coupon.OK {
+	if benefit == nil || stack.Discount(benefit) != coupon.OK {
 		return nil
 	}
 

@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 )
 
 // An over-limit amount has no terms, so a change never raises it. It stays on its units, passes to their
@@ -149,7 +149,7 @@ func exchangeSince(cart *Cart, held *HeldOrder) exchange {
 }
 
 // addedVariants returns x.added for only the products that had a share before the change.
-func (x exchange) addedVariants(before []promo.Item, shares []int64, after []promo.Item) []int64 {
+func (x exchange) addedVariants(before []discount.Item, shares []int64, after []discount.Item) []int64 {
 	costs := make([]int64, len(x.added))
 
 	for to := range after {

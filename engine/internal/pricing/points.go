@@ -1,9 +1,9 @@
 package pricing
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,7 +47,7 @@ func applyLoyaltyCard(cart *Cart, p *Verdict) coupon.Outcome {
 	}
 	points := p.Points()
 	p.Use.Gift, p.Use.GiftMax, p.Use.GiftAsked = points, points, points
-	return cart.Stack.Gift(promo.Gift{HasCredits: true})
+	return cart.Stack.Gift(discount.Gift{HasCredits: true})
 }
 
 // A COIN reward converts points to a discount, and one record stores both amounts
@@ -78,7 +78,7 @@ func payWithPoints(cart *Cart, p *Verdict) coupon.Outcome {
 		offered = max(v.Balance-v.ReservedBalance, 1) // so that an empty card is declined
 	}
 	worth, _ := ledger.MulDiv(offered, money, points)
-	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1)}
+	d := &discount.Discount{Kind: discount.Amount, Effect: discount.ApplyToOrder, AmountOff: max(worth, 1)}
 	if decline := cart.Stack.Discount(d); decline != coupon.OK {
 		return decline
 	}
@@ -104,7 +104,7 @@ func reapplyPoints(cart *Cart, p *Verdict) coupon.Outcome {
 		return cart.Outcome
 	}
 	was := p.Held
-	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(was.Remaining, 1)}
+	d := &discount.Discount{Kind: discount.Amount, Effect: discount.ApplyToOrder, AmountOff: max(was.Remaining, 1)}
 	if was.Remaining == 0 || cart.Stack.Discount(d) != coupon.OK {
 		cart.Stack.Nothing(d)
 		return coupon.OK

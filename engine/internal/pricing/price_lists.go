@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 )
 
 // Before selection, one price list keeps the others off the units that they share (docs/adr/0083). A product of
@@ -21,7 +21,7 @@ type listedRow struct {
 	lines    []int // that it matches, ascending
 
 	// discount is nil unless the row's dates, rules and limits let it apply.
-	discount *promo.Discount
+	discount *discount.Discount
 	budget   int64
 
 	// isNew marks a row that a changed order does not have, and that can therefore take only the added units.
@@ -42,7 +42,7 @@ type ruling struct {
 }
 
 // restrict keeps a discount off those units.
-func (r ruling) restrict(d *promo.Discount) *promo.Discount {
+func (r ruling) restrict(d *discount.Discount) *discount.Discount {
 	use := d.Use()
 	use.Excluded = units.Union(use.Excluded, r.overruled, r.inSets)
 	use.Confined = use.Confined || len(r.overruled) > 0
@@ -71,7 +71,7 @@ func haveSeveralLists(count int, tier func(int) *Offer) bool {
 }
 
 // contestedRows returns the rows among some tiers that share a line with another list, newest first.
-func contestedRows(cart *Cart, bids *promo.Bids, count int, tier func(int) *Offer) (rows []listedRow) {
+func contestedRows(cart *Cart, bids *discount.Bids, count int, tier func(int) *Offer) (rows []listedRow) {
 	if !haveSeveralLists(count, tier) {
 		return nil
 	}
@@ -88,7 +88,7 @@ func contestedRows(cart *Cart, bids *promo.Bids, count int, tier func(int) *Offe
 		}
 
 		row := listedRow{position: i, rank: offerterms.RankOf(p.Campaign, p.TierDocument), isSale: p.isSale()}
-		row.lines = bids.New(&cart.Stack, p.Discount, promo.Use{Competes: true}).Lines()
+		row.lines = bids.New(&cart.Stack, p.Discount, discount.Use{Competes: true}).Lines()
 		rows = append(rows, row)
 
 		for _, line := range row.lines {
@@ -217,8 +217,8 @@ func (row *listedRow) savingOfSales(cart *Cart, set units.Runs, older []listedRo
 }
 
 // claim returns what the row takes off some units at their list prices.
-func (row *listedRow) claim(cart *Cart, pool units.Runs) promo.Claim {
-	claim, _ := cart.Stack.BidWith(row.discount, promo.Use{Competes: true}).Claim(slices.Clone(pool)) // a decline saves nothing
+func (row *listedRow) claim(cart *Cart, pool units.Runs) discount.Claim {
+	claim, _ := cart.Stack.BidWith(row.discount, discount.Use{Competes: true}).Claim(slices.Clone(pool)) // a decline saves nothing
 	claim.Units = slices.Clone(claim.Units)
 
 	return claim

@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 )
 
 // A request without automatic promotions may name the row of a price list. The row then applies to the units that
@@ -38,7 +38,7 @@ func RulePriceLists(in *Input, ws *Workspace) Rulings {
 }
 
 // restrictNamed keeps a named row off the units of other lists. It returns false if none are left.
-func restrictNamed(in *Input, p *Verdict, d *promo.Discount) (*promo.Discount, bool) {
+func restrictNamed(in *Input, p *Verdict, d *discount.Discount) (*discount.Discount, bool) {
 	if len(in.Rulings) == 0 || !isListed(&p.Offer) {
 		return d, true
 	}

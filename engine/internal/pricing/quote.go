@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -53,9 +53,9 @@ type quotedCode struct {
 	skip    string
 	decline coupon.Outcome
 
-	step   promo.Step // without a discount for a card
-	units  int64      // counted by unit limits
-	points int64      // spent for the step
+	step   discount.Step // without a discount for a card
+	units  int64         // counted by unit limits
+	points int64         // spent for the step
 }
 
 // AppendQuote appends the encoded quote of a result, with the outline by which a report can match it.

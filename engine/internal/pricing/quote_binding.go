@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ruleInput names a value of the request; see promo.Rules.Inputs.
+// ruleInput names a value of the request; see discount.Rules.Inputs.
 type ruleInput struct{ object, key string }
 
 // ruleInputs lists the values that the rules of the request's offers read. A quote binds only those,
@@ -113,11 +113,11 @@ func valueOf(r *Result, input ruleInput) []byte {
 	var metadata wire.Raw
 
 	switch input.object {
-	case promo.InputAccessKey:
+	case discount.InputAccessKey:
 		return binary.AppendUvarint(nil, uint64(r.Input.AccessKey))
-	case promo.InputOrderMetadata:
+	case discount.InputOrderMetadata:
 		metadata = r.Cart.Completed.Metadata
-	case promo.InputMetadata:
+	case discount.InputMetadata:
 		metadata = r.Input.Metadata
 	default:
 		profile, _ := r.Input.Facts.Customer()
@@ -125,8 +125,8 @@ func valueOf(r *Result, input ruleInput) []byte {
 			return nil
 		}
 
-		if input.object == promo.InputCustomer {
-			return promo.CustomerInput(profile, input.key)
+		if input.object == discount.InputCustomer {
+			return discount.CustomerInput(profile, input.key)
 		}
 
 		metadata = profile.Metadata

@@ -7,11 +7,11 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
 )
 
 // quotedCart outlines the request of a quote. A reported sale never has the quote's binding, because
@@ -41,7 +41,7 @@ type lineOutline struct {
 	amount   int64
 }
 
-func goodsDigest(item *promo.Item) uint16 {
+func goodsDigest(item *discount.Item) uint16 {
 	const multiplier = 31
 
 	var digest uint64

@@ -7,10 +7,10 @@ import (
 
 	"github.com/klauspost/compress/s2"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/binread"
-	"github.com/scrip-engine/scrip/internal/ordersize"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/encoding/binread"
 )
 
 // Quote encoding, which needs data format 5. Numbers are uvarints, and texts are length-prefixed:
@@ -55,7 +55,7 @@ func (q *Quote) appendFields(dst []byte) []byte {
 
 		step, allocation = step[:0], allocation[:0]
 		if code.step.Discount != nil {
-			step, allocation = promo.AppendStep(step, &code.step), promo.AppendAllocation(allocation, &code.step)
+			step, allocation = discount.AppendStep(step, &code.step), discount.AppendAllocation(allocation, &code.step)
 		}
 
 		dst = appendNumbers(dst, uint64(code.index), uint64(code.responseIndex))
@@ -149,7 +149,7 @@ func (c *quotedCode) decodeStep(step, allocation []byte) (err error) {
 		return nil
 	}
 
-	c.step, err = promo.DecodeAllocatedStep(step, allocation)
+	c.step, err = discount.DecodeAllocatedStep(step, allocation)
 
 	return err
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -81,9 +81,9 @@ func (r *Result) HasStagedCodes() bool {
 
 // MarkReportedPromotion records a tier of an offline sale as selected, so that returns and changes
 // treat it like one.
-func (p *Verdict) MarkReportedPromotion(step *promo.Step) {
+func (p *Verdict) MarkReportedPromotion(step *discount.Step) {
 	isMarked := p.Held == nil && step.Discount.Use().Automatic
 	if p.IsPromotion && p.IsReported() && step.Discount != nil && !isMarked {
-		step.Discount = step.Discount.WithUse(promo.Use{Automatic: true, Competes: p.stage() == promo.StageItems})
+		step.Discount = step.Discount.WithUse(discount.Use{Automatic: true, Competes: p.stage() == discount.StageItems})
 	}
 }

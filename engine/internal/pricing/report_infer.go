@@ -1,15 +1,15 @@
 package pricing
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // If no quote matches a report, each discount is evaluated as in a checkout and then given the reported
 // amounts. A restriction under which it could not have had those amounts is lifted, because the shop has
 // granted them already.
 
-func addReportedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
+func addReportedStep(u *limiter, p *Verdict, d *discount.Discount) coupon.Outcome {
 	d = withReportedUse(u.cart, p, d)
 
 	if outcome := u.cart.Stack.Discount(u.limitUnits(p, d)); outcome != coupon.OK {
@@ -20,7 +20,7 @@ func addReportedStep(u *limiter, p *Verdict, d *promo.Discount) coupon.Outcome {
 }
 
 // coversReport reports whether d, as the next step, deducts at least what the shop reported for p.
-func coversReport(cart *Cart, p *Verdict, d *promo.Discount) bool {
+func coversReport(cart *Cart, p *Verdict, d *discount.Discount) bool {
 	defer cart.Stack.Rewind(len(cart.Stack.Steps()))
 
 	if cart.Stack.Try(d, d.Use()) != coupon.OK {
@@ -39,10 +39,10 @@ func coversReport(cart *Cart, p *Verdict, d *promo.Discount) bool {
 }
 
 // withReportedUse is withSharingRules for a reported discount.
-func withReportedUse(cart *Cart, p *Verdict, d *promo.Discount) *promo.Discount {
+func withReportedUse(cart *Cart, p *Verdict, d *discount.Discount) *discount.Discount {
 	use := withSharingRules(cart.in, p, d).Use()
 	if p.IsPromotion {
-		use.Automatic, use.Competes = true, p.stage() == promo.StageItems
+		use.Automatic, use.Competes = true, p.stage() == discount.StageItems
 	}
 
 	if restricted := d.WithUse(use); coversReport(cart, p, restricted) {
@@ -77,7 +77,7 @@ func countReportedUnits(u *limiter, p *Verdict) {
 	step := u.cart.LastStep()
 
 	hasAllocation := step.ByUnit && step.Order == 0
-	isUnpricedGift := step.Discount.Kind == promo.Unit && step.Taken() == 0
+	isUnpricedGift := step.Discount.Kind == discount.Unit && step.Taken() == 0
 
 	if !hasAllocation || isUnpricedGift {
 		return
@@ -98,7 +98,7 @@ func countReportedUnits(u *limiter, p *Verdict) {
 	}
 }
 
-func discountedUnits(step *promo.Step) (count int64) {
+func discountedUnits(step *discount.Step) (count int64) {
 	for line := range step.Lines {
 		count += step.DiscountedUnits(line)
 	}

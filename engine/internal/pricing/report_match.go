@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 )
 
 // A report matches a quote if it has the same currency, goods, quantities and amount of each offer.
@@ -112,7 +112,7 @@ func pairOffers(r *Result, quote *Quote, cart *quotedCart) (offers []matchedOffe
 	return offers
 }
 
-func costOfAdded(step *promo.Step) (cost int64) {
+func costOfAdded(step *discount.Step) (cost int64) {
 	for i := range step.Units {
 		cost += step.Units[i].Cost
 	}
@@ -121,8 +121,8 @@ func costOfAdded(step *promo.Step) (cost int64) {
 }
 
 // pairLines finds each quoted line in the report. It returns nil if one is missing.
-func (m *reportMatch) pairLines(r *Result, quoted []lineOutline) *promo.ReportedOrder {
-	order := &promo.ReportedOrder{Order: &r.Cart.Order, Positions: slices.Repeat([]int{-1}, len(quoted))}
+func (m *reportMatch) pairLines(r *Result, quoted []lineOutline) *discount.ReportedOrder {
+	order := &discount.ReportedOrder{Order: &r.Cart.Order, Positions: slices.Repeat([]int{-1}, len(quoted))}
 
 	var reported []lineOutline
 	for i := range order.Order.Items {
@@ -211,7 +211,7 @@ func (m *reportMatch) countOtherShares(quoted, reported int) (count int64) {
 
 // convertSteps moves each offer's step to the reported order, after the steps of earlier requests. It
 // reports whether they have the reported amounts and account for all goods.
-func (m *reportMatch) convertSteps(order *promo.ReportedOrder, earlier []promo.Step) bool {
+func (m *reportMatch) convertSteps(order *discount.ReportedOrder, earlier []discount.Step) bool {
 	steps := slices.Clone(earlier)
 
 	for i := range m.offers {
@@ -223,7 +223,7 @@ func (m *reportMatch) convertSteps(order *promo.ReportedOrder, earlier []promo.S
 		}
 
 		// The shop may have left out a gift. Free shipping needs no line.
-		if step.Discount.Kind == promo.Unit && step.Discount.Stage() != promo.StageShipping {
+		if step.Discount.Kind == discount.Unit && step.Discount.Stage() != discount.StageShipping {
 			offer.code.units = min(offer.code.units, discountedUnits(&step))
 		}
 
@@ -237,5 +237,5 @@ func (m *reportMatch) convertSteps(order *promo.ReportedOrder, earlier []promo.S
 		}
 	}
 
-	return promo.Replay(order.Order, steps, new(promo.Result)) == coupon.OK
+	return discount.Replay(order.Order, steps, new(discount.Result)) == coupon.OK
 }

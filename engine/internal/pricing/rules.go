@@ -3,18 +3,18 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Rule is one of a code's validation rules, valid for one load.
 type Rule struct {
-	*catalog.ValidationRule              // nil if deleted
-	Rules                   *promo.Rules // nil if unreadable
-	LimitIndexes            []int        // index of each rule limit in the code's limits, or -1
+	*catalog.ValidationRule                 // nil if deleted
+	Rules                   *discount.Rules // nil if unreadable
+	LimitIndexes            []int           // index of each rule limit in the code's limits, or -1
 }
 
 // RuleViolation is the first validation rule that a request fails.
@@ -23,7 +23,7 @@ type RuleViolation struct {
 	Details string
 	Rule    *catalog.ValidationRule // nil if deleted
 	Key     string                  // of the failed condition
-	Demand  promo.Demand
+	Demand  discount.Demand
 }
 
 type OrderAmounts struct{ Amount, Initial, Total int64 }
@@ -33,10 +33,10 @@ func (p *Offer) readsOrder() bool {
 }
 
 // Scoped restricts d to the scopes of the code's rules. Unit discounts name their own product.
-func (p *Offer) Scoped(d *promo.Discount) *promo.Discount {
-	var scopes []promo.Scope
+func (p *Offer) Scoped(d *discount.Discount) *discount.Discount {
+	var scopes []discount.Scope
 	for i := range p.Rules {
-		if scope := p.Rules[i].scope(); scope != nil && d.Kind != promo.Unit {
+		if scope := p.Rules[i].scope(); scope != nil && d.Kind != discount.Unit {
 			scopes = append(scopes, *scope)
 		}
 	}
@@ -48,7 +48,7 @@ func (p *Offer) Scoped(d *promo.Discount) *promo.Discount {
 	return &within
 }
 
-func (r *Rule) scope() *promo.Scope {
+func (r *Rule) scope() *discount.Scope {
 	if r.Rules == nil {
 		return nil
 	}
@@ -138,7 +138,7 @@ func (k RuleChecker) evaluateRules(p *Verdict) {
 	}
 }
 
-func (k RuleChecker) RuleRequest(p *Verdict, rule *Rule) promo.RuleRequest {
+func (k RuleChecker) RuleRequest(p *Verdict, rule *Rule) discount.RuleRequest {
 	q := k.orderRequest(p)
 	q.Room = ruleCapacity(k.cart, p, rule)
 
@@ -146,11 +146,11 @@ func (k RuleChecker) RuleRequest(p *Verdict, rule *Rule) promo.RuleRequest {
 }
 
 // orderRequest is RuleRequest without the limits of a rule.
-func (k RuleChecker) orderRequest(p *Verdict) promo.RuleRequest {
+func (k RuleChecker) orderRequest(p *Verdict) discount.RuleRequest {
 	in := k.cart.in
 	p.ruleContext = ruleContext{checker: k, offer: &p.Offer}
 
-	q := promo.RuleRequest{
+	q := discount.RuleRequest{
 		Order: k.cart.Completed, Items: k.cart.Order.Items, Metadata: in.Metadata, Unpriced: k.cart.Outcome,
 		Amount: p.Before.Amount, InitialAmount: p.Before.Initial, TotalAmount: p.Before.Total,
 		Now: in.Now, Zone: in.ZoneOf(p.Campaign),
@@ -245,28 +245,28 @@ func (k RuleChecker) Shortfall(p *Verdict) (more int64) {
 }
 
 // ruleCapacity reports whether each of a rule's limits has capacity for this redemption.
-func ruleCapacity(cart *Cart, p *Verdict, rule *Rule) (room []promo.RuleRoom) {
+func ruleCapacity(cart *Cart, p *Verdict, rule *Rule) (room []discount.RuleRoom) {
 	for i, l := range rule.Rules.Limits() {
 		at := rule.LimitIndexes[i]
 		if l.Measure == wire.MeasureGiftAmount && p.IsForeignCard(cart.in.Project) {
-			room = append(room, promo.RuleRoom{Unpriced: coupon.CurrencyMismatch})
+			room = append(room, discount.RuleRoom{Unpriced: coupon.CurrencyMismatch})
 			continue
 		}
 		if at < 0 {
-			room = append(room, promo.RuleRoom{Nobody: cart.in.Customer == (coupon.ID{})})
+			room = append(room, discount.RuleRoom{Nobody: cart.in.Customer == (coupon.ID{})})
 			continue
 		}
 		if p.Use.Foreign && p.Usages[at].Measure == shard.MeasureDiscount {
-			room = append(room, promo.RuleRoom{Unpriced: coupon.CurrencyMismatch})
+			room = append(room, discount.RuleRoom{Unpriced: coupon.CurrencyMismatch})
 			continue
 		}
 		if p.Usages[at].Measure == shard.MeasureOrder && cart.checkPriced() != coupon.OK {
-			room = append(room, promo.RuleRoom{Unpriced: cart.checkPriced()})
+			room = append(room, discount.RuleRoom{Unpriced: cart.checkPriced()})
 			continue
 		}
 		used := p.AdjustedCounters[at].Used
 		cost := p.Usages[at].Cost(&p.Use)
-		room = append(room, promo.RuleRoom{Free: cost == 0 || used <= l.Most-cost, Used: used})
+		room = append(room, discount.RuleRoom{Free: cost == 0 || used <= l.Most-cost, Used: used})
 	}
 	return room
 }

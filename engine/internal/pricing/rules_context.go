@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ruleContext is the promo.RuleContext and promo.AppliedCodes of one offer.
+// ruleContext is the discount.RuleContext and discount.AppliedCodes of one offer.
 type ruleContext struct {
 	checker RuleChecker
 	offer   *Offer
@@ -30,11 +30,11 @@ func (k *ruleContext) Customer() (*wire.Customer, int64) {
 
 func (k *ruleContext) IsHolder() bool { return k.input().Facts.IsCustomer(k.offer.Look.View.Holder) }
 
-func (k *ruleContext) Past() promo.Past { return k.input().Facts.History() }
+func (k *ruleContext) Past() discount.Past { return k.input().Facts.History() }
 
-func (k *ruleContext) RoughPast() promo.Past { return k.input().Facts.RoughHistory() }
+func (k *ruleContext) RoughPast() discount.Past { return k.input().Facts.RoughHistory() }
 
-func (k *ruleContext) PastUpTo(bound promo.Past) promo.Past {
+func (k *ruleContext) PastUpTo(bound discount.Past) discount.Past {
 	return k.input().Facts.HistoryUpTo(bound)
 }
 

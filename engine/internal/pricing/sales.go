@@ -3,8 +3,8 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,7 +14,7 @@ import (
 
 // AppliedSale is a sale's effect on the cart, for evaluations that do not include its tier.
 type AppliedSale struct {
-	step promo.Step
+	step discount.Step
 	code selection.Member
 }
 

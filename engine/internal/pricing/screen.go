@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/internal/units"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // TierSelection is the state of an automatic tier in one evaluation.
 type TierSelection struct {
 	offer selection.Offer // without a discount if the tier is ineligible
-	use   promo.Use       // if it is picked
+	use   discount.Use    // if it is picked
 	Lost  string          // a wire.Lost reason if it is not
 
 	MissingAmount int64 // see measureNearMisses
@@ -23,9 +23,9 @@ type TierSelection struct {
 
 	ruling // of the price lists
 
-	fallbacks  []*promo.Discount // of a held promotion, for when its limits do not fund the offer; best first
-	unheld     units.Set         // the old units of a changed order that it did not discount; see holding
-	isConfined bool              // the offer excludes those, and no other old units
+	fallbacks  []*discount.Discount // of a held promotion, for when its limits do not fund the offer; best first
+	unheld     units.Set            // the old units of a changed order that it did not discount; see holding
+	isConfined bool                 // the offer excludes those, and no other old units
 }
 
 // screenTiers checks each automatic tier on its own, and returns them oldest first. It also returns the
@@ -161,7 +161,7 @@ func (s screener) checkAlone(p *Verdict) {
 		s.cart.CaptureOrder(p)
 	}
 
-	var d *promo.Discount
+	var d *discount.Discount
 	if d, p.Facts.Evaluated = currentDiscount(s.cart, p); d != nil {
 		p.Use.Applied, p.Use.Units = 1, 1
 		p.Selection.offer.Discount = withSharingRules(s.cart.in, p, d)

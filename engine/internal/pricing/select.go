@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/internal/slab"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/sys/slab"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +16,7 @@ const selectionsMax = 8
 // selectionBuffers is the memory of selection that a Result reuses.
 type selectionBuffers struct {
 	work     selection.Work
-	bids     promo.Bids
+	bids     discount.Bids
 	states   slab.Slab[TierSelection]
 	offers   slab.Slab[selection.Offer]
 	verdicts slab.Slab[*Verdict]

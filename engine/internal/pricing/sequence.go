@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -113,12 +113,12 @@ func comparePositions(a, b *Verdict) int {
 			return -1
 		}
 
-		if p.stage() == promo.StageItems && !p.IsAutomatic() {
-			return 2*int(promo.StageGifts) + 1
+		if p.stage() == discount.StageItems && !p.IsAutomatic() {
+			return 2*int(discount.StageGifts) + 1
 		}
 
-		if p.stage() == promo.StageShipping && p.isFollower() {
-			return 2*int(promo.StageShipping) + 1
+		if p.stage() == discount.StageShipping && p.isFollower() {
+			return 2*int(discount.StageShipping) + 1
 		}
 
 		return 2 * int(p.stage())
@@ -139,9 +139,9 @@ func salesFirst(a, b *Verdict) int {
 }
 
 // stage classifies the code's discount by the lines of the cart that it applies to.
-func (p *Verdict) stage() promo.Stage {
+func (p *Verdict) stage() discount.Stage {
 	if p.Discount == nil {
-		return promo.StageOrder
+		return discount.StageOrder
 	}
 
 	// A quote or an order change can replace the discount.
@@ -155,8 +155,8 @@ func (p *Verdict) stage() promo.Stage {
 // stageCache holds the stage of a discount in a cart, which sorting reads many times.
 type stageCache struct {
 	cart     *Cart
-	discount *promo.Discount
-	stage    promo.Stage
+	discount *discount.Discount
+	stage    discount.Stage
 }
 
 // InResponseOrder reorders per-part values for the response, where cards keep their position even if they

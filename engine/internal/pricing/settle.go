@@ -1,10 +1,10 @@
 package pricing
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/ledger"
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,7 +80,7 @@ func fundGrants(r *Result, accounts []*account, grants []owed.Grant, priced map[
 }
 
 // onAddedUnits returns owed.Offer.OnAdded. Per-unit promotions divide the units of a line among them.
-func onAddedUnits(cart *Cart, step promo.Step) []int64 {
+func onAddedUnits(cart *Cart, step discount.Step) []int64 {
 	if !step.Discount.Use().Competes || !step.Discount.IsPerUnit() {
 		return nil
 	}

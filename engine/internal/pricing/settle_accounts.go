@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/owed"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -25,8 +25,8 @@ func (p *Verdict) hasAccount() bool {
 // grantedStep is what a code gives instead of its own discount.
 type grantedStep struct {
 	owed.Grant
-	model promo.Step // by the code's terms
-	units int64      // that a unit limit counts
+	model discount.Step // by the code's terms
+	units int64         // that a unit limit counts
 
 	isUnfunded bool // the code cannot be redeemed for it
 }
@@ -34,7 +34,7 @@ type grantedStep struct {
 // pricedOffer is the result of an offer's terms.
 type pricedOffer struct {
 	redemptionGrant
-	step  promo.Step
+	step  discount.Step
 	units int64
 }
 
@@ -114,7 +114,7 @@ func sumByAccount(all []*account, grants []redemptionGrant, lines int) map[*acco
 
 func (a *account) offer(booked, before, after owed.Grant) owed.Offer {
 	part := cmp.Or(a.retained, a.picked)
-	discount := cmp.Or(part.Discount, new(promo.Discount))
+	benefit := cmp.Or(part.Discount, new(discount.Discount))
 
 	return owed.Offer{
 		Booked: booked,
@@ -122,9 +122,9 @@ func (a *account) offer(booked, before, after owed.Grant) owed.Offer {
 		After:  after,
 
 		Peak:          part.Held.Peak.OnLines,
-		IsOrderLevel:  part.stage() == promo.StageOrder && !discount.IsNarrowed(),
+		IsOrderLevel:  part.stage() == discount.StageOrder && !benefit.IsNarrowed(),
 		ChangesTier:   a.picked != nil && a.picked.isAlternative(),
-		CombinesUnits: discount.CombinesUnits(),
+		CombinesUnits: benefit.CombinesUnits(),
 	}
 }
 

@@ -1,6 +1,6 @@
 package pricing
 
-import "github.com/scrip-engine/scrip/internal/owed"
+import "github.com/scrip-engine/scrip/internal/discount/owed"
 
 // The tiers of a sale can reach their peaks at different times. If caps had 40.00 off, and the coats that
 // replaced them 120.00, the ended sale gives an order with both 120.00.

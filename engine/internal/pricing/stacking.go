@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/selection"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -201,7 +201,7 @@ func isDeclinedBeforeGifts(codes *Result, all []Verdict) bool {
 	}
 
 	for i := range all {
-		if d := all[i].Discount; d != nil && d.Kind == promo.Unit {
+		if d := all[i].Discount; d != nil && d.Kind == discount.Unit {
 			return true
 		}
 	}

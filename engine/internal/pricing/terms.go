@@ -3,17 +3,17 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // termsBuffers is the memory for the terms of a sale that a Result reuses.
 type termsBuffers struct {
 	record   saleterms.Record
-	mentions promo.Mentions
-	answers  []promo.Answer // backs the lines of record.Collections
+	mentions discount.Mentions
+	answers  []discount.Answer // backs the lines of record.Collections
 	encoded  []byte
 }
 
@@ -157,7 +157,7 @@ func (t termsRecorder) recordMentions(r *saleterms.Record, p *Verdict) {
 
 	r.MentionFields(m.Fields)
 
-	if p.Discount.Same == promo.SameProduct && t.cart.TiesBySource {
+	if p.Discount.Same == discount.SameProduct && t.cart.TiesBySource {
 		r.HasFamilies = true
 	}
 }
@@ -175,7 +175,7 @@ func (t termsRecorder) recordLines(r *saleterms.Record) {
 		m := &r.Collections[k]
 
 		for i := range r.Lines {
-			answer := promo.No
+			answer := discount.No
 			if len(t.cart.lines) > 0 {
 				answer = t.cart.lines[i].In(m.Name)
 			}

@@ -3,10 +3,10 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -85,12 +85,12 @@ func (t termsRecorder) keepAlternatives(r *saleterms.Record) {
 	}
 }
 
-func encodeGifts(d *promo.Discount) []byte {
-	if d == nil || d.Kind != promo.Unit {
+func encodeGifts(d *discount.Discount) []byte {
+	if d == nil || d.Kind != discount.Unit {
 		return nil
 	}
 
-	return promo.AppendDiscount(nil, d)
+	return discount.AppendDiscount(nil, d)
 }
 
 // recordAlternative adds a tier, unless something other than the order rules it out.

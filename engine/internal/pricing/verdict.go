@@ -1,8 +1,8 @@
 package pricing
 
 import (
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -88,7 +88,7 @@ func (p *Verdict) recordFailure(rule coupon.Outcome) {
 	}
 }
 
-func (p *Verdict) fillStep(step *promo.Step) {
+func (p *Verdict) fillStep(step *discount.Step) {
 	p.Use.Discount, p.Use.Applied = step.Order, step.Taken()
 }
 

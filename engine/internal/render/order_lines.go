@@ -1,14 +1,14 @@
 package render
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // LinesToStore returns the request's lines with the evaluated discounts. Discounts echoed from an
 // earlier response are dropped.
-func LinesToStore(requested []wire.OrderItem, r *promo.Result) []wire.OrderItem {
+func LinesToStore(requested []wire.OrderItem, r *discount.Result) []wire.OrderItem {
 	if !changesLines(requested, r) {
 		return requested
 	}
@@ -23,14 +23,14 @@ func LinesToStore(requested []wire.OrderItem, r *promo.Result) []wire.OrderItem 
 }
 
 // changesLines reports whether the lines to store differ from the requested ones.
-func changesLines(requested []wire.OrderItem, r *promo.Result) bool {
+func changesLines(requested []wire.OrderItem, r *discount.Result) bool {
 	discountsLines := r.ItemsAppliedDiscountAmount != 0 || len(r.Added) > 0
 
 	return r.HasOrder && (discountsLines || hasResponseFields(requested))
 }
 
 // renderLines renders the result of LinesToStore, without the intermediate copy.
-func (b *Buffer) renderLines(requested []wire.OrderItem, r *promo.Result) []wire.OrderItemCalculated {
+func (b *Buffer) renderLines(requested []wire.OrderItem, r *discount.Result) []wire.OrderItemCalculated {
 	lines := b.newItems(len(requested) + len(r.Added))
 
 	for i := range requested {
@@ -62,7 +62,7 @@ func hasResponseFields(items []wire.OrderItem) bool {
 }
 
 // storeLine sets only the fields that DiscountLines reads, since most lines have no discount.
-func storeLine(it *wire.OrderItem, l *promo.Line) {
+func storeLine(it *wire.OrderItem, l *discount.Line) {
 	absent := wire.Opt[int64]{}
 	it.InitialQuantity, it.InitialAmount, it.DiscountQuantity, it.DiscountAmount, it.ReturnedQuantity = absent, absent, absent, absent, absent
 	if l.DiscountAmount != 0 {
@@ -76,7 +76,7 @@ func storeLine(it *wire.OrderItem, l *promo.Line) {
 }
 
 // AddedItem returns the line of an item that a code added.
-func AddedItem(a *promo.Item) wire.OrderItem {
+func AddedItem(a *discount.Item) wire.OrderItem {
 	it := wire.OrderItem{ProductID: a.ProductID, SKUID: a.SKUID, SourceID: a.SourceID}
 	if a.SKUID != "" { // clients read the source ID from either field
 		it.SKU = wire.ItemProduct{ID: a.SKUID, SourceID: a.SourceID}
@@ -104,13 +104,13 @@ func WithoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
 }
 
 // lineOf returns the amounts of a stored line, without its share of an order discount.
-func lineOf(stored *wire.OrderItem) promo.Line {
+func lineOf(stored *wire.OrderItem) discount.Line {
 	item := orderlines.ToItem(stored)
 	if !item.HasAmount {
 		item.Amount = item.Price * item.Quantity
 	}
 
-	return promo.Line{
+	return discount.Line{
 		Quantity:         item.Quantity,
 		InitialQuantity:  stored.InitialQuantity.Or(item.Quantity),
 		DiscountQuantity: stored.DiscountQuantity.Or(0),

@@ -3,8 +3,8 @@ package render
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,7 +13,7 @@ import (
 // slice is used once, and further needs are met from the heap. So are all needs of a nil OrderMemory.
 type OrderMemory struct {
 	decoded  []wire.OrderItem
-	priced   []promo.Item
+	priced   []discount.Item
 	rendered []wire.OrderItemCalculated
 }
 
@@ -56,7 +56,7 @@ func (m *OrderMemory) NewItems(n int) []wire.OrderItemCalculated {
 }
 
 // cartOf converts stored lines for pricing.
-func (m *OrderMemory) cartOf(lines []wire.OrderItem) []promo.Item {
+func (m *OrderMemory) cartOf(lines []wire.OrderItem) []discount.Item {
 	if m == nil || len(m.priced) > 0 || len(lines) == 0 {
 		return orderlines.AppendItems(nil, lines)
 	}

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -208,18 +208,18 @@ func OrderHead(b *Buffer, rec *shard.Record) (wire.OrderCalculated, bool) {
 }
 
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
-func GiftLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
-	o := promo.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin()}
+func GiftLines(rec *shard.Record, items []wire.OrderItem, res *discount.Result) {
+	o := discount.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin()}
 	o.Items = slices.Grow(o.Items, len(items))
 	for i := range items {
 		o.Items = append(o.Items, orderlines.ToItem(&items[i]))
 	}
-	promo.ApplyGift(rec.Money(), &o, res)
+	discount.ApplyGift(rec.Money(), &o, res)
 }
 
 // DiscountLines restores per-line discounts from rec.
-func DiscountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result) {
-	*res = promo.Result{Lines: slices.Grow(res.Lines[:0], len(items)), HasOrder: true, Amount: rec.Order, InitialAmount: rec.Order,
+func DiscountLines(rec *shard.Record, items []wire.OrderItem, res *discount.Result) {
+	*res = discount.Result{Lines: slices.Grow(res.Lines[:0], len(items)), HasOrder: true, Amount: rec.Order, InitialAmount: rec.Order,
 		DiscountAmount: rec.Discount, TotalDiscountAmount: rec.Applied,
 		ItemsDiscountAmount:   rec.Applied - rec.Discount,
 		AppliedDiscountAmount: rec.Discount, TotalAppliedDiscountAmount: rec.Applied,
@@ -236,7 +236,7 @@ func DiscountLines(rec *shard.Record, items []wire.OrderItem, res *promo.Result)
 }
 
 // fillOrder copies evaluated amounts into a response order.
-func fillOrder(out *wire.OrderCalculated, r *promo.Result) {
+func fillOrder(out *wire.OrderCalculated, r *discount.Result) {
 	out.Amount, out.InitialAmount = r.Amount, wire.Some(r.InitialAmount)
 	out.TotalDiscountAmount, out.TotalAmount = r.TotalDiscountAmount, r.TotalAmount
 	out.TotalAppliedDiscountAmount = r.TotalAppliedDiscountAmount
@@ -249,7 +249,7 @@ func fillOrder(out *wire.OrderCalculated, r *promo.Result) {
 
 // FillItem renders a line. Its applied discount excludes its share of the order discount, which
 // clients add themselves. Its total includes it.
-func FillItem(out *wire.OrderItemCalculated, it *wire.OrderItem, l *promo.Line) {
+func FillItem(out *wire.OrderItemCalculated, it *wire.OrderItem, l *discount.Line) {
 	out.OrderItem = *it
 	out.Adjustments = nil // out may be reused from another response
 	out.Object, out.AppliedPaymentAmount = "order_item", wire.Opt[int64]{}

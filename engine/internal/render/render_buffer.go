@@ -4,11 +4,11 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,15 +21,15 @@ type Buffer struct {
 	// Decoded forms of stored data, supplied by the request that wrote it.
 	Lines   []wire.OrderItem
 	Profile domain.DecryptedProfile
-	Steps   []promo.Step
+	Steps   []discount.Step
 	Tiers   []LoadedTier
 
 	encoded  []byte
 	record   shard.Record // aliases encoded
 	customer shard.CustomerView
-	result   promo.Result
+	result   discount.Result
 	children slab[shard.Record]
-	cart     slab[promo.Item]
+	cart     slab[discount.Item]
 
 	// A sale repeats its code, and the children of a redemption repeat the others.
 	lastIDs [idRoles]formattedID
@@ -48,7 +48,7 @@ type ResponseMemory struct {
 	tiers       slab[tierMemory]
 	adjustments slab[wire.Adjustment]
 
-	discount      *promo.Discount // the last discount rendered
+	discount      *discount.Discount // the last discount rendered
 	discountShown *wire.Discount
 }
 
@@ -149,7 +149,7 @@ func (b *Buffer) newChildren(n int) []shard.Record {
 }
 
 // cartOf converts stored lines for pricing.
-func (b *Buffer) cartOf(lines []wire.OrderItem) []promo.Item {
+func (b *Buffer) cartOf(lines []wire.OrderItem) []discount.Item {
 	if b == nil {
 		return orderlines.AppendItems(nil, lines)
 	}
@@ -189,9 +189,9 @@ func (b *Buffer) newCustomer() (*wire.SimpleCustomer, *shard.CustomerView) {
 }
 
 // scratchResult returns a result that is valid until the next call.
-func (b *Buffer) scratchResult() *promo.Result {
+func (b *Buffer) scratchResult() *discount.Result {
 	if b == nil {
-		return new(promo.Result)
+		return new(discount.Result)
 	}
 	return &b.result
 }
@@ -262,7 +262,7 @@ func (b *Buffer) newTier() *tierMemory {
 const pooledTargetsMax = 32
 
 // Discount renders a discount.
-func (b *Buffer) Discount(d *promo.Discount) *wire.Discount {
+func (b *Buffer) Discount(d *discount.Discount) *wire.Discount {
 	if b == nil || len(d.ApplicableTo) > pooledTargetsMax {
 		return d.Shown()
 	}
@@ -271,7 +271,7 @@ func (b *Buffer) Discount(d *promo.Discount) *wire.Discount {
 }
 
 // showDiscount renders a discount from the discountCache.
-func (b *Buffer) showDiscount(d *promo.Discount) *wire.Discount {
+func (b *Buffer) showDiscount(d *discount.Discount) *wire.Discount {
 	if b == nil {
 		return d.Shown()
 	}

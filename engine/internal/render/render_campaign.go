@@ -4,11 +4,11 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,7 +109,7 @@ func (svc *Service) CampaignVoucher(c *catalog.Campaign) *wire.CampaignVoucher {
 		out.HolderOnly = wire.Some(true)
 	}
 	if len(s.Discount) > 0 {
-		if d, _, err := promo.DecodeDiscount(s.Discount); err == nil {
+		if d, _, err := discount.DecodeDiscount(s.Discount); err == nil {
 			out.Discount = d.Shown()
 		}
 	}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,11 +21,11 @@ func (s *OrderSteps) RenderAmountsAfter(n int) (*wire.OrderCalculated, error) {
 	}
 
 	if s.amount == 0 {
-		s.amount = promo.Totals(&s.Order, nil).InitialAmount
+		s.amount = discount.Totals(&s.Order, nil).InitialAmount
 	}
 
-	withoutLines := promo.Order{Amount: s.amount, HasAmount: true, AlreadyDiscounted: s.Order.AlreadyDiscounted}
-	totals := promo.Totals(&withoutLines, s.Steps[:n])
+	withoutLines := discount.Order{Amount: s.amount, HasAmount: true, AlreadyDiscounted: s.Order.AlreadyDiscounted}
+	totals := discount.Totals(&withoutLines, s.Steps[:n])
 
 	out := s.buffer.newOrder()
 	*out = s.Head

@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/indexset"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/sys/indexset"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,9 +14,9 @@ import (
 // OrderSteps is an order with each code's step, from an evaluation or from records.
 type OrderSteps struct {
 	HasOrder bool // there is an order
-	Order    promo.Order
+	Order    discount.Order
 	Items    []wire.OrderItem
-	Steps    []promo.Step
+	Steps    []discount.Step
 	Before   int64        // deducted by earlier requests, or over the limit
 	Pays     indexset.Set // the steps paid by gift card or points
 	buffer   *Buffer
@@ -39,7 +39,7 @@ func (s *OrderSteps) renderPayments(out *wire.OrderCalculated, first, end int) {
 	if s.Pays.IsEmpty() {
 		return
 	}
-	sum := func(of func(*promo.Step) int64) (paid int64) {
+	sum := func(of func(*discount.Step) int64) (paid int64) {
 		for i := first; i < end; i++ {
 			if s.Pays.Has(i) {
 				paid += of(&s.Steps[i])
@@ -47,9 +47,9 @@ func (s *OrderSteps) renderPayments(out *wire.OrderCalculated, first, end int) {
 		}
 		return paid
 	}
-	out.AppliedPaymentAmount = OptionalPayment(sum((*promo.Step).Taken))
+	out.AppliedPaymentAmount = OptionalPayment(sum((*discount.Step).Taken))
 	for line := range out.Items {
-		out.Items[line].AppliedPaymentAmount = OptionalPayment(sum(func(step *promo.Step) int64 {
+		out.Items[line].AppliedPaymentAmount = OptionalPayment(sum(func(step *discount.Step) int64 {
 			if line >= len(step.Lines) { // added by a later code
 				return 0
 			}
@@ -101,18 +101,18 @@ func (s *OrderSteps) render(n int) (*wire.OrderCalculated, error) {
 		return nil, nil
 	}
 	res := s.buffer.scratchResult()
-	if decline := promo.Replay(&s.Order, s.Steps[:n], res); decline != coupon.OK {
+	if decline := discount.Replay(&s.Order, s.Steps[:n], res); decline != coupon.OK {
 		return nil, ErrSteps
 	}
 	return s.renderResult(res, n), nil
 }
 
 // RenderResult is RenderFinal for a caller that has an order, and the result of all of its steps.
-func (s *OrderSteps) RenderResult(res *promo.Result) *wire.OrderCalculated {
+func (s *OrderSteps) RenderResult(res *discount.Result) *wire.OrderCalculated {
 	return s.renderResult(res, len(s.Steps))
 }
 
-func (s *OrderSteps) renderResult(res *promo.Result, steps int) *wire.OrderCalculated {
+func (s *OrderSteps) renderResult(res *discount.Result, steps int) *wire.OrderCalculated {
 	out := s.buffer.newOrder()
 	*out = s.Head
 	fillOrder(out, res)
@@ -124,7 +124,7 @@ func (s *OrderSteps) renderResult(res *promo.Result, steps int) *wire.OrderCalcu
 
 // RenderDiscounts sets the discounts and payments of an order that has the lines of res, the result
 // of all steps.
-func (s *OrderSteps) RenderDiscounts(out *wire.OrderCalculated, res *promo.Result) {
+func (s *OrderSteps) RenderDiscounts(out *wire.OrderCalculated, res *discount.Result) {
 	initial := out.InitialAmount
 	fillOrder(out, res)
 	out.InitialAmount = initial
@@ -166,16 +166,16 @@ func readStepsWith(b *Buffer, parent *shard.Record, children []shard.Record, ite
 }
 
 // orderWithSteps leaves Order.Items to the caller.
-func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem, steps []promo.Step) OrderSteps {
+func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem, steps []discount.Step) OrderSteps {
 	s := OrderSteps{buffer: b, Items: items, Steps: steps}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
-	s.Order = promo.Order{Amount: parent.Order, HasAmount: true, IsByLine: !promo.PricedByUnit(s.Steps)}
+	s.Order = discount.Order{Amount: parent.Order, HasAmount: true, IsByLine: !discount.PricedByUnit(s.Steps)}
 	return s
 }
 
 // stepsOf returns the steps of the records being rendered.
-func (b *Buffer) stepsOf(children []shard.Record) (steps []promo.Step, err error) {
+func (b *Buffer) stepsOf(children []shard.Record) (steps []discount.Step, err error) {
 	if b != nil && b.Steps != nil && len(b.Steps) == len(children) {
 		return b.Steps, nil
 	}
@@ -183,13 +183,13 @@ func (b *Buffer) stepsOf(children []shard.Record) (steps []promo.Step, err error
 	return decodeSteps(children)
 }
 
-func decodeSteps(children []shard.Record) (steps []promo.Step, err error) {
-	steps = make([]promo.Step, len(children))
+func decodeSteps(children []shard.Record) (steps []discount.Step, err error) {
+	steps = make([]discount.Step, len(children))
 
 	for i := range children {
 		details := children[i].Details
 
-		steps[i], err = promo.DecodeAllocatedStep(shard.DetailOf(details, shard.TagStep), shard.DetailOf(details, shard.TagAllocation))
+		steps[i], err = discount.DecodeAllocatedStep(shard.DetailOf(details, shard.TagStep), shard.DetailOf(details, shard.TagAllocation))
 		if err != nil {
 			return nil, err
 		}
@@ -217,8 +217,8 @@ func applyPriorDeduction(out *wire.OrderCalculated, taken int64) {
 }
 
 // RestoreTies makes the order break ties as it did when steps were priced.
-func (s *OrderSteps) RestoreTies(steps []promo.Step) {
-	if slices.ContainsFunc(steps, func(step promo.Step) bool { return step.TiesBySource }) {
+func (s *OrderSteps) RestoreTies(steps []discount.Step) {
+	if slices.ContainsFunc(steps, func(step discount.Step) bool { return step.TiesBySource }) {
 		s.Order.BreakTiesBySource(s.Items)
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -95,7 +95,7 @@ func (l *Lines) Are(items []wire.OrderItem) bool {
 
 // Steps is ReadSteps for the parent record that has these lines. It decodes the children's steps
 // unless they are given.
-func (l *Lines) Steps(m *OrderMemory, parent *shard.Record, children []shard.Record, steps []promo.Step) (s OrderSteps, err error) {
+func (l *Lines) Steps(m *OrderMemory, parent *shard.Record, children []shard.Record, steps []discount.Step) (s OrderSteps, err error) {
 	if steps == nil || len(steps) != len(children) {
 		if steps, err = decodeSteps(children); err != nil {
 			return s, err

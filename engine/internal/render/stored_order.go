@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -121,15 +121,15 @@ func (s *StoredOrder) LacksDiscount() bool {
 }
 
 // Replay returns the order after all steps.
-func (s *StoredOrder) Replay() (*promo.Result, error) {
-	res := new(promo.Result)
-	if promo.Replay(s.OrderOrNil(), s.Steps, res) != coupon.OK {
+func (s *StoredOrder) Replay() (*discount.Result, error) {
+	res := new(discount.Result)
+	if discount.Replay(s.OrderOrNil(), s.Steps, res) != coupon.OK {
 		return nil, ErrSteps
 	}
 	return res, nil
 }
 
-func (s *StoredOrder) OrderOrNil() *promo.Order {
+func (s *StoredOrder) OrderOrNil() *discount.Order {
 	if !s.HasOrder {
 		return nil
 	}
@@ -195,7 +195,7 @@ func (s *StoredOrder) AsRequest() *wire.Order {
 }
 
 // LinesOf returns the order's lines, followed by those that codes added.
-func (s *StoredOrder) LinesOf(res *promo.Result) []promo.Item {
+func (s *StoredOrder) LinesOf(res *discount.Result) []discount.Item {
 	return append(s.Order.Items[:len(s.Order.Items):len(s.Order.Items)], res.Added...)
 }
 

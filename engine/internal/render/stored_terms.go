@@ -3,7 +3,7 @@ package render
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/engine/internal/saleterms"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
 	"github.com/scrip-engine/scrip/shard"
 )
 

@@ -6,16 +6,16 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,7 +28,7 @@ func (svc *Service) Refusals(ctx context.Context, c core.Call, q queries.Refusal
 	if err != nil {
 		return nil, err
 	}
-	rq := refusals.RecentQuery{Project: p.Ordinal, Key: q.Key, Order: q.Order, RequestID: q.RequestID, WithValidations: q.WithValidations,
+	rq := declinelog.RecentQuery{Project: p.Ordinal, Key: q.Key, Order: q.Order, RequestID: q.RequestID, WithValidations: q.WithValidations,
 		From: int64(q.After), Until: int64(q.Before), Limit: lists.SizeOf(queries.Page{Limit: q.Limit})}
 	places, err := svc.declineCursor(&c, q.Cursor)
 	if err != nil {
@@ -61,7 +61,7 @@ func (svc *Service) Refusals(ctx context.Context, c core.Call, q queries.Refusal
 }
 
 // filterDeclines resolves the references in q. It returns false if nothing can match.
-func (svc *Service) filterDeclines(v catalog.View, p *catalog.Project, q *queries.RefusalQuery, rq *refusals.RecentQuery) bool {
+func (svc *Service) filterDeclines(v catalog.View, p *catalog.Project, q *queries.RefusalQuery, rq *declinelog.RecentQuery) bool {
 	if q.Code != "" && !svc.filterByCode(p, q.Code, rq) {
 		return false
 	}
@@ -83,7 +83,7 @@ func (svc *Service) filterDeclines(v catalog.View, p *catalog.Project, q *querie
 }
 
 // filterByCode filters by a code's text in any accepted spelling, its ID or its suffix.
-func (svc *Service) filterByCode(p *catalog.Project, code string, rq *refusals.RecentQuery) bool {
+func (svc *Service) filterByCode(p *catalog.Project, code string, rq *declinelog.RecentQuery) bool {
 	if utf8.RuneCountInString(code) == vouchers.CodeTailChars {
 		rq.Code = code
 	}
@@ -113,7 +113,7 @@ func (svc *Service) declineCursor(c *core.Call, cursor string) ([]declinePositio
 	return places, nil
 }
 
-func (svc *Service) renderLoggedDecline(v catalog.View, r *refusals.Record) wire.Refusal {
+func (svc *Service) renderLoggedDecline(v catalog.View, r *declinelog.Record) wire.Refusal {
 	rule := ""
 	if named := v.ValidationRule(r.Rule); named != nil {
 		rule = named.ID
@@ -138,14 +138,14 @@ func (svc *Service) renderLoggedDecline(v catalog.View, r *refusals.Record) wire
 var steps = map[string]uint32{"": 0, "minute": 1, "hour": 60, "day": 24 * 60}
 
 // operations are the values of RefusalCountQuery.Operation.
-var operations = map[string]refusals.Operation{"": 0,
-	wire.OperationRedemption: refusals.Redemption, wire.OperationValidation: refusals.Validation}
+var operations = map[string]declinelog.Operation{"": 0,
+	wire.OperationRedemption: declinelog.Redemption, wire.OperationValidation: declinelog.Validation}
 
 // declineDays returns the start of each day for which counters may be kept.
 func (svc *Service) declineDays(zone *time.Location) (begins []int64) {
 	now := svc.core.Clock.Now()
-	day, _ := promo.Day.At(now.AddDate(0, 0, -refusals.RetentionDays-1).UnixMilli(), zone)
-	for ; day.From <= now.UnixMilli(); day, _ = promo.Day.At(day.Until, zone) {
+	day, _ := discount.Day.At(now.AddDate(0, 0, -declinelog.RetentionDays-1).UnixMilli(), zone)
+	for ; day.From <= now.UnixMilli(); day, _ = discount.Day.At(day.Until, zone) {
 		begins = append(begins, day.From)
 	}
 	return begins
@@ -167,7 +167,7 @@ func (svc *Service) RefusalCounts(ctx context.Context, c core.Call, q queries.Re
 	if !ok {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "operation", "must be redemption or validation")
 	}
-	cq := refusals.CountQuery{Project: p.Ordinal, Key: q.Key, Operation: op, StepMinutes: step, ByCause: q.ByCause,
+	cq := declinelog.CountQuery{Project: p.Ordinal, Key: q.Key, Operation: op, StepMinutes: step, ByCause: q.ByCause,
 		From: int64(q.After), Until: int64(q.Before)}
 	if q.Step == "day" {
 		cq.Days = svc.declineDays(svc.domain.ProjectZone(&c))
@@ -181,7 +181,7 @@ func (svc *Service) RefusalCounts(ctx context.Context, c core.Call, q queries.Re
 	}
 	found, missing, err := svc.clusterDeclineCounts(ctx, &cq)
 	switch {
-	case errors.Is(err, refusals.ErrTooManyRows):
+	case errors.Is(err, declinelog.ErrTooManyRows):
 		return nil, core.Field(&c, wire.KeyQueryTooLarge, "step", "The response would have too many rows: use a longer step or a shorter range")
 	case err != nil:
 		return nil, core.Fail(&c, wire.KeyUnavailable, err.Error())

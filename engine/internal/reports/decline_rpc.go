@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,19 +24,19 @@ const rpcTimeout = 2 * time.Second
 // nodeDeclines holds one node's recent declines and the time its log was opened.
 type nodeDeclines struct {
 	Opened int64
-	refusals.Recent
+	declinelog.Recent
 }
 
 // nodeCounts holds one node's counts; nil if there are too many rows.
-type nodeCounts struct{ Counts *refusals.Counts }
+type nodeCounts struct{ Counts *declinelog.Counts }
 
-func (svc *Service) localDeclines(q *refusals.RecentQuery) (*nodeDeclines, error) {
+func (svc *Service) localDeclines(q *declinelog.RecentQuery) (*nodeDeclines, error) {
 	return &nodeDeclines{svc.redemption.RefusalLog.Opened(), svc.redemption.RefusalLog.Recent(q)}, nil
 }
 
-func (svc *Service) localDeclineCounts(q *refusals.CountQuery) (*nodeCounts, error) {
+func (svc *Service) localDeclineCounts(q *declinelog.CountQuery) (*nodeCounts, error) {
 	c, err := svc.redemption.RefusalLog.Counts(q)
-	if err != nil && !errors.Is(err, refusals.ErrTooManyRows) {
+	if err != nil && !errors.Is(err, declinelog.ErrTooManyRows) {
 		return nil, err
 	}
 	return &nodeCounts{c}, nil
@@ -109,7 +109,7 @@ type declinePosition struct {
 
 // clusterDeclines returns a page of all nodes' declines, newest first. Empty places start at the
 // newest.
-func (svc *Service) clusterDeclines(ctx context.Context, c *core.Call, rq *refusals.RecentQuery, places []declinePosition) (
+func (svc *Service) clusterDeclines(ctx context.Context, c *core.Call, rq *declinelog.RecentQuery, places []declinePosition) (
 	found nodeDeclines, next []declinePosition, missing []string, err error) {
 	placeOf := func(node string) (declinePosition, bool) {
 		i := slices.IndexFunc(places, func(p declinePosition) bool { return p.node == node })
@@ -118,7 +118,7 @@ func (svc *Service) clusterDeclines(ctx context.Context, c *core.Call, rq *refus
 		}
 		return places[i], true
 	}
-	responses := broadcastRPC(ctx, svc, core.RPCDeclines, svc.localDeclines, func(node string) *refusals.RecentQuery {
+	responses := broadcastRPC(ctx, svc, core.RPCDeclines, svc.localDeclines, func(node string) *declinelog.RecentQuery {
 		q, p := *rq, declinePosition{}
 		p, _ = placeOf(node)
 		q.Before = p.before
@@ -145,7 +145,7 @@ func (svc *Service) clusterDeclines(ctx context.Context, c *core.Call, rq *refus
 }
 
 // newestOf merges newest-first lists and updates places.
-func newestOf(lists []*nodeDeclines, limit int, places []declinePosition) (page []refusals.Record, more bool) {
+func newestOf(lists []*nodeDeclines, limit int, places []declinePosition) (page []declinelog.Record, more bool) {
 	taken := make([]int, len(lists))
 	for len(page) < limit {
 		newest := -1
@@ -175,21 +175,21 @@ func newestOf(lists []*nodeDeclines, limit int, places []declinePosition) (page 
 }
 
 // clusterDeclineCounts sums the counts of all nodes.
-func (svc *Service) clusterDeclineCounts(ctx context.Context, cq *refusals.CountQuery) (sum *refusals.Counts, missing []string, err error) {
-	var all []*refusals.Counts
-	for _, a := range broadcastRPC(ctx, svc, core.RPCDeclineCounts, svc.localDeclineCounts, func(string) *refusals.CountQuery { return cq }) {
+func (svc *Service) clusterDeclineCounts(ctx context.Context, cq *declinelog.CountQuery) (sum *declinelog.Counts, missing []string, err error) {
+	var all []*declinelog.Counts
+	for _, a := range broadcastRPC(ctx, svc, core.RPCDeclineCounts, svc.localDeclineCounts, func(string) *declinelog.CountQuery { return cq }) {
 		switch {
 		case a.err != nil && a.node == svc.core.Host.NodeID():
 			return nil, nil, a.err
 		case a.err != nil:
 			missing = append(missing, a.node)
 		case a.response.Counts == nil:
-			return nil, nil, refusals.ErrTooManyRows
+			return nil, nil, declinelog.ErrTooManyRows
 		default:
 			all = append(all, a.response.Counts)
 		}
 	}
-	sum, err = refusals.Sum(all)
+	sum, err = declinelog.Sum(all)
 	return sum, missing, err
 }
 

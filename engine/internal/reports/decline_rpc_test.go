@@ -4,16 +4,16 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 )
 
 // Without it: a page would repeat what the page before had, or leave out refusals of a node that
 // had none on it.
 func TestPagesOfSeveralNodes(t *testing.T) {
 	list := func(more bool, times ...int64) *nodeDeclines {
-		l := &nodeDeclines{Recent: refusals.Recent{More: more}}
+		l := &nodeDeclines{Recent: declinelog.Recent{More: more}}
 		for i, at := range times {
-			l.Records = append(l.Records, refusals.Record{Time: at, Ticket: uint64(100 - i)})
+			l.Records = append(l.Records, declinelog.Record{Time: at, Ticket: uint64(100 - i)})
 		}
 		return l
 	}

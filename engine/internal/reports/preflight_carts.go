@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -108,7 +108,7 @@ func addShipping(p *catalog.Project, o *wire.Order, samples []wire.Order) {
 
 	for i := range samples {
 		for _, line := range samples[i].Items {
-			isShipping := line.ProductID == promo.ShippingUnit || line.SourceID == promo.ShippingSource
+			isShipping := line.ProductID == discount.ShippingUnit || line.SourceID == discount.ShippingSource
 			if isShipping && line.Price.Value > 0 {
 				price = line.Price.Value
 			}
@@ -119,7 +119,7 @@ func addShipping(p *catalog.Project, o *wire.Order, samples []wire.Order) {
 		o.Items = []wire.OrderItem{{Quantity: wire.Some[int64](1), Price: o.Amount}}
 	}
 
-	o.Items = append(o.Items, wire.OrderItem{ProductID: promo.ShippingUnit, Product: wire.ItemProduct{Name: promo.ShippingName},
+	o.Items = append(o.Items, wire.OrderItem{ProductID: discount.ShippingUnit, Product: wire.ItemProduct{Name: discount.ShippingName},
 		Quantity: wire.Some[int64](1), Price: wire.Some(price)})
 	if o.Amount.Set {
 		o.Amount.Value += price

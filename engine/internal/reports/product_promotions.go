@@ -5,12 +5,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/qualification"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/engine/internal/qualification"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -85,7 +85,7 @@ func endOf(m qualification.TierMatch) int64 {
 }
 
 func (svc *Service) renderTierMatch(v catalog.View, m qualification.TierMatch, lines []wire.OrderItem, now int64) wire.ProductPromotion {
-	roles := [...]string{promo.AsRequired: wire.ProductRequired, promo.AsDiscounted: wire.ProductDiscounted, promo.AsGift: wire.ProductGift}
+	roles := [...]string{discount.AsRequired: wire.ProductRequired, discount.AsDiscounted: wire.ProductDiscounted, discount.AsGift: wire.ProductGift}
 
 	out := wire.ProductPromotion{
 		Object:         "product_promotion",

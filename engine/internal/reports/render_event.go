@@ -7,16 +7,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
-	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -88,7 +88,7 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 	d.Past = rec.IsPast()
 
 	err = errors.Join(svc.eventDetails(v, g, rec, &d), moneyOfOrder(g, rec, &d))
-	if errors.Is(err, shard.ErrUndecided) || errors.Is(err, history.ErrUnavailable) {
+	if errors.Is(err, shard.ErrUndecided) || errors.Is(err, archive.ErrUnavailable) {
 		return d, err
 	}
 	if err != nil {

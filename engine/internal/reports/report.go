@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,7 +89,7 @@ func (svc *Service) daysOf(c *core.Call, q *queries.ReportQuery, zone *time.Loca
 		return nil, core.Field(c, wire.KeyInvalidQueryParams, "from", "must not be after to")
 	}
 	edges := []int64{first.From}
-	for day := first; ; day, _ = promo.Day.At(day.Until, zone) {
+	for day := first; ; day, _ = discount.Day.At(day.Until, zone) {
 		if edges = append(edges, day.Until); day.Until >= last.Until {
 			break
 		}
@@ -102,15 +102,15 @@ func (svc *Service) daysOf(c *core.Call, q *queries.ReportQuery, zone *time.Loca
 }
 
 // parseDay parses a date. An empty name yields the day of the fallback time.
-func (svc *Service) parseDay(c *core.Call, field, name string, zone *time.Location, or int64) (promo.Interval, error) {
+func (svc *Service) parseDay(c *core.Call, field, name string, zone *time.Location, or int64) (discount.Interval, error) {
 	if name != "" {
 		day, err := time.ParseInLocation(time.DateOnly, name, zone)
 		if err != nil || day.Year() < 1971 || day.Year() > 9000 {
-			return promo.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a date such as 2027-01-31")
+			return discount.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a date such as 2027-01-31")
 		}
 		or = day.Add(12 * time.Hour).UnixMilli() // noon is safe from DST changes
 	}
-	day, _ := promo.Day.At(or, zone)
+	day, _ := discount.Day.At(or, zone)
 	return day, nil
 }
 
@@ -128,7 +128,7 @@ func (svc *Service) addDeclines(ctx context.Context, c *core.Call, campaign *cat
 		}
 	}
 	now := svc.core.Clock.UnixMilli()
-	retainedSince := now - refusals.RetentionDays*24*time.Hour.Milliseconds()
+	retainedSince := now - declinelog.RetentionDays*24*time.Hour.Milliseconds()
 	out.RefusalsSince = wire.Time(retainedSince)
 	chunk, end := declineQuerySteps*step, edges[len(edges)-1]
 	for from := edges[0]; from < end && from <= now; from += chunk {
@@ -136,10 +136,10 @@ func (svc *Service) addDeclines(ctx context.Context, c *core.Call, campaign *cat
 		if until < retainedSince {
 			continue
 		}
-		found, missing, err := svc.clusterDeclineCounts(ctx, &refusals.CountQuery{Project: campaign.Project, Campaign: campaign.Ordinal, ByCampaign: true,
+		found, missing, err := svc.clusterDeclineCounts(ctx, &declinelog.CountQuery{Project: campaign.Project, Campaign: campaign.Ordinal, ByCampaign: true,
 			StepMinutes: uint32(step / minute), From: from, Until: until})
 		switch {
-		case errors.Is(err, refusals.ErrTooManyRows):
+		case errors.Is(err, declinelog.ErrTooManyRows):
 			return core.Field(c, wire.KeyQueryTooLarge, "from", "There are too many decline reasons in this period: choose a shorter range")
 		case err != nil:
 			return core.Fail(c, wire.KeyUnavailable, err.Error())

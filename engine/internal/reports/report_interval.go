@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,15 +22,15 @@ func reportStep(q *queries.ReportQuery) int64 {
 }
 
 // reportRowAt returns the local minute, hour or month that contains at.
-func reportRowAt(q *queries.ReportQuery, at int64, zone *time.Location) promo.Interval {
+func reportRowAt(q *queries.ReportQuery, at int64, zone *time.Location) discount.Interval {
 	step := reportStep(q)
 	if step == 0 {
-		month, _ := promo.Month.At(at, zone)
+		month, _ := discount.Month.At(at, zone)
 		return month
 	}
 	_, offset := time.UnixMilli(at).In(zone).Zone()
 	from := at - (at+int64(offset)*1000)%step
-	return promo.Interval{From: from, Until: from + step}
+	return discount.Interval{From: from, Until: from + step}
 }
 
 // reportEdges returns the boundaries of a report's rows, and normalizes q for the response.
@@ -71,16 +71,16 @@ func (svc *Service) reportEdges(c *core.Call, q *queries.ReportQuery, zone *time
 
 // parseBound returns one end of a range rounded down (From) and up (Until): a date to its day, and
 // a timestamp to a row boundary. Empty text selects the time at.
-func (svc *Service) parseBound(c *core.Call, q *queries.ReportQuery, field, text string, zone *time.Location, at int64) (promo.Interval, error) {
+func (svc *Service) parseBound(c *core.Call, q *queries.ReportQuery, field, text string, zone *time.Location, at int64) (discount.Interval, error) {
 	if reportStep(q) == 0 || len(text) == len(time.DateOnly) {
 		return svc.parseDay(c, field, text, zone, at)
 	}
 	if text != "" {
 		parsed, err := time.Parse(time.RFC3339, text)
 		if err != nil || parsed.Year() < 1971 || parsed.Year() > 9000 {
-			return promo.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a date, or a timestamp such as 2027-01-31T18:00:00Z")
+			return discount.Interval{}, core.Field(c, wire.KeyInvalidQueryParams, field, "must be a date, or a timestamp such as 2027-01-31T18:00:00Z")
 		}
 		at = parsed.UnixMilli()
 	}
-	return promo.Interval{From: reportRowAt(q, at, zone).From, Until: reportRowAt(q, at-1, zone).Until}, nil
+	return discount.Interval{From: reportRowAt(q, at, zone).From, Until: reportRowAt(q, at-1, zone).Until}, nil
 }

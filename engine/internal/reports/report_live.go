@@ -7,9 +7,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +43,7 @@ type liveView struct {
 
 // clusterStats aggregates the declines and latency of all nodes.
 type clusterStats struct {
-	declined *refusals.Counts
+	declined *declinelog.Counts
 	missing  []string
 	p99      time.Duration
 }

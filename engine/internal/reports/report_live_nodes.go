@@ -9,9 +9,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
 
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 )
 
 // latencyWindow is the latency window in samples, about ten seconds.
@@ -38,7 +38,7 @@ func (svc *Service) localLatency(*struct{}) (*nodeLatency, error) {
 
 // pollNodes collects declines and latency from all nodes until ctx is done.
 func (svc *Service) pollNodes(ctx context.Context, project uint32, l *liveView, first chan struct{}) {
-	q := &refusals.CountQuery{Project: project, Campaign: l.campaign, ByCampaign: true, ByCause: true}
+	q := &declinelog.CountQuery{Project: project, Campaign: l.campaign, ByCampaign: true, ByCause: true}
 	var sums [][]uint64
 	t := time.NewTicker(liveInterval)
 	defer t.Stop()

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -4,11 +4,11 @@ import (
 	"context"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ func (svc *Service) addRecentDays(ctx context.Context, c *core.Call, p *catalog.
 		return domain.ViewError(c, err)
 	}
 
-	query := &refusals.CountQuery{Project: p.Ordinal, From: edges[0], Until: edges[len(days)], StepMinutes: steps["day"], Days: edges}
+	query := &declinelog.CountQuery{Project: p.Ordinal, From: edges[0], Until: edges[len(days)], StepMinutes: steps["day"], Days: edges}
 	declines, incomplete, err := svc.availableDeclines(ctx, c, query)
 	if err != nil {
 		return err

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -87,13 +87,13 @@ func (s *overviewBuilder) declinedSince(ctx context.Context, r *progress, key st
 	}
 	// Counters are per minute, so check the partial minute in the recent declines.
 	whole := wholeMinute(from + minuteMillis - 1)
-	counts, missing, err := s.e.clusterDeclineCounts(ctx, &refusals.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true, Key: key, ByCause: true, From: whole})
-	if err != nil || len(missing) > 0 || slices.ContainsFunc(counts.Rows, func(c refusals.Count) bool { return c.Cause == wire.ScopePerCampaign }) {
+	counts, missing, err := s.e.clusterDeclineCounts(ctx, &declinelog.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true, Key: key, ByCause: true, From: whole})
+	if err != nil || len(missing) > 0 || slices.ContainsFunc(counts.Rows, func(c declinelog.Count) bool { return c.Cause == wire.ScopePerCampaign }) {
 		return true
 	}
-	newest, _, _, err := s.e.clusterDeclines(ctx, s.c, &refusals.RecentQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true, Key: key,
+	newest, _, _, err := s.e.clusterDeclines(ctx, s.c, &declinelog.RecentQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true, Key: key,
 		From: from + 1, Until: whole, Limit: recentDeclinesMax}, nil)
-	return err != nil || slices.ContainsFunc(newest.Records, func(one refusals.Record) bool { return one.Cause == wire.ScopePerCampaign })
+	return err != nil || slices.ContainsFunc(newest.Records, func(one declinelog.Record) bool { return one.Cause == wire.ScopePerCampaign })
 }
 
 const recentDeclinesMax = 100

@@ -7,13 +7,13 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -94,8 +94,8 @@ func costRatio(former, now []byte) (times float64, known bool) {
 	if bytes.Equal(former, now) {
 		return 1, true
 	}
-	a, _, errA := promo.DecodeDiscount(former)
-	b, _, errB := promo.DecodeDiscount(now)
+	a, _, errA := discount.DecodeDiscount(former)
+	b, _, errB := discount.DecodeDiscount(now)
 	previous, current := float64(a.PercentOff)+float64(a.AmountOff), float64(b.PercentOff)+float64(b.AmountOff) // only one is set
 	a.PercentOff, a.AmountOff = b.PercentOff, b.AmountOff
 	if errA != nil || errB != nil || previous == 0 || !reflect.DeepEqual(a, b) {

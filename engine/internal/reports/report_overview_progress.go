@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/listindex"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
+	"github.com/scrip-engine/scrip/engine/internal/lists/listindex"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/refusals"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -164,10 +164,10 @@ func (s *overviewBuilder) isResolved(ctx context.Context, r *progress) bool {
 	if changed <= max(m.Created, s.now-rateWindowMillis) {
 		return false
 	}
-	since, missing, err := s.e.clusterDeclineCounts(ctx, &refusals.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true,
+	since, missing, err := s.e.clusterDeclineCounts(ctx, &declinelog.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true,
 		Key: r.RefusedKey, ByCause: true, From: wholeMinute(changed) + minuteMillis})
 	// If in doubt, keep the warning.
-	return err == nil && len(missing) == 0 && !slices.ContainsFunc(since.Rows, func(c refusals.Count) bool { return c.Cause == r.RefusedCause })
+	return err == nil && len(missing) == 0 && !slices.ContainsFunc(since.Rows, func(c declinelog.Count) bool { return c.Cause == r.RefusedCause })
 }
 
 // hasFixedCodes reports whether a campaign does not generate codes on demand.
@@ -185,7 +185,7 @@ func (s *overviewBuilder) count(ctx context.Context, r *progress) error {
 		for _, measure := range render.LimitMeasures(&l.CampaignLimit) {
 			if maximum, ok := measure.Most.Get(); ok {
 				a := &wire.Allowance{Limit: maximum, Used: l.Used, Locked: l.Locked, Period: l.Period, UsedUp: l.UsedUp, AllReserved: l.AllReserved}
-				period, _ := promo.Period(l.Period).At(int64(l.Until)-1, s.e.domain.ZoneOf(s.p, m))
+				period, _ := discount.Period(l.Period).At(int64(l.Until)-1, s.e.domain.ZoneOf(s.p, m))
 				r.limits = append(r.limits, measuredLimit{a, measure.Name, period.From})
 				r.limitedBy(measure.Name, a)
 			}

@@ -6,25 +6,25 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/refusals"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // weeks holds this week through the current minute, and last week through the same local time.
 type weeks struct {
 	zone       *time.Location
-	this, last promo.Interval
+	this, last discount.Interval
 }
 
 func (svc *Service) weeksAt(p *catalog.Project, now int64) weeks {
 	w := weeks{zone: svc.domain.ZoneOf(p, new(catalog.Campaign))}
-	w.this, _ = promo.Week.At(now, w.zone)
-	w.last, _ = promo.Week.At(w.this.From-1, w.zone)
+	w.this, _ = discount.Week.At(now, w.zone)
+	w.last, _ = discount.Week.At(w.this.From-1, w.zone)
 	then := time.UnixMilli(wholeMinute(now)).In(w.zone).AddDate(0, 0, -7).UnixMilli()
 	w.this.Until, w.last.Until = wholeMinute(now)+minuteMillis, min(max(then+minuteMillis, w.last.From), w.last.Until)
 	return w
@@ -40,7 +40,7 @@ func (svc *Service) WeekOverview(ctx context.Context, c core.Call) (*wire.WeekOv
 	w := svc.weeksAt(p, now)
 	days := []int64{w.last.From} // boundaries of 14 days
 	for range 14 {
-		day, _ := promo.Day.At(days[len(days)-1], w.zone)
+		day, _ := discount.Day.At(days[len(days)-1], w.zone)
 		days = append(days, day.Until)
 	}
 	edges := append(slices.Clone(days), w.last.Until, w.this.Until)
@@ -90,18 +90,18 @@ func sumBetween(spans []views.Bucket, from, until int64) wire.WeekSums {
 }
 
 // declinesBetween counts a project's declines on all nodes, tolerating incomplete results.
-func (svc *Service) declinesBetween(ctx context.Context, c *core.Call, p *catalog.Project, from, until int64) (_ refusals.Counts, incomplete bool, _ error) {
-	return svc.availableDeclines(ctx, c, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until, ByCause: true})
+func (svc *Service) declinesBetween(ctx context.Context, c *core.Call, p *catalog.Project, from, until int64) (_ declinelog.Counts, incomplete bool, _ error) {
+	return svc.availableDeclines(ctx, c, &declinelog.CountQuery{Project: p.Ordinal, From: from, Until: until, ByCause: true})
 }
 
 // availableDeclines runs a query on all nodes. Missing nodes or too many rows make it incomplete.
-func (svc *Service) availableDeclines(ctx context.Context, c *core.Call, q *refusals.CountQuery) (_ refusals.Counts, incomplete bool, _ error) {
+func (svc *Service) availableDeclines(ctx context.Context, c *core.Call, q *declinelog.CountQuery) (_ declinelog.Counts, incomplete bool, _ error) {
 	found, missing, err := svc.clusterDeclineCounts(ctx, q)
 	switch {
-	case errors.Is(err, refusals.ErrTooManyRows):
-		return refusals.Counts{}, true, nil
+	case errors.Is(err, declinelog.ErrTooManyRows):
+		return declinelog.Counts{}, true, nil
 	case err != nil:
-		return refusals.Counts{}, true, core.Fail(c, wire.KeyUnavailable, err.Error())
+		return declinelog.Counts{}, true, core.Fail(c, wire.KeyUnavailable, err.Error())
 	}
 	return *found, len(missing) > 0, nil
 }

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/orderlines"
-	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,7 +53,7 @@ func (svc *Service) emptyDay(c *core.Call, date string) (*wire.DaySums, error) {
 		}
 		at = time.Date(day.Year(), day.Month(), day.Day(), 12, 0, 0, 0, zone) // some days have no midnight
 	}
-	day, _ := promo.Period(wire.PeriodDay).At(at.UnixMilli(), zone)
+	day, _ := discount.Period(wire.PeriodDay).At(at.UnixMilli(), zone)
 	return &wire.DaySums{Object: "day_sums", Date: at.In(zone).Format(time.DateOnly), From: wire.Time(day.From), To: wire.Time(day.Until),
 		AsOf: wire.Time(svc.core.Clock.UnixMilli()), Total: []wire.DayRow{}, Branches: []wire.DayRow{}, Tills: []wire.DayRow{}}, nil
 }

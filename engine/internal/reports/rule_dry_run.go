@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/declines"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/internal/queries"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/internal/api/queries"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -116,7 +116,7 @@ func asRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 }
 
 // TryRule evaluates a rule for one order, without a code.
-func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.ValidationRule, rules *promo.Rules, s *RuleSample) (*wire.RuleTestResult, error) {
+func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.ValidationRule, rules *discount.Rules, s *RuleSample) (*wire.RuleTestResult, error) {
 	r, err := svc.redemption.NewProbe(ctx, &c, &s.Req, pricing.Assumptions{})
 	if err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.Vali
 	for range rules.Limits() {
 		partRule.LimitIndexes = append(partRule.LimitIndexes, -1)
 	}
-	newRequest := func() promo.RuleRequest {
+	newRequest := func() discount.RuleRequest {
 		q := ev.Rules().RuleRequest(p, &partRule)
 		q.Event, q.HideMetadata = s.Event, s.redemption != "" && q.HideCustomer
 		for i := range q.Room {
@@ -144,7 +144,7 @@ func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.Vali
 		return q
 	}
 	q := newRequest()
-	rules.Explain(&q, func(promo.RuleCheck) {})
+	rules.Explain(&q, func(discount.RuleCheck) {})
 	if err := r.LoadOrderHistory(ctx); err != nil { // the pass above determined whether it is needed
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.Vali
 	if decline != coupon.OK {
 		out.Key = decline.Key()
 	}
-	rules.Explain(&q, func(check promo.RuleCheck) {
+	rules.Explain(&q, func(check discount.RuleCheck) {
 		out.Checks = append(out.Checks, declines.RenderRuleCheck(check, decline))
 	})
 	return out, nil

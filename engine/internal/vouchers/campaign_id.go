@@ -1,7 +1,7 @@
 package vouchers
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/catalog"
 )
 
 // CampaignID returns the ID of the campaign with this ordinal, or "" if there is none.

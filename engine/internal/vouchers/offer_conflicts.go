@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/redemption"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,7 +109,7 @@ func (o *offerTerms) currencyConflict() string {
 			return fmt.Sprintf("Orders in %s will be declined, because budgets count only %s: limit the number of uses instead.", currency, o.home)
 		}
 
-		if slices.ContainsFunc(o.rules, func(r *promo.Rules) bool { return !r.AcceptsCurrency(currency) }) {
+		if slices.ContainsFunc(o.rules, func(r *discount.Rules) bool { return !r.AcceptsCurrency(currency) }) {
 			return fmt.Sprintf("Orders in %s will be declined, because a validation rule has no amount in that currency.", currency)
 		}
 	}
@@ -118,7 +118,7 @@ func (o *offerTerms) currencyConflict() string {
 }
 
 // homeDiscount returns the discount for orders in the project's currency, if it has one.
-func (o *offerTerms) homeDiscount() (*promo.Discount, bool) {
+func (o *offerTerms) homeDiscount() (*discount.Discount, bool) {
 	home, err := coupon.ParseCurrency(o.home)
 	if err != nil {
 		return nil, false
@@ -222,7 +222,7 @@ func isSubset(some, all []wire.NamedGoods) bool {
 }
 
 func (o *offerTerms) cardScopeConflict() string {
-	if o.isCard && slices.ContainsFunc(o.rules, func(r *promo.Rules) bool { return r.Scope() != nil }) {
+	if o.isCard && slices.ContainsFunc(o.rules, func(r *discount.Rules) bool { return r.Scope() != nil }) {
 		return "A validation rule selects products, which cards do not support, so every payment will be declined."
 	}
 

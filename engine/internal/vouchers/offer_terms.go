@@ -5,23 +5,23 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // offerTerms holds everything that decides whether a code or promotion tier applies.
 type offerTerms struct {
-	tier     string          // the tier's name; empty for a code
-	discount *promo.Discount // nil for a card
+	tier     string             // the tier's name; empty for a code
+	discount *discount.Discount // nil for a card
 	isCard   bool
-	rules    []*promo.Rules
+	rules    []*discount.Rules
 	limits   []catalog.Limit // includes the limits of the code and of its rules
 
-	schedules          []*promo.Schedule
+	schedules          []*discount.Schedule
 	start, end, joinBy int64 // 0 is unbounded
 
 	now  int64
@@ -45,7 +45,7 @@ func (svc *Service) offersOf(v catalog.View, m *catalog.Campaign) (offers []*off
 	offer.isCard = m.Voucher.Type != wire.VoucherDiscount
 	offer.addUseLimits(m.Voucher.Quantity, m.Voucher.PerCustomer)
 
-	if d, _, err := promo.DecodeDiscount(m.Voucher.Discount); err == nil && !offer.isCard {
+	if d, _, err := discount.DecodeDiscount(m.Voucher.Discount); err == nil && !offer.isCard {
 		offer.discount = &d
 	}
 
@@ -103,7 +103,7 @@ func (svc *Service) codeTerms(v catalog.View, project uint32, code *wire.Voucher
 	svc.addOwnTerms(offer, v, project, code.Code)
 
 	if code.Discount != nil {
-		if d, err := promo.FromRequest(code.Discount); err == nil {
+		if d, err := discount.FromRequest(code.Discount); err == nil {
 			offer.discount = &d
 		}
 	}
@@ -161,17 +161,17 @@ func (o *offerTerms) addDates(start, end int64) {
 }
 
 // addSchedule adds a schedule's weekdays and hours, if there is one.
-func (o *offerTerms) addSchedule(s *promo.Schedule) {
+func (o *offerTerms) addSchedule(s *discount.Schedule) {
 	if s != nil {
-		o.schedules = append(o.schedules, &promo.Schedule{Days: s.Days, Hours: s.Hours})
+		o.schedules = append(o.schedules, &discount.Schedule{Days: s.Days, Hours: s.Hours})
 	}
 }
 
 // scopedDiscount returns the discount, restricted to the products that its rules select.
-func (o *offerTerms) scopedDiscount() *promo.Discount {
+func (o *offerTerms) scopedDiscount() *discount.Discount {
 	scoped := *o.discount
 	for _, rules := range o.rules {
-		if scope := rules.Scope(); scope != nil && scoped.Kind != promo.Unit {
+		if scope := rules.Scope(); scope != nil && scoped.Kind != discount.Unit {
 			scoped.Scopes = append(scoped.Scopes, *scope)
 		}
 	}
@@ -182,7 +182,7 @@ func (o *offerTerms) scopedDiscount() *promo.Discount {
 // requirements returns what the rules and the discount require of every order.
 func (o *offerTerms) requirements() (needs []wire.Need) {
 	for _, rules := range o.rules {
-		needs = append(needs, rules.Needs(&promo.RuleRequest{Unpriced: coupon.MissingOrder})...)
+		needs = append(needs, rules.Needs(&discount.RuleRequest{Unpriced: coupon.MissingOrder})...)
 	}
 
 	if o.discount != nil {

@@ -4,10 +4,10 @@ import (
 	"math/bits"
 	"time"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -111,9 +111,9 @@ func (svc *Service) maxPerUse(v catalog.View, p *catalog.Project, campaign *cata
 }
 
 // maxDiscount returns the maximum of an encoded discount on one order.
-func maxDiscount(discount []byte, p *catalog.Project) (each bound) {
+func maxDiscount(benefit []byte, p *catalog.Project) (each bound) {
 	home, unknown := coupon.ParseCurrency(p.Currency)
-	if d, _, err := promo.DecodeDiscount(discount); err == nil && unknown == nil && len(discount) > 0 {
+	if d, _, err := discount.DecodeDiscount(benefit); err == nil && unknown == nil && len(benefit) > 0 {
 		each.value, each.set = d.Most(home)
 	}
 	return each
@@ -131,7 +131,7 @@ func (svc *Service) periodsOf(period string, campaign *catalog.Campaign, zone *t
 		return 0, false
 	}
 	for at := max(campaign.Start, campaign.Created); at < campaign.End; n++ {
-		within, known := promo.Period(period).At(at, zone)
+		within, known := discount.Period(period).At(at, zone)
 		if !known || n >= periodsMax {
 			return 0, false
 		}

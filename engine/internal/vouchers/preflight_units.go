@@ -3,11 +3,11 @@ package vouchers
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/declines"
-	"github.com/scrip-engine/scrip/engine/internal/productindex"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/declines"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,7 +58,7 @@ func (svc *Service) maxPerUnit(v catalog.View, m *catalog.Campaign) bound {
 
 		seen[string(code.Discount)] = true
 		offer := svc.sharedTerms(v, m)
-		if d, _, err := promo.DecodeDiscount(code.Discount); err == nil {
+		if d, _, err := discount.DecodeDiscount(code.Discount); err == nil {
 			offer.discount = &d
 		}
 

@@ -1,12 +1,12 @@
 package vouchers
 
 import (
-	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/codepool"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers/codepool"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -72,7 +72,7 @@ func (svc *Service) valueOf(v catalog.View, p *catalog.Project, m *catalog.Campa
 			uses = code.Limit
 		}
 		if uses != quantity && isMultiUse(uses) && len(w.named) < manyUsesNamedMax {
-			w.named = append(w.named, wire.CodeOfManyUses{ID: svc.domain.VoucherID(code.Slot, code.Ordinal), CodeLastFour: refusals.TailOf(string(code.Code)),
+			w.named = append(w.named, wire.CodeOfManyUses{ID: svc.domain.VoucherID(code.Slot, code.Ordinal), CodeLastFour: declinelog.TailOf(string(code.Code)),
 				Uses: bound{uses, uses != catalog.Unlimited}.opt()})
 		}
 		w.addCodes(1, uses, each)

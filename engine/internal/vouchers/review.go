@@ -3,12 +3,12 @@ package vouchers
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
-	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,7 +109,7 @@ func (svc *Service) ReviewEarningRuleUpdate(c *core.Call, program *catalog.Campa
 // ReviewRules checks the conditions of a validation rule. EncodeRule reports malformed ones.
 func (svc *Service) ReviewRules(c *core.Call, text wire.Raw) *orders.Review {
 	v := svc.orders.NewReview(c, "")
-	if rules, err := promo.ReadRules(text, promo.Message{}); err == nil {
+	if rules, err := discount.ReadRules(text, discount.Message{}); err == nil {
 		if name := rules.Contradiction(); name != "" {
 			v.Defect(wire.KeyInvalidValidationRules, "rules", "can never be met: correct the contradictory conditions on "+name)
 		}

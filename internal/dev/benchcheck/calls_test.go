@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 var (

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
-	"github.com/scrip-engine/scrip/webhooks"
+	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
-	"github.com/scrip-engine/scrip/internal/retailer"
-	"github.com/scrip-engine/scrip/internal/shopload"
+	"github.com/scrip-engine/scrip/internal/workload/retailer"
+	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // BenchmarkRetailer is BenchmarkCalls for the smallest reference retailer, whose carts get as many

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +30,7 @@ func main() {
 }
 
 func write(docs string) error {
-	reasons, err := readReasons(filepath.Join(docs, "../../coupon/outcome.go"))
+	reasons, err := readReasons(filepath.Join(docs, "../../internal/coupon/outcome.go"))
 	if err != nil {
 		return err
 	}

@@ -5,19 +5,19 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Without this a new refusal would stand on the page without a reason, or a page without
 // a place for the table would be left as it is.
 func TestTablesAreComplete(t *testing.T) {
-	reasons, err := readReasons("../../../coupon/outcome.go")
+	reasons, err := readReasons("../../coupon/outcome.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, o := range coupon.Precedence() {
 		if reasons[fmt.Sprint(uint16(o))] == "" {
-			t.Errorf("%v: give its reason as a comment in coupon/outcome.go", o)
+			t.Errorf("%v: give its reason as a comment in internal/coupon/outcome.go", o)
 		}
 	}
 	if table := string(precedenceTable(reasons)); !strings.Contains(table, "| 2 | [not_found](not_found.md) | no such code |") {

@@ -3,8 +3,8 @@ package main
 import (
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/eventtypes"
-	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/internal/delivery/eventtypes"
+	"github.com/scrip-engine/scrip/internal/delivery/queues"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ type transport struct {
 // transports returns the transports that docs/guides/webhooks.md describes.
 func transports() []transport {
 	kind := object{"description": "The event type.", "enum": wire.EventTypes()}
-	subject := object{"description": "The sink's subject setting.", "default": sinks.DefaultSubject}
+	subject := object{"description": "The sink's subject setting.", "default": queues.DefaultSubject}
 	return []transport{
 		{"webhooks", nil, object{
 			"address":     nil,
@@ -38,7 +38,7 @@ func transports() []transport {
 			"description": "The routing key and the type property contain the event type, and message_id the event ID. The exchange is the sink's subject.",
 			"parameters":  object{"type": kind},
 			"bindings": object{"amqp": object{"is": "routingKey", "bindingVersion": "0.3.0",
-				"exchange": object{"name": sinks.DefaultSubject, "type": "topic", "durable": true, "autoDelete": false}}},
+				"exchange": object{"name": queues.DefaultSubject, "type": "topic", "durable": true, "autoDelete": false}}},
 		}},
 		{"kafka", object{"host": "queue.internal:9092", "protocol": "kafka", "description": "Kafka"}, object{
 			"address":     "{subject}",

@@ -11,7 +11,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/scrip-engine/scrip/internal/eventtypes"
+	"github.com/scrip-engine/scrip/internal/delivery/eventtypes"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/eventtypes"
+	"github.com/scrip-engine/scrip/internal/delivery/eventtypes"
 	"github.com/scrip-engine/scrip/wire"
 )
 

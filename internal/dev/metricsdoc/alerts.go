@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/scrip-engine/scrip/monitoring"
+	"github.com/scrip-engine/scrip/packaging/monitoring"
 )
 
 type alertRules struct {

@@ -118,7 +118,7 @@ func end(cmd *exec.Cmd) {
 	_ = cmd.Wait()         // it was killed
 }
 
-// unpacked is where scripts/system-deps.sh puts packages.
+// unpacked is where tools/scripts/system-deps.sh puts packages.
 func unpacked(t testing.TB) string {
 	t.Helper()
 	dir, err := os.Getwd()

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 func main() {

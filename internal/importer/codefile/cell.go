@@ -3,7 +3,7 @@ package codefile
 import (
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/datetext"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/wire"
 )
 

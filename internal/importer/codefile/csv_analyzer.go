@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/datetext"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/datetext"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/columnname"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/columnname"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -3,8 +3,8 @@ package codefile
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/columnname"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/columnname"
 )
 
 func TestConditionColumnsHaveParsers(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/internal/csvout"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

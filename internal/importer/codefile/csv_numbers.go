@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // numeral is a parsed number such as 1250, 12,5, $1,000.00 or 10 %. Its decimal separator may be

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/internal/csvout"
+	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 

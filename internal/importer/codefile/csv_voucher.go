@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/datetext"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -3,8 +3,8 @@ package codefile
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/columnname"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/columnname"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

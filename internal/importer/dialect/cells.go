@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 func isNull(cell string) bool {

@@ -3,7 +3,7 @@ package dialect
 import (
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 var prestashop = system{

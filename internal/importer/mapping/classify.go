@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 const (

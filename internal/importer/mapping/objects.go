@@ -6,8 +6,8 @@ import (
 	"unicode"
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,11 +20,11 @@ type Objects struct {
 }
 
 // OfObjects returns an empty profile for header.
-func OfObjects(table *headers.Table, needs, header []string) *Objects {
+func OfObjects(table *fieldnames.Table, needs, header []string) *Objects {
 	l := &Objects{Survey: Survey{code: -1}, needs: needs}
 	columns := table.Of(header)
 	has := func(member string) bool {
-		return slices.ContainsFunc(columns, func(c headers.Column) bool {
+		return slices.ContainsFunc(columns, func(c fieldnames.Column) bool {
 			return strings.HasPrefix(c.Member, member) || member == "source_id" && c.Member == "id"
 		})
 	}
@@ -32,9 +32,9 @@ func OfObjects(table *headers.Table, needs, header []string) *Objects {
 	for at, c := range columns {
 		name := strings.ToLower(strings.TrimSpace(header[at]))
 		switch {
-		case c.As == headers.Date:
+		case c.As == fieldnames.Date:
 			l.watch(at, header[at], c.Member)
-		case c == headers.Column{} && len(l.missing) > 0 && name != "" && !strings.HasPrefix(name, "metadata."):
+		case c == fieldnames.Column{} && len(l.missing) > 0 && name != "" && !strings.HasPrefix(name, "metadata."):
 			l.watch(at, header[at], "")
 		}
 	}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
-	"github.com/scrip-engine/scrip/internal/productkeys"
+	"github.com/scrip-engine/scrip/internal/text/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +29,7 @@ func cellAt(cells []string, at int) string {
 		return ""
 	}
 
-	return strings.TrimSpace(headers.Cell(cells[at]))
+	return strings.TrimSpace(fieldnames.Cell(cells[at]))
 }
 
 // readRows returns the well-formed rows, even with an error.

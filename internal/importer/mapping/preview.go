@@ -3,8 +3,8 @@ package mapping
 import (
 	"cmp"
 
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +64,7 @@ func CodeType(v *wire.VoucherImport) string {
 		return wire.MeansAmount
 	case d.FixedAmount.Set:
 		return wire.MeansFixedPrice
-	case d.UnitType == promo.ShippingUnit:
+	case d.UnitType == discount.ShippingUnit:
 		return wire.MeansShipping
 	}
 	return ""

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // isRestriction reports whether an unknown column limits what, where or whom a discount is for.

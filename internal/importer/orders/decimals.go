@@ -5,9 +5,9 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // Reporting tools export unrounded amounts. 22.368 can be rounded only once the file's decimal

@@ -6,14 +6,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Generic files, such as POS exports, use package headers for column detection.
+// Generic files, such as POS exports, use package fieldnames for column detection.
 
 func genericIndexes(header []string) map[field][]int {
 	names := make([]string, len(header))
@@ -23,7 +23,7 @@ func genericIndexes(header []string) map[field][]int {
 		}
 	}
 	indexes := map[field][]int{}
-	for at, column := range headers.Orders.Of(names) {
+	for at, column := range fieldnames.Orders.Of(names) {
 		fld := field(column.Member)
 		if fld == total && header[at] == "amount" && slices.Contains(header, "source_id") { // as in Scrip's exports
 			fld = gross

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -117,13 +117,15 @@ func (r *row) checkIdentifiers(o *Order) {
 			return
 		}
 
-		if problem := headers.CheckIdentifier("source_id", r.get(fld)); problem != "" {
+		if problem := fieldnames.CheckIdentifier("source_id", r.get(fld)); problem != "" {
 			r.rejectCell(o, fld, r.get(fld), ", which "+problem)
 		}
 	}
 }
 
-func (r *row) isIntact(fld field) bool { return headers.CheckIdentifier("source_id", r.get(fld)) == "" }
+func (r *row) isIntact(fld field) bool {
+	return fieldnames.CheckIdentifier("source_id", r.get(fld)) == ""
+}
 
 // cachedStatesMax bounds File.states. Real files have a few.
 const cachedStatesMax = 64
@@ -165,7 +167,7 @@ func (r *row) currency() string {
 
 // customer returns the row's strongest identifier (H3).
 func (r *row) customer() wire.Person {
-	address := headers.Plain("email", r.get(email))
+	address := fieldnames.Plain("email", r.get(email))
 	switch {
 	case !wire.Unnamed(r.get(sourceID)) && r.isIntact(sourceID):
 		return wire.Person{SourceID: r.get(sourceID)}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/extsort"
-	"github.com/scrip-engine/scrip/internal/importer/headers"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -162,7 +162,7 @@ func (r *row) rawCell(at int) string {
 }
 
 func (r *row) cell(at int) string {
-	cell := strings.TrimSpace(headers.Cell(r.rawCell(at)))
+	cell := strings.TrimSpace(fieldnames.Cell(r.rawCell(at)))
 	if cell == "NULL" || cell == `\N` { // SQL null
 		return ""
 	}
@@ -188,7 +188,7 @@ func (f *File) eachRow(yield func(*row) error) error {
 			f.notes = t.Notes()
 			return nil
 		case isRowError:
-			r.line, r.number, r.problem = bad.Line, strings.TrimSpace(headers.Cell(bad.Code)), bad.Message
+			r.line, r.number, r.problem = bad.Line, strings.TrimSpace(fieldnames.Cell(bad.Code)), bad.Message
 		case err != nil:
 			return err
 		case len(cells) > len(f.header):

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 const propertySeed = 1

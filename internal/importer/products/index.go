@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unique"
 
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 const (
@@ -144,5 +144,5 @@ func (x *index) parentKeys(cells []string) []string {
 }
 
 func identifierAt(cells []string, at int) string {
-	return spelling.Whole(headers.Cell(cellAt(cells, at)))
+	return spelling.Whole(fieldnames.Cell(cellAt(cells, at)))
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/headers"
-	"github.com/scrip-engine/scrip/internal/importer/spelling"
+	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
 // layout locates the columns of a catalog; absent ones are -1. Either a product's variants share a
@@ -94,7 +94,7 @@ func findName(header []string, names string) int {
 }
 
 func findField(header []string, field string) int {
-	return slices.IndexFunc(headers.Products.Of(header), func(c headers.Column) bool { return c.Member == field })
+	return slices.IndexFunc(fieldnames.Products.Of(header), func(c fieldnames.Column) bool { return c.Member == field })
 }
 
 func withoutDigits(header string) string { return strings.Join(vocabulary.Words(header), "") }

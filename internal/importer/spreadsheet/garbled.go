@@ -21,13 +21,13 @@ const utf8Tail = `[\x{a0}-¿Œ-™]`
 
 // garbledWord matches words that Western European languages do not have.
 var garbledWord = regexp.MustCompile(strings.Join([]string{
-	`[\x{80}-\x{9f}\x{fffd}]`,                    // undefined in Windows-1252
-	`[Â-ÅÎ-Ñ]` + utf8Tail,                        // UTF-8 in the same file: Ã©
-	`[â-æ]` + utf8Tail + utf8Tail,                // â‚¬
-	`[À-ÖØ-öø-ÿ]{4}`,                             // Cyrillic, Greek, Hebrew and Arabic
-	`\pL[£¥§¯¹³¼¾¿‚ƒ†‡ˆ‰]\pL|\p{Ll}[ŠŽŸ]`,        // Polish, MS-DOS and Mac OS: Miko³aj, fŸr
+	`[\x{80}-\x{9f}\x{fffd}]`,                       // undefined in Windows-1252
+	`[Â-ÅÎ-Ñ]` + utf8Tail,                           // UTF-8 in the same file: Ã©
+	`[â-æ]` + utf8Tail + utf8Tail,                   // â‚¬
+	`[À-ÖØ-öø-ÿ]{4}`,                                // Cyrillic, Greek, Hebrew and Arabic
+	`\pL[£¥§¯¹³¼¾¿‚ƒ†‡ˆ‰]\pL|\p{Ll}[ŠŽŸ]`,           // Polish, MS-DOS and Mac OS: Miko³aj, fŸr
 	`(?i:[ìù]\pL|ø[áí]|õ([^e]|$)|ñ([^aeiouá-ü]|$))`, // Czech, Hungarian and Polish: Gyõr
-	`(?i:[aeiouüý]þ)`,                            // Turkish: müþteri
+	`(?i:[aeiouüý]þ)`,                               // Turkish: müþteri
 }, "|"))
 
 // ambiguousKey matches letters that are as likely in Windows-1250: Ę, an initial Č, and ŘE.

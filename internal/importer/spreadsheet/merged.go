@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/csvrows"
 )
 

@@ -1,4 +1,4 @@
-# Changes every value of the chart, for scripts/test-chart.sh.
+# Changes every value of the chart, for tools/scripts/test-chart.sh.
 image: {repository: images.example/scrip, tag: v9.0.0, pullSecrets: [pull]}
 voters: 5
 extraArgs: [--defaults=2027-01]

@@ -1,4 +1,4 @@
-// Server messages by key; see internal/messages/keyed.go.
+// Server messages by key; see internal/i18n/messages/keyed.go.
 
 export type Messages = Record<string, string | ((...params: string[]) => string)>
 

@@ -1,4 +1,4 @@
-// Role descriptions, matching staff/role.go, and texts about lost access.
+// Role descriptions, matching internal/auth/staff/role.go, and texts about lost access.
 import { plural } from './plural'
 
 export const en = {

@@ -1,4 +1,4 @@
-/** Sink types and their plain and TLS URL schemes. Must match sinks/sink.go. */
+/** Sink types and their plain and TLS URL schemes. Must match internal/delivery/queues/sink.go. */
 export const kinds = [
   { name: 'NATS JetStream', schemes: ['nats://', 'tls://'], needs: 'stream' },
   { name: 'RabbitMQ', schemes: ['amqp://', 'amqps://'], needs: 'exchange' },

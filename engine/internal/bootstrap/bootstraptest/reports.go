@@ -2,7 +2,7 @@ package bootstraptest
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/internal/queries"
+	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )

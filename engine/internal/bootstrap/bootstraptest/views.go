@@ -6,7 +6,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/internal/storage/views"
 )
 
 // These faults replace the views of a World. No request or worker may run during the

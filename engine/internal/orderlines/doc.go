@@ -1,3 +1,0 @@
-// Package orderlines converts the order of a request to the form that package promo prices, and tells
-// merchandise from shipping, fees and gift cards.
-package orderlines

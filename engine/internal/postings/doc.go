@@ -1,3 +1,0 @@
-// Package postings provides the copy-on-write inverted index that finds offers and collections by the
-// names and field values of order lines.
-package postings

@@ -1,0 +1,118 @@
+package orderlines
+
+import (
+	"math"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
+	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Cart is a request's order in the form that package discount evaluates. It is reused, so nothing in it may
+// outlive the request.
+type Cart struct {
+	HasOrder     bool
+	Order        discount.Order
+	Currency     coupon.Currency // of the order
+	Undiscounted discount.Result // the order without any code
+
+	homeCode string          // cache key of home
+	Home     coupon.Currency // the project's, cached across requests
+}
+
+func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
+	c.HasOrder = o != nil
+	c.Order = discount.Order{Items: c.Order.Items[:0]} // a card's currency may differ from the project's
+	c.Currency = c.ProjectCurrency(p)
+	if o == nil {
+		return
+	}
+	if o.Currency != "" {
+		var err error
+		if c.Currency, err = coupon.ParseCurrency(o.Currency); err != nil {
+			c.Currency = UnknownCurrency
+		}
+	}
+	c.Order.Currency, c.Order.Coin = c.Currency, c.Currency.Coin()
+	c.Order.Amount, c.Order.HasAmount = o.Amount.Get()
+	c.Order.Items = AppendItems(c.Order.Items, o.Items)
+	for i := range c.Order.Items {
+		c.Order.Items[i].Role = RoleOf(p, &c.Order.Items[i])
+	}
+}
+
+func (c *Cart) OrNil() *discount.Order {
+	if !c.HasOrder {
+		return nil
+	}
+	return &c.Order
+}
+
+// IsForeign reports whether the order's currency differs from the project's, which discounts use.
+func (c *Cart) IsForeign() bool { return c.HasOrder && c.Currency != c.Home }
+
+func (c *Cart) ProjectCurrency(p *catalog.Project) coupon.Currency {
+	if c.homeCode != p.Currency {
+		c.Home = HomeCurrency(p)
+		c.homeCode = p.Currency
+	}
+	return c.Home
+}
+
+// UnknownCurrency represents a code that is not in ISO 4217. It matches no card, no project and not
+// NoCurrency.
+const UnknownCurrency = coupon.Currency(math.MaxUint16)
+
+// ToItem converts a line for evaluation.
+func ToItem(w *wire.OrderItem) (it discount.Item) {
+	fillItem(&it, w)
+	return it
+}
+
+// AppendItems appends the ToItem of each line.
+func AppendItems(dst []discount.Item, lines []wire.OrderItem) []discount.Item {
+	start := len(dst)
+	dst = slices.Grow(dst, len(lines))[:start+len(lines)]
+	clear(dst[start:])
+
+	for i := range lines {
+		fillItem(&dst[start+i], &lines[i])
+	}
+
+	return dst
+}
+
+func fillItem(it *discount.Item, w *wire.OrderItem) {
+	it.ProductID, it.SKUID = productindex.IDsOf(w)
+	it.SourceID = w.SourceID
+	it.Quantity = w.Quantity.Or(1)
+	it.Amount, it.HasAmount = w.Amount.Get()
+	it.Price, it.HasPrice = productindex.PriceOf(w)
+}
+
+// HomeCurrency returns the project's currency.
+func HomeCurrency(p *catalog.Project) coupon.Currency {
+	currency, _ := coupon.ParseCurrency(p.Currency) // the catalog stores only valid ones
+	return currency
+}
+
+// RoleOf classifies a line by the project's shipping and fee lists.
+func RoleOf(p *catalog.Project, it *discount.Item) discount.Role {
+	if len(p.Shipping)+len(p.Fees) == 0 {
+		return discount.RoleGoods
+	}
+
+	names := func(list []string) bool {
+		return slices.ContainsFunc(list, func(name string) bool { return name == it.ProductID || name == it.SKUID || name == it.SourceID })
+	}
+	switch {
+	case names(p.Shipping):
+		return discount.RoleShipping
+	case names(p.Fees):
+		return discount.RoleFee
+	}
+	return discount.RoleGoods
+}

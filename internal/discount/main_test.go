@@ -1,0 +1,12 @@
+package discount
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+func TestMain(m *testing.M) {
+	suite.SeedProperties()
+	m.Run()
+}
