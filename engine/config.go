@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/checkout/declines"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/i18n/languages"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/clock"
 	"github.com/scrip-engine/scrip/internal/sys/machine"
 	"github.com/scrip-engine/scrip/wire"
@@ -127,7 +127,7 @@ func (c *Config) withDefaults() error {
 	if c.Currency == "" {
 		c.Currency = "USD"
 	}
-	if _, err := coupon.ParseCurrency(c.Currency); err != nil {
+	if _, err := money.ParseCurrency(c.Currency); err != nil {
 		errs = append(errs, fmt.Errorf("currency: %w", err))
 	}
 	if err := domain.ValidateTimeZone(c.TimeZone); err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,9 +43,9 @@ func uploadBacktest(x *exchange) error {
 	}
 	q := x.query()
 	req := &wire.BacktestRequest{From: dateOr(q.text("from"), q.instant("from")), To: dateOr(q.text("to"), q.instant("to")), Map: q.texts("map"),
-		With: q.texts("with"), Seed: wire.Some(q.number("seed", 0, coupon.IntMax, 1)), Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY)}
+		With: q.texts("with"), Seed: wire.Some(q.number("seed", 0, money.IntMax, 1)), Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY)}
 	req.AutomaticPromotions = q.oneOf("automatic_promotions", "true", "false") == "true"
-	if count := q.number("vouchers_count", 0, coupon.IntMax, -1); count >= 0 {
+	if count := q.number("vouchers_count", 0, money.IntMax, -1); count >= 0 {
 		req.VouchersCount = wire.Some(count)
 	}
 	if text := q.text("uptake_percent"); text != "" {

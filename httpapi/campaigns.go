@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -69,7 +70,7 @@ func addVouchers(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	if n, err := coupon.ParseInt(bytes.TrimSpace(x.body)); err == nil && n > 0 && count == 1 {
+	if n, err := money.ParseInt(bytes.TrimSpace(x.body)); err == nil && n > 0 && count == 1 {
 		count, x.body = n, []byte("{}") // older clients send a bare number
 	}
 	if count == 1 {

@@ -441,7 +441,7 @@ const RecordForeign = journal.RecordForeign
 // the code was deleted
 const RecordGone = journal.RecordGone
 
-// the code is a gift card, or a loyalty card: then Currency is coupon.Points
+// the code is a gift card, or a loyalty card: then Currency is money.Points
 const RecordIsGift = journal.RecordIsGift
 
 const RecordMinted = journal.RecordMinted

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -28,7 +29,7 @@ type cardRules struct {
 	view CodeView
 }
 
-// applyBalance adjusts a card's balance within [0, coupon.AmountMax].
+// applyBalance adjusts a card's balance within [0, money.AmountMax].
 func (c *cardRules) applyBalance(h *Header, body []byte, r *Reply) error {
 	var q Balance
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
@@ -57,7 +58,7 @@ func (c *cardRules) applyBalance(h *Header, body []byte, r *Reply) error {
 	card.SetBalance(v.Balance+q.Amount, v.Issued+q.Amount, c.clock.Now())
 	moved := moveLots(card, tables.CardLots(v), &q)
 
-	debt := min(v.Debt+q.Debt, coupon.AmountMax)
+	debt := min(v.Debt+q.Debt, money.AmountMax)
 	if debt != v.Debt {
 		card.SetDebt(debt)
 	}
@@ -81,7 +82,7 @@ func (c *cardRules) checkBalance(v *CodeView, q *Balance) coupon.Outcome {
 	owesWithBalance := q.Debt > 0 && balance > 0
 
 	switch {
-	case !v.IsGift, balance < 0, issued > coupon.AmountMax, expiresMoney, owesWithBalance:
+	case !v.IsGift, balance < 0, issued > money.AmountMax, expiresMoney, owesWithBalance:
 		return coupon.InvalidAmount
 	case q.Amount < 0 && balance < c.reservations.Credits(placeOf(v)):
 		return coupon.LockedBySession

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -198,7 +199,7 @@ func (e *codeEditor) perCustomerAfter(v *CodeView, q *Update) int64 {
 }
 
 // nextUpdateTime returns a strictly increasing update time, so that it can serve as a version.
-func nextUpdateTime(now, updated int64) int64 { return max(now, min(updated+1, coupon.IntMax)) }
+func nextUpdateTime(now, updated int64) int64 { return max(now, min(updated+1, money.IntMax)) }
 
 // patch applies the update to a code's own fields. A cleared date or holder becomes zero, as it is in
 // Set, while a cleared limit only leaves the mask.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -115,7 +116,7 @@ func TestChunkRecordsIssuedTotals(t *testing.T) {
 		code("A", Spec{}), code("B", own(40, 978)), code("C", own(70, 840)), code("D", own(9, 392)), code("E", Spec{}),
 		code("A", own(1000, 840))) // is taken, and counts for nothing
 	f(2, FlagIssued, 0, nil, code("F", Spec{Mask: SpecLimit, Limit: 1}))
-	f(3, FlagIssued, 1, []Issued{{Currency: 840, Origin: 0, Amount: coupon.AmountMax}}, code("G", own(coupon.AmountMax, 840)))
+	f(3, FlagIssued, 1, []Issued{{Currency: 840, Origin: 0, Amount: money.AmountMax}}, code("G", own(money.AmountMax, 840)))
 	f(4, 0, 1, nil, code("H", Spec{}))
 	given, brought := own(30, 978), own(50, 978)
 	given.Mask |= SpecGiven

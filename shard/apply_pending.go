@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -36,7 +37,7 @@ func (r *ChangePending) fields(c *codec.Coder) *codec.Coder {
 func (r *ChangePending) isNew() bool { return r.ID == coupon.ID{} }
 
 func (r *ChangePending) isValid() bool {
-	hasValidAmount := r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax
+	hasValidAmount := r.Amount >= -money.AmountMax && r.Amount <= money.AmountMax
 	hasValidDates := min(r.From, r.Until) >= 0 && max(r.From, r.Until) <= tables.StampMax
 	hasOneEffect := r.Now != (r.Amount != 0)
 

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -63,7 +64,7 @@ func TestLockoutAfterThreeWrongPINs(t *testing.T) {
 // The PIN lies between other parts of a block. Without this test one of them that grows overwrites it, or drops it.
 func TestAPINStaysWhileItsCardChanges(t *testing.T) {
 	w := newWorld(t)
-	w.create("CARD", 0, Spec{Mask: SpecGift | SpecLimit, Limit: Unlimited, Gift: 100, Currency: coupon.Points.Numeric()})
+	w.create("CARD", 0, Spec{Mask: SpecGift | SpecLimit, Limit: Unlimited, Gift: 100, Currency: money.Points.Numeric()})
 	w.tryPIN("CARD", rightPIN.Hash, coupon.LookAgain)
 	v := w.look("CARD").View
 	w.updatePIN("CARD", Update{Set: Spec{PIN: rightPIN}})

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -107,7 +108,7 @@ func (rd *redeemer) trimMultiCaptures(o *redemption) {
 	}
 
 	order := orderDigest(o.Project, DetailOf(o.Details, TagOrderSource))
-	needed := int64(min(uncaptured, coupon.AmountMax))
+	needed := int64(min(uncaptured, money.AmountMax))
 
 	for _, res := range slices.SortedFunc(rd.reservations.OfOrder(order), compareLatestFirst) {
 		parts := slices.Collect(res.Parts())

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/invariant"
 )
 
@@ -93,7 +94,7 @@ func (rf *refunder) planReplaced(h *Header, q *Rollback, b *refund) coupon.Outco
 		return coupon.LookAgain
 	case !known:
 		return coupon.NotFound
-	case b.red.Currency == coupon.Points.Numeric() && b.red.Gift > 0 && !b.red.PaysWithPoints(): // spent on a reward
+	case b.red.Currency == money.Points.Numeric() && b.red.Gift > 0 && !b.red.PaysWithPoints(): // spent on a reward
 		return coupon.InvalidRollback
 	}
 

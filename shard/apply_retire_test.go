@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // retiringWorld keeps all records, for an index.
@@ -82,7 +83,7 @@ func TestRetireSkipsCodesThatMustStay(t *testing.T) {
 	w.create("plain", 1, Spec{})
 	w.create("empty card", 0, Spec{Mask: SpecGift, Currency: 978})
 	w.create("card", 0, Spec{Mask: SpecGift, Gift: 1, Currency: 978})
-	w.create("points", 0, Spec{Mask: SpecGift, Currency: coupon.Points.Numeric()})
+	w.create("points", 0, Spec{Mask: SpecGift, Currency: money.Points.Numeric()})
 	w.create("reserved", 1, Spec{})
 	w.create("just used", 1, Spec{})
 	w.archive()

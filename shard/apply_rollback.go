@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/invariant"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -138,7 +139,7 @@ func (rf *refunder) refundOverflows(b *refund) bool {
 	}
 
 	rf.codeOf(b).Read(&rf.view)
-	return rf.view.Balance > coupon.AmountMax-b.amount
+	return rf.view.Balance > money.AmountMax-b.amount
 }
 
 // loadRedemption reads a redemption from the journal or, if archived, from the command. missed is set

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // A shard that decided for slots it does not own would be a second truth about
@@ -61,7 +62,7 @@ func TestApplyRejectsMalformedCommands(t *testing.T) {
 	f("text of a code", w.now, AppendCreate(w.header(KindCreate, 0, ""), &Create{Project: 1, Rules: testRules, Code: NewCode{Issued: []byte("a\x00b")}}))
 	f("text of a code", w.now, AppendImport(w.header(KindImport, 0, ""), &Import{Project: 1, Rules: testRules, Job: 1, Chunk: 1, Codes: []NewCode{{Issued: []byte{0xff}}}}))
 	f("rules", w.now, AppendCreate(w.header(KindCreate, 0, ""), &Create{Project: 1, Code: NewCode{Issued: []byte("a")}}))
-	for _, q := range []Redeem{{Order: -1}, {Order: coupon.AmountMax + 1}, {Applied: math.MaxInt64}, {Discount: math.MinInt64}, {GiftMax: -1},
+	for _, q := range []Redeem{{Order: -1}, {Order: money.AmountMax + 1}, {Applied: math.MaxInt64}, {Discount: math.MinInt64}, {GiftMax: -1},
 		{Lines: []int64{1 << 62}}, {Lines: make([]int64, journal.LinesMax+1)}, {NewCustomer: &Customer{}}, {Details: make([]byte, longDetailsMax+1)},
 		{Customer: coupon.ID{Slot: coupon.Slots}}} {
 		f("command 1 of 1", w.now, AppendRedeem(w.header(KindRedeem, 0, ""), &q))
@@ -95,16 +96,16 @@ func TestKindsHaveNames(t *testing.T) {
 // Balances and counters at the end of their range stop there and stay true.
 func TestAmountsAtTheEndOfTheirRange(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited, IsGift: true, Gift: coupon.AmountMax, Currency: 978})
+	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited, IsGift: true, Gift: money.AmountMax, Currency: 978})
 	w.create("g", 1, Spec{})
 	var last Reply
 	for range 1100 { // 1,025 such amounts wrap 64 bits
-		last = w.redeem("g", "", Redeem{GiftMax: coupon.AmountMax, Order: coupon.AmountMax, Applied: coupon.AmountMax})
-		if last.Outcome != coupon.OK || last.Balance != 0 || last.Applied != 2*coupon.AmountMax {
+		last = w.redeem("g", "", Redeem{GiftMax: money.AmountMax, Order: money.AmountMax, Applied: money.AmountMax})
+		if last.Outcome != coupon.OK || last.Balance != 0 || last.Applied != 2*money.AmountMax {
 			t.Fatalf("redeem: %+v", last)
 		}
 		back := w.apply(AppendRollback(w.header(KindRollback, last.Slot, ""), &Rollback{Redemption: last.ID, Project: 1, Amount: RollbackAll}))
-		if back.Outcome != coupon.OK || back.Balance != coupon.AmountMax || back.Uses != 0 {
+		if back.Outcome != coupon.OK || back.Balance != money.AmountMax || back.Uses != 0 {
 			t.Fatalf("rollback: %+v", back)
 		}
 	}

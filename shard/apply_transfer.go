@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -30,7 +31,7 @@ func (r *Transfer) fields(c *codec.Coder) *codec.Coder {
 	c.U32(&r.Project, &r.Ordinal, &r.FromOrdinal)
 	c.U16(&r.FromSlot)
 	c.Varint(&r.Free)
-	c.Check(r.FromSlot < coupon.Slots && coupon.CheckAmount(r.Free) == nil, "transferred points")
+	c.Check(r.FromSlot < coupon.Slots && money.CheckAmount(r.Free) == nil, "transferred points")
 	if c.More(r.Replaces) {
 		c.Bits(&r.Replaces)
 		c.Bytes(&r.Details, coupon.TailBytesMax/2)
@@ -77,7 +78,7 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 	from.ReservedBalance = c.reservations.Credits(source.Place())
 
 	amount, outcome := c.transferAmount(&q, &to, &from)
-	amount = min(amount, coupon.AmountMax-to.Issued)
+	amount = min(amount, money.AmountMax-to.Issued)
 
 	switch {
 	case amount <= 0:

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Without it points move twice for one command, or to the card of a stranger or of another program.
@@ -18,7 +19,7 @@ func TestPointsMoveBetweenCardsOfOneMember(t *testing.T) {
 			t.Fatalf("%s: %+v", code, r)
 		}
 	}
-	points := coupon.Points.Numeric()
+	points := money.Points.Numeric()
 	card("CARD", 1, ann, points)
 	card("HERS", 1, ann, points)
 	card("HIS", 1, bob, points)

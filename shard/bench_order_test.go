@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // orderBench sends orders for codes that never end, a hundred an entry.
@@ -98,9 +99,9 @@ func BenchmarkApplyOrder(b *testing.B) {
 	f("codes=5", 5, false)
 	f("codes=30", 30, false)
 	f("reserved-first", 1, true)
-	f("campaign-limit", 1, false, Take{Measure: MeasureUses, Scope: ScopeCampaign, Limit: coupon.AmountMax, Until: AlwaysUntil})
-	f("daily-limit", 1, false, Take{day, MeasureUses, ScopeCampaign, false, coupon.AmountMax, 1_800_000_000_000, false, false})
-	f("budget", 1, false, Take{day, MeasureDiscount, ScopeCampaign, false, coupon.AmountMax, AlwaysUntil, false, false})
+	f("campaign-limit", 1, false, Take{Measure: MeasureUses, Scope: ScopeCampaign, Limit: money.AmountMax, Until: AlwaysUntil})
+	f("daily-limit", 1, false, Take{day, MeasureUses, ScopeCampaign, false, money.AmountMax, 1_800_000_000_000, false, false})
+	f("budget", 1, false, Take{day, MeasureDiscount, ScopeCampaign, false, money.AmountMax, AlwaysUntil, false, false})
 }
 
 // BenchmarkSessionsEnd is one reservation of a code under two limits that ends, when

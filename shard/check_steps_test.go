@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Without this a refusal that the engine finds could be told after others that come behind
@@ -17,7 +18,7 @@ func TestEveryDeclineHasCheck(t *testing.T) {
 	}
 	var checked []coupon.Outcome
 	facts := AllowAll()
-	for _, v := range []CodeView{{Found: true, Limit: Unlimited}, {Found: true, Limit: Unlimited, IsGift: true, Currency: uint16(coupon.Points)},
+	for _, v := range []CodeView{{Found: true, Limit: Unlimited}, {Found: true, Limit: Unlimited, IsGift: true, Currency: uint16(money.Points)},
 		{Found: true, Limit: Unlimited, Referral: true, Holder: coupon.ID{Slot: 1, Seq: 1}}} {
 		Examine(&v, &facts, func(c Check) { checked = append(checked, c.Outcome) })
 	}

@@ -3,6 +3,7 @@ package shard
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -122,11 +123,11 @@ func (r *Balance) fields(c *codec.Coder) *codec.Coder {
 		c.Varint(&r.Until)
 		if c.More(r.Debt != 0) {
 			c.Varint(&r.Debt)
-			c.Check(r.Debt > 0 && r.Debt <= coupon.AmountMax, "debt")
+			c.Check(r.Debt > 0 && r.Debt <= money.AmountMax, "debt")
 		}
 		c.Check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= tables.StampMax, "points expiration")
 	}
-	c.Check(r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax, "amount of a balance change")
+	c.Check(r.Amount >= -money.AmountMax && r.Amount <= money.AmountMax, "amount of a balance change")
 	return c
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Excess is a discount that a shop has granted on an order, and that could not be redeemed. It is a cost of
@@ -127,13 +128,13 @@ func readExcess(c *codec.Cursor) Excess {
 		Account: c.Hash(), Code: c.U64(), Campaign: c.U32(), IsForeign: c.U8() != 0, IsOnlyLimit: c.U8() != 0,
 		Amount: c.Varint(), CostChange: c.Varint(),
 	}
-	if e.Account.IsZero() || coupon.CheckAmount(e.Amount) != nil {
+	if e.Account.IsZero() || money.CheckAmount(e.Amount) != nil {
 		c.Fail("excess")
 	}
 
 	for range c.Count(TakesMax) {
 		usage := ExcessUsage{Take: readTake(c), Wanted: c.Varint(), Counted: c.I64()}
-		if coupon.CheckAmount(usage.Wanted) != nil || !usage.Measure.CountsExcess() {
+		if money.CheckAmount(usage.Wanted) != nil || !usage.Measure.CountsExcess() {
 			c.Fail("usage of an excess")
 		}
 

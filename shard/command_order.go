@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -220,7 +221,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 		c.Fail("new customer without source")
 	case n < minParts || hasDuplicateCode(parts):
 		c.Fail("codes of an order")
-	case coupon.CheckAmount(r.Amount) != nil:
+	case money.CheckAmount(r.Amount) != nil:
 		c.Fail("amount of an order")
 	case r.ReserveUntil < 0 || r.ReserveUntil > tables.StampMax || r.ReserveUntil != 0 && r.Session.IsZero():
 		c.Fail("reservation without a name or expiration")
@@ -286,7 +287,7 @@ func readPart(c *codec.Cursor, p *Part) {
 	}
 	p.Details = readRequestDetails(c)
 	for _, v := range [...]int64{p.Discount, p.Applied, p.Gift, p.GiftMax, p.GiftAsked} {
-		if coupon.CheckAmount(v) != nil {
+		if money.CheckAmount(v) != nil {
 			c.Fail("amount of a code")
 		}
 	}
@@ -305,7 +306,7 @@ func readTake(c *codec.Cursor) Take {
 	t.ByCustomer, t.PerOrder = flags&takeByCustomer != 0, flags&takePerOrder != 0
 	t.Limit, t.Until = c.Varint(), c.I64()
 	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == journal.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
-		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
+		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > money.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
 		c.Fail("take")
 	}
 	return t

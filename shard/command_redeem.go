@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -20,7 +21,7 @@ type Redeem struct {
 	Campaign uint32 // 0: standalone code
 	Currency uint16 // of the order, ISO 4217 numeric; 0 when there is no order amount
 	// Order, Discount and Applied are the order amount, order-level discount and total discount, in
-	// minor units up to coupon.AmountMax.
+	// minor units up to money.AmountMax.
 	Order, Discount, Applied int64
 	// GiftMax is the maximum debit from a card. GiftAsked is the explicitly requested amount, or 0.
 	// It may exceed the order's needs, and a card with less is declined.
@@ -96,7 +97,7 @@ func readRedeem(b []byte, r *Redeem, customer *Customer, keepLines bool) (create
 		readCustomer(&c, customer)
 	}
 	for _, v := range [...]int64{r.Order, r.Discount, r.Applied, r.GiftMax, r.GiftAsked} {
-		if coupon.CheckAmount(v) != nil {
+		if money.CheckAmount(v) != nil {
 			c.Fail("amount of a redemption")
 		}
 	}
@@ -142,7 +143,7 @@ func decodeRollback(b []byte, r *Rollback) error {
 func readRollback(c *codec.Cursor, r *Rollback, isReturn bool) {
 	*r = Rollback{Redemption: c.ID(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax + journal.RefundFieldsBytesMax)}
 	r.Archived, r.Back = c.Bytes(journal.ArchivedBytesMax), c.Bytes(journal.ArchivedBytesMax)
-	if r.Amount < RollbackAll || r.Amount == 0 && !isReturn || r.Amount == RollbackAll && isReturn || r.Amount > coupon.AmountMax {
+	if r.Amount < RollbackAll || r.Amount == 0 && !isReturn || r.Amount == RollbackAll && isReturn || r.Amount > money.AmountMax {
 		c.Fail("amount of a rollback")
 	}
 }

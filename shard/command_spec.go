@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -75,5 +76,5 @@ func openingFields(c *codec.Coder, o *Opening) {
 		c.Natural(&u.Uses)
 		c.Check(u.Customer.Slot < coupon.Slots && u.Uses >= 1 && u.Uses <= math.MaxInt32, "uses of a customer")
 	}
-	c.Check(o.Uses >= 0 && o.Uses <= coupon.IntMax && o.Balance >= 0, "imported usage of a code")
+	c.Check(o.Uses >= 0 && o.Uses <= money.IntMax && o.Balance >= 0, "imported usage of a code")
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // The card has every optional part of an extra block, so a misplaced debt would corrupt one.
@@ -15,7 +16,7 @@ func TestCreditsRepayDebtFirst(t *testing.T) {
 	r := rand.New(rand.NewPCG(seed, seed))
 	w := newWorld(t)
 	pin := coupon.PIN{Hash: 3, Salt: 4}
-	w.create("CARD", 0, Spec{Mask: SpecGift | SpecLimit | SpecInfo, Limit: Unlimited, Currency: coupon.Points.Numeric(), Info: []byte("info"), PIN: pin})
+	w.create("CARD", 0, Spec{Mask: SpecGift | SpecLimit | SpecInfo, Limit: Unlimited, Currency: money.Points.Numeric(), Info: []byte("info"), PIN: pin})
 	ok := func(reply Reply) Reply {
 		t.Helper()
 		if reply.Outcome != coupon.OK {

@@ -3,6 +3,7 @@ package shard
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // command is one command as it was before it was encoded.
@@ -362,7 +363,7 @@ func (c *modelCode) update(q *Update) {
 func (m *model) addBalance(h *Header, c *modelCode, q *Balance) (int64, coupon.Outcome) {
 	amount := q.Amount
 	_, _, gift, currency := m.limits(c)
-	if !gift || q.Until != 0 && currency != modelPoints || c.balance+amount < 0 || c.added+amount > coupon.AmountMax {
+	if !gift || q.Until != 0 && currency != modelPoints || c.balance+amount < 0 || c.added+amount > money.AmountMax {
 		return 0, coupon.InvalidAmount
 	}
 	if _, _, reserved := m.reservedOf(c, coupon.ID{}, coupon.Hash{}); amount < 0 && c.balance+amount < reserved {

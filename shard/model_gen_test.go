@@ -4,6 +4,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // generator draws commands: every kind, over so few codes, customers and keys
@@ -305,7 +306,7 @@ func (g *generator) change(kind Kind) *command {
 	case KindDelete:
 		return &command{h, &Delete{ordinal, 1, pick(g, "untouched", false, false, true)}}
 	case KindBalance:
-		return &command{h, &Balance{ordinal, 1, pick(g, "by", int64(5), 40, -5, -80, coupon.AmountMax), nil, g.end(c), 0}}
+		return &command{h, &Balance{ordinal, 1, pick(g, "by", int64(5), 40, -5, -80, money.AmountMax), nil, g.end(c), 0}}
 	case KindExpire:
 		return &command{h, &Expire{ordinal}}
 	case KindPending:

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // These reads supply the limits and reservations for running ExaminePart before proposing.
 
@@ -74,7 +77,7 @@ func (s *Shard) MultiCapturesOf(project uint32, order []byte, now int64) (sessio
 	for res := range s.tables.Reservations.OfOrder(name) {
 		if session := res.Session(); session.Until > now {
 			sessions = append(sessions, session.Name)
-			credits = min(credits+res.Credits(), coupon.AmountMax)
+			credits = min(credits+res.Credits(), money.AmountMax)
 		}
 	}
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // guardedHeader returns the header of a command whose proposer has read the journal up to seen.
@@ -79,7 +80,7 @@ func TestLargestArchivedRedemptionFitsInCommand(t *testing.T) {
 
 	var spent journal.Lots
 	for day := range int64(LotsMax) {
-		spent = spent.With(1<<45+day, coupon.AmountMax/LotsMax)
+		spent = spent.With(1<<45+day, money.AmountMax/LotsMax)
 	}
 
 	details := journal.AppendLots(nil, spent)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -200,12 +201,12 @@ func TestReservedSumsDoNotWrap(t *testing.T) {
 		return c.ReservedApplied
 	}
 	const sessions = 2100 // past both ends: of what has a sign, and of what has none
-	budget := Take{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: coupon.AmountMax, Until: AlwaysUntil}
+	budget := Take{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: money.AmountMax, Until: AlwaysUntil}
 	for i := range sessions {
-		if r := reserve(i+1, coupon.AmountMax); r.Outcome != coupon.OK {
+		if r := reserve(i+1, money.AmountMax); r.Outcome != coupon.OK {
 			t.Fatalf("%+v", r)
 		}
-		if now := reserved(); now < coupon.AmountMax {
+		if now := reserved(); now < money.AmountMax {
 			t.Fatalf("%d sessions have reserved %d", i+1, now)
 		}
 		if r := reserve(sessions+1, 1, budget); r.Outcome != coupon.LockedBySession {
@@ -216,7 +217,7 @@ func TestReservedSumsDoNotWrap(t *testing.T) {
 	for i := range sessions - 1 {
 		w.apply(AppendRelease(w.header(KindRelease, w.code.Slot, ""), &Release{Session: coupon.Hash{Hi: 1, Lo: uint64(i + 1)}}))
 	}
-	if now := reserved(); now != coupon.AmountMax {
+	if now := reserved(); now != money.AmountMax {
 		t.Errorf("the last session reserves %d", now)
 	}
 }

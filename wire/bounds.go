@@ -1,11 +1,14 @@
 package wire
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // Message limits (P10). The transport limits total body size before decoding. See internal/coupon/limits.go
 // for the rationale of product limits.
 const (
-	IntMax          = coupon.IntMax
+	IntMax          = money.IntMax
 	DepthMax        = coupon.JSONDepthMax
 	RedeemablesMax  = coupon.RedeemablesMax
 	OrderItemsMax   = coupon.OrderItemsMax

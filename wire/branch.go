@@ -4,8 +4,8 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/csvout"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // HeaderBranch carries the ID or source ID of the caller's store. A register's store is implied.
@@ -137,7 +137,7 @@ func (d *DaySums) WriteCSV(w io.Writer) error {
 	}
 	for level, list := range [...][]DayRow{d.Tills, d.Branches, d.Total} {
 		for _, r := range list {
-			in, err := coupon.ParseCurrency(r.Currency)
+			in, err := money.ParseCurrency(r.Currency)
 			if err != nil {
 				return err
 			}

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
@@ -24,11 +24,11 @@ func parseInt(lit []byte, decimals int) (int64, error) {
 			return v, nil
 		}
 	}
-	v, err := coupon.ParseDecimal(lit, decimals)
+	v, err := money.ParseDecimal(lit, decimals)
 	switch {
 	case err == nil:
 		return v, nil
-	case err == coupon.ErrNumberRange:
+	case err == money.ErrNumberRange:
 		return 0, errTooLarge
 	case decimals > 0:
 		return 0, errNotPercent

@@ -7,7 +7,7 @@ import (
 
 	"github.com/go-faster/jx"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
@@ -74,8 +74,8 @@ func (r *reader) numeral() (lit []byte, text bool, _ *FieldError) {
 
 // isNumeral reports whether text is a JSON number.
 func isNumeral(text []byte) bool {
-	_, err := coupon.ParseInt(text)
-	return err != coupon.ErrNumberSyntax
+	_, err := money.ParseInt(text)
+	return err != money.ErrNumberSyntax
 }
 
 var errTooLargeForText = errors.New("is too large for a number sent as a string or with a fraction")
@@ -167,7 +167,7 @@ func (o *Order) resolveLineAmounts(r *reader) *FieldError {
 		exact := a.scaled * units
 		t.amountOf(a.field).Value = roundFixedPoint(exact)
 		if exact%fixedPointScale != 0 && !t.Amount.Set && t.priceField() == a.field {
-			sum, ok := coupon.MulExact(exact, t.Quantity.Or(1)) // round per line, not per unit
+			sum, ok := money.MulExact(exact, t.Quantity.Or(1)) // round per line, not per unit
 			if !ok {
 				return a.fieldError(errTooLargeForText.Error())
 			}

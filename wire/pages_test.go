@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 const constantsFile = "../web/src/api/constants.ts"
@@ -14,7 +15,7 @@ const constantsFile = "../web/src/api/constants.ts"
 // Without it a page goes by a bound or a name that the server has no more. SCRIP_WRITE=1 writes the file.
 func TestPagesHaveTheConstantsOfTheServer(t *testing.T) {
 	var coins []string
-	for c := range coupon.Points {
+	for c := range money.Points {
 		if c.Coin() != 1 {
 			coins = append(coins, fmt.Sprintf("%s: %d", c, c.Coin()))
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -22,7 +23,7 @@ func TestAccountantWithGrocerOffers(t *testing.T) {
 
 type resultsKey struct {
 	campaign uint32
-	currency coupon.Currency
+	currency money.Currency
 }
 
 // checkPromotionResults compares the twin's running sums with the ledgers of its orders.
@@ -46,7 +47,7 @@ func (s *simulation) checkPromotionResults() {
 		books, err := order.Ledger()
 		s.must(err)
 
-		key := resultsKey{red.Campaign, coupon.Currency(red.Currency)}
+		key := resultsKey{red.Campaign, money.Currency(red.Currency)}
 		sums := want[key]
 		sums.Add(s.resultsIn(books, &red))
 		want[key] = sums
@@ -54,7 +55,7 @@ func (s *simulation) checkPromotionResults() {
 
 	for key, sums := range want {
 		var got views.Results
-		s.must(process.domain.Views.EachResult([]uint32{key.campaign}, func(_ int, currency coupon.Currency, stored views.Results) {
+		s.must(process.domain.Views.EachResult([]uint32{key.campaign}, func(_ int, currency money.Currency, stored views.Results) {
 			if currency == key.currency {
 				got = stored
 			}

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Limit caps a campaign's usage, which the shards count. Its strings are opaque API values.
@@ -35,7 +35,7 @@ func (c *checker) limits(field string, limits []Limit) {
 		c.wordOrNone(field+".period", l.Period)
 		c.word(field+".measure", l.Measure)
 		c.atLeast(field+".most", l.Most, 1)
-		c.require(l.Most <= coupon.AmountMax, field+".most", "too large")
+		c.require(l.Most <= money.AmountMax, field+".most", "too large")
 		identity := string(l.AppendIdentity(nil))
 		c.require(!slices.Contains(seen, identity), field, "two limits have the same scope, identifier, period and measure")
 		seen = append(seen, identity)

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // -rewrite writes the goldens; the diff is reviewed. What a release has written is
@@ -65,7 +66,7 @@ func everyCommand() []Body {
 // before are read as ever.
 func everySetting() []Body {
 	daily := Limit{Scope: "per_identifier", Identifier: "device", Period: "day", Measure: "redemptions", Most: 3}
-	budget := Limit{Scope: "per_campaign", Measure: "discount_amount", Most: coupon.AmountMax}
+	budget := Limit{Scope: "per_campaign", Measure: "discount_amount", Most: money.AmountMax}
 	campaign := newCampaign("limited")
 	campaign.Limits, campaign.TimeZone, campaign.SessionSeconds = []Limit{daily, budget}, "Pacific/Kiritimati", 600
 	return []Body{

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // minorUnits is an amount on the command line.
@@ -27,7 +27,7 @@ func (m *minorUnits) UnmarshalText(text []byte) error {
 
 // formatMoney formats 1999 and USD as "19.99 USD". Unknown currencies print as minor units.
 func formatMoney(minor int64, currency string) string {
-	c, err := coupon.ParseCurrency(currency)
+	c, err := money.ParseCurrency(currency)
 	if err != nil {
 		return fmt.Sprint(minor)
 	}

@@ -1,4 +1,4 @@
-// Package coupon defines Scrip's basic types: codes, IDs, hashes, outcomes, money, times and hard
+// Package coupon defines Scrip's basic types: codes, IDs, hashes, outcomes, times and hard
 // limits. It imports no other Scrip package.
 //
 // # Terms
@@ -32,7 +32,7 @@
 //
 // The guarantees P1 to P10 are defined in docs/concepts/guarantees.md. In this package:
 //
-//   - C1 A text has the same folded form, hash and slot in every release. The Unicode and currency
+//   - C1 A text has the same folded form, hash and slot in every release. The Unicode
 //     tables are embedded.
 //   - C2 Normalization is idempotent.
 //   - C3 ParseID inverts FormatID and rejects everything else.
@@ -43,4 +43,4 @@
 // Everything is safe for concurrent use unless documented otherwise.
 package coupon
 
-//go:generate go run ../dev/tablegen -out .
+//go:generate go run ../dev/tablegen -out ..

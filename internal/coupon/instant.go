@@ -3,7 +3,6 @@ package coupon
 import (
 	"errors"
 	"math"
-	"strconv"
 )
 
 // Times are Unix milliseconds in an int64. SinceEver and ForEver are the ends of an unbounded
@@ -240,13 +239,3 @@ func floorDiv(a, b int64) int64 {
 }
 
 const instantTemplate = "0000-00-00T00:00:00.000Z"
-
-func pow10(n int) int64 {
-	value := int64(1)
-	for range n {
-		value *= 10
-	}
-	return value
-}
-
-func appendInt(dst []byte, v int64) []byte { return strconv.AppendInt(dst, v, 10) }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/slab"
 )
 
@@ -43,7 +44,7 @@ type grant struct {
 
 // count returns the number of units that a unit limit counts.
 func (g *grant) count() int64 {
-	count := min(g.discounted.Count(), coupon.AmountMax)
+	count := min(g.discounted.Count(), money.AmountMax)
 	for _, n := range g.missing {
 		count = sumUnits(count, n)
 	}
@@ -329,12 +330,12 @@ func (b *Bid) require(qualifying units.Runs, count int64) units.Runs {
 
 // withheld returns the units that would take part if the discount had no unit limit.
 func (b *Bid) withheld(limited *grant) units.Set {
-	if !b.discount.limitsUnits || b.discount.unitsMax == coupon.AmountMax {
+	if !b.discount.limitsUnits || b.discount.unitsMax == money.AmountMax {
 		return nil
 	}
 
 	unlimited := *b
-	unlimited.discount = b.discount.AtMostUnits(coupon.AmountMax)
+	unlimited.discount = b.discount.AtMostUnits(money.AmountMax)
 
 	all, _ := unlimited.grant(b.stack.Runs()) // a decline has no units
 

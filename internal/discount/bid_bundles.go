@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // grantBundles discounts every complete bundle, or returns OrderRules if there is none. All units of
@@ -82,7 +83,7 @@ func (b *Bid) bundleLots(lots []lot, sources []units.Runs, runs units.Runs) ([]l
 
 // identicalBundles returns how many of the next bundles consist of the same lots.
 func identicalBundles(picks []pick) int64 {
-	count := int64(coupon.AmountMax)
+	count := int64(money.AmountMax)
 	for _, p := range picks {
 		count = min(count, max(p.lots[0].units/p.quantity, 1))
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Claim is what a discount would take from some units.
@@ -44,7 +45,7 @@ func (b *Bid) Claim(pool units.Runs) (Claim, bool) {
 
 		price, _ := gift.price(b.stack.order, &b.stack.result)
 
-		value, ok := coupon.MulAmount(price, count)
+		value, ok := money.MulAmount(price, count)
 		if !ok {
 			return Claim{}, false
 		}
@@ -93,7 +94,7 @@ func (s Saving) Minus(other Saving) Saving {
 
 // Compare returns -1, 0 or +1 if s is less than, equal to or greater than other.
 func (s Saving) Compare(other Saving) int {
-	const one = int64(coupon.PercentMax)
+	const one = int64(money.PercentMax)
 
 	difference := s.Minus(other)
 
@@ -119,7 +120,7 @@ func (b *Bid) SavingOn(run units.Run) Saving {
 	}
 
 	if percent := b.discount.PercentOff; percent > 0 || b.discount.IsZeroPercent() {
-		amount, fraction := mustDiv(coupon.MulDiv(run.Count*run.Price, int64(percent), int64(coupon.PercentMax)))
+		amount, fraction := mustDiv(money.MulDiv(run.Count*run.Price, int64(percent), int64(money.PercentMax)))
 		return Saving{amount, fraction}
 	}
 

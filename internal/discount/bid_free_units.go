@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // grantFreeUnits applies a UNIT discount. A unit is either required or free, never both.
@@ -31,7 +32,7 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 		gift := &gifts[i]
 		perRound += gift.UnitOff
 
-		wanted, ok := coupon.MulAmount(gift.UnitOff, rounds)
+		wanted, ok := money.MulAmount(gift.UnitOff, rounds)
 		if !ok {
 			return grant{}, coupon.InvalidAmount
 		}
@@ -83,7 +84,7 @@ func giftOrder(a, b units.Run) int {
 // leaves over.
 func (b *Bid) freeRounds(pool, qualifying units.Runs, gifts []FreeUnits) (rounds, spare int64) {
 	if b.discount.Buy.Quantity == 0 {
-		return 1, coupon.AmountMax
+		return 1, money.AmountMax
 	}
 
 	var only, both, other, free int64

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // grantItems applies a discount that is neither a bundle nor a UNIT discount.
@@ -77,9 +78,9 @@ func (b *Bid) choose(runs units.Runs, rounds int64) units.Runs {
 
 	switch {
 	case d.AggregatedQuantityLimit > 0:
-		limit, ok := coupon.MulAmount(d.AggregatedQuantityLimit, rounds)
+		limit, ok := money.MulAmount(d.AggregatedQuantityLimit, rounds)
 		if !ok {
-			limit = coupon.AmountMax
+			limit = money.AmountMax
 		}
 		runs = runs.Sort(order).First(limit)
 	case d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive:
@@ -157,7 +158,7 @@ func (b *Bid) capEach(runs units.Runs, limit int64, together func(a, b *units.Ru
 // capTotal limits the discount to its aggregate cap and to the order's remaining total (M1). It
 // leaves out the articles that get nothing.
 func (b *Bid) capTotal(runs units.Runs) units.Runs {
-	limit := min(cmp.Or(b.discount.AggregatedAmountLimit, coupon.AmountMax), b.stack.result.TotalAmount)
+	limit := min(cmp.Or(b.discount.AggregatedAmountLimit, money.AmountMax), b.stack.result.TotalAmount)
 	runs = runs.Scale(limit, b.coin)
 
 	if !slices.ContainsFunc(runs, func(run units.Run) bool { return run.Off == 0 }) {

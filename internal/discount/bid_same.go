@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // unitGroup holds the units of one SKU or product, and what they would get on their own.
@@ -60,7 +61,7 @@ func (b *Bid) grantPerGroup(pool units.Runs) (grant, coupon.Outcome) {
 
 func (b *Bid) sharedCaps() groupCaps {
 	d := b.discount
-	caps := groupCaps{amount: min(cmp.Or(d.AggregatedAmountLimit, coupon.AmountMax), b.stack.result.TotalAmount), units: coupon.AmountMax}
+	caps := groupCaps{amount: min(cmp.Or(d.AggregatedAmountLimit, money.AmountMax), b.stack.result.TotalAmount), units: money.AmountMax}
 
 	if d.limitsUnits {
 		caps.units = d.unitsMax
@@ -92,7 +93,7 @@ func (b *Bid) groupsOf(runs units.Runs) (groups []units.Runs) {
 
 // rankGroups returns the groups that meet the purchase condition, by their saving before a cap on the amount.
 func (b *Bid) rankGroups(pools []units.Runs, caps groupCaps) (groups []unitGroup) {
-	caps.amount = coupon.AmountMax
+	caps.amount = money.AmountMax
 
 	for _, pool := range pools {
 		if alone, outcome := b.grantWithin(pool, caps); outcome == coupon.OK {

@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // withinScope returns the units of runs that a validation rule's scope selects.
@@ -58,7 +58,7 @@ func (b *Bid) selectUnits(selection *Selection, runs units.Runs) units.Runs {
 			break
 		}
 
-		run.Count = min(run.Count, cmp.Or(selection.LineUnits, coupon.AmountMax)-taken[run.Line])
+		run.Count = min(run.Count, cmp.Or(selection.LineUnits, money.AmountMax)-taken[run.Line])
 		taken[run.Line] += run.Count
 
 		if run.Count > 0 {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +38,7 @@ func (d *Discount) validateBundle() error {
 		return invalid("discount.buy", "is not allowed with a bundle: add an item with full_price instead")
 	}
 	for i, item := range d.bundle {
-		if item.quantity < 1 || item.quantity > coupon.AmountMax {
+		if item.quantity < 1 || item.quantity > money.AmountMax {
 			return invalid(bundlePath(i)+".quantity", amountRange)
 		}
 		if err := validateTargets(bundlePath(i)+".of", item.targets); err != nil {

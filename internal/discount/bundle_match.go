@@ -3,7 +3,7 @@ package discount
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Matching sees only unit prices and the bundle items that each unit can fill, so the total does
@@ -33,7 +33,7 @@ type surplus []int64
 
 // countBundles returns the largest number of bundles that the lots can fill.
 func (d *Discount) countBundles(lots []lot) (count int64, spare surplus) {
-	count = cmp.Or(d.AggregatedQuantityLimit, coupon.AmountMax) / d.unitsPerBundle()
+	count = cmp.Or(d.AggregatedQuantityLimit, money.AmountMax) / d.unitsPerBundle()
 	if d.limitsUnits {
 		count = min(count, d.unitsMax/d.unitsPerBundle())
 	}

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Buy is a discount's purchase requirement, as in "buy three, get one". Free units never count. An
@@ -23,9 +23,9 @@ func (d *Discount) validateBuy() error {
 	switch {
 	case b.Quantity == 0 && b.Repeat == 0 && len(b.Of) == 0:
 		return nil
-	case b.Quantity < 1 || b.Quantity > coupon.AmountMax:
+	case b.Quantity < 1 || b.Quantity > money.AmountMax:
 		return invalid("discount.buy.quantity", amountRange)
-	case b.Repeat < 1 || b.Repeat > coupon.AmountMax:
+	case b.Repeat < 1 || b.Repeat > money.AmountMax:
 		return invalid("discount.buy.repeat", amountRange)
 	case b.Repeat != 1 && d.Kind != Unit && d.AggregatedQuantityLimit == 0:
 		return invalid("discount.buy.repeat", "requires free units or aggregated_quantity_limit: otherwise type "+d.Kind.String()+" applies once")
@@ -71,9 +71,9 @@ func mayFree(units []FreeUnits, it *Item) bool {
 	return false
 }
 
-// sumUnits adds counts, saturating at coupon.AmountMax. No real cart is that large, so the result
+// sumUnits adds counts, saturating at money.AmountMax. No real cart is that large, so the result
 // need not be exact there.
-func sumUnits(a, b int64) int64 { return min(a+b, coupon.AmountMax) }
+func sumUnits(a, b int64) int64 { return min(a+b, money.AmountMax) }
 
 // Demand describes the discount's requirements, for the details of an OrderRules decline.
 func (d *Discount) Demand() string {

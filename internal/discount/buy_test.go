@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 func buy(quantity, repeat int64, ids ...string) Buy {
@@ -50,7 +51,7 @@ func TestBuyAndGet(t *testing.T) {
 	f(AddMissingItems, buy(3, 9), phones, "1020-10=1010 2(0)1000-0 2(1)20-10") // the shirt is one of the three
 	f(AddMissingItems, buy(2, 9), phones, "1010-10=1000 2(0)1000-0 1(1)10-10") // and here it is free
 	f(AddMissingItems, buy(3, 9, "phone"), phones, "order_rules_violated")
-	f(AddNewItems, buy(1, coupon.AmountMax), cart(priced("cap", coupon.AmountMax, 1)), "invalid_amount")
+	f(AddNewItems, buy(1, money.AmountMax), cart(priced("cap", money.AmountMax, 1)), "invalid_amount")
 }
 
 // Units that count as bought are not made free, also if the product has several lines.
@@ -104,7 +105,7 @@ func TestPropertyRoundsOfAnOffer(t *testing.T) {
 		count := func(name string) int64 { return rapid.Int64Range(0, 30).Draw(t, name) }
 		only, both, other := count("only bought"), count("bought or free"), count("only free")
 		free, quantity := rapid.Int64Range(1, 5).Draw(t, "free"), rapid.Int64Range(1, 5).Draw(t, "quantity")
-		b := Buy{Of: []Target{{ID: "only"}, {ID: "counts"}}, Quantity: quantity, Repeat: coupon.AmountMax}
+		b := Buy{Of: []Target{{ID: "only"}, {ID: "counts"}}, Quantity: quantity, Repeat: money.AmountMax}
 
 		rounds, left, spare := int64(0), both, other
 		for (rounds+1)*quantity <= only+left { // what is bought must still be there

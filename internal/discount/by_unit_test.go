@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // unitShop generates overlapping discounts and carts of three products.
@@ -34,7 +35,7 @@ func (s unitShop) targets() []Target {
 }
 
 func (s unitShop) discount() *Discount {
-	percent, amount, few := coupon.Percent(1+s.IntN(9999)), 1+s.Int64N(1500), 1+s.Int64N(3)
+	percent, amount, few := money.Percent(1+s.IntN(9999)), 1+s.Int64N(1500), 1+s.Int64N(3)
 	buy := Buy{Of: s.targets(), Quantity: 1 + s.Int64N(3), Repeat: 1 + s.Int64N(3)}
 	scope := Scope{Included: []Selection{{Of: []Target{{SourceID: "a"}, {SourceID: "b"}}, Order: SelectCheapestFirst, Units: few}}}
 
@@ -45,7 +46,7 @@ func (s unitShop) discount() *Discount {
 		{Kind: Percent, Effect: ApplyToItems, PercentOff: percent, ApplicableTo: s.targets()},
 		{Kind: Percent, Effect: ApplyToItems, PercentOff: percent, AmountLimit: amount, AggregatedAmountLimit: 2 * amount},
 		{Kind: Percent, Effect: ApplyToMostExpensive, PercentOff: percent},
-		{Kind: Percent, Effect: ApplyToCheapest, PercentOff: coupon.PercentMax, AggregatedQuantityLimit: 1, Buy: buy},
+		{Kind: Percent, Effect: ApplyToCheapest, PercentOff: money.PercentMax, AggregatedQuantityLimit: 1, Buy: buy},
 		{Kind: Amount, Effect: ApplyToItems + Effect(s.IntN(4)), AmountOff: amount, ApplicableTo: s.targets()},
 		{Kind: Fixed, Effect: ApplyToItems, FixedAmount: amount, ApplicableTo: s.targets()},
 		{Kind: Fixed, Effect: ApplyToItems, FixedAmount: amount, bundle: []bundleItem{{s.targets(), 1 + few, false}}},

@@ -1,6 +1,8 @@
 package discount
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // Cash rounding. Some currencies, such as the forint, have a minor unit that cannot be paid. If an
 // order is in whole coins, discounts and refunds are too:
@@ -10,7 +12,7 @@ import "github.com/scrip-engine/scrip/internal/coupon"
 // Other orders are computed to the minor unit.
 
 // percent returns a percentage of base, rounded half up.
-func (r *Result) percent(part coupon.Percent, base int64) int64 {
+func (r *Result) percent(part money.Percent, base int64) int64 {
 	if r.coin > 1 && base%r.coin == 0 {
 		return part.Of(base/r.coin) * r.coin
 	}

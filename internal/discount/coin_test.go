@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Without it a customer owes 6399.20 Ft, and gets 598.50 Ft back.
@@ -72,7 +73,7 @@ func TestPropertyRefundsAreWholeCoins(t *testing.T) {
 		o.Coin = 100
 		stack.Start(o)
 		for range rapid.IntRange(0, 3).Draw(t, "codes") {
-			d := percent(coupon.Percent(rapid.IntRange(1, 9999).Draw(t, "percent")), 0)
+			d := percent(money.Percent(rapid.IntRange(1, 9999).Draw(t, "percent")), 0)
 			stack.Discount(&d)
 		}
 		stack.Gift(card(100 * rapid.Int64Range(1, 4000).Draw(t, "balance")))

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Volume is a number of units and their price before any discount.
@@ -16,7 +17,7 @@ func (v Volume) unitsCosting(amount int64) int64 {
 		return v.Units
 	}
 
-	units := owed.Prorate(min(v.Units, coupon.AmountMax), amount, v.Amount)
+	units := owed.Prorate(min(v.Units, money.AmountMax), amount, v.Amount)
 	if owed.Prorate(v.Amount, units, v.Units) < amount {
 		units++
 	}
@@ -315,7 +316,7 @@ func (s *Step) unitsWorth(ordered []Volume, line int, amount int64) int64 {
 		return orderedAt(ordered, line).Units
 	}
 
-	return max(owed.Prorate(min(sold.Units, coupon.AmountMax), min(amount, sold.Amount), sold.Amount), 1)
+	return max(owed.Prorate(min(sold.Units, money.AmountMax), min(amount, sold.Amount), sold.Amount), 1)
 }
 
 // groupsOf returns the lines whose units count together toward the step's purchase condition.
@@ -356,7 +357,7 @@ func (s *Step) addKeptCoverage(byLine []Volume, ordered []Volume, held []heldLin
 
 	required := sold.required
 	if stillDiscounted < sold.discounted {
-		required = owed.Prorate(min(required, coupon.AmountMax), stillDiscounted, sold.discounted)
+		required = owed.Prorate(min(required, money.AmountMax), stillDiscounted, sold.discounted)
 	}
 
 	for _, line := range group {

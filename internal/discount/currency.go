@@ -5,13 +5,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Money holds a discount's amounts in one currency. Only those of its kind are set.
 type Money struct {
-	Currency coupon.Currency
+	Currency money.Currency
 
 	AmountOff, FixedAmount, AmountLimit, AggregatedAmountLimit int64
 }
@@ -20,9 +20,9 @@ const currenciesMax = 16
 
 // In returns the discount for an order's currency, or false if it has no amounts in it. Amounts
 // without a currency are in home, the project's currency.
-func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
+func (d *Discount) In(order, home money.Currency) (*Discount, bool) {
 	switch {
-	case d.Currency == coupon.NoCurrency:
+	case d.Currency == money.NoCurrency:
 		return d, order == home || !d.HasMoney() || d.freesShipping()
 	case d.Currency == order:
 		return d.converted(d.money(), home), true
@@ -37,7 +37,7 @@ func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
 
 // converted is withAmounts for an order. The prices of gifts are in home, so in another currency a gift is
 // worth the price of its line, or else nothing.
-func (d *Discount) converted(m Money, home coupon.Currency) *Discount {
+func (d *Discount) converted(m Money, home money.Currency) *Discount {
 	single := d.withAmounts(m)
 	if d.Kind != Unit || m.Currency == home {
 		return single
@@ -66,7 +66,7 @@ func (d *Discount) freesShipping() bool {
 
 // Currencies returns the discount's explicit currencies, comma-separated.
 func (d *Discount) Currencies() string {
-	if d.Currency == coupon.NoCurrency {
+	if d.Currency == money.NoCurrency {
 		return ""
 	}
 	names := []string{d.Currency.String()}
@@ -84,7 +84,7 @@ func (d *Discount) money() Money {
 // has the currency.
 func (d *Discount) withAmounts(m Money) *Discount {
 	single := *d
-	single.Currency, single.Amounts = coupon.NoCurrency, nil
+	single.Currency, single.Amounts = money.NoCurrency, nil
 	single.AmountOff, single.FixedAmount, single.AmountLimit, single.AggregatedAmountLimit = m.AmountOff, m.FixedAmount, m.AmountLimit, m.AggregatedAmountLimit
 	return &single
 }
@@ -92,11 +92,11 @@ func (d *Discount) withAmounts(m Money) *Discount {
 // validateMoney checks Currency and that Amounts matches the discount's shape.
 func (d *Discount) validateMoney() error {
 	switch {
-	case d.Currency == coupon.NoCurrency && len(d.Amounts) == 0:
+	case d.Currency == money.NoCurrency && len(d.Amounts) == 0:
 		return nil
 	case !d.HasMoney():
 		return invalid("discount.currency", "is only for discounts with amounts: this one applies in every currency")
-	case d.Currency == coupon.NoCurrency:
+	case d.Currency == money.NoCurrency:
 		return invalid("discount.currency", "is required with amounts")
 	case len(d.Amounts) > currenciesMax:
 		return invalid("discount.amounts", "has more than "+strconv.Itoa(currenciesMax)+" currencies")
@@ -108,7 +108,7 @@ func (d *Discount) validateMoney() error {
 			same = same || d.Amounts[k].Currency == m.Currency
 		}
 		switch {
-		case m.Currency == coupon.NoCurrency || m.Currency.String() == "":
+		case m.Currency == money.NoCurrency || m.Currency.String() == "":
 			return invalid(path+".currency", "is not a currency code")
 		case same:
 			return invalid(path+".currency", "is listed twice")
@@ -126,13 +126,13 @@ func (d *Discount) validateMoney() error {
 func (d *Discount) readMoney(w *wire.Discount) error {
 	if w.Currency != "" {
 		var err error
-		if d.Currency, err = coupon.ParseCurrency(w.Currency); err != nil {
+		if d.Currency, err = money.ParseCurrency(w.Currency); err != nil {
 			return invalid("discount.currency", "is "+err.Error())
 		}
 	}
 	for i := range w.Amounts {
 		a, path := &w.Amounts[i], "discount.amounts["+strconv.Itoa(i)+"]"
-		currency, err := coupon.ParseCurrency(a.Currency)
+		currency, err := money.ParseCurrency(a.Currency)
 		switch {
 		case err != nil:
 			return invalid(path+".currency", "is "+err.Error())
@@ -179,11 +179,11 @@ func (r *reader) money(d *Discount) {
 	}
 }
 
-func (r *reader) currency() coupon.Currency {
+func (r *reader) currency() money.Currency {
 	n := r.number()
-	if n >= int64(coupon.Points) {
+	if n >= int64(money.Points) {
 		r.Fail("no currency")
-		return coupon.NoCurrency
+		return money.NoCurrency
 	}
-	return coupon.Currency(n)
+	return money.Currency(n)
 }

@@ -1,6 +1,8 @@
 package discount
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // Effect selects what a discount applies to. Values are persisted: never renumber, only append.
 //
@@ -65,9 +67,9 @@ type Discount struct {
 	// use is set by WithUse, and is stored with the allocation.
 	use *Use
 
-	AmountOff   int64          // Amount: minor units, 1 to coupon.AmountMax
-	PercentOff  coupon.Percent // Percent: above 0, at most coupon.PercentMax
-	FixedAmount int64          // Fixed: minor units, 0 = free
+	AmountOff   int64         // Amount: minor units, 1 to money.AmountMax
+	PercentOff  money.Percent // Percent: above 0, at most money.PercentMax
+	FixedAmount int64         // Fixed: minor units, 0 = free
 
 	// AmountLimit caps a Percent discount in minor units; 0 means no cap. It applies per order or,
 	// with an item effect, per line, as in Voucherify.
@@ -85,7 +87,7 @@ type Discount struct {
 	// ApplicableTo restricts an item effect to these targets; empty means all. Scrip extension.
 	ApplicableTo []Target
 
-	UnitOff  int64  // Unit: units, 1 to coupon.AmountMax
+	UnitOff  int64  // Unit: units, 1 to money.AmountMax
 	UnitType string // Unit: the id of the product or SKU that is free
 	Product  Ref    // Unit: product details
 	SKU      Ref    // Unit: SKU details; if set, they select the lines
@@ -110,7 +112,7 @@ type Discount struct {
 
 	// Currency applies to the amounts above and defaults to the project's. Amounts covers other
 	// currencies. See In.
-	Currency coupon.Currency
+	Currency money.Currency
 	Amounts  []Money
 }
 

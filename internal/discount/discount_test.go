@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,9 +27,9 @@ func TestDiscountValidate(t *testing.T) {
 	shirt := unitOff(1, AddNewItems)
 
 	f(amountOff(1), "")
-	f(amountOff(coupon.AmountMax), "")
+	f(amountOff(money.AmountMax), "")
 	f(percent(1, 0), "")
-	f(percent(10000, coupon.AmountMax), "")
+	f(percent(10000, money.AmountMax), "")
 	f(fixed(0), "")
 	f(shirt, "")
 
@@ -38,7 +39,7 @@ func TestDiscountValidate(t *testing.T) {
 	f(Discount{Kind: Amount, AmountOff: 1, Effect: AddManyItems + 1}, "discount.effect")
 	f(amountOff(0), "discount.amount_off")
 	f(amountOff(-1), "discount.amount_off")
-	f(amountOff(coupon.AmountMax+1), "discount.amount_off")
+	f(amountOff(money.AmountMax+1), "discount.amount_off")
 	f(percent(0, 0), "discount.percent_off")
 	f(percent(10001, 0), "discount.percent_off")
 	f(percent(1, -1), "discount.amount_limit")
@@ -49,7 +50,7 @@ func TestDiscountValidate(t *testing.T) {
 	f(with(shirt, func(d *Discount) { d.UnitType = "" }), "discount.unit_type")
 	f(with(shirt, func(d *Discount) { d.UnitType = "\xff" }), "discount.unit_type")
 	f(with(shirt, func(d *Discount) { d.Product.HasPrice = false }), "discount.product.price")
-	f(with(shirt, func(d *Discount) { d.Product.Price = coupon.AmountMax + 1 }), "discount.product.price")
+	f(with(shirt, func(d *Discount) { d.Product.Price = money.AmountMax + 1 }), "discount.product.price")
 	f(with(shirt, func(d *Discount) { d.Product.Name = strings.Repeat("x", refBytesMax+1) }), "discount.product.name")
 	f(with(shirt, func(d *Discount) { d.SKU.SourceID = "\xff" }), "discount.sku.source_id")
 	f(with(shirt, func(d *Discount) { d.SKU.ID = strings.Repeat("x", refBytesMax) }), "")

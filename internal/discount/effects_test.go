@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // with changes a copy of a discount.
@@ -58,7 +59,7 @@ func TestEffectsOnItems(t *testing.T) {
 	f(effect(amountOff(1500), ApplyToEvery), shop, "1500 1500 1000")
 
 	f(effect(amountOff(700), ApplyToItemsByQuantity), published, "1400 2100 2100 1400")
-	f(effect(amountOff(coupon.AmountMax), ApplyToItemsByQuantity), shop, "3000 2000 1000")
+	f(effect(amountOff(money.AmountMax), ApplyToItemsByQuantity), shop, "3000 2000 1000")
 	f(with(effect(amountOff(700), ApplyToItemsByQuantity), func(d *Discount) { d.AggregatedQuantityLimit = 4 }), published, "1400 1400 0 0")
 
 	f(only(effect(amountOff(1000), ApplyToItemsProportionally), "pen", "mug"), shop, "0 667 333")

@@ -6,13 +6,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 func amountOff(n int64) Discount { return Discount{Kind: Amount, Effect: ApplyToOrder, AmountOff: n} }
 func fixed(n int64) Discount     { return Discount{Kind: Fixed, Effect: ApplyToOrder, FixedAmount: n} }
 
 // percent takes hundredths of a percent and a cap, 0 for none.
-func percent(hundredths coupon.Percent, limit int64) Discount {
+func percent(hundredths money.Percent, limit int64) Discount {
 	return Discount{Kind: Percent, Effect: ApplyToOrder, PercentOff: hundredths, AmountLimit: limit}
 }
 
@@ -62,7 +63,7 @@ func TestEvaluateDiscountAmounts(t *testing.T) {
 	f(amountOff(2000), total(2000), 2000, 0)
 	f(amountOff(2001), total(2000), 2000, 0) // never below zero
 	f(amountOff(1), total(0), 0, 0)
-	f(amountOff(coupon.AmountMax), total(coupon.AmountMax), coupon.AmountMax, 0)
+	f(amountOff(money.AmountMax), total(money.AmountMax), money.AmountMax, 0)
 
 	f(percent(1000, 0), total(2000), 200, 1800)
 	f(percent(1000, 0), total(5), 1, 4)   // 0.5 rounds up
@@ -72,7 +73,7 @@ func TestEvaluateDiscountAmounts(t *testing.T) {
 	f(percent(1, 0), total(5000), 1, 4999) // a hundredth of a percent: 0.5
 	f(percent(1, 0), total(4999), 0, 4999)
 	f(percent(10000, 0), total(1999), 1999, 0)
-	f(percent(10000, 0), total(coupon.AmountMax), coupon.AmountMax, 0)
+	f(percent(10000, 0), total(money.AmountMax), money.AmountMax, 0)
 
 	f(percent(5000, 300), total(1000), 300, 700) // the cap
 	f(percent(5000, 500), total(1000), 500, 500)
@@ -84,18 +85,18 @@ func TestEvaluateDiscountAmounts(t *testing.T) {
 	f(fixed(2000), total(2000), 0, 2000)
 	f(fixed(9999), total(2000), 0, 2000) // never makes an order dearer
 
-	f(percent(1000, 0), lines(1000, 1000), 200, 1800)                                                        // Σ items
-	f(percent(1000, 0), &Order{Items: []Item{{Quantity: 3, Price: 100, HasPrice: true}}}, 30, 270)           // quantity × price
-	f(percent(1000, 0), &Order{Items: []Item{{Quantity: 3, Amount: 250, HasAmount: true}}}, 25, 225)         // amount alone
-	f(percent(1000, 0), &Order{Amount: 500, HasAmount: true, Items: lines(100).Items}, 10, 490)              // the rest is tax
-	f(percent(1000, 0), &Order{Amount: 500, HasAmount: true, Items: []Item{{Quantity: 1}}}, 50, 450)         // a line without a price
-	f(amountOff(100), &Order{Amount: 500, HasAmount: true, Currency: 978}, 100, 400)                         // nothing expected
-	f(amountOff(100), &Order{Amount: 500, HasAmount: true, Currency: 978, Expected: 978}, 100, 400)          // the same
-	f(amountOff(100), &Order{Amount: 500, HasAmount: true, Expected: 978}, 100, 400)                         // nothing said
-	f(percent(5000, 0), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: 200}, 400, 400)             // half of the rest
-	f(fixed(300), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: 200}, 500, 300)                   // what is left becomes 300
-	f(amountOff(900), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: 200}, 800, 0)                 // clamped to the rest
-	f(amountOff(900), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: coupon.AmountMax + 99}, 0, 0) // nothing is left
+	f(percent(1000, 0), lines(1000, 1000), 200, 1800)                                                       // Σ items
+	f(percent(1000, 0), &Order{Items: []Item{{Quantity: 3, Price: 100, HasPrice: true}}}, 30, 270)          // quantity × price
+	f(percent(1000, 0), &Order{Items: []Item{{Quantity: 3, Amount: 250, HasAmount: true}}}, 25, 225)        // amount alone
+	f(percent(1000, 0), &Order{Amount: 500, HasAmount: true, Items: lines(100).Items}, 10, 490)             // the rest is tax
+	f(percent(1000, 0), &Order{Amount: 500, HasAmount: true, Items: []Item{{Quantity: 1}}}, 50, 450)        // a line without a price
+	f(amountOff(100), &Order{Amount: 500, HasAmount: true, Currency: 978}, 100, 400)                        // nothing expected
+	f(amountOff(100), &Order{Amount: 500, HasAmount: true, Currency: 978, Expected: 978}, 100, 400)         // the same
+	f(amountOff(100), &Order{Amount: 500, HasAmount: true, Expected: 978}, 100, 400)                        // nothing said
+	f(percent(5000, 0), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: 200}, 400, 400)            // half of the rest
+	f(fixed(300), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: 200}, 500, 300)                  // what is left becomes 300
+	f(amountOff(900), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: 200}, 800, 0)                // clamped to the rest
+	f(amountOff(900), &Order{Amount: 1000, HasAmount: true, AlreadyDiscounted: money.AmountMax + 99}, 0, 0) // nothing is left
 }
 
 // The order of refusals, and that a refusal leaves nothing of an order behind:
@@ -129,9 +130,9 @@ func TestEvaluateDeclines(t *testing.T) {
 	f(free, &Order{HasAmount: true, Currency: 978, Expected: 840}, coupon.CurrencyMismatch)
 
 	f(amountOff(1), total(-1), coupon.InvalidAmount)
-	f(amountOff(1), total(coupon.AmountMax+1), coupon.InvalidAmount)
+	f(amountOff(1), total(money.AmountMax+1), coupon.InvalidAmount)
 	f(amountOff(1), &Order{HasAmount: true, AlreadyDiscounted: -1}, coupon.InvalidAmount)
-	f(amountOff(1), lines(coupon.AmountMax, 1), coupon.InvalidAmount)
+	f(amountOff(1), lines(money.AmountMax, 1), coupon.InvalidAmount)
 	f(amountOff(1), lines(-1), coupon.InvalidAmount)
 	f(amountOff(1), &Order{Items: []Item{{Quantity: 1 << 40, Price: 1 << 40, HasPrice: true}}}, coupon.InvalidAmount)
 	f(amountOff(1), &Order{HasAmount: true, Items: []Item{{Quantity: -1}}}, coupon.InvalidAmount)
@@ -203,15 +204,15 @@ func TestInconsistentOrders(t *testing.T) {
 	good := Item{Quantity: 1, Price: 5, HasPrice: true}
 
 	f(*lines(1, 2, 3), coupon.OK)
-	f(*total(coupon.AmountMax), coupon.OK)
+	f(*total(money.AmountMax), coupon.OK)
 	f(Order{HasAmount: true, Items: make([]Item, coupon.OrderItemsMax)}, coupon.OK)
 	f(*total(-1), coupon.InvalidAmount)
-	f(*total(coupon.AmountMax + 1), coupon.InvalidAmount)
+	f(*total(money.AmountMax + 1), coupon.InvalidAmount)
 	f(Order{AlreadyDiscounted: -1}, coupon.InvalidAmount)
 	f(Order{Items: make([]Item, coupon.OrderItemsMax+1)}, coupon.InvalidAmount)
 	f(Order{Items: []Item{good, {Quantity: -1}}}, coupon.InvalidAmount)
 	f(Order{Items: []Item{{Quantity: 1, Price: -1, HasPrice: true}}}, coupon.InvalidAmount)
 	f(Order{Items: []Item{{Quantity: 1, Amount: -1, HasAmount: true}}}, coupon.InvalidAmount)
 	f(Order{Items: []Item{{Quantity: 1 << 30, Price: 1 << 30, HasPrice: true}}}, coupon.InvalidAmount)
-	f(*lines(1, coupon.AmountMax), coupon.InvalidAmount)
+	f(*lines(1, money.AmountMax), coupon.InvalidAmount)
 }

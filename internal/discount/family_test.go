@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // shirtSize is a product that the catalog knows as a variant of a shirt.
@@ -29,7 +30,7 @@ func TestStepKeepsItsVariantsWithoutTheCatalog(t *testing.T) {
 		return s.Steps()[0]
 	}
 
-	pair := effect(percent(coupon.PercentMax, 0), ApplyToCheapest)
+	pair := effect(percent(money.PercentMax, 0), ApplyToCheapest)
 	pair.Buy, pair.Same, pair.AggregatedQuantityLimit = buy(2, 1), SameProduct, 1
 
 	recorded := apply(&pair, shirtSize{})

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // dateTest compares a date with today, so its result changes over time.
@@ -68,7 +68,7 @@ func readDateTest(path, field, spelling string, values []json.RawMessage) (t dat
 	if len(values) != 1 {
 		return t, true, badFilter(path, "must have one number of days")
 	}
-	n, err := coupon.ParseInt([]byte(unquoted(values[0])))
+	n, err := money.ParseInt([]byte(unquoted(values[0])))
 	if err != nil || n < 0 || n > daysMax {
 		return t, true, badFilter(path, "must have a whole number of days from 0")
 	}

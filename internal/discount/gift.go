@@ -1,6 +1,9 @@
 package discount
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // Gift is a gift card's balance and the requested debit.
 type Gift struct {
@@ -74,7 +77,7 @@ func (g Gift) maximum(r *Result) int64 {
 // ApplyGift writes to r the order after a card paid amount, the shard's actual debit. It returns
 // InvalidAmount if amount exceeds the remaining total, and otherwise declines like EvaluateGift.
 func ApplyGift(amount int64, o *Order, r *Result) coupon.Outcome {
-	outcome := EvaluateGift(Gift{Balance: coupon.AmountMax, Credits: amount, HasCredits: true}, o, r)
+	outcome := EvaluateGift(Gift{Balance: money.AmountMax, Credits: amount, HasCredits: true}, o, r)
 	if outcome == coupon.OK && amount > r.GiftMaximum {
 		r.reset()
 		return coupon.InvalidAmount

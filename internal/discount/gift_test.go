@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 func card(balance int64) Gift { return Gift{Balance: balance} }
@@ -66,14 +67,14 @@ func TestGiftDeclines(t *testing.T) {
 	f(use(0, 1), total(1), coupon.GiftAmountExceeded)
 	f(card(-1), total(1), coupon.InvalidAmount)
 	f(use(500, -1), total(1), coupon.InvalidAmount)
-	f(use(500, coupon.AmountMax+1), total(1), coupon.InvalidAmount)
+	f(use(500, money.AmountMax+1), total(1), coupon.InvalidAmount)
 	f(card(1), total(-1), coupon.InvalidAmount)
 }
 
 // A shard that took more than the order needs erred: the lines must not hide it.
 func TestApplyGiftRejectsOverpayment(t *testing.T) {
 	var r Result
-	for _, amount := range []int64{1001, -1, coupon.AmountMax + 1} {
+	for _, amount := range []int64{1001, -1, money.AmountMax + 1} {
 		if got := ApplyGift(amount, total(1000), &r); got != coupon.InvalidAmount || r.HasOrder {
 			t.Errorf("ApplyGift(%d): %v", amount, got)
 		}

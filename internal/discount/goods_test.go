@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 func shipping(price int64) Item { return priced(ShippingUnit, 1, price) }
@@ -85,7 +86,7 @@ func TestDiscountsCoverMerchandiseOnly(t *testing.T) {
 	// The cheapest is the one for which the least is left to pay.
 	half := effect(percent(5000, 0), ApplyToItems)
 	half.ApplicableTo = []Target{{ID: "a"}}
-	third := effect(percent(coupon.PercentMax, 0), ApplyToCheapest)
+	third := effect(percent(money.PercentMax, 0), ApplyToCheapest)
 	third.AggregatedQuantityLimit, third.Buy = 1, Buy{Quantity: 3, Repeat: 1}
 	six := effect(percent(2000, 0), ApplyToItems)
 	six.AggregatedQuantityLimit = 6

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -115,7 +116,7 @@ func TestCardPaymentIsCappedByBalance(t *testing.T) {
 
 // A percentage that went through a float: 0.29 × 100 is 28.999999999999996.
 func TestPercentagesAvoidFloatRounding(t *testing.T) {
-	for hundredths := coupon.Percent(1); hundredths <= coupon.PercentMax; hundredths++ {
+	for hundredths := money.Percent(1); hundredths <= money.PercentMax; hundredths++ {
 		want := percent(hundredths, 0)
 		text := string(want.Wire().AppendJSON(nil))
 		got, err := parse(text)

@@ -3,8 +3,8 @@ package discount
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,7 +86,7 @@ func (d *Discount) MostPerUnit(price int64) int64 {
 	case d.Kind == Amount:
 		return min(price, (d.AmountOff+sharing-1)/sharing)
 	case d.Kind == Percent: // rounded up, and split to avoid an overflow
-		whole, rate := int64(coupon.PercentMax), int64(d.PercentOff)
+		whole, rate := int64(money.PercentMax), int64(d.PercentOff)
 
 		return price/whole*rate + (price%whole*rate+whole-1)/whole
 	case d.Kind == Fixed && d.Effect.onItems():
@@ -193,7 +193,7 @@ func (d *Discount) Describe(currency string) string {
 }
 
 func (d *Discount) isPartialPercentage() bool {
-	return d.Kind == Percent && d.PercentOff < coupon.PercentMax
+	return d.Kind == Percent && d.PercentOff < money.PercentMax
 }
 
 // IsZeroPercent reports whether the discount takes nothing off. Only the blank row of a price list is stored that way,

@@ -1,8 +1,8 @@
 package discount
 
 import (
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -10,7 +10,7 @@ var fixedSpec = kindSpec{
 	name:    wire.DiscountFixed,
 	effects: priceEffects,
 	fields: [numericFields]fieldRange{
-		fieldFixedAmount:             {0, coupon.AmountMax, "must be from 0 to 9007199254740991"},
+		fieldFixedAmount:             {0, money.AmountMax, "must be from 0 to 9007199254740991"},
 		fieldAggregatedQuantityLimit: optionalLimit,
 	},
 	noEffect: "The fixed price is not below the current price.",

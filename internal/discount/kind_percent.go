@@ -1,8 +1,8 @@
 package discount
 
 import (
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -12,7 +12,7 @@ var percentSpec = kindSpec{
 	name:    wire.DiscountPercent,
 	effects: priceEffects,
 	fields: [numericFields]fieldRange{
-		fieldPercentOff:              {0, int64(coupon.PercentMax), percentRange}, // see Validate
+		fieldPercentOff:              {0, int64(money.PercentMax), percentRange}, // see Validate
 		fieldAmountLimit:             optionalLimit,
 		fieldAggregatedAmountLimit:   optionalLimit,
 		fieldAggregatedQuantityLimit: optionalLimit,
@@ -25,7 +25,7 @@ func percentTraits(d *Discount) traits {
 		orderCap:    d.AggregatedAmountLimit,
 		productCap:  d.AmountLimit,
 		anyCurrency: d.AmountLimit == 0 && d.AggregatedAmountLimit == 0,
-		waives:      d.PercentOff == coupon.PercentMax,
+		waives:      d.PercentOff == money.PercentMax,
 	}
 	if !d.Effect.onItems() {
 		t.orderCap = minLimit(t.orderCap, d.AmountLimit)

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +44,7 @@ func (u *FreeUnits) validate(path string) error {
 	if u.Effect != AddNewItems && u.Effect != AddMissingItems {
 		return invalid(path+".effect", "must be ADD_NEW_ITEMS or ADD_MISSING_ITEMS")
 	}
-	if u.UnitOff < 1 || u.UnitOff > coupon.AmountMax {
+	if u.UnitOff < 1 || u.UnitOff > money.AmountMax {
 		return invalid(path+".unit_off", amountRange)
 	}
 	if u.UnitType == "" {

@@ -1,10 +1,12 @@
 package discount
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // Most returns the maximum discount per use for any order in the home currency. It returns false if
 // that is unbounded or the discount is only for other currencies.
-func (d *Discount) Most(home coupon.Currency) (limit int64, bounded bool) {
+func (d *Discount) Most(home money.Currency) (limit int64, bounded bool) {
 	in, ok := d.In(home, home)
 	if !ok {
 		return 0, false

@@ -3,16 +3,16 @@ package discount
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Without this a campaign is said to cost at most less than it can.
 func TestMaximumDiscount(t *testing.T) {
-	home, err := coupon.ParseCurrency("EUR")
+	home, err := money.ParseCurrency("EUR")
 	if err != nil {
 		t.Fatal(err)
 	}
-	other, err := coupon.ParseCurrency("JPY")
+	other, err := money.ParseCurrency("JPY")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Order is the input to a Stack, which does not modify it.
@@ -23,9 +24,9 @@ type Order struct {
 	AlreadyPaid int64
 
 	// Currency must equal Expected if both are set, or the outcome is CurrencyMismatch.
-	Currency, Expected coupon.Currency
+	Currency, Expected money.Currency
 
-	// Coin is the cash rounding unit from coupon.Currency.Coin, or 0. It is not recorded.
+	// Coin is the cash rounding unit from money.Currency.Coin, or 0. It is not recorded.
 	Coin int64
 
 	// IsByLine marks a recorded sale without allocations, whose discounts are averaged over their lines.
@@ -75,13 +76,13 @@ func (it *Item) IsAtPriceOf(as *Item) bool {
 	return comparePrices(&Line{Amount: a, Quantity: it.Quantity}, &Line{Amount: b, Quantity: as.Quantity}) == 0
 }
 
-// inRange reports that every number of the item is from 0 to coupon.AmountMax.
+// inRange reports that every number of the item is from 0 to money.AmountMax.
 func (it *Item) inRange() bool {
 	return amountInRange(it.Quantity) && !(it.HasPrice && !amountInRange(it.Price)) && !(it.HasAmount && !amountInRange(it.Amount))
 }
 
 // amount returns the line's amount. known is false if it is unpriced, and ok is false above
-// coupon.AmountMax.
+// money.AmountMax.
 func (it *Item) amount() (amount int64, known, ok bool) {
 	if it.HasAmount {
 		return it.Amount, true, true
@@ -90,19 +91,19 @@ func (it *Item) amount() (amount int64, known, ok bool) {
 		return 0, it.Quantity == 0, true // no units cost nothing
 	}
 
-	// This is coupon.MulAmount, short enough to be inlined.
+	// This is money.MulAmount, short enough to be inlined.
 	high, low := bits.Mul64(uint64(it.Price), uint64(it.Quantity))
-	if high != 0 || low > coupon.AmountMax || it.Price|it.Quantity < 0 {
+	if high != 0 || low > money.AmountMax || it.Price|it.Quantity < 0 {
 		return 0, true, false
 	}
 
 	return int64(low), true, true
 }
 
-func amountInRange(n int64) bool { return uint64(n) <= coupon.AmountMax }
+func amountInRange(n int64) bool { return uint64(n) <= money.AmountMax }
 
 // price writes the undiscounted order to an empty r. It returns the first of InvalidAmount
-// (negative numbers, numbers or sums above coupon.AmountMax, more than coupon.OrderItemsMax lines),
+// (negative numbers, numbers or sums above money.AmountMax, more than coupon.OrderItemsMax lines),
 // MissingAmount (no amount and not all lines priced) and CurrencyMismatch.
 func (o *Order) price(r *Result) coupon.Outcome {
 	if len(o.Items) > coupon.OrderItemsMax || o.AlreadyDiscounted < 0 || (o.HasAmount && !amountInRange(o.Amount)) {
@@ -133,7 +134,7 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	default:
 		return coupon.MissingAmount
 	}
-	if o.Currency != coupon.NoCurrency && o.Expected != coupon.NoCurrency && o.Currency != o.Expected {
+	if o.Currency != money.NoCurrency && o.Expected != money.NoCurrency && o.Currency != o.Expected {
 		return coupon.CurrencyMismatch
 	}
 	r.start(o, r.Amount)

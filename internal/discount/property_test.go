@@ -10,13 +10,14 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // rapid prints the seed of a failure; -rapid.seed repeats it.
 
 // anyAmount prefers the sizes of carts and the ends of the range.
 func anyAmount() *rapid.Generator[int64] {
-	return rapid.OneOf(rapid.Int64Range(0, 20), rapid.Int64Range(0, 100_000), rapid.Int64Range(0, coupon.AmountMax))
+	return rapid.OneOf(rapid.Int64Range(0, 20), rapid.Int64Range(0, 100_000), rapid.Int64Range(0, money.AmountMax))
 }
 
 // anyOrder gives orders that can be right: with and without an amount of
@@ -27,7 +28,7 @@ func anyOrder(t *rapid.T) *Order {
 		o.Amount = anyAmount().Draw(t, "amount")
 	}
 	o.AlreadyDiscounted = rapid.OneOf(rapid.Just(int64(0)), rapid.Int64Range(0, 50), anyAmount()).Draw(t, "already")
-	left := int64(coupon.AmountMax)
+	left := int64(money.AmountMax)
 	for range rapid.IntRange(0, 12).Draw(t, "items") {
 		it := Item{
 			ProductID: rapid.SampledFrom([]string{"shirt", "cap", ShippingUnit}).Draw(t, "product"),
@@ -50,9 +51,9 @@ func anyOrder(t *rapid.T) *Order {
 func plainDiscount(t *rapid.T) Discount {
 	switch rapid.SampledFrom([]Kind{Amount, Percent, Fixed, Unit}).Draw(t, "kind") {
 	case Amount:
-		return amountOff(1 + min(anyAmount().Draw(t, "off"), coupon.AmountMax-1))
+		return amountOff(1 + min(anyAmount().Draw(t, "off"), money.AmountMax-1))
 	case Percent:
-		return percent(coupon.Percent(rapid.IntRange(1, int(coupon.PercentMax)).Draw(t, "percent")), anyAmount().Draw(t, "limit"))
+		return percent(money.Percent(rapid.IntRange(1, int(money.PercentMax)).Draw(t, "percent")), anyAmount().Draw(t, "limit"))
 	case Fixed:
 		return fixed(anyAmount().Draw(t, "fixed"))
 	}
@@ -228,7 +229,7 @@ func TestPropertyAddedUnitsCostNothing(t *testing.T) {
 func TestPropertyPercentIsMonotoneAndCapped(t *testing.T) {
 	suite.Check(t, func(t *rapid.T) {
 		a, b := anyAmount().Draw(t, "a"), anyAmount().Draw(t, "b")
-		p := coupon.Percent(rapid.IntRange(1, int(coupon.PercentMax)-1).Draw(t, "p"))
+		p := money.Percent(rapid.IntRange(1, int(money.PercentMax)-1).Draw(t, "p"))
 		limit := anyAmount().Draw(t, "limit")
 		low, high, more := percent(p, limit), percent(p, limit), percent(p+1, limit)
 		x, y := low.amountOff(new(Result), min(a, b)), high.amountOff(new(Result), max(a, b))
@@ -284,7 +285,7 @@ func TestPropertyCapsOfItems(t *testing.T) {
 func TestPropertyHundredPercentLeavesNothing(t *testing.T) {
 	var r Result
 	suite.Check(t, func(t *rapid.T) {
-		o, all := anyOrder(t), percent(coupon.PercentMax, 0)
+		o, all := anyOrder(t), percent(money.PercentMax, 0)
 		onlyGoods(o)
 		if all.Evaluate(o, &r) == coupon.OK && r.TotalAmount != 0 {
 			t.Fatalf("%d is left", r.TotalAmount)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // anyBasket returns a cart of distinct products, some of them free, and its number of paid units.
@@ -34,9 +35,9 @@ func TestPropertyOnlyPaidUnitsCount(t *testing.T) {
 			return s.Discount(&d)
 		}
 		// Neither a partial discount nor a gift card makes a unit free.
-		apply(percent(coupon.Percent(rapid.IntRange(1, 5000).Draw(t, "percent")), 0))
+		apply(percent(money.Percent(rapid.IntRange(1, 5000).Draw(t, "percent")), 0))
 		giveaway := rapid.SampledFrom([]Discount{
-			effect(percent(coupon.PercentMax, 0), ApplyToItems), effect(fixed(0), ApplyToItems), effect(amountOff(9999), ApplyToItemsByQuantity),
+			effect(percent(money.PercentMax, 0), ApplyToItems), effect(fixed(0), ApplyToItems), effect(amountOff(9999), ApplyToItemsByQuantity),
 		}).Draw(t, "giveaway")
 		giveaway.AggregatedQuantityLimit = rapid.Int64Range(1, 6).Draw(t, "free units")
 		apply(giveaway)
@@ -119,7 +120,7 @@ func TestPropertySplittingLinesKeepsTheTotal(t *testing.T) {
 func TestPurchaseOmitsAUnitThatADiscountMadeFree(t *testing.T) {
 	t.Parallel()
 
-	giveaway := effect(percent(coupon.PercentMax, 0), ApplyToItems)
+	giveaway := effect(percent(money.PercentMax, 0), ApplyToItems)
 	giveaway.AggregatedQuantityLimit = 1
 
 	var s Stack

@@ -3,8 +3,8 @@ package discount
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // reader decodes binary fields. After the first error, reads return zero.
@@ -38,7 +38,7 @@ func (r *reader) number() int64 {
 	switch {
 	case !r.Ok():
 		return 0
-	case n > coupon.AmountMax:
+	case n > money.AmountMax:
 		r.Fail("number too large")
 		return 0
 	case size > 1 && previous[size-1] == 0:
@@ -74,13 +74,13 @@ func (r *reader) count() int {
 }
 
 // percent checks the range before the number is narrowed to 32 bits.
-func (r *reader) percent() coupon.Percent {
+func (r *reader) percent() money.Percent {
 	n := r.number()
-	if n > int64(coupon.PercentMax) {
+	if n > int64(money.PercentMax) {
 		r.Fail("more than one hundred percent")
 		return 0
 	}
-	return coupon.Percent(n)
+	return money.Percent(n)
 }
 
 func (r *reader) text() string {

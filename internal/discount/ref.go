@@ -1,6 +1,8 @@
 package discount
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/money"
+)
 
 // ShippingUnit is Voucherify's reserved unit type for free shipping (UNIT, one unit,
 // ADD_MISSING_ITEMS). As with any product, an existing line becomes free or a free one is added.
@@ -30,7 +32,7 @@ func (f *Ref) Empty() bool {
 // inline; AddManyItems uses Discount.Units.
 type FreeUnits struct {
 	Effect   Effect // AddNewItems or AddMissingItems
-	UnitOff  int64  // units, 1 to coupon.AmountMax
+	UnitOff  int64  // units, 1 to money.AmountMax
 	UnitType string // the id of the product or SKU that is free
 	Product  Ref    // product details
 	SKU      Ref    // SKU details; if set, they select the lines
@@ -52,7 +54,7 @@ func (f *Ref) validate(path, nameField string) error {
 	if err := validateText(path+"."+nameField, f.Name); err != nil {
 		return err
 	}
-	if f.Price < 0 || f.Price > coupon.AmountMax || (!f.HasPrice && f.Price != 0) {
+	if f.Price < 0 || f.Price > money.AmountMax || (!f.HasPrice && f.Price != 0) {
 		return invalid(path+".price", "must be from 0 to 9007199254740991")
 	}
 	return nil

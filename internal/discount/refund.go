@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Policy determines how discounts are treated in a partial return.
@@ -145,7 +146,7 @@ func (s *Sale) returnedBefore(sold *Result) *Refund {
 
 // partOf prorates a line amount to some of its units.
 func partOf(amount, units int64, line *Line) int64 {
-	part, ok := coupon.MulDivHalfUp(amount, units, unitsOf(line))
+	part, ok := money.MulDivHalfUp(amount, units, unitsOf(line))
 	if !ok {
 		panic("M5: a part of a line exceeds the line")
 	}

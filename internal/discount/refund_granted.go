@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // RefundAt is Refund under Recompute, for which the caller has repriced the kept goods. kept has an entry
@@ -64,12 +65,12 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 	unitemized, _ := s.retainedUnitemized(sold, returned)
 	retained.HasAmount, retained.Amount = true, left
 	if named > sold.InitialAmount {
-		retained.Amount, _ = coupon.MulDivHalfUp(sold.InitialAmount, left, named)
+		retained.Amount, _ = money.MulDivHalfUp(sold.InitialAmount, left, named)
 	}
 	retained.Amount += unitemized
 	some = some || unitemized > 0
 	if sold.InitialAmount > 0 { // prorate earlier discounts, whose details are unknown
-		retained.AlreadyDiscounted, _ = coupon.MulDivHalfUp(min(retained.AlreadyDiscounted, sold.InitialAmount), retained.Amount, sold.InitialAmount)
+		retained.AlreadyDiscounted, _ = money.MulDivHalfUp(min(retained.AlreadyDiscounted, sold.InitialAmount), retained.Amount, sold.InitialAmount)
 	}
 	return &retained, some
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +38,7 @@ func (e Effect) choosesByPrice() bool { return e == ApplyToCheapest || e == Appl
 
 func fromRequest(w *wire.Discount) (d Discount, err error) {
 	d = Discount{
-		AmountOff: w.AmountOff.Or(0), PercentOff: coupon.Percent(w.PercentOff.Or(0)), FixedAmount: w.FixedAmount.Or(0),
+		AmountOff: w.AmountOff.Or(0), PercentOff: money.Percent(w.PercentOff.Or(0)), FixedAmount: w.FixedAmount.Or(0),
 		AmountLimit: w.AmountLimit.Or(0), AggregatedAmountLimit: w.AggregatedAmountLimit.Or(0),
 		AggregatedQuantityLimit: w.AggregatedQuantityLimit.Or(0),
 		UnitOff:                 w.UnitOff.Or(0), UnitType: w.UnitType,

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,7 +33,7 @@ type RuleRequest struct {
 	AccessKey                          []string // names of the caller's API key
 	// Currency is the currency of a priced order. Conditions that list it apply despite a
 	// CurrencyMismatch.
-	Currency coupon.Currency
+	Currency money.Currency
 	// Languages lists the message languages, preferred first.
 	Languages []string
 	// Now is the evaluation time in Unix milliseconds, interpreted in Zone.
@@ -175,7 +176,7 @@ type condition struct {
 
 	campaigns []string // IDs, one of which must have a code on the order
 
-	byCurrency map[coupon.Currency][]test // replaces tests; see testsIn
+	byCurrency map[money.Currency][]test // replaces tests; see testsIn
 
 	// waived replaces the result of the tests, unless it is isUnknown; see ForRenewal.
 	waived verdict

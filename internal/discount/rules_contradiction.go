@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Contradiction returns the name of a rule whose bounds no order can meet, such as an amount above
@@ -16,7 +16,7 @@ func (r *Rules) Contradiction() (name string) {
 		if !c.boundsOrder() {
 			continue
 		}
-		for _, currency := range append(slices.Sorted(maps.Keys(c.byCurrency)), coupon.NoCurrency) {
+		for _, currency := range append(slices.Sorted(maps.Keys(c.byCurrency)), money.NoCurrency) {
 			possible := func(n int64) bool { return r.assume(&r.logic, c.name, currency, n) != isNotMet }
 			if !slices.ContainsFunc(r.boundaries(c.name, currency), possible) {
 				return c.name
@@ -32,7 +32,7 @@ func (c *condition) boundsOrder() bool {
 }
 
 // boundaries returns a value from each range in which the named conditions are constant.
-func (r *Rules) boundaries(name string, currency coupon.Currency) []int64 {
+func (r *Rules) boundaries(name string, currency money.Currency) []int64 {
 	values := []int64{0}
 	for i := range r.conditions {
 		if r.conditions[i].name != name {
@@ -48,7 +48,7 @@ func (r *Rules) boundaries(name string, currency coupon.Currency) []int64 {
 }
 
 // assume evaluates l with the named number set to n and every other condition unknown.
-func (r *Rules) assume(l *logic, name string, currency coupon.Currency, n int64) verdict {
+func (r *Rules) assume(l *logic, name string, currency money.Currency, n int64) verdict {
 	switch l.join {
 	case isCondition:
 		if c := &r.conditions[l.leaf]; c.name == name {

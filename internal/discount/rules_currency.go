@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,10 +28,10 @@ func (r *rulesReader) amounts(field string, c *condition, text json.RawMessage) 
 	case len(amounts) > currenciesMax:
 		return badRule(field, "has more than "+strconv.Itoa(currenciesMax)+" currencies")
 	}
-	c.byCurrency = map[coupon.Currency][]test{}
+	c.byCurrency = map[money.Currency][]test{}
 	for i, amount := range amounts {
 		path := field + "[" + strconv.Itoa(i) + "]"
-		currency, err := coupon.ParseCurrency(amount.Currency)
+		currency, err := money.ParseCurrency(amount.Currency)
 		if err != nil {
 			return badRule(path+".currency", "is "+err.Error())
 		}
@@ -48,7 +48,7 @@ func (r *rulesReader) amounts(field string, c *condition, text json.RawMessage) 
 }
 
 // testsIn returns the condition's tests for an order in the given currency.
-func (c *condition) testsIn(currency coupon.Currency) []test {
+func (c *condition) testsIn(currency money.Currency) []test {
 	if len(c.byCurrency) > 0 && c.byCurrency[currency] != nil {
 		return c.byCurrency[currency]
 	}
@@ -57,13 +57,13 @@ func (c *condition) testsIn(currency coupon.Currency) []test {
 
 // AcceptsCurrency reports whether an order in a currency other than the project's can meet the rules.
 // It cannot if they depend on a budget, or on an amount that is not given in that currency.
-func (r *Rules) AcceptsCurrency(foreign coupon.Currency) bool {
+func (r *Rules) AcceptsCurrency(foreign money.Currency) bool {
 	return r.isDecidableIn(&r.logic, isMet, foreign)
 }
 
 // isDecidableIn reports whether the conditions that work in a foreign currency can give l the wanted
 // value.
-func (r *Rules) isDecidableIn(l *logic, want verdict, foreign coupon.Currency) bool {
+func (r *Rules) isDecidableIn(l *logic, want verdict, foreign money.Currency) bool {
 	switch l.join {
 	case always:
 		return true

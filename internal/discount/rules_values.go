@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +21,7 @@ func (c *condition) parseNumberTest(field string, o operator, values []json.RawM
 		return badRule(field, "is not supported for numbers")
 	}
 	for _, raw := range values {
-		n, err := coupon.ParseInt(raw)
+		n, err := money.ParseInt(raw)
 		if err != nil || n < 0 {
 			problem := "must have whole numbers from 0"
 			if c.subject != lineCount && c.subject != lineQuantity && c.subject != customerAge {
@@ -240,7 +241,7 @@ func (c *condition) parseClockTest(field string, o operator, values []json.RawMe
 	var days []int64
 	for _, raw := range values {
 		if c.property == clockWeekday {
-			day, err := coupon.ParseInt(raw)
+			day, err := money.ParseInt(raw)
 			if err != nil {
 				return badRule(field, "must have days from 0, Sunday, to 6, Saturday")
 			}

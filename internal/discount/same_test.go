@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,14 +110,14 @@ func TestSameNeedsAndMaximum(t *testing.T) {
 		t.Errorf("needs = %+v, want one more of m", needs)
 	}
 
-	if most, bounded := d.Most(coupon.NoCurrency); bounded {
+	if most, bounded := d.Most(money.NoCurrency); bounded {
 		t.Errorf("maximum = %d, want none, since each SKU gets the amount", most)
 	}
 }
 
 func TestSameEqualsAnOrderPerGroup(t *testing.T) {
 	eachUnitShop(t, func(t *testing.T, s unitShop) {
-		plain := Discount{Kind: Percent, Effect: ApplyToItems, PercentOff: coupon.Percent(1 + s.IntN(10000))}
+		plain := Discount{Kind: Percent, Effect: ApplyToItems, PercentOff: money.Percent(1 + s.IntN(10000))}
 		if s.IntN(2) == 0 {
 			plain.bundle = []bundleItem{{nil, 1 + s.Int64N(3), true}, {nil, 1 + s.Int64N(2), false}}
 		} else {

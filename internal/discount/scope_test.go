@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,7 +46,7 @@ func TestScopeNarrowsDiscount(t *testing.T) {
 		}
 	}
 	tenth := Discount{Kind: Percent, Effect: ApplyToOrder, PercentOff: 1000}
-	free := Discount{Kind: Percent, Effect: ApplyToItems, PercentOff: coupon.PercentMax}
+	free := Discount{Kind: Percent, Effect: ApplyToItems, PercentOff: money.PercentMax}
 	shoes := func(more string) string { return `{"included":[{"id":"shoe"` + more + `}]}` }
 
 	f(tenth, `{"excluded":[{"id":"wine"}]}`, 1000, 900, 0, 0)

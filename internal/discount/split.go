@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // part is a line, or some of its units, in an allocation.
@@ -63,7 +63,7 @@ func (r *Result) allocate(total int64) {
 	r.remainders = r.remainders[:0]
 	for i := range r.parts {
 		p := &r.parts[i]
-		share, rest := mustDiv(coupon.MulDiv(total, p.weight, weights))
+		share, rest := mustDiv(money.MulDiv(total, p.weight, weights))
 		if rest > 0 {
 			r.remainders = append(r.remainders, remainder{rest, i})
 		}

@@ -65,7 +65,7 @@ func (s *Stack) limitToUnpaid(g *grant) {
 }
 
 // discountLines books an item discount on the lines. It returns false if added units would make an
-// amount exceed coupon.AmountMax.
+// amount exceed money.AmountMax.
 func (s *Stack) discountLines(d *Discount, g *grant) bool {
 	r := &s.result
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // follow computes the allocation of a step whose line amounts are given instead of evaluated: it was
@@ -57,7 +57,7 @@ func isWholeWhenCapped(d *Discount, _ *Item) bool { return d.IsSale() }
 // 100.00 that sell for 80.00 plus 25% are reported as 480.00 with 80.00 off, just like two of four at 120.00.
 func isWholeWhenReported(d *Discount, line *Item) bool {
 	amount, _, _ := line.amount()
-	listed, isInRange := coupon.MulAmount(line.Price, line.Quantity)
+	listed, isInRange := money.MulAmount(line.Price, line.Quantity)
 	hasUnitPrice := line.HasPrice && isInRange && listed == amount
 
 	return hasUnitPrice && d != nil && d.IsPerUnit()
@@ -148,9 +148,9 @@ func (s *Step) discountedOf(line units.Runs, planned []share, amount int64) (run
 	for _, u := range s.Units {
 		if u.Line == line[0].Line {
 			unfreed := line.Where(func(run *units.Run) bool { return !run.Is(units.Given) })
-			return unfreed.Sort(giftOrder).First(u.Free-u.Added).Spread(coupon.AmountMax, 1)
+			return unfreed.Sort(giftOrder).First(u.Free-u.Added).Spread(money.AmountMax, 1)
 		}
 	}
 
-	return line.Where(func(run *units.Run) bool { return amount > 0 && run.Price > 0 }).Spread(coupon.AmountMax, 1)
+	return line.Where(func(run *units.Run) bool { return amount > 0 && run.Price > 0 }).Spread(money.AmountMax, 1)
 }

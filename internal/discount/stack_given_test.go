@@ -8,12 +8,13 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Without this a sale is written with other cents than the shop gave, or with steps that cannot be read again.
 func TestAsGivenAppliesGrantedAmount(t *testing.T) {
 	discounts := []Discount{
-		{Kind: Percent, Effect: ApplyToOrder, PercentOff: coupon.PercentMax / 10},
+		{Kind: Percent, Effect: ApplyToOrder, PercentOff: money.PercentMax / 10},
 		{Kind: Amount, Effect: ApplyToOrder, AmountOff: 300},
 		{Kind: Amount, Effect: ApplyToItems, AmountOff: 50},
 	}

@@ -3,8 +3,8 @@ package discount
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // GrantOf returns what one of the stack's steps gives the order.
@@ -24,7 +24,7 @@ func (s *Stack) GrantOf(step *Step) owed.Grant {
 		// A cap can leave some of the added units without a discount.
 		free := u.Added
 		if step.Lines[u.Line] < u.Cost {
-			free, _, _ = coupon.MulDiv(u.Added, step.Lines[u.Line], u.Cost) // less than u.Added
+			free, _, _ = money.MulDiv(u.Added, step.Lines[u.Line], u.Cost) // less than u.Added
 		}
 
 		if it := s.result.item(s.order, u.Line); free > 0 {

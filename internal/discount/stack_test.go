@@ -9,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // stackOf applies codes to an order, none of which may be refused.
@@ -101,7 +102,7 @@ func TestStackRevertsDeclinedStep(t *testing.T) {
 	plain.Start(o)
 	tooMuch := Discount{Kind: Unit, Effect: AddManyItems, Units: []FreeUnits{
 		{Effect: AddMissingItems, UnitOff: 1, UnitType: "shirt"}, {Effect: AddNewItems, UnitOff: 1, UnitType: "mug"},
-		{Effect: AddNewItems, UnitOff: coupon.AmountMax, UnitType: "cap"},
+		{Effect: AddNewItems, UnitOff: money.AmountMax, UnitType: "cap"},
 	}}
 	unmet := with(percent(1000, 0), func(d *Discount) { d.Buy = buy(9, 1) })
 	mug := with(unitOff(1, AddNewItems), func(d *Discount) { d.UnitType, d.Product = "mug", Ref{} })

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Step is one code's effect on an order. The order and its steps determine the Result (M7), so they
@@ -238,7 +239,7 @@ func (u *StepUnits) replay(r *Result) bool {
 		return false
 	}
 	line := &r.Lines[u.Line]
-	if line.DiscountQuantity+u.Free > line.Quantity+u.Added || line.Quantity+u.Added > coupon.AmountMax || r.Amount+u.Cost > coupon.AmountMax {
+	if line.DiscountQuantity+u.Free > line.Quantity+u.Added || line.Quantity+u.Added > money.AmountMax || r.Amount+u.Cost > money.AmountMax {
 		return false
 	}
 	if added := u.Line - (len(r.Lines) - len(r.Added)); added >= 0 {

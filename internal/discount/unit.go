@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Gives reports whether the line is a product that d makes free.
@@ -41,13 +41,13 @@ func (u *FreeUnits) isUnitemizedShipping(o *Order, r *Result) bool {
 }
 
 // add adds free units to the first matching line if its amount is quantity × price, or else as a
-// new line. It returns false above coupon.AmountMax.
+// new line. It returns false above money.AmountMax.
 func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	price, into := u.price(o, r)
 	item := u.item(price)
 
-	cost, ok := coupon.MulAmount(price, count)
-	if !ok || r.Amount+cost > coupon.AmountMax {
+	cost, ok := money.MulAmount(price, count)
+	if !ok || r.Amount+cost > money.AmountMax {
 		return false
 	}
 	if into < 0 {
@@ -59,7 +59,7 @@ func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 		r.Added[added].Quantity += count
 	}
 	line := &r.Lines[into]
-	if line.Quantity+count > coupon.AmountMax || line.Amount+cost > coupon.AmountMax {
+	if line.Quantity+count > money.AmountMax || line.Amount+cost > money.AmountMax {
 		return false
 	}
 	line.Quantity += count
@@ -83,7 +83,7 @@ func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	switch {
 	case like >= 0:
 		price = r.item(o, like).Price
-		if plain, ok := coupon.MulAmount(price, r.Lines[like].Quantity); ok && plain == r.Lines[like].Amount {
+		if plain, ok := money.MulAmount(price, r.Lines[like].Quantity); ok && plain == r.Lines[like].Amount {
 			return price, like
 		}
 	case u.SKU.HasPrice:

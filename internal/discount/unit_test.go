@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // unitOff makes units of the product "shirt" free; the shop calls it "S-1".
@@ -163,8 +164,8 @@ func TestFreeUnitsBeyondTheLargestAmount(t *testing.T) {
 			t.Errorf("outcome %v, %d lines", got, len(r.Lines))
 		}
 	}
-	f(unitOff(coupon.AmountMax, AddNewItems), cart(priced("cap", 1, 1)))
-	f(unitOff(1, AddNewItems), total(coupon.AmountMax))
-	f(unitOff(1, AddNewItems), cart(priced("shirt", 1, coupon.AmountMax)))
-	f(unitOff(1, AddNewItems), cart(priced("shirt", coupon.AmountMax, 0)))
+	f(unitOff(money.AmountMax, AddNewItems), cart(priced("cap", 1, 1)))
+	f(unitOff(1, AddNewItems), total(money.AmountMax))
+	f(unitOff(1, AddNewItems), cart(priced("shirt", 1, money.AmountMax)))
+	f(unitOff(1, AddNewItems), cart(priced("shirt", money.AmountMax, 0)))
 }

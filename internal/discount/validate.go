@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -77,8 +77,8 @@ type fieldRange struct {
 }
 
 var (
-	positiveAmount = fieldRange{1, coupon.AmountMax, amountRange}
-	optionalLimit  = fieldRange{0, coupon.AmountMax, amountRange + ", or absent"}
+	positiveAmount = fieldRange{1, money.AmountMax, amountRange}
+	optionalLimit  = fieldRange{0, money.AmountMax, amountRange + ", or absent"}
 )
 
 func (f fieldRange) isAllowed() bool { return f.max > 0 }

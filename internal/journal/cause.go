@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Cause is the accounting reason for a gift card balance change (TagCause).
@@ -29,7 +30,7 @@ func AppendCause(details []byte, cause Cause, order coupon.ID) []byte {
 
 // Cause returns the reason for a monetary balance change.
 func (r *Record) Cause() (cause Cause, order coupon.ID) {
-	if r.Kind != KindBalance || r.Currency == coupon.Points.Numeric() {
+	if r.Kind != KindBalance || r.Currency == money.Points.Numeric() {
 		return CauseUnsaid, order
 	}
 	if r.IsTransfer() && !HasField(r.Details, TagRepays) {

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Record is a journal record. It serves as idempotency receipt, redemption, ledger entry and event,
@@ -72,7 +73,7 @@ func Added(offLines int64, details []byte) int64 {
 // PaysWithPoints reports whether r spent points (Gift) for a discount (Applied). Its returns are
 // counted in money; see CreditsFor.
 func (r *Record) PaysWithPoints() bool {
-	return r.Kind == KindRedeem && r.Flags&RecordIsGift != 0 && r.Currency == coupon.Points.Numeric() && r.Applied > 0
+	return r.Kind == KindRedeem && r.Flags&RecordIsGift != 0 && r.Currency == money.Points.Numeric() && r.Applied > 0
 }
 
 // CreditsFor converts the refunded total of a card redemption, the Applied of its latest partial
@@ -82,7 +83,7 @@ func (r *Record) CreditsFor(refunded int64) int64 {
 	if !r.PaysWithPoints() {
 		return refunded
 	}
-	points, _, _ := coupon.MulDiv(r.Gift, refunded, r.Applied) // at most Gift
+	points, _, _ := money.MulDiv(r.Gift, refunded, r.Applied) // at most Gift
 	return points
 }
 
@@ -91,7 +92,7 @@ func (r *Record) IsDiscount() bool { return r.Flags&RecordIsGift == 0 || r.PaysW
 
 // Money returns credits, or 0 if they are points.
 func Money(currency uint16, credits int64) int64 {
-	if currency == coupon.Points.Numeric() {
+	if currency == money.Points.Numeric() {
 		return 0
 	}
 	return credits
@@ -103,7 +104,7 @@ const (
 	RecordDerived uint16 = 1 << 1
 	RecordOff     uint16 = 1 << 2 // the code is disabled (KindEnable, RecordShown)
 	RecordEnd     uint16 = 1 << 3 // final rollback, ended campaign, or early activation of points
-	RecordIsGift  uint16 = 1 << 4 // the code is a gift card, or a loyalty card: then Currency is coupon.Points
+	RecordIsGift  uint16 = 1 << 4 // the code is a gift card, or a loyalty card: then Currency is money.Points
 	RecordCreated uint16 = 1 << 5 // KindCustomer: first seen
 	// RecordChild marks a redemption whose parent is Ref, or a rollback that is part of an order
 	// rollback or return.
@@ -218,7 +219,7 @@ func AppendLines(dst []byte, lines []int64) []byte {
 func ReadLines(c *codec.Cursor, dst []int64, keep bool) []int64 {
 	for range c.Count(LinesMax) {
 		v := c.Varint()
-		if v < -coupon.AmountMax || v > coupon.AmountMax {
+		if v < -money.AmountMax || v > money.AmountMax {
 			c.Fail("amount of a line")
 		}
 		if keep {

@@ -3,7 +3,7 @@ package journal
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // AppendUnits appends TagUnits to the details of a redemption or of a return's rollback.
@@ -17,5 +17,5 @@ func (r *Record) Units() (int64, bool) { return UnitsOf(r.Details) }
 // UnitsOf returns the value of TagUnits, and whether details have it.
 func UnitsOf(details []byte) (int64, bool) {
 	units, n := binary.Uvarint(DetailOf(details, TagUnits))
-	return int64(min(units, coupon.AmountMax)), n > 0
+	return int64(min(units, money.AmountMax)), n > 0
 }

@@ -3,7 +3,7 @@ package journal
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // A shop can report an order with tax and gifts that its quote did not have. Limits on the order amount
@@ -24,7 +24,7 @@ func (r *Record) Unquoted() int64 { return unquotedOf(r.Details) }
 func unquotedOf(details []byte) int64 {
 	amount, _ := binary.Uvarint(DetailOf(details, TagUnquoted))
 
-	return int64(min(amount, coupon.AmountMax))
+	return int64(min(amount, money.AmountMax))
 }
 
 // LimitedOrder returns the order amount that limits count.

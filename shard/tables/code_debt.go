@@ -3,7 +3,7 @@ package tables
 import (
 	"encoding/binary"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Debt is value that was reversed after the card's holder had spent it. It is stored apart from
@@ -43,5 +43,5 @@ func (b extraBlock) debt() int64 {
 
 // validDebt reports whether commands could have produced the debt of a block from a snapshot.
 func (b extraBlock) validDebt() bool {
-	return !b.owes() || b.debt() > 0 && b.debt() <= coupon.AmountMax && b.i64(extraBalance) == 0
+	return !b.owes() || b.debt() > 0 && b.debt() <= money.AmountMax && b.i64(extraBalance) == 0
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Pendings lists earned points that activate later. They enter the balance at their activation
@@ -90,7 +91,7 @@ func (p Pendings) valid() bool {
 	for ; len(p) > 0; n++ {
 		e, rest, ok := p.first()
 
-		hasValidAmount := e.Amount > 0 && e.Amount <= coupon.AmountMax
+		hasValidAmount := e.Amount > 0 && e.Amount <= money.AmountMax
 		hasValidDates := e.From > 0 && e.From >= last && e.From <= StampMax && e.Until >= 0
 
 		if !ok || !hasValidAmount || !hasValidDates || e.ID.Slot >= coupon.Slots {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // CodeView is a consistent view of a code and its counters, with campaign defaults applied.
@@ -69,7 +70,7 @@ type CodeView struct {
 
 // InPoints reports whether v is a loyalty card. The shard treats it as a gift card denominated in
 // points, which do not count as payment.
-func (v *CodeView) InPoints() bool { return v.IsGift && v.Currency == coupon.Points.Numeric() }
+func (v *CodeView) InPoints() bool { return v.IsGift && v.Currency == money.Points.Numeric() }
 
 // Unreserved returns the balance not reserved by other sessions. It is clamped because reserved points
 // can expire.

@@ -301,7 +301,7 @@ func (t *Codes) hasValidChains() bool {
 const extraBytesMax = extraFixedBytes + DiscountBytesMax + 2*coupon.MetadataBytesMax + coupon.NameBytesMax +
 	historyBytesMax + debtBytes + pinRowBytes + pendingsBytesMax + journal.LotsBytesMax
 
-// balanceMax exceeds any real balance. Pending points can raise one above coupon.AmountMax.
+// balanceMax exceeds any real balance. Pending points can raise one above money.AmountMax.
 const balanceMax = 1 << 62
 
 // hasValidSections validates the variable part of a block from a snapshot.

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Part flags. The reservation's own flags are repeated in each part, and are 0 in older snapshots.
@@ -179,7 +180,7 @@ func readReservedPart(r *snapshotReader, session *Session, codes *Codes) Reserve
 	takes := r.u8()
 
 	hasCampaign := p.Campaign == 0 || codes.campaigns.row(p.Campaign) != nil
-	hasValidAmounts := coupon.CheckAmount(p.Applied) == nil && coupon.CheckAmount(p.Gift) == nil
+	hasValidAmounts := money.CheckAmount(p.Applied) == nil && money.CheckAmount(p.Gift) == nil
 
 	if !codes.At(p.Code.Slot, p.Code.Ordinal).Exists() || !hasCampaign || !hasValidAmounts || takes > reservedUsagesMax {
 		r.fail("code of a reservation")
@@ -209,7 +210,7 @@ func (t *Reservations) areCovered(codes *Codes) bool {
 			return false
 		}
 
-		mayHaveExpired := extra.currency() == coupon.Points.Numeric()
+		mayHaveExpired := extra.currency() == money.Points.Numeric()
 		if extra.i64(extraBalance) < reserved && !mayHaveExpired {
 			return false
 		}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 func TestReservationTotalsEndWithTheirSessions(t *testing.T) {
@@ -16,7 +16,7 @@ func TestReservationTotalsEndWithTheirSessions(t *testing.T) {
 	code, discounts := addCode(s, "A", 1, Spec{}).Place(), journal.CampaignMeter(1, journal.MeasureDiscount)
 
 	for i := range int64(sessions) {
-		reserve(s, fmt.Sprint(i), start+1+i, ReservedPart{Code: code, Campaign: 1, Applied: coupon.AmountMax})
+		reserve(s, fmt.Sprint(i), start+1+i, ReservedPart{Code: code, Campaign: 1, Applied: money.AmountMax})
 	}
 
 	for _, s := range andRestored(t, s) {
@@ -25,7 +25,7 @@ func TestReservationTotalsEndWithTheirSessions(t *testing.T) {
 		equal(t, "discounts", table.Meter(discounts), reservedSumMax)
 
 		table.Expire(start + sessions - 1)
-		equal(t, "discounts of the last session", table.Meter(discounts), coupon.AmountMax)
+		equal(t, "discounts of the last session", table.Meter(discounts), money.AmountMax)
 
 		table.Shift(-1)
 		table.Expire(start + sessions - 1)

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/arena"
 )
 
@@ -93,7 +94,7 @@ func (r *snapshotReader) varint() int64 {
 
 func (r *snapshotReader) amount(name string) int64 {
 	v := r.i64()
-	if coupon.CheckAmount(v) != nil {
+	if money.CheckAmount(v) != nil {
 		r.fail(name)
 	}
 

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // The checksums of a snapshot say that it is what was written, not that what was
@@ -52,8 +53,8 @@ func TestRestoreRejects(t *testing.T) {
 	f("extra", func(s *Set, c *CodeView) { extra(s, c).put(extraBalance, -1) })
 	f("extra", func(s *Set, c *CodeView) { extra(s, c).put(extraBalance, balanceMax+1) })
 	f("", func(s *Set, c *CodeView) { // points have come to a card that was nearly full
-		extra(s, c).put(extraBalance, coupon.AmountMax+25)
-		extra(s, c).put(extraIssued, coupon.AmountMax+25)
+		extra(s, c).put(extraBalance, money.AmountMax+25)
+		extra(s, c).put(extraIssued, money.AmountMax+25)
 	})
 	f("extra", func(s *Set, c *CodeView) { extra(s, c).put(extraUsed, -1) })
 	f("extra", func(s *Set, c *CodeView) { extra(s, c).put(extraLimit, -2) })

@@ -3,6 +3,7 @@ package tables
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // SpecMask is the set of fields present in a Spec. The bits are persisted and must not change.
@@ -96,8 +97,8 @@ func Blobs(s *Spec) [4]SpecBlob {
 // BoundedLimits reports whether the values are in the API's range, where adding two cannot
 // overflow.
 func BoundedLimits(limit, perCustomer, gift int64) bool {
-	return limit >= Unlimited && limit <= coupon.IntMax &&
-		perCustomer >= 0 && perCustomer <= coupon.IntMax && gift >= 0 && gift <= coupon.AmountMax
+	return limit >= Unlimited && limit <= money.IntMax &&
+		perCustomer >= 0 && perCustomer <= money.IntMax && gift >= 0 && gift <= money.AmountMax
 }
 
 // Opening is the prior usage of an imported code. It appears only in commands, at the end of a Spec

@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/mails"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -317,7 +317,7 @@ func (p *Service) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdat
 		from *int64
 	}{{"budget_above", req.BudgetAbove, &now.BudgetFrom}, {"card_above", req.CardAbove, &now.CardFrom}, {"codes_above", req.CodesAbove, &now.CodesFrom}} {
 		switch above, ok := b.said.Get(); {
-		case ok && (above < 0 || above > coupon.AmountMax):
+		case ok && (above < 0 || above > money.AmountMax):
 			return core.Field(c, wire.KeyInvalidPayload, "releases."+b.name, "must be 0 or more, or null to require no approval")
 		case ok:
 			stricter, *b.from = append(stricter, *b.from == 0 || above+1 < *b.from), above+1

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -90,7 +91,7 @@ func (p *Service) auditSide(v catalog.View, r *catalog.Record) *auditSide {
 	} else if code := p.codeOfRecord(v, r); code.Found {
 		s.isPoints = code.InPoints()
 		if !s.isPoints {
-			s.useCurrency(coupon.Currency(code.Currency).String())
+			s.useCurrency(money.Currency(code.Currency).String())
 		}
 	}
 	return s

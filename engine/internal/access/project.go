@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,11 +90,11 @@ func checkSettings(c *core.Call, req *wire.ProjectUpdate) error {
 			fmt.Sprintf("must be from 1 to %d", coupon.SessionsPerCustomerMax))
 	}
 
-	if n, ok := req.GoodwillADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+	if n, ok := req.GoodwillADay.Get(); ok && (n < 1 || n > money.AmountMax) {
 		return core.Field(c, wire.KeyInvalidPayload, "goodwill_a_day", "must be an amount above 0, or null for none")
 	}
 
-	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > money.AmountMax) {
 		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
 	}
 

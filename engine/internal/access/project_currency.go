@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,7 +34,7 @@ func (p *Service) patchCurrency(ctx context.Context, c *core.Call, requested str
 		return core.Field(c, wire.KeyNotSupported, "currency", "cannot be changed once the project has data")
 	}
 
-	currency, err := coupon.ParseCurrency(requested)
+	currency, err := money.ParseCurrency(requested)
 	if err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "currency", err.Error())
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -99,7 +99,7 @@ func (p *Service) CreateProject(ctx context.Context, c core.Call, req *wire.Mana
 	if err := checkProjectName(&c, name); err != nil {
 		return nil, err
 	}
-	if _, err := coupon.ParseCurrency(currency); err != nil {
+	if _, err := money.ParseCurrency(currency); err != nil {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", err.Error())
 	}
 	// validate before creating the project

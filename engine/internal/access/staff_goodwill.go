@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -64,7 +64,7 @@ func (e *Service) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Co
 		return nil, core.Fail(c, wire.KeyForbidden, "The role "+role.String()+" cannot issue store credit: the project's goodwill_a_day is not set")
 	case amount < 0:
 		return nil, core.Field(c, wire.KeyForbidden, "amount", "would reduce the balance, which the role "+role.String()+" cannot do")
-	case coupon.Currency(card.Currency).String() != p.Currency: // points are a currency of their own
+	case money.Currency(card.Currency).String() != p.Currency: // points are a currency of their own
 		return nil, core.Field(c, wire.KeyForbidden, "", "Store credit can only be added to gift cards in "+p.Currency)
 	case reason == "":
 		return nil, core.Field(c, wire.KeyInvalidAddBalanceParams, "reason", "is required for the audit log")

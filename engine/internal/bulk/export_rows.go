@@ -8,8 +8,8 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/engine/internal/lists"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/csvout"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -111,7 +111,7 @@ func (r *exportRows) add(object []byte) error {
 // toMajorUnits leaves percentages, quantities and points unchanged.
 func (r *exportRows) toMajorUnits(path string, value []byte) []byte {
 	minor, err := strconv.ParseInt(string(value), 10, 64)
-	currency, unknown := coupon.ParseCurrency(cellOf(r.at(&r.members, currencyMember)))
+	currency, unknown := money.ParseCurrency(cellOf(r.at(&r.members, currencyMember)))
 	if err != nil || unknown != nil { // an object, or points
 		return value
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -213,10 +214,10 @@ func uses(limit int64) any {
 }
 
 func (s codeTerms) money() string {
-	if s.currency == coupon.Points.Numeric() {
+	if s.currency == money.Points.Numeric() {
 		return fmt.Sprintf("%d points", s.balance)
 	}
-	return wire.Money(s.balance, coupon.Currency(s.currency).String())
+	return wire.Money(s.balance, money.Currency(s.currency).String())
 }
 
 // termsFormatter formats dates and discounts for a project.

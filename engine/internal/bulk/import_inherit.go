@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,7 +30,7 @@ func dropInherited(campaign *catalog.Campaign, sp *shard.Spec) {
 	drop(shard.SpecHolderOnly, all.HolderOnly)
 	drop(shard.SpecCategory, string(sp.Category) == campaign.Category)
 	drop(shard.SpecDiscount, bytes.Equal(sp.Discount, all.Discount))
-	currency, err := coupon.ParseCurrency(all.Currency)
+	currency, err := money.ParseCurrency(all.Currency)
 	drop(shard.SpecGift, err == nil && sp.Mask&shard.SpecOpening == 0 && sp.Gift == all.GiftAmount && sp.Currency == currency.Numeric())
 }
 

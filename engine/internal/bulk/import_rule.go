@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,7 +87,7 @@ func (b *Bulk) noteConditions(c *core.Call, r *wire.ImportReport) {
 }
 
 func ruleName(c *wire.Conditions, p *catalog.Project) string {
-	currency, _ := coupon.ParseCurrency(p.Currency) // the zero currency has no decimals
+	currency, _ := money.ParseCurrency(p.Currency) // the zero currency has no decimals
 	var words []string
 	add := func(form string, value any) { words = append(words, fmt.Sprintf(form, value)) }
 	if v := c.MinimumAmount.Or(0); v > 0 {

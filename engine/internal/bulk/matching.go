@@ -23,6 +23,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -253,7 +254,7 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 	m.many.Add(&l.View, row.Set)
 	if l.View.IsGift && l.View.Balance > 0 {
 		found.WithBalance++
-		m.balances[coupon.Currency(l.View.Currency).String()] += l.View.Balance
+		m.balances[money.Currency(l.View.Currency).String()] += l.View.Balance
 	}
 	_, _ = io.WriteString(sum, v.ID+"\n") // hash writes cannot fail
 	return out.Write([]string{row.ID, row.Code, row.Set, row.Was})

@@ -7,9 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/productkeys"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
@@ -52,7 +52,7 @@ func hasItem(v catalog.View, project uint32, id string) bool {
 func isBarcodeColumn(header string) bool { return productkeys.IsBarcodeKey(metadataName(header)) }
 
 func roundPrice(cell, currency string) (text string, changed bool) {
-	unit, err := coupon.ParseCurrency(currency)
+	unit, err := money.ParseCurrency(currency)
 	if err != nil {
 		return cell, false // valueOf rejects the row
 	}

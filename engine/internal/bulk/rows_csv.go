@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/products"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -222,7 +223,7 @@ func isGeneratedColumn(header string) bool {
 func valueOf(c *core.Call, r *fieldnames.Column, cell, currency, dates string) (any, error) {
 	switch r.As {
 	case fieldnames.Money:
-		unit, err := coupon.ParseCurrency(currency)
+		unit, err := money.ParseCurrency(currency)
 		if err != nil {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 		}

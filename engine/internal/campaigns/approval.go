@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -160,8 +160,8 @@ func applyJobThresholds(n *core.PendingChange, rules catalog.Releases, m *catalo
 }
 
 func cappedProduct(amount, count int64) int64 {
-	if count > 0 && amount > coupon.AmountMax/count {
-		return coupon.AmountMax
+	if count > 0 && amount > money.AmountMax/count {
+		return money.AmountMax
 	}
 	return amount * count
 }

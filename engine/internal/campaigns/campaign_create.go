@@ -20,6 +20,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -261,7 +262,7 @@ func (svc *Service) compileCampaignVoucher(c *core.Call, p *catalog.Project, req
 		out.Quantity = limit
 	}
 	if per, ok := w.Redemption.PerCustomer.Get(); ok {
-		if per < 1 || per > coupon.IntMax {
+		if per < 1 || per > money.IntMax {
 			return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher.redemption.per_customer", "must be at least 1")
 		}
 		out.PerCustomer = per
@@ -287,7 +288,7 @@ func (svc *Service) compileCampaignGift(c *core.Call, p *catalog.Project, g *wir
 	if g == nil || !g.Amount.Set || g.Amount.Null {
 		return core.Field(c, wire.KeyInvalidCampaignParams, "voucher.gift.amount", "is required")
 	}
-	if err := coupon.CheckAmount(g.Amount.Value); err != nil {
+	if err := money.CheckAmount(g.Amount.Value); err != nil {
 		return core.Field(c, wire.KeyInvalidCampaignParams, "voucher.gift.amount", "is outside the allowed range for amounts")
 	}
 	if g.Effect != "" && g.Effect != wire.EffectApplyToOrder {

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -57,7 +58,7 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 			// Ignored, as by v1.2.0. Review.Limits reports it.
 		case out.Measure != "":
 			return bad("."+m.Name, "is a second measure; use a separate limit for each")
-		case maximum < 1 || maximum > coupon.AmountMax:
+		case maximum < 1 || maximum > money.AmountMax:
 			return bad("."+m.Name, "must be at least 1")
 		default:
 			out.Measure, out.Most = m.Name, maximum

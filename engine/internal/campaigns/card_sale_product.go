@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +40,7 @@ func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *
 		return bad("campaign", "has cards restricted to their owners, which cannot be sold")
 	case card.MinAmount < 1:
 		return bad("min_amount", "must be at least 1")
-	case card.MaxAmount < card.MinAmount || card.MaxAmount > coupon.AmountMax:
+	case card.MaxAmount < card.MinAmount || card.MaxAmount > money.AmountMax:
 		return bad("max_amount", "must be an amount of at least min_amount")
 	}
 	card.Campaign = m.ID

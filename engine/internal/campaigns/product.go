@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -131,7 +132,7 @@ func (svc *Service) skuUpsert(c *core.Call, parent *catalog.Document, ref string
 				g.Attributes = json.RawMessage(req.Attributes.Value)
 			}
 			if g.Currency != "" {
-				if _, err := coupon.ParseCurrency(g.Currency); err != nil {
+				if _, err := money.ParseCurrency(g.Currency); err != nil {
 					return nil, core.Field(c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
 				}
 			}

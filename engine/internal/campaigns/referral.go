@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -98,12 +99,12 @@ func (svc *Service) compileRefereeReward(c *core.Call, p *catalog.Project, w *wi
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".related_object_parent.id", "must have gift cards or loyalty cards: set the referred customer's discount on the referral code")
 	case w.Type != "" && w.Type != kind:
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".type", "does not match the type of the campaign "+reward.Name+": "+kind)
-	case !ok || amount < 1 || amount > coupon.AmountMax:
+	case !ok || amount < 1 || amount > money.AmountMax:
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".amount", "must be at least 1")
 	default:
-		own := coupon.Points
+		own := money.Points
 		if kind == wire.VoucherGift {
-			if own, err = coupon.ParseCurrency(cmp.Or(reward.Voucher.Currency, p.Currency)); err != nil {
+			if own, err = money.ParseCurrency(cmp.Or(reward.Voucher.Currency, p.Currency)); err != nil {
 				return nil, core.AsWire(c, err)
 			}
 		}

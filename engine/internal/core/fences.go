@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -122,8 +123,8 @@ func (co *Core) RegisterCampaign(ctx context.Context, c *Call, g *ShardGroup, ca
 		Gift: campaign.Voucher.GiftAmount, IsGift: campaign.Voucher.Type == wire.VoucherGift,
 		Ended: campaign.Deleted != 0, Referral: len(campaign.Referral) > 0}
 	if campaign.Voucher.Type == wire.VoucherLoyalty {
-		q.IsGift, q.Currency = true, coupon.Points.Numeric()
-	} else if cur, err := coupon.ParseCurrency(campaign.Voucher.Currency); err == nil {
+		q.IsGift, q.Currency = true, money.Points.Numeric()
+	} else if cur, err := money.ParseCurrency(campaign.Voucher.Currency); err == nil {
 		q.Currency = cur.Numeric()
 	}
 	cmd := shard.AppendCampaign(co.Command(c, shard.KindCampaign, co.CampaignSlot(campaign), Identity{}, campaign.CreatedIndex), &q)

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -22,7 +23,7 @@ func (svc *Service) SetEarlierOrders(ctx context.Context, c core.Call, ref strin
 	if req.Count > earlierOrdersMax {
 		return nil, core.Field(&c, wire.KeyInvalidCustomer, "count", "exceeds the maximum order count")
 	}
-	if coupon.CheckAmount(req.Amount) != nil || req.Count == 0 && req.Amount != 0 {
+	if money.CheckAmount(req.Amount) != nil || req.Count == 0 && req.Amount != 0 {
 		return nil, core.Field(&c, wire.KeyInvalidCustomer, "amount", "is not a valid total for this number of orders")
 	}
 	own := new(orderlines.Cart).ProjectCurrency(domain.ProjectOf(&c, svc.core.Catalog.View()))

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -41,7 +42,7 @@ func (svc *Service) customerCounts(c *core.Call, id coupon.ID, out *wire.Custome
 	r.Gift.RedeemedAmount = n.Gift - n.GiftBack
 	var others []wire.CurrencyAmount
 	for _, currency := range slices.Sorted(maps.Keys(n.Gifts)) {
-		switch name, amount := coupon.Currency(currency).String(), n.Gifts[currency]; {
+		switch name, amount := money.Currency(currency).String(), n.Gifts[currency]; {
 		case name == home:
 			r.Gift.RedeemedAmount += amount
 		case amount != 0:

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -208,7 +209,7 @@ func (r *CodeRef) simulate(l *shard.Look) {
 	l.View = shard.CodeView{Found: true, Project: r.Hypothetical.Project, Campaign: r.Hypothetical.Ordinal, Ordinal: shard.NoCode, Limit: 1,
 		From: shard.AlwaysFrom, Until: shard.AlwaysUntil, Holder: r.Query.Customer}
 	if terms := &r.Hypothetical.Voucher; terms.Type == wire.VoucherGift {
-		currency, _ := coupon.ParseCurrency(terms.Currency) // validated with the campaign
+		currency, _ := money.ParseCurrency(terms.Currency) // validated with the campaign
 		l.View.IsGift, l.View.Balance, l.View.Currency = true, terms.GiftAmount, currency.Numeric()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -41,10 +42,10 @@ func CheckSpec(c *core.Call, sp *shard.Spec) error {
 // CheckLimits validates redemption limits. limit is at least 1 or shard.Unlimited; a perCustomer of
 // 0 means none.
 func CheckLimits(c *core.Call, key, path string, limit, perCustomer int64) error {
-	if limit != shard.Unlimited && (limit < 1 || limit > coupon.IntMax) {
+	if limit != shard.Unlimited && (limit < 1 || limit > money.IntMax) {
 		return core.Field(c, key, path+"redemption.quantity", "must be at least 1, or null for no limit")
 	}
-	if perCustomer < 0 || perCustomer > coupon.IntMax {
+	if perCustomer < 0 || perCustomer > money.IntMax {
 		return core.Field(c, key, path+"redemption.per_customer", "must be at least 1")
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,7 +15,7 @@ import (
 // RenderEarningSource adds the originating order and earning rule to a ledger entry.
 func (svc *Service) RenderEarningSource(rec *shard.Record, entry *shard.Earned, out *wire.Transaction) {
 	out.Details.Balance.OperationType = "AUTOMATIC"
-	switch points := rec.Currency == coupon.Points.Numeric(); {
+	switch points := rec.Currency == money.Points.Numeric(); {
 	case points && rec.Gift > 0:
 		out.Type = wire.PointsAccrual
 	case points:

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,7 +35,7 @@ type LoyaltyTier struct {
 
 // Has reports whether points is in the tier's range.
 func (t *LoyaltyTierContent) Has(points int64) bool {
-	return t.Points.From.Value <= points && points <= t.Points.To.Or(coupon.IntMax)
+	return t.Points.From.Value <= points && points <= t.Points.To.Or(money.IntMax)
 }
 
 // Earns applies the tier's mapping to a rule's points, rounding down.

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -74,8 +75,8 @@ func ReadSchedule(text json.RawMessage) (*discount.Schedule, error) {
 // TierCounters are unreachable limits that count every tier's usage from its creation, for
 // reports and for limits added later.
 var TierCounters = [...]catalog.Limit{
-	{Scope: wire.ScopePerCode, Measure: wire.MeasureRedemptions, Most: coupon.AmountMax},
-	{Scope: wire.ScopePerCode, Measure: wire.MeasureDiscountAmount, Most: coupon.AmountMax},
+	{Scope: wire.ScopePerCode, Measure: wire.MeasureRedemptions, Most: money.AmountMax},
+	{Scope: wire.ScopePerCode, Measure: wire.MeasureDiscountAmount, Most: money.AmountMax},
 }
 
 // IsTierID reports whether text is a promotion tier's ID, and thus its hidden code.

@@ -3,6 +3,7 @@ package domain
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,7 +39,7 @@ func WithFormer(c *core.Call, details []byte) []byte {
 
 // RecordCurrency returns the currency of rec's order, or "" if it had no amount.
 func RecordCurrency(rec *shard.Record) string {
-	if currency := coupon.Currency(rec.Currency).String(); currency != "" {
+	if currency := money.Currency(rec.Currency).String(); currency != "" {
 		return currency
 	}
 	return string(shard.DetailOf(rec.Details, shard.TagOrderCurrency)) // differs from the card's

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -65,7 +66,7 @@ func (v *Views) EachCampaign(project uint32, from, until int64, visit func(campa
 }
 
 //go:noinline
-func (v *Views) EachResult(campaigns []uint32, visit func(index int, currency coupon.Currency, sums views.Results)) error {
+func (v *Views) EachResult(campaigns []uint32, visit func(index int, currency money.Currency, sums views.Results)) error {
 	return unwrap(v).EachResult(campaigns, visit)
 }
 

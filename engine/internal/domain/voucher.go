@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -158,7 +159,7 @@ func CreditsOf(rec *shard.Record) int64 {
 
 // Credits renders the money or points that rec moved.
 func Credits(rec *shard.Record) (*wire.GiftTaken, *wire.LoyaltyCard) {
-	if rec.Currency == coupon.Points.Numeric() {
+	if rec.Currency == money.Points.Numeric() {
 		return nil, &wire.LoyaltyCard{Points: wire.Some(rec.Gift)}
 	}
 	return &wire.GiftTaken{Amount: rec.Gift}, nil

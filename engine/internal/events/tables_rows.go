@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/queues"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -127,7 +128,7 @@ func (r *rowReader) codes(t *touched) (map[shard.CodePlace]*shard.CodeView, erro
 			row.Metadata = append(json.RawMessage(nil), code.Metadata...)
 		}
 		if code.IsGift {
-			cards[place], row.Type, row.Balance, row.Currency = code, wire.VoucherGift, &code.Balance, coupon.Currency(code.Currency).String()
+			cards[place], row.Type, row.Balance, row.Currency = code, wire.VoucherGift, &code.Balance, money.Currency(code.Currency).String()
 			if code.InPoints() {
 				row.Type, row.Currency = wire.VoucherLoyalty, ""
 			}
@@ -172,7 +173,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 	switch {
 	case red.Flags&shard.RecordIsGift == 0:
 		row.DiscountAmount = red.Applied
-	case red.Currency == coupon.Points.Numeric():
+	case red.Currency == money.Points.Numeric():
 		row.Points, taken, row.Currency, row.DiscountAmount = red.Gift, red.Gift, "", red.Applied
 	default:
 		row.GiftAmount, taken = red.Gift, red.Gift
@@ -209,10 +210,10 @@ func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.Code
 	if tx.Details.Redemption != nil {
 		row.RedemptionID = tx.Details.Redemption.ID
 	}
-	if m.rec.Kind != shard.KindImport && m.rec.Currency != coupon.Points.Numeric() {
-		row.Currency = coupon.Currency(m.rec.Currency).String()
+	if m.rec.Kind != shard.KindImport && m.rec.Currency != money.Points.Numeric() {
+		row.Currency = money.Currency(m.rec.Currency).String()
 	} else if m.issued != nil && !cards[*m.issued].InPoints() {
-		row.Currency = coupon.Currency(cards[*m.issued].Currency).String()
+		row.Currency = money.Currency(cards[*m.issued].Currency).String()
 	}
 	r.out.Ledger = append(r.out.Ledger, row)
 	return nil

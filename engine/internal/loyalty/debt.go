@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -95,7 +96,7 @@ func (ly *Loyalty) creditedHolder(rec *shard.Record) (holder coupon.ID) {
 	switch {
 	case rec.Kind == shard.KindCustomer && shard.HasField(rec.Details, shard.TagMerged):
 		holder = shard.MergedInto(nil, rec)[0]
-	case (rec.Kind == shard.KindBalance || rec.Kind == shard.KindRollback) && rec.Currency == coupon.Points.Numeric() && rec.Gift > 0:
+	case (rec.Kind == shard.KindBalance || rec.Kind == shard.KindRollback) && rec.Currency == money.Points.Numeric() && rec.Gift > 0:
 		holder = ly.cardAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
 	}
 

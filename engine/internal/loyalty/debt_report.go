@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -83,7 +83,7 @@ func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (d
 		if card.InPoints() {
 			debt.Type = wire.VoucherLoyalty
 		} else if card.IsGift {
-			debt.Type, debt.Currency = wire.VoucherGift, coupon.Currency(card.Currency).String()
+			debt.Type, debt.Currency = wire.VoucherGift, money.Currency(card.Currency).String()
 		}
 		if debt.Amount > 0 && !card.Deleted {
 			debts = append(debts, debt)

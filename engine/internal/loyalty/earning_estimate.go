@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,7 +47,7 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 		if err != nil {
 			return nil, err
 		}
-		out.Points = min(out.Points+points, coupon.AmountMax)
+		out.Points = min(out.Points+points, money.AmountMax)
 	}
 	return out, nil
 }

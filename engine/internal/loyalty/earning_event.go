@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -124,8 +125,8 @@ func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *earningRu
 		return 0, nil
 	}
 	times := metadataInt(metadata, rate.Property) / rate.Every.Value
-	if times > coupon.AmountMax/max(rate.Points.Value, 1) {
-		return coupon.AmountMax, nil
+	if times > money.AmountMax/max(rate.Points.Value, 1) {
+		return money.AmountMax, nil
 	}
 	return times * rate.Points.Value, nil
 }

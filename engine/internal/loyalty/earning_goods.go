@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -88,7 +88,7 @@ func (o *earningOrder) keptSubtotal(index int, sold *earningOrder) (subtotal int
 
 // subtotalOf returns the subtotal of some of an item's units.
 func (g *earningGoods) subtotalOf(item int, units int64) int64 {
-	part, _ := coupon.MulDivHalfUp(g.subtotals[item], units, max(g.Items[item].Quantity.Value, 1)) // at most the subtotal
+	part, _ := money.MulDivHalfUp(g.subtotals[item], units, max(g.Items[item].Quantity.Value, 1)) // at most the subtotal
 
 	return part
 }

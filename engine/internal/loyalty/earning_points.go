@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -185,8 +185,8 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *earningRu
 		return 0, nil
 	}
 	times := ly.rateBase(r.EarningContent, rate, o, rec) / rate.Every.Value
-	if times > coupon.AmountMax/max(rate.Points.Value, 1) {
-		return coupon.AmountMax, nil
+	if times > money.AmountMax/max(rate.Points.Value, 1) {
+		return money.AmountMax, nil
 	}
 	return times * rate.Points.Value, nil
 }
@@ -230,7 +230,7 @@ func metadataInt(metadata wire.Raw, name string) int64 {
 	if json.Unmarshal(metadata, &members) != nil || json.Unmarshal(members[name], &n) != nil || !(n > 0) {
 		return 0
 	}
-	return int64(math.Min(n, coupon.AmountMax))
+	return int64(math.Min(n, money.AmountMax))
 }
 
 // rateCoversItem reports whether a line is of the products that a rate names. Lines

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -151,12 +151,12 @@ func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *earningRu
 	return then, points, err
 }
 
-// rescale returns points × after ÷ before, rounded up and capped at coupon.AmountMax. before must
+// rescale returns points × after ÷ before, rounded up and capped at money.AmountMax. before must
 // be positive.
 func rescale(points, after, before int64) int64 {
 	times := after / before
-	if times > coupon.AmountMax/max(points, 1) {
-		return coupon.AmountMax
+	if times > money.AmountMax/max(points, 1) {
+		return money.AmountMax
 	}
-	return min(points*times+points-shareOf(points, before-after%before, before), coupon.AmountMax)
+	return min(points*times+points-shareOf(points, before-after%before, before), money.AmountMax)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -187,7 +188,7 @@ func (ly *Loyalty) entryToShare(by *ruleEarnings, points int64) (coupon.ID, erro
 	var closest *shard.Pending
 
 	ly.cardOf(by).EachPending(func(entry shard.Pending) {
-		hasRoom := entry.Amount+points <= coupon.AmountMax
+		hasRoom := entry.Amount+points <= money.AmountMax
 		if hasRoom && (closest == nil || distance(&entry) <= distance(closest)) {
 			closest = &entry
 		}

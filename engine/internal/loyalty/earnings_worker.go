@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -132,7 +132,7 @@ func isChild(rec *shard.Record) bool {
 func movesPoints(rec *shard.Record) bool {
 	isOfCode := rec.Kind == shard.KindRedeem || rec.Kind == shard.KindRollback
 
-	return isOfCode && rec.Flags&shard.RecordIsGift != 0 && rec.Currency == coupon.Points.Numeric()
+	return isOfCode && rec.Flags&shard.RecordIsGift != 0 && rec.Currency == money.Points.Numeric()
 }
 
 // settleRecord applies a stored record to debts, rewards and points. An error is temporary.

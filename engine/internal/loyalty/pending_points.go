@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -139,7 +140,7 @@ func (ly *Loyalty) pendingOf(card *shard.CodeView, p *shard.Pending) wire.Pendin
 
 // ChangePendingPoints adjusts pending points, or cancels them if all is set.
 func (ly *Loyalty) ChangePendingPoints(ctx context.Context, c core.Call, program, member, id string, points wire.Opt[int64], all bool) (*wire.PointsChanged, error) {
-	if n, ok := points.Get(); !all && (!ok || n == 0 || n < -coupon.AmountMax || n > coupon.AmountMax) {
+	if n, ok := points.Get(); !all && (!ok || n == 0 || n < -money.AmountMax || n > money.AmountMax) {
 		return nil, core.Field(&c, wire.KeyInvalidAddBalanceParams, "points", "is required and must not be 0")
 	}
 	act := "cancel"

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -177,7 +178,7 @@ func (ly *Loyalty) priceOf(c *core.Call, reward *catalog.Document, req *wire.Rew
 	switch pays := ly.isCoin(reward); {
 	case pays && points != 0:
 		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "does not apply to pay-with-points rewards: the member chooses how many points to spend")
-	case !pays && (points < 1 || coupon.CheckAmount(points) != nil):
+	case !pays && (points < 1 || money.CheckAmount(points) != nil):
 		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is required and must be at least 1: the cost of the reward")
 	}
 	text, err := json.Marshal(&domain.RewardContent{Points: points})

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,7 +38,7 @@ func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.
 		if !ok || !known {
 			continue
 		}
-		if home, err := coupon.ParseCurrency(v.Project(card.Project).Currency); err == nil && reward.Coin != nil {
+		if home, err := money.ParseCurrency(v.Project(card.Project).Currency); err == nil && reward.Coin != nil {
 			out.Pays = wire.Some(max(out.Pays.Value, pricing.PointsValue(reward.Coin, home, has)))
 		}
 		given, exists := v.CampaignByRef(card.Project, reward.Campaign)

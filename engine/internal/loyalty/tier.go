@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -130,7 +131,7 @@ func readMappings(c *core.Call, field string, input wire.Raw, checkID func(id st
 		case err != nil:
 			reason = "is not a valid mapping: " + err.Error()
 		case m.Type == wire.MappingMultiply && m.Multiplier.Set && m.Multiplier.Value <= multiplierMax && !m.Points.Set:
-		case m.Type == wire.MappingCustom && m.Points.Set && coupon.CheckAmount(m.Points.Value) == nil && !m.Multiplier.Set:
+		case m.Type == wire.MappingCustom && m.Points.Set && money.CheckAmount(m.Points.Value) == nil && !m.Multiplier.Set:
 		default:
 			reason = "must have the type MULTIPLY and a multiplier of 1,000 at most, or the type CUSTOM and points"
 		}

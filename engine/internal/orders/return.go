@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -236,7 +237,7 @@ func (r *ItemReturn) replayOr(rejection error) (shard.Reply, error) {
 // coin returns the smallest refundable amount.
 func (r *ItemReturn) coin() int64 {
 	p := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
-	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.Head.Currency, p.Currency))
+	currency, err := money.ParseCurrency(cmp.Or(r.Sold.Head.Currency, p.Currency))
 	if err != nil {
 		return 1
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -112,7 +112,7 @@ func (r *ItemReturn) extendGoodwill(sale *discount.Sale) (stored int64) {
 	earlier, kept := owed.Sum(all), sale.HeldUnits()
 	for line := range items {
 		sold := max(items[line].Quantity, 1)
-		share, _ := coupon.MulDivHalfUp(shares[line], sold, max(min(kept[line], sold), 1)) // at most the line's cost
+		share, _ := money.MulDivHalfUp(shares[line], sold, max(min(kept[line], sold), 1)) // at most the line's cost
 		all[line] += share
 	}
 

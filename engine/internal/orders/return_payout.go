@@ -10,9 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -95,7 +95,7 @@ func (r *ItemReturn) chargeAllowance(ctx context.Context) (undo func(), err erro
 		return func() {}, svc.orderState.ChargeStoreCredit(ctx, c, project, r.id.Key.Lo, granted, r.Req.Dry)
 	}
 
-	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.Head.Currency, project.Currency))
+	currency, err := money.ParseCurrency(cmp.Or(r.Sold.Head.Currency, project.Currency))
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -196,7 +197,7 @@ func (svc *Service) isIndivisibleReward(red *shard.Record) bool {
 
 func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) error {
 	if amount, ok := req.Amount.Get(); ok {
-		if amount < 1 || amount > coupon.AmountMax {
+		if amount < 1 || amount > money.AmountMax {
 			return core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must be at least 1")
 		}
 		q.Amount = amount

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -98,7 +99,7 @@ func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.Shar
 	}
 	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
 		isOfEarlierRequest := red.Flags&shard.RecordChild != 0 && red.Ref != change.ID
-		if red.Currency != coupon.Points.Numeric() || !isOfEarlierRequest {
+		if red.Currency != money.Points.Numeric() || !isOfEarlierRequest {
 			return nil
 		}
 		now, err := orderstate.CurrentRedemption(g, red.Ref)

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -215,7 +216,7 @@ func currentDiscount(cart *Cart, p *Verdict) (*discount.Discount, coupon.Outcome
 		return nil, coupon.ResourceNotFound
 	case cart.Outcome != coupon.OK:
 		return nil, cart.Outcome
-	case cart.HasOrder && (cart.IsForeign() || d.Currency != coupon.NoCurrency):
+	case cart.HasOrder && (cart.IsForeign() || d.Currency != money.NoCurrency):
 		if d, ok = discountInOrderCurrency(cart, p, d); !ok {
 			return nil, coupon.CurrencyMismatch
 		}

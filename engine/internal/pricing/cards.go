@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -14,7 +15,7 @@ func applyGiftCard(cart *Cart, p *Verdict, applied []*Verdict) coupon.Outcome {
 	v, f := &p.Look.View, &p.Facts
 
 	currency := p.Requested.Gift.Currency
-	asksOtherCurrency := currency != "" && currency != coupon.Currency(v.Currency).String()
+	asksOtherCurrency := currency != "" && currency != money.Currency(v.Currency).String()
 
 	if asksOtherCurrency || mismatchesBudgetCurrency(cart.in, p) {
 		return coupon.CurrencyMismatch
@@ -63,7 +64,7 @@ func requestedPayment(cart *Cart, p *Verdict) (g discount.Gift, requested int64)
 	}
 
 	requested = g.Credits
-	if coupon.CheckAmount(requested) == nil { // the excess need not be available; see shard.Facts.Needs
+	if money.CheckAmount(requested) == nil { // the excess need not be available; see shard.Facts.Needs
 		g.Credits = min(requested, cart.Stack.GiftMaximum(g))
 	}
 
@@ -89,7 +90,7 @@ func offlineCredits(cart *Cart, p *Verdict) int64 {
 func capAtReserved(in *Input, p *Verdict, g *discount.Gift) int64 {
 	v := &p.Look.View
 	if in.isQuote() || in.Change != nil || g.HasCredits || v.OwnReservedBalance == 0 {
-		return coupon.AmountMax
+		return money.AmountMax
 	}
 	g.Balance = min(g.Balance, v.OwnReservedBalance)
 	return v.OwnReservedBalance
@@ -98,7 +99,7 @@ func capAtReserved(in *Input, p *Verdict, g *discount.Gift) int64 {
 // balanceDue returns the most that the next card may pay.
 func balanceDue(cart *Cart) int64 {
 	if !cart.in.Earlier.affectsResult() || cart.in.IsReconciled { // reconciled payments have already happened
-		return coupon.AmountMax
+		return money.AmountMax
 	}
 	now := cart.Stack.Result()
 	own := now.Amount - now.TotalAmount - cart.priorStepsTotal()
@@ -163,7 +164,7 @@ func CardCurrency(p *catalog.Project, campaign *catalog.Campaign) string {
 // IsForeignCard reports whether p is a gift card in a different currency than its campaign.
 func (p *Offer) IsForeignCard(project *catalog.Project) bool {
 	v := &p.Look.View
-	return v.IsGift && !v.InPoints() && p.Campaign != nil && coupon.Currency(v.Currency).String() != CardCurrency(project, p.Campaign)
+	return v.IsGift && !v.InPoints() && p.Campaign != nil && money.Currency(v.Currency).String() != CardCurrency(project, p.Campaign)
 }
 
 // mismatchesBudgetCurrency reports whether such a card is subject to a budget.

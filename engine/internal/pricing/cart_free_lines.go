@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +40,7 @@ func (c *Cart) normalizeFreeItemLines() {
 		cost := ledger.CostOf(line)
 
 		if isEchoed && line.HasAmount {
-			line.Amount, _ = coupon.MulDivHalfUp(line.Amount, bought, line.Quantity) // at most line.Amount
+			line.Amount, _ = money.MulDivHalfUp(line.Amount, bought, line.Quantity) // at most line.Amount
 			items[i].Amount = wire.Some(line.Amount)
 		}
 

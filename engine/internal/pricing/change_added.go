@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Before selection, each held item promotion is reduced to what it can fund, so that it wins no added
@@ -96,7 +96,7 @@ func (w *HeldOffer) ceiling() int64 {
 // bounded only by its limits; see restore.
 func (w *HeldOffer) unitCeiling() int64 {
 	if w.Units == Uncounted || w.Peak.Total > 0 {
-		return coupon.AmountMax
+		return money.AmountMax
 	}
 
 	return w.Units

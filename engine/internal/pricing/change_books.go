@@ -7,9 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -117,7 +117,7 @@ func hasUnitPriceOf(line, held *discount.Item) bool {
 		return true
 	}
 
-	floor, remainder, ok := coupon.MulDiv(ledger.CostOf(held), line.Quantity, held.Quantity)
+	floor, remainder, ok := money.MulDiv(ledger.CostOf(held), line.Quantity, held.Quantity)
 	cost := ledger.CostOf(line)
 
 	return ok && remainder != 0 && (cost == floor || cost == floor+1)

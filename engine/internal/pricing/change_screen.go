@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // screenRetained offers a promotion of the changed order on its original terms.
@@ -29,7 +30,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 		Discount: s.limiter.limitUnits(p, p.Discount.WithUse(use)),
 		Class:    p.class(),
 		Campaign: p.Look.View.Campaign,
-		Budget:   coupon.AmountMax, // checkRetainedUsage caps it instead of removing it
+		Budget:   money.AmountMax, // checkRetainedUsage caps it instead of removing it
 	}
 
 	change.competeAgain(p)
@@ -123,5 +124,5 @@ func (c *cartChange) budgetOfAlternative(p *Verdict) int64 {
 		return p.Held.Peak.Total
 	}
 
-	return cmp.Or(p.Held.Terms.Budget, coupon.AmountMax)
+	return cmp.Or(p.Held.Terms.Budget, money.AmountMax)
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Contest runs selection on an order, as if every offer were eligible and had no limits.
@@ -35,13 +36,13 @@ func (c Contest) Select(promotions []*Offer) []selection.Pick {
 			Discount: withSharingRules(&r.Input, &Verdict{Offer: *p}, p.Discount),
 			Class:    p.class(),
 			Campaign: p.Campaign.Ordinal,
-			Budget:   coupon.AmountMax,
+			Budget:   money.AmountMax,
 		}
 	}
 
 	rows := contestedRows(&r.Cart, &r.memory.bids, len(promotions), func(i int) *Offer { return promotions[i] })
 	for i := range rows {
-		rows[i].discount, rows[i].budget = offers[rows[i].position].Discount, coupon.AmountMax
+		rows[i].discount, rows[i].budget = offers[rows[i].position].Discount, money.AmountMax
 	}
 
 	overrule(&r.Cart, rows)

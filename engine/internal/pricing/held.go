@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -97,10 +98,10 @@ func (h heldPricer) discountByTerms(p *Verdict) {
 	followExchanges(h.cart, p)
 	excludeAddedLines(h.cart, p)
 	d, ok := h.cart.DiscountOf(p)
-	if ok && d.Currency != coupon.NoCurrency {
+	if ok && d.Currency != money.NoCurrency {
 		d, ok = d.In(h.cart.Currency, h.cart.Home)
 	}
-	maximum := int64(coupon.AmountMax)
+	maximum := int64(money.AmountMax)
 	var had []int64 // costly to match, and needed only under a cap
 	if p.Held.capped {
 		maximum, had = p.Held.Remaining, previousLineDiscounts(h.cart, p)
@@ -171,7 +172,7 @@ func reapplyImportedDiscount(cart *Cart, p *Verdict) {
 	}
 	off := p.Held.Remaining
 	if now < before {
-		off, _ = coupon.MulDivHalfUp(off, now, before) // cannot overflow
+		off, _ = money.MulDivHalfUp(off, now, before) // cannot overflow
 	}
 	p.Discount = cart.ApplyImported(off)
 }

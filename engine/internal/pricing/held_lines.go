@@ -3,9 +3,9 @@ package pricing
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // This file assigns a retained code's discount to the lines of a changed order. A return refunds
@@ -141,7 +141,7 @@ func (c *Change) removedUnits(lines []LineDiscount, now []discount.Item) []remov
 		}
 		gone[k] = removedUnits{of: line.Of, units: max(min(units, line.Of.Quantity), 0), line: -1}
 		if gone[k].units > 0 {
-			gone[k].off, _ = coupon.MulDivHalfUp(line.Off, gone[k].units, line.Of.Quantity) // cannot overflow
+			gone[k].off, _ = money.MulDivHalfUp(line.Off, gone[k].units, line.Of.Quantity) // cannot overflow
 		}
 	}
 	return gone
@@ -172,7 +172,7 @@ func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *disc
 			if units == 0 || !fits(g.of, i) {
 				continue
 			}
-			off, _ := coupon.MulDivHalfUp(g.off, units, g.units) // cannot overflow
+			off, _ := money.MulDivHalfUp(g.off, units, g.units) // cannot overflow
 			g.units, g.off, came[i], had[i] = g.units-units, g.off-off, came[i]-units, had[i]+off
 			if g.line >= 0 {
 				had[g.line] -= min(off, had[g.line])

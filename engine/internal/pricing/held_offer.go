@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -46,7 +47,7 @@ type Peak struct {
 
 func (w *HeldOffer) IsCard() bool { return w.Record.Flags&shard.RecordIsGift != 0 }
 
-func (w *HeldOffer) InPoints() bool { return w.Record.Currency == coupon.Points.Numeric() }
+func (w *HeldOffer) InPoints() bool { return w.Record.Currency == money.Points.Numeric() }
 
 func (w *HeldOffer) IsOf(slot uint16, ordinal uint32) bool {
 	return w.Record.ID.Slot == slot && w.Record.Ordinal == ordinal

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -160,8 +160,8 @@ func unitsWorth(amount, full, quantity int64) int64 {
 		return quantity
 	}
 
-	count, _ := coupon.MulDivHalfUp(quantity, amount, full) // at most quantity
-	worth, _ := coupon.MulDivHalfUp(full, count, quantity)  // at most full
+	count, _ := money.MulDivHalfUp(quantity, amount, full) // at most quantity
+	worth, _ := money.MulDivHalfUp(full, count, quantity)  // at most full
 
 	if worth+roundingSlack < amount {
 		count++

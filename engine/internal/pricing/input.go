@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,7 +47,7 @@ type Input struct {
 	UnavailableGifts unavailableGifts
 	Record           Record // nil if the order is not stored
 
-	FixedCurrency  coupon.Currency // of an order with active redemptions
+	FixedCurrency  money.Currency // of an order with active redemptions
 	IsCancelled    bool
 	HasStoredCards bool // the stored order sells gift cards
 

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/metermap"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -37,14 +38,14 @@ func (u *limiter) count(p *Verdict, takes []shard.Take) {
 }
 
 // CountOnly is the maximum of a limit that only counts.
-const CountOnly = coupon.AmountMax
+const CountOnly = money.AmountMax
 
 // budgetLeft returns the most that the code's limits let it discount.
 func (p *Verdict) budgetLeft() int64 { return p.left(shard.MeasureDiscount) }
 
 // left returns what the code's tightest limit of a measure has room for.
 func (p *Verdict) left(measure shard.Measure) int64 {
-	left := int64(coupon.AmountMax)
+	left := int64(money.AmountMax)
 
 	for i, usage := range p.Usages {
 		if usage.Measure == measure && usage.Limit != CountOnly {

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -13,7 +13,7 @@ import (
 // the discount on two. The shard checks the count, and an order that loses a race is evaluated again.
 
 // Uncounted represents the units of a redemption that was made without a unit limit.
-const Uncounted = coupon.AmountMax
+const Uncounted = money.AmountMax
 
 // UnitGrant describes how unit limits affected a code.
 type UnitGrant struct {
@@ -26,7 +26,7 @@ func IsUnitLimit(t shard.Take) bool { return t.Measure == shard.MeasureUnits }
 
 // unitsLeft returns the units that the code may discount, with and without other sessions' reservations.
 func (u *limiter) unitsLeft(p *Verdict) (free, unused int64) {
-	free, unused = coupon.AmountMax, coupon.AmountMax
+	free, unused = money.AmountMax, money.AmountMax
 	p.choosePeriods()
 	for i := range p.Usages {
 		if t := &p.Usages[i]; IsUnitLimit(*t) {
@@ -52,7 +52,7 @@ func heldUnitsLeft(cart *Cart, p *Verdict, free, unused int64) (int64, int64) {
 
 	switch {
 	case held.IsAlternative && keepsTerms:
-		return cmp.Or(held.Terms.Units, coupon.AmountMax), unused
+		return cmp.Or(held.Terms.Units, money.AmountMax), unused
 	case held.IsAlternative:
 		return free, unused
 	case held.WasLimited && keepsTerms, lacksCounter:
@@ -68,7 +68,7 @@ func (u *limiter) limitUnits(p *Verdict, d *discount.Discount) *discount.Discoun
 		return d
 	}
 	free, unused := u.unitsLeft(p)
-	all, limited := d.AtMostUnits(coupon.AmountMax), d.AtMostUnits(free)
+	all, limited := d.AtMostUnits(money.AmountMax), d.AtMostUnits(free)
 	wanted := u.cart.Stack.CountUnits(all)
 	if !u.cart.HasOrder {
 		wanted = 1 // so that a qualification omits a sold-out offer

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // An over-limit amount has no terms, so a change never raises it. It stays on its units, passes to their
@@ -107,7 +108,7 @@ func growthOfCode(applied []*Verdict, code uint64) int64 {
 // dueBesideOverLimit returns the most that the next card may pay in a change that Scrip prices.
 func dueBesideOverLimit(cart *Cart, applied []*Verdict) int64 {
 	if cart.in.Change == nil || cart.in.isReport() || len(cart.in.Change.Held.OverLimit) == 0 {
-		return coupon.AmountMax
+		return money.AmountMax
 	}
 
 	return max(cart.Stack.Result().TotalAmount-retainedOverLimit(cart, applied).Total(), 0)

@@ -4,10 +4,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The shard treats a loyalty card as a gift card in the currency coupon.Points, so points are as
+// The shard treats a loyalty card as a gift card in the currency money.Points, so points are as
 // exact as money. A request names a number of points or a priced reward. The order amount is
 // unaffected unless the reward has an exchange rate.
 
@@ -118,7 +119,7 @@ func reapplyPoints(cart *Cart, p *Verdict) coupon.Outcome {
 
 // rateOf returns the exchange rate as minor units per points. ExchangeRatio is in hundredths of a
 // major unit.
-func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int64) {
+func rateOf(coin *wire.RewardCoin, currency money.Currency) (money, points int64) {
 	money, points = int64(coin.ExchangeRatio.Value), coin.PointsRatio.Value*100
 	for range currency.Exponent() {
 		money *= 10
@@ -127,14 +128,14 @@ func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int6
 }
 
 // PointsValue returns the maximum discount that a number of points buys.
-func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
+func PointsValue(coin *wire.RewardCoin, currency money.Currency, has int64) int64 {
 	money, points := rateOf(coin, currency)
 	worth, _ := ledger.MulDiv(has, money, points)
 	return worth
 }
 
 // PointsCost returns the fewest points that buy an amount.
-func PointsCost(coin *wire.RewardCoin, currency coupon.Currency, amount int64) int64 {
+func PointsCost(coin *wire.RewardCoin, currency money.Currency, amount int64) int64 {
 	money, points := rateOf(coin, currency)
 
 	cost, hasFraction := ledger.MulDiv(amount, points, money)

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Before selection, one price list keeps the others off the units that they share (docs/adr/0083). A product of
@@ -169,7 +169,7 @@ func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) unit
 	}
 
 	isPerUnit := row.discount.IsPerUnit()
-	if isPerUnit && row.budget == coupon.AmountMax {
+	if isPerUnit && row.budget == money.AmountMax {
 		return open.Set()
 	}
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // quotedCart outlines the request of a quote. A reported sale never has the quote's binding, because
@@ -25,7 +25,7 @@ import (
 //	if two lines have the same goods, for each line: metadata u8, amount
 type quotedCart struct {
 	customer uint64 // see customerDigest
-	currency coupon.Currency
+	currency money.Currency
 	lines    []lineOutline
 	codes    []saleterms.Code // parallel to Quote.codes
 }
@@ -95,7 +95,7 @@ func encodeQuotedCart(r *Result) []byte {
 
 func (q *Quote) decodeCart() (*quotedCart, error) {
 	r := binread.New(q.cart)
-	cart := &quotedCart{customer: r.Uvarint(), currency: coupon.Currency(r.Uvarint())}
+	cart := &quotedCart{customer: r.Uvarint(), currency: money.Currency(r.Uvarint())}
 
 	for i := 0; i < q.lines && r.Ok(); i++ {
 		cart.lines = append(cart.lines, lineOutline{goods: r.U16(), quantity: int64(r.Uvarint())})

@@ -3,6 +3,7 @@ package pricing
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // If no quote matches a report, each discount is evaluated as in a checkout and then given the reported
@@ -103,5 +104,5 @@ func discountedUnits(step *discount.Step) (count int64) {
 		count += step.DiscountedUnits(line)
 	}
 
-	return min(count, coupon.AmountMax)
+	return min(count, money.AmountMax)
 }

@@ -2,7 +2,7 @@ package pricing
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +40,7 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 func (s screener) screenRow(row *listedRow, p, trial *Verdict) {
 	switch {
 	case p.Held != nil && (p.IsRunning() || !p.Discount.IsPerUnit()):
-		row.discount, row.budget = p.Discount, coupon.AmountMax
+		row.discount, row.budget = p.Discount, money.AmountMax
 	case p.Held == nil && p.IsAutomaticTier():
 		trial.reset()
 		trial.copyFrom(&p.Offer)

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -209,7 +210,7 @@ func OrderHead(b *Buffer, rec *shard.Record) (wire.OrderCalculated, bool) {
 
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
 func GiftLines(rec *shard.Record, items []wire.OrderItem, res *discount.Result) {
-	o := discount.Order{Amount: rec.Order, HasAmount: true, Coin: coupon.Currency(rec.Currency).Coin()}
+	o := discount.Order{Amount: rec.Order, HasAmount: true, Coin: money.Currency(rec.Currency).Coin()}
 	o.Items = slices.Grow(o.Items, len(items))
 	for i := range items {
 		o.Items = append(o.Items, orderlines.ToItem(&items[i]))

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -145,7 +146,7 @@ func giftOf(code *shard.CodeView, c *catalog.Campaign) *wire.Gift {
 	out := &wire.Gift{
 		Amount: wire.Some(issued), Balance: wire.Some(code.Balance), Debt: code.Debt,
 		SubtractedAmount: wire.Some(issued - code.Balance), LockedBalance: wire.Some(code.ReservedBalance),
-		Effect: "APPLY_TO_ORDER", Currency: coupon.Currency(code.Currency).String(), Origin: domain.OriginName(code.Mask),
+		Effect: "APPLY_TO_ORDER", Currency: money.Currency(code.Currency).String(), Origin: domain.OriginName(code.Mask),
 	}
 	if c != nil && c.Voucher.GiftEffect != "" {
 		out.Effect = c.Voucher.GiftEffect

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -101,7 +102,7 @@ func (svc *Service) guessesOf(p *catalog.Project, campaign *catalog.Campaign, co
 		}
 	}
 	space, _ := pattern.Space()
-	out.GuessesPerHit = wire.Some(int64(min(space/uint64(codes), coupon.IntMax)))
+	out.GuessesPerHit = wire.Some(int64(min(space/uint64(codes), money.IntMax)))
 	out.Warning = domain.GuessWarning(pattern, codes)
 }
 
@@ -150,7 +151,7 @@ func (svc *Service) sampleOrders(ctx context.Context, c core.Call, p *catalog.Pr
 // minorOf returns the minor units per major unit, or 100 for a currency without any.
 func minorOf(p *catalog.Project) int64 {
 	unit := int64(1)
-	if cur, err := coupon.ParseCurrency(p.Currency); err == nil && cur.Exponent() > 0 {
+	if cur, err := money.ParseCurrency(p.Currency); err == nil && cur.Exponent() > 0 {
 		for range cur.Exponent() {
 			unit *= 10
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -77,7 +78,7 @@ func (svc *Service) ResultsOf(ctx context.Context, c *core.Call, p *catalog.Proj
 		}
 	}
 
-	err := svc.domain.Views.EachResult(ordinals, func(i int, currency coupon.Currency, sums views.Results) {
+	err := svc.domain.Views.EachResult(ordinals, func(i int, currency money.Currency, sums views.Results) {
 		addResults(&results[i], cmp.Or(currency.String(), p.Currency), sums)
 	})
 	if err != nil {

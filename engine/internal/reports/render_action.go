@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -102,7 +103,7 @@ func (svc *Service) actionEventData(rec *shard.Record, d *shard.Deed, out *wire.
 	}
 	out.StopURL, out.EndsAt = svc.domain.URLFor(UnsubscribePagePrefix+svc.UnsubscribePageName(d.Customer)), wire.Time(d.At)
 	if d.Amount != 0 {
-		out.Amount, out.Currency = wire.Some(d.Amount), coupon.Currency(code.Currency).String()
+		out.Amount, out.Currency = wire.Some(d.Amount), money.Currency(code.Currency).String()
 	}
 	if d.Sale != (coupon.ID{}) {
 		out.OrderID = svc.core.Secret.FormatID(coupon.PrefixOrder, d.Sale)
@@ -136,7 +137,7 @@ func (svc *Service) cardEventData(d *shard.Deed, out *wire.EventData) error {
 		return err
 	}
 	out.OrderID, out.CardNumber = svc.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()), wire.Some(d.Card+1)
-	out.Amount, out.Currency, out.Error = wire.Some(d.Amount), coupon.Currency(sale.Currency).String(), d.Text
+	out.Amount, out.Currency, out.Error = wire.Some(d.Amount), money.Currency(sale.Currency).String(), d.Text
 	if out.OrderSourceID = string(shard.DetailOf(sale.Details, shard.TagOrderSource)); d.Event == wire.EventCardEnded {
 		out.SpentAmount = wire.Some(card.Amount - d.Amount)
 	}

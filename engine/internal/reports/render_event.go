@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -97,10 +98,10 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
-		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
+		d.Currency = cmp.Or(money.Currency(rec.Currency).String(), p.Currency)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
-		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
+		d.Balance, d.Currency = wire.Some(rec.Balance), money.Currency(rec.Currency).String()
 		d.Debt, d.DebtChange = domain.RenderDebt(rec)
 	}
 
@@ -285,7 +286,7 @@ func eventType(rec *shard.Record) (string, bool) {
 	case shard.KindPending:
 		return eventOfPending(rec), true
 	case shard.KindBalance, shard.KindExpire:
-		if rec.Currency == coupon.Points.Numeric() {
+		if rec.Currency == money.Points.Numeric() {
 			return wire.EventLoyaltyTransaction, true
 		}
 		return wire.EventGiftTransaction, true

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,8 +36,8 @@ func (svc *Service) campaignGifts(c *core.Call, campaign *catalog.Campaign, edge
 	}
 	others := false
 	for i := range all {
-		currency := coupon.Currency(all[i].Currency)
-		if currency == coupon.Points || currency.String() == out.currency {
+		currency := money.Currency(all[i].Currency)
+		if currency == money.Points || currency.String() == out.currency {
 			continue
 		}
 		others = true
@@ -60,7 +60,7 @@ func (svc *Service) campaignGifts(c *core.Call, campaign *catalog.Campaign, edge
 			return out, domain.ViewError(c, err)
 		}
 		for k := range day {
-			if coupon.Currency(day[k].Currency).String() == out.currency {
+			if money.Currency(day[k].Currency).String() == out.currency {
 				out.own[i].Redeemed += day[k].Redeemed
 				out.own[i].Refunded += day[k].Refunded
 			}

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/api/queries"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,11 +46,11 @@ func (svc *Service) Liability(ctx context.Context, c core.Call, q queries.Liabil
 	}
 	for i := range found {
 		l := &found[i]
-		if l.Currency == coupon.Points.Numeric() {
+		if l.Currency == money.Points.Numeric() {
 			continue // points are not a monetary liability
 		}
 		out.Add(&wire.OriginLiability{Origin: domain.OriginNames[l.Origin], CurrencyLiability: wire.CurrencyLiability{
-			Currency: coupon.Currency(l.Currency).String(), Opening: l.Opening, Issued: l.Issued, Added: l.Added, Removed: l.Removed,
+			Currency: money.Currency(l.Currency).String(), Opening: l.Opening, Issued: l.Issued, Added: l.Added, Removed: l.Removed,
 			Redeemed: l.Redeemed, Refunded: l.Refunded, Deleted: l.Deleted, Closing: l.Closing,
 			IssuedSold: l.IssuedSold, AddedSold: l.AddedSold, AddedGoodwill: l.AddedGoodwill, AddedReplaced: l.AddedReplaced,
 			RemovedCanceled: l.RemovedCanceled, RemovedReplaced: l.RemovedReplaced}})

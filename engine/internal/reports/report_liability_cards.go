@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/csvout"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -86,7 +87,7 @@ func (svc *Service) OwedCardsCSV(ctx context.Context, c core.Call, q queries.Owe
 }
 
 func liabilityCells(k *wire.OwedCard) []string {
-	in, _ := coupon.ParseCurrency(k.Currency) // always valid
+	in, _ := money.ParseCurrency(k.Currency) // always valid
 	return []string{k.Code, k.VoucherID, k.Campaign, k.Origin, k.CreatedAt.String(), k.ExpirationDate.String(),
 		k.Currency, in.Decimal(k.Owed)}
 }
@@ -146,7 +147,7 @@ func (o *liabilityScan) next(ctx context.Context, out []wire.OwedCard, maximum i
 func (o *liabilityScan) render(v catalog.View, card *views.OwedCard) wire.OwedCard {
 	code := &card.View
 	out := wire.OwedCard{VoucherID: o.e.domain.VoucherID(code.Slot, code.Ordinal), Code: string(code.Code), Origin: domain.OriginNames[code.Mask.Origin()],
-		Currency: coupon.Currency(code.Currency).String(), Owed: card.Owed, CreatedAt: wire.Time(code.Created), Deleted: code.Deleted}
+		Currency: money.Currency(code.Currency).String(), Owed: card.Owed, CreatedAt: wire.Time(code.Created), Deleted: code.Deleted}
 	if o.mask != nil {
 		out.Code = o.mask(out.Code)
 	}

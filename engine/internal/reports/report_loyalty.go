@@ -2,7 +2,7 @@ package reports
 
 import (
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,7 +17,7 @@ func (svc *Service) loyaltySummary(program *catalog.Campaign, members int64) (*w
 
 	out := &wire.LoyaltySummary{Members: members}
 	for _, fund := range funds {
-		if coupon.Currency(fund.Currency) != coupon.Points {
+		if money.Currency(fund.Currency) != money.Points {
 			continue
 		}
 

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -153,7 +154,7 @@ func (svc *Service) countUses(ctx context.Context, m *catalog.Campaign, sum code
 			default:
 				sum.until = min(sum.until, v.Until)
 			}
-			if limit == shard.Unlimited || limit > coupon.IntMax-all {
+			if limit == shard.Unlimited || limit > money.IntMax-all {
 				return sum, nil
 			}
 			all, left, q.After = all+max(limit, l.View.Used), left+max(0, limit-l.View.Used), page.At[i]

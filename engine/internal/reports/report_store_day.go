@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -88,7 +88,7 @@ func (svc *Service) daySums(ctx context.Context, c *core.Call, date string, want
 }
 
 func (svc *Service) dayRow(v catalog.View, p *catalog.Project, key views.TakingsOf, t *views.Takings) wire.DayRow {
-	in := coupon.Currency(key.Currency)
+	in := money.Currency(key.Currency)
 	if key.Currency == 0 {
 		in = new(orderlines.Cart).ProjectCurrency(p)
 	}

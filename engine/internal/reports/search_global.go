@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -107,7 +108,7 @@ func (f *finder) addCode(v *wire.Voucher, by string) {
 // addDeleted adds a deleted card, which has no outstanding balance.
 func (f *finder) addDeleted(card *shard.CodeView, by string) {
 	f.out = append(f.out, wire.Found{Object: "voucher", ID: f.e.domain.VoucherID(card.Slot, card.Ordinal), By: by, Code: string(card.Code),
-		Status: lists.FoundDeleted, Currency: coupon.Currency(card.Currency).String(), CreatedAt: wire.Time(card.Created)})
+		Status: lists.FoundDeleted, Currency: money.Currency(card.Currency).String(), CreatedAt: wire.Time(card.Created)})
 }
 
 // suffix finds codes by their last characters.

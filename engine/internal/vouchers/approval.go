@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -120,7 +120,7 @@ func (svc *Service) checkTopUpApproval(c *core.Call, l *shard.Look, req *wire.Ba
 	if len(code) >= 2*CodeEndChars {
 		n.About.Name += string(code[len(code)-CodeEndChars:])
 	}
-	n.Money, n.Currency = amount, coupon.Currency(v.Currency).String()
+	n.Money, n.Currency = amount, money.Currency(v.Currency).String()
 	n.Changes = []wire.RequestChange{{Field: "balance", Before: fmt.Append(nil, v.Balance), After: fmt.Append(nil, v.Balance+amount)}}
 	if req.Goodwill {
 		n.Changes = append(n.Changes, ChangeTo("goodwill", req.Reason))

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -46,7 +47,7 @@ func (svc *Service) CardsAuditEntry(rec *shard.Record) (*catalog.Note, error) {
 	if rec.Kind == shard.KindCreate {
 		n.Event, n.Object = "voucher.created", svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal)
 		if rec.Flags&shard.RecordIsGift != 0 {
-			given[coupon.Currency(rec.Currency).String()] = rec.Gift
+			given[money.Currency(rec.Currency).String()] = rec.Gift
 		}
 	} else {
 		codes := shard.Published(nil, rec)
@@ -56,7 +57,7 @@ func (svc *Service) CardsAuditEntry(rec *shard.Record) (*catalog.Note, error) {
 				return nil, err
 			}
 			if l.View.Found && l.View.IsGift {
-				given[coupon.Currency(l.View.Currency).String()] += l.View.Balance
+				given[money.Currency(l.View.Currency).String()] += l.View.Balance
 			}
 			n.Event, n.Object = "voucher.published", svc.domain.VoucherID(place.Slot, place.Ordinal)
 		}
@@ -163,7 +164,7 @@ func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) err
 				continue
 			}
 			if err := shard.EachIssued(&rec, func(s shard.Issued) error {
-				given[coupon.Currency(s.Currency).String()] += s.Amount
+				given[money.Currency(s.Currency).String()] += s.Amount
 				return nil
 			}); err != nil {
 				return err

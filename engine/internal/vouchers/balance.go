@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -83,7 +84,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	out, of, err := svc.RenderBalance(&c, r.Group, reply.Seq)
 	if err == nil {
 		if out.Replayed = reply.Replayed; amount > 0 {
-			out.Notice = domain.JoinSentences(minorUnitNotice(coupon.Currency(l.View.Currency), amount), svc.orders.UnspendableNotice(&l.View))
+			out.Notice = domain.JoinSentences(minorUnitNotice(money.Currency(l.View.Currency), amount), svc.orders.UnspendableNotice(&l.View))
 		}
 		if !out.Replayed {
 			svc.auditOwnBalanceChange(ctx, &c, of, out)
@@ -96,7 +97,7 @@ func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
 	switch amount := req.Amount.Or(0); {
 	case amount == 0:
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is required and must not be 0")
-	case amount < -coupon.AmountMax || amount > coupon.AmountMax:
+	case amount < -money.AmountMax || amount > money.AmountMax:
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is outside the allowed range for amounts")
 	case amount < 0 && req.Goodwill:
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "must be at least 1")
@@ -127,7 +128,7 @@ func (svc *Service) describeBalance(c *core.Call, g *core.ShardGroup, v *shard.C
 	}
 	left, locked, currency := int64(0), int64(0), "" // points have none
 	if w := card.Gift; w != nil {
-		left, locked, currency = w.Balance.Or(0), w.LockedBalance.Or(0), coupon.Currency(v.Currency).String()
+		left, locked, currency = w.Balance.Or(0), w.LockedBalance.Or(0), money.Currency(v.Currency).String()
 	} else if w := card.LoyaltyCard; w != nil {
 		left, locked = w.Balance.Or(0), w.LockedBalance.Or(0)
 	}
@@ -191,7 +192,7 @@ func (svc *Service) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.T
 	out.Details.Balance = wire.TransactionBalance{Type: balanceType(rec), Total: rec.Balance, Amount: domain.CreditsOf(rec), Object: "balance",
 		Balance: rec.Balance, OperationType: operation, RelatedObject: wire.ObjectRef{Type: "voucher", ID: out.VoucherID}}
 	out.Details.Balance.Debt, out.Details.Balance.DebtChange = domain.RenderDebt(rec)
-	if rec.Currency == coupon.Points.Numeric() {
+	if rec.Currency == money.Points.Numeric() {
 		out.Type = pointEntries[out.Type]
 		out.Details.Balance.Points = wire.Some(out.Details.Balance.Amount)
 	}

@@ -3,13 +3,13 @@ package vouchers
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // minorUnitNotice warns about a fraction of the smallest coin, which suggests a unit mistake: 50 is half a
 // forint.
-func minorUnitNotice(currency coupon.Currency, amount int64) string {
+func minorUnitNotice(currency money.Currency, amount int64) string {
 	coin := currency.Coin()
 	if amount%coin == 0 {
 		return ""
@@ -21,7 +21,7 @@ func giftMinorUnitNotice(g *wire.Gift) string {
 	if g == nil {
 		return ""
 	}
-	currency, err := coupon.ParseCurrency(g.Currency)
+	currency, err := money.ParseCurrency(g.Currency)
 	if err != nil { // points
 		return ""
 	}

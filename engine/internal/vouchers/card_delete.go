@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -42,7 +42,7 @@ func checkDeletable(c *core.Call, card *shard.CodeView) error {
 		return err
 	}
 
-	return Balances{coupon.Currency(card.Currency).String(): card.Balance}.CheckForfeit(c, c.Force)
+	return Balances{money.Currency(card.Currency).String(): card.Balance}.CheckForfeit(c, c.Force)
 }
 
 // BalancesOf returns what a campaign's cards hold, including every acknowledged change.
@@ -60,7 +60,7 @@ func (svc *Service) BalancesOf(ctx context.Context, c *core.Call, campaign *cata
 
 	balances := Balances{}
 	for i := range found {
-		balances[coupon.Currency(found[i].Currency).String()] += found[i].Closing
+		balances[money.Currency(found[i].Currency).String()] += found[i].Closing
 	}
 
 	return balances, nil

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +19,7 @@ func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherC
 	v := svc.core.Catalog.View()
 	p, shown := v.Project(card.Project), svc.render.FullVoucher(v, card)
 	w := &wire.VoucherCreate{Type: wire.VoucherGift, CampaignID: shown.CampaignID, DrawPIN: shown.HasPIN,
-		Gift:     &wire.Gift{Amount: wire.Some[int64](0), Currency: coupon.Currency(card.Currency).String(), Origin: domain.OriginNames[card.Mask.Origin()]},
+		Gift:     &wire.Gift{Amount: wire.Some[int64](0), Currency: money.Currency(card.Currency).String(), Origin: domain.OriginNames[card.Mask.Origin()]},
 		Category: string(card.Category), AdditionalInfo: string(card.Info), Metadata: card.Metadata,
 		HolderOnly: wire.Some(card.Mask&shard.SpecHolderOnly != 0)}
 	if card.From != shard.AlwaysFrom {

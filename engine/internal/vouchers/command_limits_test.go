@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,16 +57,16 @@ func TestOversizedInputIsRejected(t *testing.T) {
 		if err != nil {
 			t.Errorf("6 KB of a customer's metadata: %v", err)
 		}
-		for _, amount := range []int64{coupon.AmountMax + 1, -coupon.AmountMax - 1} {
+		for _, amount := range []int64{money.AmountMax + 1, -money.AmountMax - 1} {
 			_, err = w.Vouchers.ChangeBalance(ctx, w.Call, "CARD", &wire.BalanceChange{Amount: wire.Some(amount)})
 			alive("balance", err)
 		}
 		red := w.Redeem("CARD", `,"order":{"amount":10}`)
-		_, err = w.Orders.Rollback(ctx, w.Call, red.ID, &wire.RollbackRequest{Amount: wire.Some[int64](coupon.AmountMax + 1)})
+		_, err = w.Orders.Rollback(ctx, w.Call, red.ID, &wire.RollbackRequest{Amount: wire.Some[int64](money.AmountMax + 1)})
 		alive("rollback", err)
 		for name, limit := range map[string]wire.RedemptionLimit{
-			"quantity":     {Quantity: wire.Some[int64](coupon.IntMax + 1)},
-			"per customer": {PerCustomer: wire.Some[int64](coupon.IntMax + 1)},
+			"quantity":     {Quantity: wire.Some[int64](money.IntMax + 1)},
+			"per customer": {PerCustomer: wire.Some[int64](money.IntMax + 1)},
 		} {
 			_, err = w.Vouchers.AddVoucher(ctx, w.Call, "Bounds", "", &wire.VoucherCreate{Redemption: limit})
 			alive(name, err)

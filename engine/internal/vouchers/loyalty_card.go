@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -59,7 +59,7 @@ func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCrea
 	if _, err := redemption.PointsOf(c, &wire.LoyaltyCard{Points: wire.Opt[int64]{Value: card.initial, Set: card.set}}, wire.KeyInvalidVoucher, "loyalty_card"); err != nil {
 		return err
 	}
-	card.fill(sp, coupon.Points.Numeric())
+	card.fill(sp, money.Points.Numeric())
 	return nil
 }
 
@@ -70,7 +70,7 @@ var pointEntries = map[string]string{
 }
 
 func balanceType(rec *shard.Record) string {
-	if rec.Currency == coupon.Points.Numeric() {
+	if rec.Currency == money.Points.Numeric() {
 		return wire.BalanceLoyalty
 	}
 	return wire.BalanceGift

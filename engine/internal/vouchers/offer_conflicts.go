@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -93,7 +94,7 @@ func (o *offerTerms) conflicts() []string {
 
 // currencyConflict finds a currency of the discount in which a budget or rule declines every order.
 func (o *offerTerms) currencyConflict() string {
-	currencies := []coupon.Currency{o.discount.Currency}
+	currencies := []money.Currency{o.discount.Currency}
 	for _, amount := range o.discount.Amounts {
 		currencies = append(currencies, amount.Currency)
 	}
@@ -101,7 +102,7 @@ func (o *offerTerms) currencyConflict() string {
 	hasBudget := o.lowestLimit(wire.MeasureDiscountAmount).set || o.lowestLimit(wire.MeasureOrderAmount).set
 
 	for _, currency := range currencies {
-		if currency == coupon.NoCurrency || currency.String() == o.home {
+		if currency == money.NoCurrency || currency.String() == o.home {
 			continue
 		}
 
@@ -119,7 +120,7 @@ func (o *offerTerms) currencyConflict() string {
 
 // homeDiscount returns the discount for orders in the project's currency, if it has one.
 func (o *offerTerms) homeDiscount() (*discount.Discount, bool) {
-	home, err := coupon.ParseCurrency(o.home)
+	home, err := money.ParseCurrency(o.home)
 	if err != nil {
 		return nil, false
 	}

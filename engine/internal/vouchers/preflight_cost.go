@@ -6,8 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,7 +86,7 @@ func (svc *Service) withinLimits(p *catalog.Project, campaign *catalog.Campaign,
 
 // maxPerUse returns the maximum discount per use, or a card's initial balance.
 func (svc *Service) maxPerUse(v catalog.View, p *catalog.Project, campaign *catalog.Campaign) (each bound) {
-	home, err := coupon.ParseCurrency(p.Currency)
+	home, err := money.ParseCurrency(p.Currency)
 	if err != nil {
 		return each
 	}
@@ -112,7 +112,7 @@ func (svc *Service) maxPerUse(v catalog.View, p *catalog.Project, campaign *cata
 
 // maxDiscount returns the maximum of an encoded discount on one order.
 func maxDiscount(benefit []byte, p *catalog.Project) (each bound) {
-	home, unknown := coupon.ParseCurrency(p.Currency)
+	home, unknown := money.ParseCurrency(p.Currency)
 	if d, _, err := discount.DecodeDiscount(benefit); err == nil && unknown == nil && len(benefit) > 0 {
 		each.value, each.set = d.Most(home)
 	}
@@ -140,10 +140,10 @@ func (svc *Service) periodsOf(period string, campaign *catalog.Campaign, zone *t
 	return max(n, 1), true
 }
 
-// saturatingMul returns a*b, capped at coupon.IntMax.
+// saturatingMul returns a*b, capped at money.IntMax.
 func saturatingMul(a, b int64) int64 {
-	if hi, lo := bits.Mul64(uint64(max(a, 0)), uint64(max(b, 0))); hi == 0 && lo < coupon.IntMax {
+	if hi, lo := bits.Mul64(uint64(max(a, 0)), uint64(max(b, 0))); hi == 0 && lo < money.IntMax {
 		return int64(lo)
 	}
-	return coupon.IntMax
+	return money.IntMax
 }

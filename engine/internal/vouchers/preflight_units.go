@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/checkout/declines"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -93,7 +93,7 @@ func (svc *Service) maxOnUnit(v catalog.View, p *catalog.Project, offer *offerTe
 
 	price := svc.highestPrice(v, p, offer.discountedProducts())
 	if !price.set {
-		price.value = coupon.AmountMax
+		price.value = money.AmountMax
 	}
 
 	// Only an amount off is bounded at any price.

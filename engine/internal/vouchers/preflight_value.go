@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/codepool"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,8 +32,8 @@ func (w *codeValue) add(uses, each bound) {
 	if uses.set && uses.value == 0 {
 		return
 	}
-	w.uses = bound{min(w.uses.value+uses.value, coupon.IntMax), w.uses.set && uses.set}
-	w.all = bound{min(w.all.value+saturatingMul(uses.value, each.value), coupon.IntMax), w.all.set && uses.set && each.set}
+	w.uses = bound{min(w.uses.value+uses.value, money.IntMax), w.uses.set && uses.set}
+	w.all = bound{min(w.all.value+saturatingMul(uses.value, each.value), money.IntMax), w.all.set && uses.set && each.set}
 	w.each = bound{max(w.each.value, each.value), w.each.set && each.set}
 }
 

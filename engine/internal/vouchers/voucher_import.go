@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -139,8 +140,8 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 	switch {
 	case named > uses:
 		return reject("redemption.redeemed_by", "lists %d uses, but the total is %d", named, uses)
-	case uses > coupon.IntMax:
-		return reject("redemption.redeemed_quantity", "must be at most %d", int64(coupon.IntMax))
+	case uses > money.IntMax:
+		return reject("redemption.redeemed_quantity", "must be at most %d", int64(money.IntMax))
 	case len(by) > coupon.CarriedCustomersMax:
 		return reject("redemption.redeemed_by", "has more than %d customers", coupon.CarriedCustomersMax)
 	case sp.Opening == nil && domain.VoucherKind(campaign, w) != wire.VoucherDiscount:

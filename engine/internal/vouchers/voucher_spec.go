@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -131,11 +132,11 @@ func (svc *Service) compileGift(c *core.Call, p *catalog.Project, campaign *cata
 	case currency == "":
 		currency = p.Currency
 	}
-	cur, err := coupon.ParseCurrency(currency)
+	cur, err := money.ParseCurrency(currency)
 	if err != nil {
 		return core.Field(c, wire.KeyInvalidGift, "gift.currency", "is not an ISO 4217 currency code")
 	}
-	if err := coupon.CheckAmount(card.initial); err != nil {
+	if err := money.CheckAmount(card.initial); err != nil {
 		return core.Field(c, wire.KeyInvalidGift, "gift.amount", "is outside the allowed range for amounts")
 	}
 	card.opens = card.opens || g.Origin == wire.OriginBrought
@@ -162,7 +163,7 @@ func (svc *Service) compileLimits(c *core.Call, campaign *catalog.Campaign, w *w
 		sp.Limit = limit
 	}
 	if per, ok := w.Redemption.PerCustomer.Get(); ok {
-		if per < 1 || per > coupon.IntMax {
+		if per < 1 || per > money.IntMax {
 			return core.Field(c, wire.KeyInvalidVoucher, "redemption.per_customer", "must be at least 1")
 		}
 		sp.Mask |= shard.SpecPerCustomer

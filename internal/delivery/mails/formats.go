@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Forms holds a language's amount and date formats.
@@ -64,11 +64,11 @@ func formatTime(form string, t time.Time) string {
 }
 
 // Money formats an amount given in minor units.
-func (f Forms) Money(currency coupon.Currency, amount int64) string {
+func (f Forms) Money(currency money.Currency, amount int64) string {
 	return strings.Replace(currency.Decimal(amount), ".", f.Decimal, 1) + " " + currency.String()
 }
 
 // Percent formats p with a percent sign.
-func (f Forms) Percent(p coupon.Percent) string {
+func (f Forms) Percent(p money.Percent) string {
 	return strings.Replace(p.String(), ".", f.Decimal, 1) + " %"
 }

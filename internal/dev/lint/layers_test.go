@@ -14,7 +14,7 @@ var layers = [][]string{
 	{"internal/sys/clock", "internal/catalog/timespan", "internal/discount/units", "internal/sys/idfilter", "internal/sys/loglimit", "internal/sys/tracing", "internal/sys/invariant", "httpapi/internal/uring", "internal/sys/workerpool", "internal/sys/serial", "internal/sys/prefetch", "internal/api/dryrun", "internal/sys/slab", "internal/sys/machine", "internal/encoding/binread", "internal/catalog/btree", "internal/text/spelling", "internal/i18n/messages", "internal/encoding/csvout", "internal/catalog/campaignfield", "internal/importer/vocabulary", "internal/encoding/crc32c", "internal/encoding/codeimage", "internal/sys/certfiles", "packaging/monitoring", "docs"},
 	{"internal/importer/dialect", "internal/text/columnname", "internal/text/datetext", "internal/text/productkeys", "internal/sys/arena", "internal/sys/cpugate", "internal/storage/durable", "internal/storage/guardfs", "internal/storage/diskspace", "httpapi/internal/apidocs"},
 	{"internal/storage/blobstore", "internal/storage/checkpoint", "internal/storage/pace"},
-	{"internal/coupon"},
+	{"internal/coupon", "internal/money"},
 	{"internal/journal/codec", "internal/sys/metermap", "internal/journal/retired", "internal/discount/owed", "engine/internal/orders/settlement", "internal/coupon/ordersize", "internal/importer/csvrows", "internal/importer/extsort"},
 	{"internal/journal", "wire", "internal/sys/indexset", "internal/importer/spreadsheet"},
 	{"internal/importer/codefile"},

@@ -26,7 +26,7 @@ func currencySource() ([]byte, error) {
 		return nil, err
 	}
 	var b bytes.Buffer
-	b.WriteString(header("github.com/bojanz/currency, CLDR " + currency.CLDRVersion))
+	b.WriteString(header("money", "github.com/bojanz/currency, CLDR "+currency.CLDRVersion))
 	b.WriteString("// currencyTable is every currency in order of its code.\n")
 	fmt.Fprintf(&b, "var currencyTable = [...]currencyRow{\n")
 	for _, row := range rows {

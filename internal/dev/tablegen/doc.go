@@ -1,8 +1,8 @@
-// Tablegen generates package coupon's Unicode and ISO 4217 tables. They determine hashes and
+// Tablegen generates the Unicode tables of package coupon and the ISO 4217 table of package money. They determine hashes and
 // amounts, so they must not change with library upgrades. It also generates currency digits for the
 // web UI, since browsers disagree on them.
 //
-//	go run ./internal/dev/tablegen -out coupon -pages web/src [-check]
+//	go run ./internal/dev/tablegen -out internal -pages web/src [-check]
 //
 // With -check, it fails on outdated files instead of writing them.
 //

@@ -20,7 +20,7 @@ const frozenUnicode = "15.0.0"
 var errOtherUnicode = errors.New("the tables are frozen at Unicode " + frozenUnicode)
 
 func main() {
-	out := flag.String("out", ".", "directory of package coupon")
+	out := flag.String("out", "..", "parent directory of the packages coupon and money")
 	pages := flag.String("pages", "../../web/src", "directory of the pages' sources")
 	check := flag.Bool("check", false, "write nothing, fail when a file is not current")
 	flag.Parse()
@@ -36,7 +36,7 @@ func run(dir, pages string, check bool, notes io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := writeOrCheck(filepath.Join(dir, "currency_table.go"), currencies, check); err != nil {
+	if err := writeOrCheck(filepath.Join(dir, "money", "currency_table.go"), currencies, check); err != nil {
 		return err
 	}
 	digits, err := pagesSource()
@@ -55,7 +55,7 @@ func run(dir, pages string, check bool, notes io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return writeOrCheck(filepath.Join(dir, "unicode_tables.go"), tables, check)
+	return writeOrCheck(filepath.Join(dir, "coupon", "unicode_tables.go"), tables, check)
 }
 
 // checkEdition enforces U2.

@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	coupon = "../../coupon"
-	pages  = "../../../web/src"
+	packages = "../.."
+	pages    = "../../../web/src"
 )
 
 // U1, and that what is checked in is what the generator writes.
 func TestCheckedInTablesAreCurrent(t *testing.T) {
 	var notes bytes.Buffer
-	if err := run(coupon, pages, true, &notes); err != nil {
+	if err := run(packages, pages, true, &notes); err != nil {
 		t.Error(err)
 	}
 	if skipped := notes.Len() > 0; skipped != (unicode.Version != frozenUnicode) {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Divide divides amount in proportion to the weights, by largest remainder with ties in order. An
@@ -22,7 +22,7 @@ func Divide(amount int64, weights []int64, coin int64) []int64 {
 	remainders, ranking := make([]int64, len(weights)), make([]int, len(weights))
 
 	for i, weight := range weights {
-		coins, remainder, ok := coupon.MulDiv(amount/coin, weight, whole)
+		coins, remainder, ok := money.MulDiv(amount/coin, weight, whole)
 		if !ok {
 			panic("M5: a share exceeds the whole")
 		}
@@ -45,7 +45,7 @@ func Prorate(amount, part, whole int64) int64 {
 		return amount
 	}
 
-	share, ok := coupon.MulDivHalfUp(amount, part, whole)
+	share, ok := money.MulDivHalfUp(amount, part, whole)
 	if !ok {
 		panic("M5: a part of a line exceeds the line")
 	}

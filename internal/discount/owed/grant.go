@@ -3,7 +3,7 @@ package owed
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Grant is what one offer gives an order.
@@ -19,11 +19,11 @@ type Gift struct {
 	Count, Cost int64
 }
 
-// WithCount returns another number of the gift's units, for at most coupon.AmountMax.
+// WithCount returns another number of the gift's units, for at most money.AmountMax.
 func (g Gift) WithCount(count int64) Gift {
-	cost, ok := coupon.MulDivHalfUp(g.Cost, count, g.Count)
+	cost, ok := money.MulDivHalfUp(g.Cost, count, g.Count)
 	if !ok {
-		cost = coupon.AmountMax
+		cost = money.AmountMax
 	}
 
 	g.Count, g.Cost = count, cost

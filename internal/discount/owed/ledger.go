@@ -3,7 +3,7 @@ package owed
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Ledger lists what was paid and discounted for the units that a customer holds.
@@ -127,7 +127,7 @@ func (l *Ledger) DiscountedUnits() []int64 {
 
 	for _, entry := range l.Entries {
 		for i := range units {
-			units[i] = min(units[i]+entry.Units[i], coupon.AmountMax)
+			units[i] = min(units[i]+entry.Units[i], money.AmountMax)
 		}
 	}
 

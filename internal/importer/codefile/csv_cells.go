@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/datetext"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
@@ -168,7 +168,7 @@ func (a *analyzer) digits(currency string) int {
 }
 
 func exponent(currency string) int {
-	c, _ := coupon.ParseCurrency(currency) // the zero currency has exponent 0
+	c, _ := money.ParseCurrency(currency) // the zero currency has exponent 0
 	return c.Exponent()
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
@@ -54,7 +54,7 @@ func (d decimal) scaled(digits int) (int64, bool) {
 		d.digits /= 10
 	}
 	by := pow10(digits - d.places)
-	return d.digits * by, d.digits <= coupon.AmountMax/by
+	return d.digits * by, d.digits <= money.AmountMax/by
 }
 
 // placesMax limits decimal places. Some databases write 50.000000.
@@ -259,7 +259,7 @@ var currencySymbols = map[string]string{
 
 // currenciesOf returns the space-separated candidate currencies for a symbol, or "".
 func currenciesOf(sign string) string {
-	if c, err := coupon.ParseCurrency(sign); err == nil {
+	if c, err := money.ParseCurrency(sign); err == nil {
 		return c.String()
 	}
 	if all := currencySymbols[strings.ToLower(sign)]; all != "" {
@@ -274,7 +274,7 @@ func currenciesOf(sign string) string {
 
 // matchCurrency returns the currency code if it agrees with the symbol.
 func matchCurrency(code, sign string) string {
-	c, err := coupon.ParseCurrency(code)
+	c, err := money.ParseCurrency(code)
 	if err != nil || !vocabulary.Has(currenciesOf(strings.TrimSpace(sign)), c.String()) {
 		return ""
 	}

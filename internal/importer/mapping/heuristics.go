@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -135,7 +135,7 @@ func (l *Codes) Ask(t *Talk) {
 // the project's. Codes that are also words, such as ALL, do not count as foreign on their own.
 func (l *Codes) hasForeignCurrencies(c *column) bool {
 	isCurrency := func(v *value) bool {
-		_, err := coupon.ParseCurrency(strings.ToUpper(v.key))
+		_, err := money.ParseCurrency(strings.ToUpper(v.key))
 		return err == nil
 	}
 	named := slices.Contains(vocabulary.Words(c.header), "currency")

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/productkeys"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -32,14 +32,14 @@ type Plan struct {
 type PlanOptions struct {
 	Map      []string
 	Saved    map[string]wire.ImportAnswer
-	Currency coupon.Currency
+	Currency money.Currency
 }
 
 type planReader struct {
 	Plan
 	talk     *Talk
 	layout   planLayout
-	currency coupon.Currency
+	currency money.Currency
 
 	unused       unusedCells
 	roundedLines []int // one for each cell

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -154,7 +154,7 @@ func (a *cartAssembler) finish() error {
 	if a.cart.Bad == "" {
 		a.settleAmounts()
 	}
-	if coupon.CheckAmount(a.cart.Amount) != nil {
+	if money.CheckAmount(a.cart.Amount) != nil {
 		a.cart.fail(a.cart.Line, "the order total is outside the allowed range for amounts")
 	}
 
@@ -249,7 +249,7 @@ func (r *row) addCartItem(lines *Order, units, amount int64) {
 		lines.addItem(r.get(itemID), r.get(itemName), units, amount)
 	}
 
-	if coupon.CheckAmount(lines.lineSum) != nil {
+	if money.CheckAmount(lines.lineSum) != nil {
 		lines.fail(r.line, "the order total is outside the allowed range for amounts")
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,11 +28,11 @@ func (r *row) money(o *Order, fld field, cell string) int64 {
 	if r.format.minor {
 		return r.count(o, fld, text)
 	}
-	if amount, ok := plainCents(text); ok && r.hasCents(o.Currency) && coupon.CheckAmount(amount) == nil {
+	if amount, ok := plainCents(text); ok && r.hasCents(o.Currency) && money.CheckAmount(amount) == nil {
 		return amount
 	}
 	amount, problem := r.major(text, o.Currency)
-	if problem == "" && coupon.CheckAmount(amount) != nil {
+	if problem == "" && money.CheckAmount(amount) != nil {
 		problem = "is outside the allowed range for amounts"
 	}
 	if problem != "" {
@@ -90,7 +90,7 @@ func (r *row) count(o *Order, fld field, cell string) int64 {
 		return 0
 	}
 	n, err := strconv.ParseInt(cell, 10, 64)
-	if err != nil || coupon.CheckAmount(n) != nil {
+	if err != nil || money.CheckAmount(n) != nil {
 		r.rejectCell(o, fld, cell, ", but must be a whole number in minor units: 1250 for 12.50")
 		return 0
 	}

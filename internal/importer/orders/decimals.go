@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
@@ -125,7 +125,7 @@ func (r *row) lineAmount(o *Order, count, unitPrice string) int64 {
 	}
 
 	amount := roundHalfUp(exactPrice.Mul(exactPrice, exactUnits))
-	if coupon.CheckAmount(amount) != nil {
+	if money.CheckAmount(amount) != nil {
 		r.rejectCell(o, price, unitPrice, "")
 		return 0
 	}

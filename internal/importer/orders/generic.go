@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -65,7 +65,7 @@ func (f *File) initGeneric() error {
 	for _, at := range f.unitColumns() {
 		_, unit, cents := codefile.ColumnUnit(f.header[at])
 		f.format.minor, f.unitKnown = cents || f.options.Amounts == wire.AmountsMinor, cents || unit != "" || f.options.Amounts != ""
-		if _, err := coupon.ParseCurrency(codefile.CurrencyOf(unit)); err == nil {
+		if _, err := money.ParseCurrency(codefile.CurrencyOf(unit)); err == nil {
 			f.options.Currency = codefile.CurrencyOf(unit)
 		} else if _, problem := codefile.MajorAmount("1 "+unit, f.options.Currency); problem != "" {
 			return fileErrorf("%s is not in %s and its currency is ambiguous: use a currency code, such as USD", f.header[at], f.options.Currency)
@@ -83,7 +83,7 @@ func (r *row) inferUnit() {
 	for _, fld := range [...]field{total, gross, goods} {
 		cell := r.get(fld)
 		// invalid currencies are reported per order
-		switch in, _ := coupon.ParseCurrency(r.currency()); {
+		switch in, _ := money.ParseCurrency(r.currency()); {
 		case codefile.FormOf(cell).Fraction:
 			r.unitKnown, r.unitError, r.ambiguities = true, "", nil
 		case r.unitError == "" && in.Exponent() > 0 && strings.Trim(cell, "0") != "" && strings.Trim(cell, spelling.Digits) == "":

@@ -3,7 +3,7 @@ package orders
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,7 +56,7 @@ func restoreDiscount(items []wire.OrderItem, amount int64, allFree bool) {
 	}
 
 	for i := 0; remaining > 0; i++ {
-		share, _ := coupon.MulDivHalfUp(amount, weights[i], remaining) // at most amount, so it cannot overflow
+		share, _ := money.MulDivHalfUp(amount, weights[i], remaining) // at most amount, so it cannot overflow
 		items[i].Amount.Value += share
 		amount -= share
 		remaining -= weights[i]

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -59,7 +60,7 @@ func (r *row) addLine(o *Order) {
 	case r.sumsLines():
 		o.fail(r.line, "the line amount cannot be calculated: it needs a price and a whole quantity of at most 9000, or a column mapped to items.amount")
 	}
-	if r.sumsLines() && coupon.CheckAmount(o.lineSum) != nil {
+	if r.sumsLines() && money.CheckAmount(o.lineSum) != nil {
 		o.fail(r.line, "the order total is outside the allowed range for amounts")
 	}
 }

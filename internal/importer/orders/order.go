@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -103,7 +104,7 @@ func (r *row) readHeading(o *Order) state {
 	o.Status = is.status
 	o.Placed, o.Customer = r.date(o), r.customer()
 	o.Currency = r.currency()
-	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
+	if _, err := money.ParseCurrency(o.Currency); err != nil {
 		r.rejectCell(o, currency, r.get(currency), ", which is not an ISO 4217 currency code")
 	}
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -49,10 +49,10 @@ type Benefit struct {
 	quantity int64 // of a set; 0 if each unit is discounted on its own
 }
 
-const fullPercent = wire.Percent(coupon.PercentMax)
+const fullPercent = wire.Percent(money.PercentMax)
 
 // BenefitOf returns the benefit of a discount, and its products. No products means all.
-func BenefitOf(d *wire.Discount, currency coupon.Currency) (Benefit, []wire.DiscountTarget) {
+func BenefitOf(d *wire.Discount, currency money.Currency) (Benefit, []wire.DiscountTarget) {
 	isForeign := len(d.Amounts) > 0 || d.Currency != "" && d.Currency != currency.String()
 
 	switch {
@@ -131,7 +131,7 @@ func (b Benefit) WriteTo(d *wire.Discount, targets []wire.DiscountTarget) {
 }
 
 // Benefit parses Type, Value and Quantity. It rejects Custom.
-func (c Cells) Benefit(currency coupon.Currency) (b Benefit, err error) {
+func (c Cells) Benefit(currency money.Currency) (b Benefit, err error) {
 	b.Type = TypeOf(c[Type])
 
 	switch b.Type {
@@ -184,12 +184,12 @@ func (b Benefit) check() error {
 }
 
 // SetBenefit is the inverse of Cells.Benefit.
-func (c Cells) SetBenefit(b Benefit, currency coupon.Currency) {
+func (c Cells) SetBenefit(b Benefit, currency money.Currency) {
 	c[Type], c[Quantity] = b.Type, FormatCount(b.quantity)
 
 	switch b.Type {
 	case percentOff:
-		c[Value] = coupon.Percent(b.percent).String()
+		c[Value] = money.Percent(b.percent).String()
 	case freeUnits, Custom:
 		c[Value] = FormatCount(b.free)
 	default:

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -82,7 +82,7 @@ func FormatCount(count int64) string {
 }
 
 // Money parses an amount in major units, and returns minor units.
-func (c Cells) Money(column string, currency coupon.Currency) (int64, error) {
+func (c Cells) Money(column string, currency money.Currency) (int64, error) {
 	amount, problem := codefile.MajorAmount(c[column], currency.String())
 
 	return amount, c.check(column, problem)

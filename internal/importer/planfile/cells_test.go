@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +52,7 @@ func FuzzBenefit(f *testing.F) {
 		}
 	}
 
-	currency, err := coupon.ParseCurrency("EUR")
+	currency, err := money.ParseCurrency("EUR")
 	if err != nil {
 		f.Fatal(err)
 	}

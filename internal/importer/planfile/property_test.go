@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
@@ -16,7 +16,7 @@ func TestRoundedNumbersAreExactAmounts(t *testing.T) {
 	random := rand.New(rand.NewPCG(propertySeed, 0))
 
 	for code, perMinorUnit := range map[string]int64{"JPY": 10_000, "USD": 100, "KWD": 10} {
-		currency, err := coupon.ParseCurrency(code)
+		currency, err := money.ParseCurrency(code)
 		if err != nil {
 			t.Fatal(err)
 		}

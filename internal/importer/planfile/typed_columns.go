@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
 )
 
@@ -101,7 +101,7 @@ func GuessType(cell string) string {
 
 // Places returns the decimal places of a column in a row of a type, which may be unknown. It returns
 // false unless the cell is an amount or a percentage.
-func Places(column, rowType string, currency coupon.Currency) (int, bool) {
+func Places(column, rowType string, currency money.Currency) (int, bool) {
 	const percentPlaces = 2
 
 	if column == Value && rowType != "" {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -71,7 +71,7 @@ func (s *demoShop) importPlan(ctx context.Context, call engine.Call, week int) e
 		return err
 	}
 
-	currency, err := coupon.ParseCurrency(project.Currency)
+	currency, err := money.ParseCurrency(project.Currency)
 	if err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func (s *demoShop) importPlan(ctx context.Context, call engine.Call, week int) e
 	return err
 }
 
-func (s *demoShop) planFile(week int, currency coupon.Currency) string {
+func (s *demoShop) planFile(week int, currency money.Currency) string {
 	start := s.dayAt(firstDayOf(week), 0)
 	first, last := start.Format(time.DateOnly), start.AddDate(0, 0, 6).Format(time.DateOnly)
 

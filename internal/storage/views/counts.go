@@ -34,7 +34,7 @@ type Counts struct {
 	// DiscountBack is the part of Discount reversed by rollbacks or returns.
 	DiscountBack int64
 
-	// Gift card credits. Points are accounted separately, under coupon.Points.
+	// Gift card credits. Points are accounted separately, under money.Points.
 	Gift                  int64 // credits spent
 	GiftBack              int64 // credits refunded
 	CreditsIn, CreditsOut int64 // manual balance adjustments

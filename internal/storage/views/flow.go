@@ -8,7 +8,7 @@ import (
 )
 
 // Moved sums gift card balance movements in minor units of one currency. Sums are non-negative and
-// wrap at 2^63, about a thousand times coupon.AmountMax.
+// wrap at 2^63, about a thousand times money.AmountMax.
 type Moved struct {
 	Issued   int64 // with new cards: created, generated, imported
 	Added    int64 // to existing cards

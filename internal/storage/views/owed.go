@@ -3,7 +3,7 @@ package views
 import (
 	"fmt"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -122,7 +122,7 @@ func (w *owedWalk) campaignOwes(campaign uint32) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		owes = owes || m.Owed() != 0 && of.currency() != coupon.Points.Numeric()
+		owes = owes || m.Owed() != 0 && of.currency() != money.Points.Numeric()
 	}
 	w.owes[campaign] = owes
 	return owes, nil

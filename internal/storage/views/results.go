@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -197,7 +198,7 @@ func difference(a, b discount.Volume) discount.Volume {
 
 // EachResult visits the results of promotions in one snapshot, with their index in campaigns. Each shard
 // has its own sums. Redemptions without an order can have no currency.
-func (v *Views) EachResult(campaigns []uint32, visit func(index int, currency coupon.Currency, sums Results)) error {
+func (v *Views) EachResult(campaigns []uint32, visit func(index int, currency money.Currency, sums Results)) error {
 	return v.readReports(func(sn *snapshot) error {
 		for i := range v.followers {
 			if err := sn.results(i, campaigns, visit); err != nil {
@@ -209,7 +210,7 @@ func (v *Views) EachResult(campaigns []uint32, visit func(index int, currency co
 	})
 }
 
-func (sn *snapshot) results(shard int, campaigns []uint32, visit func(int, coupon.Currency, Results)) error {
+func (sn *snapshot) results(shard int, campaigns []uint32, visit func(int, money.Currency, Results)) error {
 	it, err := sn.iter(appendResults(nil, shard, 0), appendResults(nil, shard, afterCampaigns))
 	if err != nil {
 		return err
@@ -226,7 +227,7 @@ func (sn *snapshot) results(shard int, campaigns []uint32, visit func(int, coupo
 				return err
 			}
 
-			visit(index, coupon.Currency(binary.BigEndian.Uint16(it.Key()[len(prefix):])), sums)
+			visit(index, money.Currency(binary.BigEndian.Uint16(it.Key()[len(prefix):])), sums)
 		}
 
 		if err := it.Error(); err != nil {

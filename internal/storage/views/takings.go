@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -71,7 +72,7 @@ func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, err
 // takingsCurrency returns the currency that a redemption is summed in. Points discounts on foreign
 // orders are not summed, since the record lacks that currency.
 func takingsCurrency(red *shard.Record) uint16 {
-	if red.Currency == coupon.Points.Numeric() || red.Flags&(shard.RecordIsGift|shard.RecordForeign) == 0 {
+	if red.Currency == money.Points.Numeric() || red.Flags&(shard.RecordIsGift|shard.RecordForeign) == 0 {
 		return 0
 	}
 	return red.Currency

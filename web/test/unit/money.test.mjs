@@ -16,8 +16,8 @@ test('an end has its time unless its last day counts whole', () => {
 })
 
 test('money has the digits of the server', () => {
-  // What the server writes (internal/coupon/money_test.go): "HUF 500000 5000.00".
-  for (const line of readFileSync('../internal/coupon/testdata/money.txt', 'utf8').trim().split('\n')) {
+  // What the server writes (internal/money/money_test.go): "HUF 500000 5000.00".
+  for (const line of readFileSync('../internal/money/testdata/money.txt', 'utf8').trim().split('\n')) {
     const [currency, minor, text] = line.split(' ')
     const f = module.formats('en', { currency })
     assert.equal(f.money(Number(minor)).replace('−', '-').replace(/[^\d.-]/g, ''), text, line)

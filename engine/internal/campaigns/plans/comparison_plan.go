@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -66,7 +66,7 @@ func statedReduction(t *terms) float64 {
 	}
 
 	hasPaidUnits := len(d.Bundle) > 1 || d.Buy != nil
-	if d.FixedAmount == wire.Some[int64](0) || d.PercentOff.Value == wire.Percent(coupon.PercentMax) && !hasPaidUnits {
+	if d.FixedAmount == wire.Some[int64](0) || d.PercentOff.Value == wire.Percent(money.PercentMax) && !hasPaidUnits {
 		return 1
 	}
 

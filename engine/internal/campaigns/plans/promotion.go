@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,14 +17,14 @@ type shop struct {
 	*Service
 	view     catalog.View
 	project  *catalog.Project
-	currency coupon.Currency
+	currency money.Currency
 
 	takenIDs map[string]bool // the source IDs that new rows will take from earlier ones
 }
 
 func (svc *Service) shopOf(c *core.Call, v catalog.View) (shop, error) {
 	project := domain.ProjectOf(c, v)
-	currency, err := coupon.ParseCurrency(project.Currency)
+	currency, err := money.ParseCurrency(project.Currency)
 
 	return shop{Service: svc, view: v, project: project, currency: currency, takenIDs: map[string]bool{}}, domain.WireError(c, err)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -131,7 +132,7 @@ func holderDetails(v *shard.CodeView) string {
 
 // currencyMismatchDetails explains a currency mismatch.
 func (d Describer) currencyMismatchDetails(p *pricing.Verdict) string {
-	if stored := d.in.FixedCurrency; stored != coupon.NoCurrency && stored != d.cart.Currency {
+	if stored := d.in.FixedCurrency; stored != money.NoCurrency && stored != d.cart.Currency {
 		return orderstate.CurrencyFixedMessage(stored.String())
 	}
 	order, own := d.cart.Currency.String(), d.in.Project.Currency
@@ -139,7 +140,7 @@ func (d Describer) currencyMismatchDetails(p *pricing.Verdict) string {
 		order = d.cart.Completed.Currency
 	}
 	if v := &p.Look.View; v.IsGift {
-		own = coupon.Currency(v.Currency).String()
+		own = money.Currency(v.Currency).String()
 		if requested := p.Requested.Gift.Currency; requested != "" && requested != own {
 			return "The credits are in " + requested + ", but the voucher is in " + cmp.Or(own, "points")
 		}

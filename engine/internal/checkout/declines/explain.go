@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -94,7 +95,7 @@ func explainCheck(c *shard.Check) wire.ExplainCheck {
 			out.Unit = wire.UnitPoints
 		}
 	case coupon.CurrencyMismatch:
-		out.Actual, out.Wanted = coupon.Currency(c.Actual).String(), coupon.Currency(c.Wanted).String()
+		out.Actual, out.Wanted = money.Currency(c.Actual).String(), money.Currency(c.Wanted).String()
 	case coupon.VoucherDisabled:
 		out.Actual = disabledDetails(c.Scope)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/mails"
 	"github.com/scrip-engine/scrip/internal/i18n/languages"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -94,7 +95,7 @@ func (d Describer) shopperMessage(p *pricing.Verdict, c *shard.Check, e *wire.Er
 	case c.Outcome == coupon.OrderRules && lacksOnlyItems(e.Lacks):
 		return in.askForItems(e.Lacks.Needs)
 	case c.Outcome == coupon.GiftAmountExceeded && c.Actual > 0:
-		return in.withAmount(msgCardHas, c.Actual, coupon.Currency(v.Currency))
+		return in.withAmount(msgCardHas, c.Actual, money.Currency(v.Currency))
 	}
 	return in.messages[messageFor(e)]
 }
@@ -167,6 +168,6 @@ func mergeLanguages(added languages.Set) map[string]*shopperLanguage {
 	return all
 }
 
-func (l *shopperLanguage) withAmount(id messageID, amount int64, in coupon.Currency) string {
+func (l *shopperLanguage) withAmount(id messageID, amount int64, in money.Currency) string {
 	return strings.ReplaceAll(l.messages[id], amountPlaceholder, l.forms.Money(in, amount))
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -88,7 +88,7 @@ func (c *Contender) RunsAt(at int64) bool { return c.Start <= at && (c.End == 0 
 
 // NewContest returns the contest in planned, which derives from the replicated view applied. currency is
 // the project's.
-func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, currency coupon.Currency) *Contest {
+func (svc *Service) NewContest(c *core.Call, applied, planned catalog.View, currency money.Currency) *Contest {
 	project := domain.ProjectOf(c, planned)
 
 	t := &Contest{

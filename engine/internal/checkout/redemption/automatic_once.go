@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -195,7 +196,7 @@ func (ld *loader) requestedByPlace() (map[shard.CodePlace]*wire.Redeemable, erro
 // isFurtherPayment reports whether a card that paid red is meant to pay again: for another parcel, or
 // for another reward.
 func (ld *loader) isFurtherPayment(entry *wire.Redeemable, red *shard.Record) bool {
-	if red.Currency != coupon.Points.Numeric() {
+	if red.Currency != money.Points.Numeric() {
 		return ld.isCapture() || ld.session.requested != nil && ld.session.requested.MultiCapture
 	}
 

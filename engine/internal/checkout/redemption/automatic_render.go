@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -66,7 +66,7 @@ func renderRedeemedOffers(out *wire.RedeemResponse, s *render.StoredOrder) {
 			offers[i].Level = wire.LevelPayment
 		}
 
-		if s.Children[i].Currency == coupon.Points.Numeric() {
+		if s.Children[i].Currency == money.Points.Numeric() {
 			offers[i].Points = s.Children[i].Gift
 		}
 	}

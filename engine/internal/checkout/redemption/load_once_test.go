@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // firstAttempt runs one attempt of a redemption, which must be conclusive, and returns the number of
@@ -90,6 +90,6 @@ func TestPromotionWithAFullCounterIsLeftOut(t *testing.T) {
 	s := newStorefront(t)
 	s.promotion("free", percentOffItems(100, "a"))
 
-	s.sell(0, automatically, orderOf("largest", fmt.Sprint("1*a@", int64(coupon.AmountMax))))
+	s.sell(0, automatically, orderOf("largest", fmt.Sprint("1*a@", int64(money.AmountMax))))
 	s.sell(1000, automatically, orderOf("next", "1*a@1000"))
 }

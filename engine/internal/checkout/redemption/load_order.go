@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,7 +21,7 @@ import (
 // storedOrderState is the stored state of a request's order.
 type storedOrderState struct {
 	currency      string
-	fixedCurrency coupon.Currency       // set if the order has active redemptions
+	fixedCurrency money.Currency        // set if the order has active redemptions
 	checked       bool                  // the shard must verify that this is current
 	cached        bool                  // already loaded; reuse it
 	stored        *orderstate.ShopOrder // nil if not stored
@@ -99,7 +99,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 		return domain.HistoryError(ld.Call, err)
 	}
 	if redeemed {
-		ld.priorOrder.fixedCurrency, _ = coupon.ParseCurrency(ld.priorOrder.currency) // stored currencies are valid
+		ld.priorOrder.fixedCurrency, _ = money.ParseCurrency(ld.priorOrder.currency) // stored currencies are valid
 	}
 	return nil
 }
@@ -113,7 +113,7 @@ func (ld *loader) pinHiddenOrderCurrency(o *orderstate.ShopOrder) error {
 	if err != nil {
 		return domain.HistoryError(ld.Call, err)
 	}
-	ld.priorOrder.fixedCurrency, _ = coupon.ParseCurrency(currency) // none if no record has an amount
+	ld.priorOrder.fixedCurrency, _ = money.ParseCurrency(currency) // none if no record has an amount
 	return nil
 }
 

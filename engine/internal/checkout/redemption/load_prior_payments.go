@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -172,7 +172,7 @@ func (in *requestState) codeFor(red *shard.Record) *loadedCode {
 // orderCurrency returns the order's currency. If it names none, that is the first gift card's or else
 // the project's.
 func (in *requestState) orderCurrency() uint16 {
-	if own, err := coupon.ParseCurrency(in.orderCurrencyCode()); err == nil {
+	if own, err := money.ParseCurrency(in.orderCurrencyCode()); err == nil {
 		return own.Numeric()
 	}
 	for i := range in.Codes {

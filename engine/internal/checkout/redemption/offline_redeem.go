@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -195,7 +196,7 @@ func (ld *loader) checkReportedPoints(field string, redeemable *wire.Redeemable)
 	switch {
 	case ld.late == nil:
 		return core.Field(ld.Call, wire.KeyNotSupported, field+"reward", "A completed sale states what points paid in gift.credits. To buy a reward, send the quote, or redeem it without sold")
-	case coupon.CheckAmount(redeemable.Reward.Points.Value) != nil:
+	case money.CheckAmount(redeemable.Reward.Points.Value) != nil:
 		return core.Field(ld.Call, wire.KeyInvalidPayload, "quote.offers", "is outside the allowed range for amounts")
 	}
 
@@ -210,7 +211,7 @@ func checkReportedAmount(c *core.Call, field string, redeemable *wire.Redeemable
 		return core.Field(c, wire.KeyNotSupported, field+"object", "A completed sale must list each tier of a stack with its discount")
 	case given == nil && !redeemable.Gift.Credits.Set:
 		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must specify the discount; for a card payment, use gift.credits")
-	case coupon.CheckAmount(reportedAmount(redeemable)) != nil || redeemable.Gift.Credits == wire.Some[int64](0):
+	case money.CheckAmount(reportedAmount(redeemable)) != nil || redeemable.Gift.Credits == wire.Some[int64](0):
 		return core.Field(c, wire.KeyInvalidPayload, field+"given", "is outside the allowed range for amounts; omit cards that paid nothing")
 	case given == nil:
 		return nil

@@ -3,7 +3,7 @@ package redemption
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +13,7 @@ func PointsOf(c *core.Call, w *wire.LoyaltyCard, key, field string) (int64, erro
 		return 0, core.Field(c, key, field+".points", "is required")
 	}
 	points := w.Points.Value
-	if err := coupon.CheckAmount(points); err != nil {
+	if err := money.CheckAmount(points); err != nil {
 		return 0, core.Field(c, key, field+".points", "is outside the allowed range for amounts")
 	}
 	if w.Balance.Or(points) != points {

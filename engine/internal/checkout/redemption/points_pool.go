@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -107,7 +108,7 @@ func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.Co
 			some := l.View.Spare(max(l.Now, svc.core.Clock.UnixMilli()))
 			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p loadedCode) bool { return p.Look.View.ID == l.View.ID })
 			if some > 0 && isOther && svc.core.ShardOf(ref.Slot) == g && !slices.Contains(from, place) {
-				from, spare = append(from, place), min(spare+some, coupon.AmountMax)
+				from, spare = append(from, place), min(spare+some, money.AmountMax)
 			}
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -139,7 +139,7 @@ func checkQuotedTotals(c *core.Call, req *wire.RedeemRequest) error {
 		rest -= quote.Offers[i].Amount
 	}
 
-	if coupon.CheckAmount(quote.Amount) != nil || rest < 0 || rest-earlierDeduction(quote) != quote.TotalAmount {
+	if money.CheckAmount(quote.Amount) != nil || rest < 0 || rest-earlierDeduction(quote) != quote.TotalAmount {
 		return core.Field(c, wire.KeyInvalidPayload, "quote.total_amount", "is not the amount less the offers; send the quote unchanged")
 	}
 

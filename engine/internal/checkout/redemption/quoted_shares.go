@@ -3,8 +3,8 @@ package redemption
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -70,7 +70,7 @@ func readShares(lines []wire.OrderItemCalculated) (adjusted map[string][]wire.Gi
 
 	for i := range lines {
 		line := &lines[i]
-		cost, ofItems := min(line.Amount.Value, coupon.AmountMax), int64(0)
+		cost, ofItems := min(line.Amount.Value, money.AmountMax), int64(0)
 
 		for _, adjustment := range line.Adjustments {
 			if adjustment.Amount > cost-ofItems {

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -101,8 +102,8 @@ func (r *Redemption) applyImportedPayment(p *pricing.Verdict) error {
 		return core.Field(r.Call, wire.KeyInvalidPayload, "order.source_id", "must identify the order that the card paid for, so that it is recorded and refunded only once")
 	case paid <= 0:
 		return core.Field(r.Call, wire.KeyInvalidPayload, field, "must specify the amount charged to the card")
-	case in != "" && in != coupon.Currency(v.Currency).String(), r.result.Cart.HasOrder && !v.InPoints() && r.result.Cart.Currency.Numeric() != v.Currency:
-		return core.Declined(r.Call, coupon.CurrencyMismatch, "The card is in "+coupon.Currency(v.Currency).String())
+	case in != "" && in != money.Currency(v.Currency).String(), r.result.Cart.HasOrder && !v.InPoints() && r.result.Cart.Currency.Numeric() != v.Currency:
+		return core.Declined(r.Call, coupon.CurrencyMismatch, "The card is in "+money.Currency(v.Currency).String())
 	case r.result.Cart.HasOrder && !v.InPoints() && paid > r.result.Cart.Stack.Result().Amount:
 		return core.Field(r.Call, wire.KeyInvalidPayload, field, "exceeds the order total")
 	}

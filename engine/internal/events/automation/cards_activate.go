@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -76,7 +77,7 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+reason)
 	}
 	if amount < terms.MinAmount || amount > terms.MaxAmount {
-		in := coupon.Currency(code.Currency)
+		in := money.Currency(code.Currency)
 		return core.Field(&c, wire.KeyInvalidAmount, "amount", fmt.Sprintf("must be from %s to %s %s", in.Decimal(terms.MinAmount), in.Decimal(terms.MaxAmount), in))
 	}
 	metadata, err := json.Marshal(map[string]wire.CardWish{wire.CardWishField: {Code: string(code.Code)}})

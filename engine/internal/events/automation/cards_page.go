@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/mails"
 	"github.com/scrip-engine/scrip/internal/encoding/codeimage"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -54,7 +55,7 @@ func (p *project) cardTemplate(template, languages string, sold *shard.SoldCard,
 		return nil, err
 	}
 	w.values["name"], w.values["from"], w.values["message"] = options.To, options.From, options.Message
-	w.values["amount"] = p.core.Languages.Forms(w.language).Money(coupon.Currency(code.Currency), sold.Amount)
+	w.values["amount"] = p.core.Languages.Forms(w.language).Money(money.Currency(code.Currency), sold.Amount)
 	return w, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +55,7 @@ func (s *Service) cardsFor(ctx context.Context, c *core.Call, order, role string
 
 func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 	out := &wire.SoldCard{Number: k.number + 1, OrderID: p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), Status: wire.CardPending,
-		CampaignID: p.core.Catalog.View().Campaign(k.Campaign).ID, Amount: k.Amount, Currency: coupon.Currency(k.order.Sale.Currency).String(),
+		CampaignID: p.core.Catalog.View().Campaign(k.Campaign).ID, Amount: k.Amount, Currency: money.Currency(k.order.Sale.Currency).String(),
 		Channel: k.Channel, DeliverAt: wire.Time(k.At), Object: "sold_gift_card"}
 	if k.Line >= 0 {
 		out.Line = wire.Some(k.Line)

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,7 +39,7 @@ func (p *project) customerMail(d *recordedAction) ([]*core.Email, error) {
 	}
 	switch kind {
 	case wire.AutomationBalanceEnds:
-		w.values["amount"] = p.core.Languages.Forms(w.language).Money(coupon.Currency(code.Currency), d.Amount)
+		w.values["amount"] = p.core.Languages.Forms(w.language).Money(money.Currency(code.Currency), d.Amount)
 	case wire.AutomationPointsEnd:
 		w.values["points"] = strconv.FormatInt(d.Amount, 10)
 	default:
@@ -63,15 +63,15 @@ func (p *project) formatValue(language string, code *shard.CodeView) string {
 		if code.InPoints() {
 			return ""
 		}
-		return p.core.Languages.Forms(language).Money(coupon.Currency(code.Currency), code.Balance)
+		return p.core.Languages.Forms(language).Money(money.Currency(code.Currency), code.Balance)
 	}
 	d := p.render.Voucher(p.core.Catalog.View(), code).Discount
 	switch {
 	case d == nil:
 	case d.Type == wire.DiscountPercent:
-		return p.core.Languages.Forms(language).Percent(coupon.Percent(d.PercentOff.Value))
+		return p.core.Languages.Forms(language).Percent(money.Percent(d.PercentOff.Value))
 	case d.Type == wire.DiscountAmount:
-		if in, err := coupon.ParseCurrency(cmp.Or(d.Currency, p.settings().Currency)); err == nil {
+		if in, err := money.ParseCurrency(cmp.Or(d.Currency, p.settings().Currency)); err == nil {
 			return p.core.Languages.Forms(language).Money(in, d.AmountOff.Value)
 		}
 	}
@@ -81,7 +81,7 @@ func (p *project) formatValue(language string, code *shard.CodeView) string {
 // budgetMails returns the emails to owners and admins, in their console language or else the
 // project's.
 func (p *project) budgetMails(d *recordedAction) (letters []*core.Email, err error) {
-	in, err := coupon.ParseCurrency(p.settings().Currency)
+	in, err := money.ParseCurrency(p.settings().Currency)
 	if err != nil {
 		return nil, err
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +15,7 @@ func CostOf(it *discount.Item) int64 {
 		return it.Amount
 	}
 
-	cost, _ := coupon.MulAmount(it.Price, it.Quantity)
+	cost, _ := money.MulAmount(it.Price, it.Quantity)
 
 	return cost
 }
@@ -62,7 +62,7 @@ func LineTaxes(items []wire.OrderItem) []int64 {
 // TotalTax returns the exclusive tax of all lines.
 func TotalTax(items []wire.OrderItem) (sum int64) {
 	for i := range items {
-		sum += min(items[i].ExclusiveTaxAmount.Value, coupon.AmountMax) // so that the sum cannot overflow
+		sum += min(items[i].ExclusiveTaxAmount.Value, money.AmountMax) // so that the sum cannot overflow
 	}
 
 	return sum
@@ -96,7 +96,7 @@ func prorate(amount, part, whole int64) int64 {
 		return 0
 	}
 
-	share, _ := coupon.MulDivHalfUp(amount, min(part, whole), whole) // at most amount
+	share, _ := money.MulDivHalfUp(amount, min(part, whole), whole) // at most amount
 
 	return share
 }
@@ -107,7 +107,7 @@ func prorateDown(amount, part, whole int64) int64 {
 		return 0
 	}
 
-	share, _, _ := coupon.MulDiv(amount, min(part, whole), whole) // at most amount
+	share, _, _ := money.MulDiv(amount, min(part, whole), whole) // at most amount
 
 	return share
 }

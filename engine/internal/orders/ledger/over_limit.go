@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,7 +41,7 @@ func (o OverLimit) Units(items []wire.OrderItem) int64 {
 func (o OverLimit) UnitsAmong(units []int64) (count int64) {
 	for line := range units {
 		if at(o.Shares, line) > 0 {
-			count = min(count+units[line], coupon.AmountMax)
+			count = min(count+units[line], money.AmountMax)
 		}
 	}
 

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -263,7 +264,7 @@ func (ch *change) replaceLines(requested *wire.Order) error {
 	after := ledger.OrderAmount(&wire.Order{Items: priced})
 
 	if unitemized < 0 && after < before { // prorate the shop's own discount
-		off, _ := coupon.MulDivHalfUp(-unitemized, after, before)
+		off, _ := money.MulDivHalfUp(-unitemized, after, before)
 		unitemized = -off
 	}
 

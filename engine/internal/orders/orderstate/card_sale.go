@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -324,8 +325,8 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, er
 		return card, s.reject(i, "", "is a gift card, but the order was paid with another gift card. "+NoCardForCards)
 	case m.End != 0 && m.End <= now:
 		return card, s.reject(i, "", "is a gift card of a campaign that ended at "+coupon.FormatInstant(m.End))
-	case currency != coupon.Currency(s.sale.Currency).String():
-		return card, s.reject(i, "", "is a gift card in "+currency+", but the order is in "+coupon.Currency(s.sale.Currency).String())
+	case currency != money.Currency(s.sale.Currency).String():
+		return card, s.reject(i, "", "is a gift card in "+currency+", but the order is in "+money.Currency(s.sale.Currency).String())
 	case cost%it.Quantity != 0:
 		return card, s.reject(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of equal value", it.Quantity))
 	case card.Amount < terms.MinAmount || card.Amount > terms.MaxAmount:

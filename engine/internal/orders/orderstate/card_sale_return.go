@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -217,7 +217,7 @@ func (svc *Service) CancelRemovedCards(ctx context.Context, c *core.Call, before
 	}
 	spent, err := svc.CancelCards(ctx, o, ended)
 	if spent > 0 {
-		in := coupon.Currency(o.Sale.Currency)
+		in := money.Currency(o.Sale.Currency)
 		notice = in.Decimal(spent) + " " + in.String() + " was already spent from the canceled gift cards: do not refund that amount."
 	}
 	return notice, ErrCardsPending(c, err)

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -67,7 +68,7 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	}
 	currency := new(orderlines.Cart).ProjectCurrency(p)
 	if now.Currency != "" {
-		if currency, err = coupon.ParseCurrency(now.Currency); err != nil {
+		if currency, err = money.ParseCurrency(now.Currency); err != nil {
 			return nil, core.Field(c, wire.KeyInvalidOrder, "currency", "is not an ISO 4217 currency code")
 		}
 	}
@@ -189,7 +190,7 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 	}
 	now.Amount.Set = true
 	now.Metadata = now.Metadata.Patch(req.Metadata)
-	if coupon.CheckAmount(now.Amount.Value) != nil {
+	if money.CheckAmount(now.Amount.Value) != nil {
 		return core.Field(c, wire.KeyInvalidOrder, "amount", "exceeds the maximum order amount")
 	}
 	if HasTax(req.Items) {

@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -40,7 +41,7 @@ func (o *ShopOrder) SettleCurrency(p *catalog.Project) error {
 		return nil
 	}
 	currency, err := o.Currency(p.Currency)
-	if own, ok := coupon.ParseCurrency(currency); ok == nil {
+	if own, ok := money.ParseCurrency(currency); ok == nil {
 		o.Sale.Currency = own.Numeric()
 	}
 	return err

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Orders show per-line discounts, which invoices and taxes need. After a partial rollback, or a
@@ -154,7 +155,7 @@ func joinWithCardsLast(g *core.ShardGroup, sales []*render.StoredOrder, l *ledge
 
 // coinOf returns the smallest payable amount of an order's currency, which may be empty.
 func coinOf(code string) int64 {
-	if currency, err := coupon.ParseCurrency(code); err == nil {
+	if currency, err := money.ParseCurrency(code); err == nil {
 		return currency.Coin()
 	}
 

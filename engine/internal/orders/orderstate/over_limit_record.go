@@ -6,8 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -91,7 +91,7 @@ func readShares(r *binread.Reader) []int64 {
 
 	for i := range shares {
 		shares[i] = int64(r.Uvarint())
-		if coupon.CheckAmount(shares[i]) != nil {
+		if money.CheckAmount(shares[i]) != nil {
 			r.Fail("a share is out of range")
 		}
 	}

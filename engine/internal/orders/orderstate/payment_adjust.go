@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // adjust applies the redemptions that followed an event to its payment.
@@ -102,7 +102,7 @@ func (h *paymentHistory) apply(p *Payment, s *OrderRequest) error {
 	}
 
 	// Before payment, the response asks the customer for everything that was rolled back.
-	replaceable := int64(coupon.AmountMax)
+	replaceable := int64(money.AmountMax)
 	if isFurtherCapture := s.isCapture() && p.Uncaptured > 0; p.Settled || isFurtherCapture {
 		replaceable = max(covered-p.Uncaptured, 0)
 	}

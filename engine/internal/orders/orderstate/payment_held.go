@@ -3,7 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -45,7 +45,7 @@ func PayerOf(red *shard.Record) settlement.Payer {
 	switch {
 	case red.Flags&shard.RecordIsGift == 0:
 		return settlement.Budget
-	case red.Currency == coupon.Points.Numeric():
+	case red.Currency == money.Points.Numeric():
 		return settlement.Points
 	}
 

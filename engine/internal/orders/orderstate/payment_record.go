@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -70,7 +71,7 @@ func (svc *Service) paymentDue(project uint32, o *ShopOrder) (*Payment, error) {
 	}
 
 	if !p.Settled {
-		err = h.dropRolledBack(p, ledger.Moment{}, coupon.AmountMax)
+		err = h.dropRolledBack(p, ledger.Moment{}, money.AmountMax)
 		h.sortUses(p)
 	}
 

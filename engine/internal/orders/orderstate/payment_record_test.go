@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -18,10 +19,10 @@ func TestPaymentRecordRoundTrip(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 1))
 
 	for range 200 {
-		want := &Payment{amount: rng.Int64N(coupon.AmountMax), cash: rng.Int64N(2000) - 1000, Uncaptured: rng.Int64N(1000)}
+		want := &Payment{amount: rng.Int64N(money.AmountMax), cash: rng.Int64N(2000) - 1000, Uncaptured: rng.Int64N(1000)}
 		for range rng.IntN(5) {
 			id := coupon.ID{Slot: uint16(rng.IntN(coupon.Slots)), Seq: rng.Uint64N(1 << 48)}
-			want.Uses = append(want.Uses, render.PaidUse{ID: id, Amount: rng.Int64N(coupon.AmountMax)})
+			want.Uses = append(want.Uses, render.PaidUse{ID: id, Amount: rng.Int64N(money.AmountMax)})
 		}
 
 		details := want.appendWithUses(nil, want.Uses)

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -230,7 +231,7 @@ func (svc *Service) newPendingSale(c *core.Call, p *catalog.Project, o *ShopOrde
 	head, _ := render.OrderHead(nil, cmp.Or(o.Sale, sold.source))
 	sold.SourceID, sold.Status, sold.Metadata = head.SourceID, head.Status, head.Metadata
 
-	currency, err := coupon.ParseCurrency(cmp.Or(head.Currency, p.Currency))
+	currency, err := money.ParseCurrency(cmp.Or(head.Currency, p.Currency))
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}

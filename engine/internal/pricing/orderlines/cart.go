@@ -6,8 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,11 +16,11 @@ import (
 type Cart struct {
 	HasOrder     bool
 	Order        discount.Order
-	Currency     coupon.Currency // of the order
+	Currency     money.Currency  // of the order
 	Undiscounted discount.Result // the order without any code
 
-	homeCode string          // cache key of home
-	Home     coupon.Currency // the project's, cached across requests
+	homeCode string         // cache key of home
+	Home     money.Currency // the project's, cached across requests
 }
 
 func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
@@ -32,7 +32,7 @@ func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
 	}
 	if o.Currency != "" {
 		var err error
-		if c.Currency, err = coupon.ParseCurrency(o.Currency); err != nil {
+		if c.Currency, err = money.ParseCurrency(o.Currency); err != nil {
 			c.Currency = UnknownCurrency
 		}
 	}
@@ -54,7 +54,7 @@ func (c *Cart) OrNil() *discount.Order {
 // IsForeign reports whether the order's currency differs from the project's, which discounts use.
 func (c *Cart) IsForeign() bool { return c.HasOrder && c.Currency != c.Home }
 
-func (c *Cart) ProjectCurrency(p *catalog.Project) coupon.Currency {
+func (c *Cart) ProjectCurrency(p *catalog.Project) money.Currency {
 	if c.homeCode != p.Currency {
 		c.Home = HomeCurrency(p)
 		c.homeCode = p.Currency
@@ -64,7 +64,7 @@ func (c *Cart) ProjectCurrency(p *catalog.Project) coupon.Currency {
 
 // UnknownCurrency represents a code that is not in ISO 4217. It matches no card, no project and not
 // NoCurrency.
-const UnknownCurrency = coupon.Currency(math.MaxUint16)
+const UnknownCurrency = money.Currency(math.MaxUint16)
 
 // ToItem converts a line for evaluation.
 func ToItem(w *wire.OrderItem) (it discount.Item) {
@@ -94,8 +94,8 @@ func fillItem(it *discount.Item, w *wire.OrderItem) {
 }
 
 // HomeCurrency returns the project's currency.
-func HomeCurrency(p *catalog.Project) coupon.Currency {
-	currency, _ := coupon.ParseCurrency(p.Currency) // the catalog stores only valid ones
+func HomeCurrency(p *catalog.Project) money.Currency {
+	currency, _ := money.ParseCurrency(p.Currency) // the catalog stores only valid ones
 	return currency
 }
 

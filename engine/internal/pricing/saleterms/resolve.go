@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -107,7 +107,7 @@ func inCurrency(d *discount.Discount, project *catalog.Project, currency string)
 	var cart orderlines.Cart
 	cart.Fill(project, &wire.Order{Currency: currency})
 
-	if !cart.IsForeign() && d.Currency == coupon.NoCurrency {
+	if !cart.IsForeign() && d.Currency == money.NoCurrency {
 		return d, true
 	}
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -143,7 +143,7 @@ func (s *selector) newExclusiveSale(tiers []int) exclusiveSale {
 	for _, i := range tiers {
 		saving := min(s.entries[i].alone.Saving, s.offers[i].Budget)
 
-		sale.saving = min(sale.saving+saving, coupon.AmountMax)
+		sale.saving = min(sale.saving+saving, money.AmountMax)
 		sale.admitsJoint = sale.admitsJoint && !s.offers[i].Exclusive
 	}
 

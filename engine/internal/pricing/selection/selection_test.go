@@ -8,9 +8,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,7 +42,7 @@ func newCart(items []discount.Item) *discount.Stack {
 func selectAmong(items []discount.Item, discounts []*discount.Discount, work *Work) Result {
 	offers := make([]Offer, len(discounts))
 	for i, d := range discounts {
-		offers[i] = Offer{Discount: d, Campaign: uint32(i + 1), Budget: coupon.AmountMax}
+		offers[i] = Offer{Discount: d, Campaign: uint32(i + 1), Budget: money.AmountMax}
 	}
 
 	rules := wire.DefaultStackingRules()

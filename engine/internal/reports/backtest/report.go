@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -70,7 +71,7 @@ func (t *tally) add(o *order, entersCode bool, result *outcome, net int64) error
 	case result.offered:
 		t.decline(at, result)
 	}
-	if len(r.Days) > daysMax || max(r.Coverage.Amount, r.GrossCost) > coupon.IntMax {
+	if len(r.Days) > daysMax || max(r.Coverage.Amount, r.GrossCost) > money.IntMax {
 		return core.Field(t.call, wire.KeyInvalidPayload, "from", "The period is too large for one report. Choose a shorter one, of at most five years")
 	}
 	return nil

@@ -1,10 +1,11 @@
-package coupon
+package money
 
 import (
 	"errors"
 	"fmt"
 	"math"
 	"math/big"
+	"os"
 	"strings"
 	"testing"
 
@@ -146,7 +147,7 @@ func TestParseCurrency(t *testing.T) {
 	}
 }
 
-// C1: a currency that was released keeps its number and exponent for ever: they
+// A currency that was released keeps its number and exponent for ever: they
 // are in logs and balances. Rows may only be added to the golden file.
 func TestGoldenCurrencies(t *testing.T) {
 	var b strings.Builder
@@ -157,7 +158,7 @@ func TestGoldenCurrencies(t *testing.T) {
 			t.Errorf("%s is out of order", row.code)
 		}
 	}
-	golden(t, "currencies.txt", []byte(b.String()))
+	wantFile(t, "testdata/currencies.txt", b.String())
 }
 
 // Without this somebody reads a hundred times the money. The pages are held against the same sums
@@ -173,7 +174,20 @@ func TestGoldenMoney(t *testing.T) {
 			fmt.Fprintln(&b, c, minor, c.Decimal(minor))
 		}
 	}
-	golden(t, "money.txt", []byte(b.String()))
+	wantFile(t, "testdata/money.txt", b.String())
+}
+
+func wantFile(t *testing.T, name, got string) {
+	t.Helper()
+
+	want, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if got != string(want) {
+		t.Errorf("%s differs from:\n%s", name, got)
+	}
 }
 
 // Without this a change of the maintained table would go unnoticed here.

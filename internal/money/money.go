@@ -1,8 +1,9 @@
-package coupon
+package money
 
 import (
 	"errors"
 	"math/bits"
+	"strconv"
 )
 
 // AmountMax is the largest amount of money, in minor units of its currency, that
@@ -72,7 +73,7 @@ func (p Percent) Of(amount int64) int64 {
 
 // Append appends p as a JSON number with no more decimals than it needs.
 func (p Percent) Append(dst []byte) []byte {
-	dst = appendInt(dst, int64(p)/100)
+	dst = strconv.AppendInt(dst, int64(p)/100, 10)
 	if cents := int64(p) % 100; cents != 0 {
 		dst = append(dst, '.', byte('0'+cents/10))
 		if cents%10 != 0 {

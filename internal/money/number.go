@@ -1,4 +1,4 @@
-package coupon
+package money
 
 import (
 	"errors"
@@ -151,4 +151,12 @@ func MulExact(a, b int64) (int64, bool) {
 		return 0, false
 	}
 	return product, true
+}
+
+func pow10(n int) int64 {
+	value := int64(1)
+	for range n {
+		value *= 10
+	}
+	return value
 }
