@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns/plans"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/sys/machine"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // CapacityQuestion describes a workload for Capacity.
@@ -108,20 +108,20 @@ func linesBytes(lines float64, bytesEach int) int {
 
 // Capacity estimates the memory, disk and recovery times of a workload. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
-	record := shard.AverageRecordBytes + max(linesBytes(q.Lines, q.LineBytes), discountBytes) + int(q.MatchingPromotions*promotionBytes)
-	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,
-		ProfileBytes: shard.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions}
+	record := tables.AverageRecordBytes + max(linesBytes(q.Lines, q.LineBytes), discountBytes) + int(q.MatchingPromotions*promotionBytes)
+	l := tables.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: tables.AverageCodeBytes,
+		ProfileBytes: tables.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions}
 	l.Records = int64(q.Rate * max(q.Hours, 24) * 3600)
 	if all := q.Codes + q.Cards; all > 0 {
 		l.KeyedCards = int64(float64(l.Records) * float64(q.Cards) / float64(all))
 	}
-	need := shard.Estimate(&l)
+	need := tables.Estimate(&l)
 	a.Codes, a.Customers, a.Records, a.Limits = need.Codes, need.Customers, need.Records, need.Limits
 	// Permanent state stays below the alert at 80%, and records fill half of the rest at most.
 	permanent := need.Total() - need.Records
 	a.Budget = max((permanent+2*need.Records)/63*64, permanent/3*4)
 	a.MinBudget = min(a.Budget, max(permanent+journalBytesMin, permanent/3*4))
-	a.Shards = 1 + (a.MinBudget-1)/shard.BudgetBytesMax
+	a.Shards = 1 + (a.MinBudget-1)/tables.BudgetBytesMax
 	a.HistoryDay = int64(q.Rate * secondsPerDay * archivedBytes(&q))
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
 

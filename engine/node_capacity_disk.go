@@ -2,7 +2,7 @@ package engine
 
 import (
 	"github.com/scrip-engine/scrip/internal/jobs"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // These sizes come from the runs that docs/operations/capacity.md describes, and from default settings.
@@ -35,7 +35,7 @@ const (
 
 // archivedBytes estimates what a checkout adds to a compressed archive.
 func archivedBytes(q *CapacityQuestion) float64 {
-	plain, dense := float64(shard.AverageRecordBytes), q.MatchingPromotions*promotionBytes
+	plain, dense := float64(tables.AverageRecordBytes), q.MatchingPromotions*promotionBytes
 
 	if lines := linesBytes(q.Lines, q.LineBytes); lines >= compressThreshold {
 		dense += float64(lines)
@@ -47,7 +47,7 @@ func archivedBytes(q *CapacityQuestion) float64 {
 }
 
 // estimateDisk sets the disk figures of an answer that has its budgets and HistoryDay.
-func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need shard.Need) {
+func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need tables.Need) {
 	a.ViewsDay = int64(q.Rate * secondsPerDay * (viewsRecordBytes + q.MatchingPromotions*viewsPromotionBytes))
 	history, views := a.historyBytes(q), a.viewsBytes(q)
 
@@ -75,11 +75,11 @@ func (a *CapacityAnswer) viewsBytes(q *CapacityQuestion) int64 {
 	return int64(float64(a.ViewsDay)*q.Days) + q.Customers*viewsRecordBytes
 }
 
-func permanentBytes(need shard.Need) int64 { return need.Codes + need.Customers + need.Limits }
+func permanentBytes(need tables.Need) int64 { return need.Codes + need.Customers + need.Limits }
 
 // minSnapshotBytes returns the size of a snapshot with MinBudget. Records are archived once they fill
 // half of the unused budget.
-func (a *CapacityAnswer) minSnapshotBytes(need shard.Need) int64 {
+func (a *CapacityAnswer) minSnapshotBytes(need tables.Need) int64 {
 	permanent := permanentBytes(need)
 
 	return permanent + min(need.Records, (a.MinBudget-permanent)/2)

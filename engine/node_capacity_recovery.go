@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // These rates, in bytes per second, are explained in docs/operations/capacity.md.
@@ -27,7 +27,7 @@ const (
 )
 
 // estimateRecovery sets the times of an answer that has its budgets and disk figures.
-func (a *CapacityAnswer) estimateRecovery(q *CapacityQuestion, need shard.Need) {
+func (a *CapacityAnswer) estimateRecovery(q *CapacityQuestion, need tables.Need) {
 	a.CopyRate = min(max(rateOr(q.CopyRate, raftstore.CopyRate), raftstore.CopyRateMin), receiveRateMax)
 	a.RestoreRate = min(rateOr(q.RestoreRate, defaultRestoreRate), receiveRateMax)
 

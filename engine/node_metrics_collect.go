@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // collector reads component sizes and queue depths at scrape time, so they cost nothing otherwise.
@@ -172,7 +172,7 @@ func (c *collector) shard(gauge gaugeFunc, g *core.ShardGroup) {
 	gauge(c.filterRate, f.EstimatedFalsePositive, label)
 }
 
-func tableBytes(m *shard.Memory) map[string]int64 {
+func tableBytes(m *tables.Memory) map[string]int64 {
 	t := &m.Tables
 	return map[string]int64{"codes": t.Codes, "sides": t.Extras, "customers": t.Customers, "uses": t.Uses,
 		"journal": t.Journal, "indexes": t.Indexes}

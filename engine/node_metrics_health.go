@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -161,7 +162,7 @@ func (e *Engine) maxLimitUsage(p *catalog.Project, c *catalog.Campaign) (highest
 		if l.Scope != wire.ScopePerCampaign {
 			continue
 		}
-		m := state.LookTakes(nil, c.Ordinal, []shard.Take{e.domain.UsageFor(l, &shard.CodeView{Campaign: c.Ordinal}, "")}, coupon.ID{}, coupon.Hash{})[0]
+		m := state.LookTakes(nil, c.Ordinal, []shard.Take{e.domain.UsageFor(l, &tables.CodeView{Campaign: c.Ordinal}, "")}, coupon.ID{}, coupon.Hash{})[0]
 		highest = max(highest, float64(m.Used+m.Reserved)/float64(l.Most))
 	}
 	return min(highest, 1)

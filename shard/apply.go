@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -45,7 +47,7 @@ func (d *dispatcher) apply(cmd []byte, r *Reply) error {
 		return nil
 	}
 
-	if f := d.gate.carriedReceipt(h); f != nil && h.Kind != KindClaim { // a claim may need renewal
+	if f := d.gate.carriedReceipt(h); f != nil && h.Kind != journal.KindClaim { // a claim may need renewal
 		return replayReceipt(f, h, r)
 	}
 
@@ -84,7 +86,7 @@ func (d *dispatcher) decode(cmd []byte) (body []byte, check keyCheck, err error)
 
 func (d *dispatcher) decide(h *Header, body []byte, r *Reply) error {
 	if int(h.Kind) >= len(d.handlers) || d.handlers[h.Kind] == nil {
-		return fmt.Errorf("command kind %d: %w", h.Kind, ErrFormat)
+		return fmt.Errorf("command kind %d: %w", h.Kind, codec.ErrFormat)
 	}
 
 	return d.handlers[h.Kind](h, body, r)

@@ -3,6 +3,7 @@ package shard
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Archive removes old records and their index entries from the state. They remain in the history, a
@@ -56,7 +57,7 @@ func (a *adminRules) applyArchive(h *Header, body []byte, r *Reply) error {
 		return nil
 	case q.Seq <= archived:
 		return nil
-	case q.Seq > min(archived+ArchiveRecordsMax, a.journal.Last()),
+	case q.Seq > min(archived+tables.ArchiveRecordsMax, a.journal.Last()),
 		!q.Early && !a.journal.IsOld(max(q.Seq, q.Witness), a.clock.Now()):
 		r.Outcome = coupon.Reevaluate
 		return nil

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // written is a history as far as it was written.
@@ -18,10 +20,10 @@ func (w *written) Durable() uint64 { return w.seq }
 func TestArchivedRecordsStayUntilTheHistoryHasThem(t *testing.T) {
 	on := &written{}
 	w := newWorldWith(t, Config{History: on})
-	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 1})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 1})
 	const codes = 100
 	for i := range codes {
-		w.create(fmt.Sprint("CODE-", i), 1, Spec{})
+		w.create(fmt.Sprint("CODE-", i), 1, tables.Spec{})
 	}
 	last := w.s.LastSeq()
 	var before [][]byte
@@ -29,13 +31,13 @@ func TestArchivedRecordsStayUntilTheHistoryHasThem(t *testing.T) {
 		before = append(before, w.s.AppendEncoded(nil, seq))
 	}
 	w.now += coupon.KeyMemoryMillis + 1
-	if r := w.apply(AppendArchive(w.header(KindArchive, 0, ""), &Archive{Seq: last})); r.Outcome != coupon.OK || r.Seq != last {
+	if r := w.apply(AppendArchive(w.header(journal.KindArchive, 0, ""), &Archive{Seq: last})); r.Outcome != coupon.OK || r.Seq != last {
 		t.Fatalf("archive: %+v", r)
 	}
-	var rec Record
+	var rec journal.Record
 	for _, has := range []uint64{0, 1, last / 2, last} {
 		on.seq = has
-		w.apply(AppendArchive(w.header(KindArchive, 0, ""), &Archive{Seq: last})) // memory is given back by the way
+		w.apply(AppendArchive(w.header(journal.KindArchive, 0, ""), &Archive{Seq: last})) // memory is given back by the way
 		for seq := uint64(1); seq <= last; seq++ {
 			if w.s.Record(seq, &rec) {
 				t.Fatalf("S11: record %d is archived, and the state has it", seq)

@@ -26,7 +26,7 @@ type cardRules struct {
 	customers    *tables.Customers
 	reservations *tables.Reservations
 
-	view CodeView
+	view tables.CodeView
 }
 
 // applyBalance adjusts a card's balance within [0, money.AmountMax].
@@ -74,7 +74,7 @@ func (c *cardRules) applyBalance(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-func (c *cardRules) checkBalance(v *CodeView, q *Balance) coupon.Outcome {
+func (c *cardRules) checkBalance(v *tables.CodeView, q *Balance) coupon.Outcome {
 	// All operands are within AmountMax, so the sums cannot overflow.
 	balance, issued := v.Balance+q.Amount, v.Issued+q.Amount
 

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -21,7 +22,7 @@ type adminRules struct {
 
 // applyCampaign creates or ends a campaign. It is idempotent.
 func (a *adminRules) applyCampaign(h *Header, body []byte, r *Reply) error {
-	var q Campaign
+	var q tables.Campaign
 	if err := campaignFields(codec.NewDecoder(body), &q).End(); err != nil {
 		return err
 	}
@@ -41,7 +42,7 @@ func (a *adminRules) applyCampaign(h *Header, body []byte, r *Reply) error {
 	rec.Project, rec.Campaign = q.Project, q.Ordinal
 
 	if q.Ended {
-		rec.Flags |= RecordEnd
+		rec.Flags |= journal.RecordEnd
 	}
 
 	a.recorder.append(h.Slot, rec)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -25,16 +26,16 @@ type codeEditor struct {
 	codes     *tables.Codes
 	receipts  *tables.Receipts
 
-	view         CodeView
+	view         tables.CodeView
 	withdrawBody Withdraw
 }
 
 // beginChange runs the checks that all changes to one code share, and reads it into v. If the
 // resulting code does not exist, r is final.
-func (e *codeEditor) beginChange(h *Header, project, ordinal uint32, v *CodeView, r *Reply) (tables.Code, error) {
+func (e *codeEditor) beginChange(h *Header, project, ordinal uint32, v *tables.CodeView, r *Reply) (tables.Code, error) {
 	r.Slot, r.Ordinal = h.Slot, ordinal
 
-	if !e.reviver.at(CodePlace{Slot: h.Slot, Ordinal: ordinal}, r) {
+	if !e.reviver.at(journal.CodePlace{Slot: h.Slot, Ordinal: ordinal}, r) {
 		return tables.Code{}, nil
 	}
 
@@ -69,17 +70,17 @@ func (e *codeEditor) beginChange(h *Header, project, ordinal uint32, v *CodeView
 }
 
 // finishChange reads the changed code into v, appends the record of the change and fills r.
-func (e *codeEditor) finishChange(code tables.Code, v *CodeView, rec *Record, r *Reply) {
+func (e *codeEditor) finishChange(code tables.Code, v *tables.CodeView, rec *journal.Record, r *Reply) {
 	code.Read(v)
 	rec.Project, rec.Campaign, rec.Ordinal = v.Project, v.Campaign, v.Ordinal
 	rec.Uses, rec.Balance = v.Used, v.Balance
 
-	if rec.Kind == KindBalance {
+	if rec.Kind == journal.KindBalance {
 		rec.Balance += v.Ended // the added points may already have expired; that record follows
 	}
 
 	if v.IsGift {
-		rec.Flags |= RecordIsGift
+		rec.Flags |= journal.RecordIsGift
 		rec.Currency = v.Currency
 	}
 
@@ -107,7 +108,7 @@ func (e *codeEditor) applyEnable(h *Header, body []byte, r *Reply) error {
 
 	rec := e.recorder.begin(h)
 	if !q.On {
-		rec.Flags |= RecordOff
+		rec.Flags |= journal.RecordOff
 	}
 
 	e.finishChange(code, &e.view, rec, r)
@@ -147,10 +148,10 @@ func (e *codeEditor) applyUpdate(h *Header, body []byte, r *Reply) error {
 	masks = binary.LittleEndian.AppendUint16(masks, uint16(q.Clear))
 
 	rec := e.recorder.begin(h)
-	rec.Customer, rec.Details = q.Set.Holder, AppendDetail(slices.Clip(q.Details), TagChanged, masks)
+	rec.Customer, rec.Details = q.Set.Holder, journal.AppendDetail(slices.Clip(q.Details), journal.TagChanged, masks)
 	e.finishChange(code, v, rec, r)
 
-	mayBeFree := q.Clear&(SpecHolder|SpecDisabled|SpecUntil) != 0 || q.Set.Mask&SpecUntil != 0
+	mayBeFree := q.Clear&(tables.SpecHolder|tables.SpecDisabled|tables.SpecUntil) != 0 || q.Set.Mask&tables.SpecUntil != 0
 	if mayBeFree {
 		e.campaigns.Reopen(rec.Campaign, rec.Seq)
 	}
@@ -159,11 +160,11 @@ func (e *codeEditor) applyUpdate(h *Header, body []byte, r *Reply) error {
 }
 
 // update writes the fields of an update, which must be the next record. v is the code before it.
-func (e *codeEditor) update(code tables.Code, v *CodeView, q *Update) {
+func (e *codeEditor) update(code tables.Code, v *tables.CodeView, q *Update) {
 	changed, setsPIN := q.Set.Mask|q.Clear, !q.Set.PIN.IsZero()
 
 	sp := code.Spec()
-	if changed&Terms != 0 || setsPIN { // a new PIN invalidates earlier evaluations
+	if changed&tables.Terms != 0 || setsPIN { // a new PIN invalidates earlier evaluations
 		tables.KeepTerms(&sp, v, e.perCustomerAfter(v, q), e.recorder.nextSeq())
 	}
 
@@ -174,8 +175,8 @@ func (e *codeEditor) update(code tables.Code, v *CodeView, q *Update) {
 		code.SetPINTries(tables.PINTries{})
 	}
 
-	if changed&SpecDisabled != 0 {
-		code.SetEnabled(q.Clear&SpecDisabled != 0)
+	if changed&tables.SpecDisabled != 0 {
+		code.SetEnabled(q.Clear&tables.SpecDisabled != 0)
 	}
 
 	if q.Terms {
@@ -186,12 +187,12 @@ func (e *codeEditor) update(code tables.Code, v *CodeView, q *Update) {
 }
 
 // perCustomerAfter returns a code's limit per customer after an update.
-func (e *codeEditor) perCustomerAfter(v *CodeView, q *Update) int64 {
+func (e *codeEditor) perCustomerAfter(v *tables.CodeView, q *Update) int64 {
 	switch {
-	case q.Clear&SpecPerCustomer != 0:
+	case q.Clear&tables.SpecPerCustomer != 0:
 		campaign, _ := e.campaigns.Get(v.Campaign)
 		return campaign.PerCustomer
-	case q.Set.Mask&SpecPerCustomer != 0:
+	case q.Set.Mask&tables.SpecPerCustomer != 0:
 		return q.Set.PerCustomer
 	}
 
@@ -203,27 +204,27 @@ func nextUpdateTime(now, updated int64) int64 { return max(now, min(updated+1, m
 
 // patch applies the update to a code's own fields. A cleared date or holder becomes zero, as it is in
 // Set, while a cleared limit only leaves the mask.
-func (r *Update) patch(sp *Spec) {
+func (r *Update) patch(sp *tables.Spec) {
 	set, changed := &r.Set, r.Set.Mask|r.Clear
-	sp.Mask = sp.Mask&^r.Clear | set.Mask&^SpecDisabled
+	sp.Mask = sp.Mask&^r.Clear | set.Mask&^tables.SpecDisabled
 
-	if set.Mask&SpecLimit != 0 {
+	if set.Mask&tables.SpecLimit != 0 {
 		sp.Limit = set.Limit
 	}
 
-	if set.Mask&SpecPerCustomer != 0 {
+	if set.Mask&tables.SpecPerCustomer != 0 {
 		sp.PerCustomer = set.PerCustomer
 	}
 
-	if changed&SpecFrom != 0 {
+	if changed&tables.SpecFrom != 0 {
 		sp.From = set.From
 	}
 
-	if changed&SpecUntil != 0 {
+	if changed&tables.SpecUntil != 0 {
 		sp.Until = set.Until
 	}
 
-	if changed&SpecHolder != 0 {
+	if changed&tables.SpecHolder != 0 {
 		sp.Holder = set.Holder
 	}
 

@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 func (w *world) claim(key string, fingerprint uint64) Reply {
 	w.t.Helper()
-	h := Header{Kind: KindClaim, Slot: 7, Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100, ValidFrom: AlwaysFrom,
-		ValidUntil: AlwaysUntil, FingerprintVersion: 1, Fingerprint: fingerprint, Actor: 1}
+	h := Header{Kind: journal.KindClaim, Slot: 7, Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100, ValidFrom: tables.AlwaysFrom,
+		ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Fingerprint: fingerprint, Actor: 1}
 	if key != "" {
 		h.Key = w.secret.KeyHash([]byte(key))
 	}
@@ -74,7 +76,7 @@ func TestAClaimBindsAKeyToARequest(t *testing.T) {
 			t.Fatalf("answered by record %d, not %d", r.Seq, second.Seq)
 		}
 		f(w, "k", 2, coupon.KeyConflict, false)
-		var rec Record
+		var rec journal.Record
 		if !w.s.Claimed(7, w.secret.KeyHash([]byte("k")), &rec) || rec.Seq != second.Seq || rec.Campaign != 9 || rec.Fingerprint != 1 {
 			t.Fatalf("the claim reads as %+v", rec)
 		}
@@ -97,13 +99,13 @@ func TestAClaimBindsAKeyToARequest(t *testing.T) {
 // A claim is refused like every change: late, behind a fence, without room.
 func TestClaimCanBeDeclined(t *testing.T) {
 	w := newWorld(t)
-	w.apply(AppendFence(w.header(KindFence, 0, ""), &Fence{Scope: FenceProject, Ordinal: 1, Index: 150}))
+	w.apply(AppendFence(w.header(journal.KindFence, 0, ""), &Fence{Scope: FenceProject, Ordinal: 1, Index: 150}))
 	if r := w.claim("k", 1); r.Outcome != coupon.Stale || r.CatalogIndex != 150 {
 		t.Fatalf("behind the fence: %+v", r)
 	}
 	w = newWorld(t)
 	first := w.claim("k", 1)
-	w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: 1}))
+	w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: 1}))
 	if r := w.claim("l", 1); r.Outcome != coupon.CapacityExceeded {
 		t.Fatalf("without room: %+v", r)
 	}
@@ -119,11 +121,11 @@ func TestReadersFindTheReceiptOfACreate(t *testing.T) {
 	w := newWorld(t)
 	h := w.hash("A")
 	key := w.secret.KeyHash([]byte("k"))
-	r := w.apply(AppendCreate(w.header(KindCreate, h.Slot(), "k"), &Create{Project: 1, Rules: testRules,
-		Code: NewCode{Hash: h, Issued: []byte("A"), Spec: Spec{Mask: SpecLimit, Limit: 1}}}))
+	r := w.apply(AppendCreate(w.header(journal.KindCreate, h.Slot(), "k"), &Create{Project: 1, Rules: testRules,
+		Code: tables.NewCode{Hash: h, Issued: []byte("A"), Spec: tables.Spec{Mask: tables.SpecLimit, Limit: 1}}}))
 	look := func(key coupon.Hash) *Look {
 		l := new(Look)
-		w.s.Look(&Query{Project: 1, Rules: testRules, Hash: h, Folded: []byte("a"), Kind: KindCreate, Key: key}, l)
+		w.s.Look(&Query{Project: 1, Rules: testRules, Hash: h, Folded: []byte("a"), Kind: journal.KindCreate, Key: key}, l)
 		return l
 	}
 	for range 2 {
@@ -133,10 +135,10 @@ func TestReadersFindTheReceiptOfACreate(t *testing.T) {
 		if look(w.secret.KeyHash([]byte("l"))).HasReceipt || look(coupon.Hash{}).HasReceipt {
 			t.Fatal("another key has the receipt")
 		}
-		w.apply(AppendDelete(w.header(KindDelete, h.Slot(), ""), &Delete{Ordinal: r.Ordinal, Project: 1}))
+		w.apply(AppendDelete(w.header(journal.KindDelete, h.Slot(), ""), &Delete{Ordinal: r.Ordinal, Project: 1}))
 	}
 	w.now += coupon.KeyMemoryMillis
-	w.campaign(Campaign{Ordinal: 1, Project: 1})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1})
 	if look(key).HasReceipt {
 		t.Fatal("found after its day")
 	}

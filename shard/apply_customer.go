@@ -85,7 +85,7 @@ func (c *customerRules) isUnchanged(h *Header, q *Customer, customer tables.Cust
 	return true
 }
 
-func (c *customerRules) mayMerge(q *Customer, m Merged) bool {
+func (c *customerRules) mayMerge(q *Customer, m journal.Merged) bool {
 	other := c.customers.InProject(q.Project, m.ID)
 	isCurrent := other.Exists() && !other.IsMerged() && other.Version() == m.Version
 
@@ -107,11 +107,11 @@ func (c *customerRules) isWithinLimits(q *Customer, customer tables.CustomerRef)
 		ids += len(c.customers.IDs(m.ID))
 	}
 
-	return ids <= PersonsMax && customer.Names()+len(q.Names) <= NamesMax && c.customers.HasRoomForNames(q.Names)
+	return ids <= tables.PersonsMax && customer.Names()+len(q.Names) <= tables.NamesMax && c.customers.HasRoomForNames(q.Names)
 }
 
 // change updates an existing customer, and returns the record.
-func (c *customerRules) change(h *Header, q *Customer, customer tables.CustomerRef) *Record {
+func (c *customerRules) change(h *Header, q *Customer, customer tables.CustomerRef) *journal.Record {
 	rec := c.recorder.begin(h)
 	rec.Project, rec.Ordinal, rec.Customer = q.Project, customer.Ordinal(), customer.ID()
 	rec.Details = journal.AppendMerged(nil, q.Merged)
@@ -129,14 +129,14 @@ func (c *customerRules) change(h *Header, q *Customer, customer tables.CustomerR
 
 // create adds a customer, and returns the record, whose ID they share. It is a receipt only for
 // KindCustomer commands.
-func (c *customerRules) create(h *Header, q *Customer) *Record {
+func (c *customerRules) create(h *Header, q *Customer) *journal.Record {
 	slot := q.Source.Slot()
 
 	rec := c.recorder.begin(h)
-	rec.Kind, rec.Project, rec.Ordinal = KindCustomer, q.Project, c.customers.NextOrdinal(slot)
-	rec.Flags |= RecordCreated
+	rec.Kind, rec.Project, rec.Ordinal = journal.KindCustomer, q.Project, c.customers.NextOrdinal(slot)
+	rec.Flags |= journal.RecordCreated
 
-	if h.Kind != KindCustomer {
+	if h.Kind != journal.KindCustomer {
 		rec.Key = coupon.Hash{}
 	}
 
@@ -149,15 +149,15 @@ func (c *customerRules) create(h *Header, q *Customer) *Record {
 	return rec
 }
 
-func (q *Customer) primaryName() Name {
+func (q *Customer) primaryName() tables.Name {
 	switch {
 	case q.Email:
-		return Name{Hash: q.Source, Kind: NameEmail}
+		return tables.Name{Hash: q.Source, Kind: tables.NameEmail}
 	case q.Minted: // or random, which also makes a guest
-		return Name{Hash: q.Source, Kind: NamePhone}
+		return tables.Name{Hash: q.Source, Kind: tables.NamePhone}
 	}
 
-	return Name{Hash: q.Source, Kind: NameSource}
+	return tables.Name{Hash: q.Source, Kind: tables.NameSource}
 }
 
 func (q *Customer) slot() uint16 {

@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
-var fiveUnits = Take{Meter: coupon.Hash{Hi: 9, Lo: 9}, Measure: MeasureUnits, Scope: ScopeCampaign, Limit: 5, Until: AlwaysUntil}
+var fiveUnits = Take{Meter: coupon.Hash{Hi: 9, Lo: 9}, Measure: journal.MeasureUnits, Scope: ScopeCampaign, Limit: 5, Until: tables.AlwaysUntil}
 
 // orderWithExcess returns an empty selection with 10.00 off each of some units.
 func orderWithExcess(account uint64, units int64) *Order {
@@ -18,7 +20,7 @@ func orderWithExcess(account uint64, units int64) *Order {
 	return order
 }
 
-func (w *world) wantExcess(rec *Record, costChange, counted, used int64) {
+func (w *world) wantExcess(rec *journal.Record, costChange, counted, used int64) {
 	w.t.Helper()
 
 	excess := ExcessOf(rec.Details)[0]
@@ -35,9 +37,9 @@ func TestExcessHoldsOnlyWhatItWasCharged(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 
-	w.wantExcess(w.commits(AppendOrder(w.header(KindOrder, selectionSlot, "first"), orderWithExcess(1, 2))), 2000, 2, 2)
+	w.wantExcess(w.commits(AppendOrder(w.header(journal.KindOrder, selectionSlot, "first"), orderWithExcess(1, 2))), 2000, 2, 2)
 
-	sale := w.commits(AppendOrder(w.header(KindOrder, selectionSlot, "second"), orderWithExcess(2, 4)))
+	sale := w.commits(AppendOrder(w.header(journal.KindOrder, selectionSlot, "second"), orderWithExcess(2, 4)))
 	w.wantExcess(sale, 4000, 3, 5)
 
 	w = w.restored()
@@ -45,17 +47,17 @@ func TestExcessHoldsOnlyWhatItWasCharged(t *testing.T) {
 	var before uint64
 
 	for _, step := range []struct {
-		kind                             Kind
+		kind                             journal.Kind
 		units, costChange, counted, used int64
 	}{
-		{KindReturn, 3, -1000, 3, 5},
-		{KindReturn, 1, -2000, 1, 3},
-		{KindReturn, 4, 0, 1, 3}, // a return raises nothing
-		{KindOrderRollback, 0, -1000, 0, 2},
+		{journal.KindReturn, 3, -1000, 3, 5},
+		{journal.KindReturn, 1, -2000, 1, 3},
+		{journal.KindReturn, 4, 0, 1, 3}, // a return raises nothing
+		{journal.KindOrderRollback, 0, -1000, 0, 2},
 	} {
 		lowered := ExcessOf(sale.Details)[0].Lowered(step.units*1000, step.units)
 		q := Reversal{
-			Parent: sale.ID, Project: 1, Goods: step.kind == KindReturn, Before: before,
+			Parent: sale.ID, Project: 1, Goods: step.kind == journal.KindReturn, Before: before,
 			Details: AppendExcess(nil, []Excess{lowered}), Empty: []Rollback{rollbackOf(sale)},
 		}
 
@@ -70,12 +72,12 @@ func TestMalformedExcessIsRejected(t *testing.T) {
 	t.Parallel()
 
 	enrolling := fiveUnits
-	enrolling.Measure = MeasureCustomers
+	enrolling.Measure = journal.MeasureCustomers
 
 	account := coupon.Hash{Lo: 1}
 
 	for name, details := range map[string][]byte{
-		"truncated":       AppendDetail(nil, TagExcess, []byte{1, 2, 3}),
+		"truncated":       journal.AppendDetail(nil, journal.TagExcess, []byte{1, 2, 3}),
 		"no account":      AppendExcess(nil, []Excess{{Amount: 1}}),
 		"negative amount": AppendExcess(nil, []Excess{{Account: account, Amount: -1}}),
 		"negative usage":  AppendExcess(nil, []Excess{{Account: account, Usages: []ExcessUsage{{Take: fiveUnits, Wanted: -1}}}}),

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
 // Historical redemptions are imported during a migration, so that existing customers do not count
@@ -40,13 +41,13 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	}
 
 	if !ok {
-		return fmt.Errorf("historical redemption: %w", ErrFormat)
+		return fmt.Errorf("historical redemption: %w", codec.ErrFormat)
 	}
 
 	return nil
 }
 
-func (p *Part) isHistorical() bool { return HasField(p.Details, TagPast) }
+func (p *Part) isHistorical() bool { return journal.HasField(p.Details, journal.TagPast) }
 
 // isHistorical reports whether p consumes no use or balance. Only KindPast and KindReplace may contain
 // such parts.

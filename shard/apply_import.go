@@ -11,9 +11,9 @@ import (
 // chunkResult collects the details of an import record.
 type chunkResult struct {
 	created uint32
-	failed  []FailedRow
+	failed  []journal.FailedRow
 	marked  []byte
-	issued  []Issued
+	issued  []journal.Issued
 }
 
 // applyImport issues one chunk of a job. The record is stored in the campaign's slot and holds a
@@ -54,7 +54,7 @@ func (r *Import) need(size int) int {
 		users += tables.PriorUsers(&r.Codes[i].Spec)
 	}
 
-	return int(ChunksNeed(int64(len(r.Codes)), int64(size), int64(users)))
+	return int(tables.ChunksNeed(int64(len(r.Codes)), int64(size), int64(users)))
 }
 
 // importChunk cannot be declined, but single codes may fail.
@@ -66,10 +66,10 @@ func (is *issuer) importChunk(h *Header, q *Import, job tables.Job, r *Reply) er
 
 	rec := is.recorder.begin(h)
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Uses = q.Project, q.Campaign, first, int64(result.created)
-	rec.Details = AppendDetail(rec.Details, TagFailedRows, journal.AppendFailed(nil, result.failed))
-	rec.Details = AppendDetail(rec.Details, TagJob, binary.LittleEndian.AppendUint64(nil, q.Job))
-	rec.Details = AppendDetail(rec.Details, TagMarked, result.marked)
-	rec.Details = AppendDetail(rec.Details, TagIssued, journal.AppendIssued(nil, result.issued))
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagFailedRows, journal.AppendFailed(nil, result.failed))
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagJob, binary.LittleEndian.AppendUint64(nil, q.Job))
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagMarked, result.marked)
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagIssued, journal.AppendIssued(nil, result.issued))
 	is.recorder.append(h.Slot, rec)
 
 	job.Chunk, job.Last = q.Chunk, rec.Seq
@@ -78,7 +78,7 @@ func (is *issuer) importChunk(h *Header, q *Import, job tables.Job, r *Reply) er
 	is.jobs.Put(job)
 
 	r.fill(rec)
-	r.Failed, r.FailedRows = uint32(len(result.failed)), append([]FailedRow(nil), result.failed...)
+	r.Failed, r.FailedRows = uint32(len(result.failed)), append([]journal.FailedRow(nil), result.failed...)
 
 	return nil
 }
@@ -106,14 +106,14 @@ func (is *issuer) importCodes(h *Header, q *Import) error {
 		if outcome == coupon.OK {
 			is.noteImported(h, q.Campaign, &q.Codes[i].Spec)
 		} else {
-			result.failed = append(result.failed, FailedRow{Row: uint32(i), Outcome: outcome})
+			result.failed = append(result.failed, journal.FailedRow{Row: uint32(i), Outcome: outcome})
 		}
 	}
 
 	return nil
 }
 
-func (is *issuer) importCode(h *Header, issue uint32, q *Import, n *NewCode) (coupon.Outcome, error) {
+func (is *issuer) importCode(h *Header, issue uint32, q *Import, n *tables.NewCode) (coupon.Outcome, error) {
 	if !is.gate.owns(n.Hash.Slot()) {
 		return coupon.Moved, nil
 	}
@@ -138,11 +138,11 @@ func (is *issuer) importCode(h *Header, issue uint32, q *Import, n *NewCode) (co
 }
 
 // noteImported adds a new code to is.chunk.
-func (is *issuer) noteImported(h *Header, campaign uint32, sp *Spec) {
+func (is *issuer) noteImported(h *Header, campaign uint32, sp *tables.Spec) {
 	result := &is.chunk
 
-	if sp.Mask&(SpecDisabled|SpecHolder) != 0 {
-		result.marked = journal.AppendMarked(result.marked, Marked{Offset: result.created, Off: sp.Mask&SpecDisabled != 0, Holder: sp.Holder})
+	if sp.Mask&(tables.SpecDisabled|tables.SpecHolder) != 0 {
+		result.marked = journal.AppendMarked(result.marked, journal.Marked{Offset: result.created, Off: sp.Mask&tables.SpecDisabled != 0, Holder: sp.Holder})
 	}
 
 	result.created++
@@ -152,19 +152,19 @@ func (is *issuer) noteImported(h *Header, campaign uint32, sp *Spec) {
 		return
 	}
 
-	if sp.Opening != nil && sp.Mask&SpecGift != 0 {
+	if sp.Opening != nil && sp.Mask&tables.SpecGift != 0 {
 		balance = sp.Opening.Balance
 	}
 
-	result.issued = journal.AddIssued(result.issued, Issued{Currency: currency, Origin: sp.Mask.Origin(), Amount: balance})
+	result.issued = journal.AddIssued(result.issued, journal.Issued{Currency: currency, Origin: sp.Mask.Origin(), Amount: balance})
 }
 
 // lastChunkSucceeded reports whether the job's newest chunk is in memory and had no failures.
 func (is *issuer) lastChunkSucceeded(job *tables.Job) bool {
 	f := is.journal.Get(job.Last)
-	var rec Record
+	var rec journal.Record
 
-	return f != nil && DecodeRecord(f, &rec) == nil && len(DetailOf(rec.Details, TagFailedRows)) == 0
+	return f != nil && journal.DecodeRecord(f, &rec) == nil && len(journal.DetailOf(rec.Details, journal.TagFailedRows)) == 0
 }
 
 // replayChunk replies to a duplicate chunk. Failures are available only for the newest chunk, which
@@ -182,8 +182,8 @@ func (is *issuer) replayChunk(job *tables.Job, chunk uint32, r *Reply) error {
 		return nil // archived; the caller reads the history
 	}
 
-	var rec Record
-	if err := DecodeRecord(f, &rec); err != nil {
+	var rec journal.Record
+	if err := journal.DecodeRecord(f, &rec); err != nil {
 		return err
 	}
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -13,9 +14,9 @@ func (w *world) chunk(job uint64, chunk uint32, oldestActive uint64, codes ...st
 	w.t.Helper()
 	q := &Import{Project: 1, Rules: testRules, Job: job, Chunk: chunk, OldestActive: oldestActive}
 	for _, code := range codes {
-		q.Codes = append(q.Codes, NewCode{Hash: w.hash(code), Issued: []byte(code), Spec: Spec{Mask: SpecLimit, Limit: 1}})
+		q.Codes = append(q.Codes, tables.NewCode{Hash: w.hash(code), Issued: []byte(code), Spec: tables.Spec{Mask: tables.SpecLimit, Limit: 1}})
 	}
-	return w.apply(AppendImport(w.header(KindImport, 0, ""), q))
+	return w.apply(AppendImport(w.header(journal.KindImport, 0, ""), q))
 }
 
 // A job that is forgotten while it goes on begins with chunk 1 again: what it has
@@ -61,8 +62,8 @@ func TestActiveJobIsNotEvicted(t *testing.T) {
 func TestChunkIsOrderedAfterFailedRows(t *testing.T) {
 	w := newWorld(t)
 	overtaking := func(chunk uint32, code string) Reply {
-		q := &Import{Project: 1, Rules: testRules, Job: 1, Chunk: chunk, Codes: []NewCode{{Hash: w.hash(code), Issued: []byte(code)}}}
-		h := w.header(KindImport, 0, "")
+		q := &Import{Project: 1, Rules: testRules, Job: 1, Chunk: chunk, Codes: []tables.NewCode{{Hash: w.hash(code), Issued: []byte(code)}}}
+		h := w.header(journal.KindImport, 0, "")
 		var read Header
 		if _, err := DecodeHeader(h, &read); err != nil {
 			t.Fatal(err)
@@ -90,38 +91,38 @@ func TestChunkIsOrderedAfterFailedRows(t *testing.T) {
 // existed must leave the bytes that it left then: replicas replay it (S1).
 func TestChunkRecordsIssuedTotals(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: Unlimited, IsGift: true, Gift: 500, Currency: 840})
-	own := func(amount int64, currency uint16) Spec {
-		return Spec{Mask: SpecGift, Gift: amount, Currency: currency}
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: tables.Unlimited, IsGift: true, Gift: 500, Currency: 840})
+	own := func(amount int64, currency uint16) tables.Spec {
+		return tables.Spec{Mask: tables.SpecGift, Gift: amount, Currency: currency}
 	}
-	code := func(text string, sp Spec) NewCode {
-		return NewCode{Hash: w.hash(text), Issued: []byte(text), Spec: sp}
+	code := func(text string, sp tables.Spec) tables.NewCode {
+		return tables.NewCode{Hash: w.hash(text), Issued: []byte(text), Spec: sp}
 	}
-	f := func(job uint64, flags uint16, campaign uint32, want []Issued, codes ...NewCode) {
+	f := func(job uint64, flags uint16, campaign uint32, want []journal.Issued, codes ...tables.NewCode) {
 		t.Helper()
-		h := Header{Kind: KindImport, Flags: flags, Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100,
-			ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, FingerprintVersion: 1}
+		h := Header{Kind: journal.KindImport, Flags: flags, Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100,
+			ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1}
 		r := w.apply(AppendImport(AppendHeader(nil, &h),
 			&Import{Project: 1, Campaign: campaign, Rules: testRules, Job: job, Chunk: 1, Codes: codes}))
-		var rec Record
+		var rec journal.Record
 		if r.Outcome != coupon.OK || !w.s.Record(r.Seq, &rec) {
 			t.Fatalf("%+v", r)
 		}
-		var got []Issued
-		if err := EachIssued(&rec, func(s Issued) error { got = append(got, s); return nil }); err != nil || !slices.Equal(got, want) {
+		var got []journal.Issued
+		if err := journal.EachIssued(&rec, func(s journal.Issued) error { got = append(got, s); return nil }); err != nil || !slices.Equal(got, want) {
 			t.Errorf("job %d: %v, %v; want %v", job, got, err, want)
 		}
 	}
-	f(1, FlagIssued, 1, []Issued{{Currency: 392, Origin: 0, Amount: 9}, {Currency: 840, Origin: 0, Amount: 1070}, {Currency: 978, Origin: 0, Amount: 40}},
-		code("A", Spec{}), code("B", own(40, 978)), code("C", own(70, 840)), code("D", own(9, 392)), code("E", Spec{}),
+	f(1, FlagIssued, 1, []journal.Issued{{Currency: 392, Origin: 0, Amount: 9}, {Currency: 840, Origin: 0, Amount: 1070}, {Currency: 978, Origin: 0, Amount: 40}},
+		code("A", tables.Spec{}), code("B", own(40, 978)), code("C", own(70, 840)), code("D", own(9, 392)), code("E", tables.Spec{}),
 		code("A", own(1000, 840))) // is taken, and counts for nothing
-	f(2, FlagIssued, 0, nil, code("F", Spec{Mask: SpecLimit, Limit: 1}))
-	f(3, FlagIssued, 1, []Issued{{Currency: 840, Origin: 0, Amount: money.AmountMax}}, code("G", own(money.AmountMax, 840)))
-	f(4, 0, 1, nil, code("H", Spec{}))
+	f(2, FlagIssued, 0, nil, code("F", tables.Spec{Mask: tables.SpecLimit, Limit: 1}))
+	f(3, FlagIssued, 1, []journal.Issued{{Currency: 840, Origin: 0, Amount: money.AmountMax}}, code("G", own(money.AmountMax, 840)))
+	f(4, 0, 1, nil, code("H", tables.Spec{}))
 	given, brought := own(30, 978), own(50, 978)
-	given.Mask |= SpecGiven
-	brought.Mask |= SpecOpening
-	brought.Opening = &Opening{Uses: 1, Balance: 20}
-	f(5, FlagIssued, 0, []Issued{{Currency: 978, Origin: OriginSold, Amount: 1}, {Currency: 978, Origin: OriginGiven, Amount: 30}, {Currency: 978, Origin: OriginBrought, Amount: 40}},
+	given.Mask |= tables.SpecGiven
+	brought.Mask |= tables.SpecOpening
+	brought.Opening = &tables.Opening{Uses: 1, Balance: 20}
+	f(5, FlagIssued, 0, []journal.Issued{{Currency: 978, Origin: journal.OriginSold, Amount: 1}, {Currency: 978, Origin: journal.OriginGiven, Amount: 30}, {Currency: 978, Origin: journal.OriginBrought, Amount: 40}},
 		code("I", brought), code("J", own(1, 978)), code("K", given), code("L", brought))
 }

@@ -26,7 +26,7 @@ type issuer struct {
 	receipts  *tables.Receipts
 	uses      *tables.Uses
 
-	view       CodeView
+	view       tables.CodeView
 	text       tables.Text // of the last findCode
 	scratch    []byte
 	importBody Import
@@ -45,7 +45,7 @@ func (is *issuer) applyCreate(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
-	if !is.reviver.withTexts(q.Project, q.Rules, []NewCode{q.Code}, r) {
+	if !is.reviver.withTexts(q.Project, q.Rules, []tables.NewCode{q.Code}, r) {
 		return nil
 	}
 
@@ -83,10 +83,10 @@ func (is *issuer) applyCreate(h *Header, body []byte, r *Reply) error {
 
 // findCode returns the newest code with n's text, which may be deleted or not exist. It fails if the
 // text is invalid under rules.
-func (is *issuer) findCode(project uint32, rules coupon.CodeRules, n *NewCode) (tables.Code, error) {
+func (is *issuer) findCode(project uint32, rules coupon.CodeRules, n *tables.NewCode) (tables.Code, error) {
 	folded, err := rules.AppendFolded(is.text.Folded[:0], n.Issued)
 	if err != nil {
-		return tables.Code{}, fmt.Errorf("text of a code: %w", ErrFormat)
+		return tables.Code{}, fmt.Errorf("text of a code: %w", codec.ErrFormat)
 	}
 
 	is.text = tables.Text{Project: project, Rules: rules, Hash: n.Hash, Folded: folded}
@@ -109,7 +109,7 @@ func (is *issuer) creationReceipt(newest tables.Code, key coupon.Hash) journal.E
 
 // create issues a code that is already in the Bloom filter, and returns its record. replaced is the
 // result of findCode.
-func (is *issuer) create(h *Header, q *Create, replaced tables.Code) *Record {
+func (is *issuer) create(h *Header, q *Create, replaced tables.Code) *journal.Record {
 	v := &is.view
 	is.add(is.codes.AddIssue(q.Project, q.Campaign, q.Rules), &q.Code, replaced).Read(v)
 
@@ -119,11 +119,11 @@ func (is *issuer) create(h *Header, q *Create, replaced tables.Code) *Record {
 	rec.Balance, rec.Gift, rec.Currency, rec.Uses = v.Balance, v.Balance, v.Currency, v.Used
 
 	if v.Disabled {
-		rec.Flags |= RecordOff
+		rec.Flags |= journal.RecordOff
 	}
 
 	if v.IsGift {
-		rec.Flags |= RecordIsGift
+		rec.Flags |= journal.RecordIsGift
 	}
 
 	is.recorder.append(v.Slot, rec)
@@ -132,7 +132,7 @@ func (is *issuer) create(h *Header, q *Create, replaced tables.Code) *Record {
 }
 
 // add adds a code with its prior uses.
-func (is *issuer) add(issue uint32, n *NewCode, replaced tables.Code) tables.Code {
+func (is *issuer) add(issue uint32, n *tables.NewCode, replaced tables.Code) tables.Code {
 	code := is.codes.Add(issue, n, replaced)
 
 	if n.Spec.Opening != nil {

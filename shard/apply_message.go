@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -65,7 +66,7 @@ func (k *keyRules) applyMessage(h *Header, body []byte, r *Reply) error {
 }
 
 // recordMessage writes the record of a message, referring to the record of its change.
-func (k *keyRules) recordMessage(h *Header, m *Message, changeID coupon.ID) *Record {
+func (k *keyRules) recordMessage(h *Header, m *Message, changeID coupon.ID) *journal.Record {
 	rec := k.recorder.begin(h)
 	rec.Project, rec.Ref, rec.Details = m.Project, changeID, m.Answer
 	k.receipts.AddMessage(k.recorder.append(h.Slot, rec))
@@ -75,5 +76,5 @@ func (k *keyRules) recordMessage(h *Header, m *Message, changeID coupon.ID) *Rec
 
 // MessageTrace returns the history index key of a message.
 func MessageTrace(slot uint16, key coupon.Hash) uint64 {
-	return ReceiptTrace(KindMessage, slot, tables.NoAnchor, key)
+	return journal.ReceiptTrace(journal.KindMessage, slot, tables.NoAnchor, key)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -48,7 +49,7 @@ func (r *ChangePending) isValid() bool {
 		return r.Amount > 0 && r.From != 0
 	}
 
-	return r.From == 0 && (r.Until == 0 || HasField(r.Details, TagShared))
+	return r.From == 0 && (r.Until == 0 || journal.HasField(r.Details, journal.TagShared))
 }
 
 // AppendChangePending appends the body to dst.
@@ -72,12 +73,12 @@ func (c *cardRules) applyPending(h *Header, body []byte, r *Reply) error {
 	// The entries are copied, because the card's block may be reallocated.
 	pending := slices.Clone(tables.CardPendings(v))
 	entries := pending.List()
-	at := slices.IndexFunc(entries, func(e Pending) bool { return e.ID == q.ID })
+	at := slices.IndexFunc(entries, func(e tables.Pending) bool { return e.ID == q.ID })
 
 	switch {
 	case !c.guards.earningsUnchanged(h, card.Place(), q.Details):
 		r.Outcome = coupon.LookAgain
-	case !v.InPoints(), q.isNew() && len(entries) == PendingMax, at >= 0 && entries[at].Amount+q.Amount < 0:
+	case !v.InPoints(), q.isNew() && len(entries) == tables.PendingMax, at >= 0 && entries[at].Amount+q.Amount < 0:
 		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
 	case !q.isNew() && at < 0: // already activated or removed
 		r.Outcome = coupon.LookAgain
@@ -91,17 +92,17 @@ func (c *cardRules) applyPending(h *Header, body []byte, r *Reply) error {
 }
 
 // changePending changes entries[at], or adds an entry if at is negative.
-func (c *cardRules) changePending(h *Header, q *ChangePending, card tables.Code, entries []Pending, at int, r *Reply) {
+func (c *cardRules) changePending(h *Header, q *ChangePending, card tables.Code, entries []tables.Pending, at int, r *Reply) {
 	v, now := &c.view, c.clock.Now()
 
-	var previous Pending
+	var previous tables.Pending
 	if at >= 0 {
 		previous = entries[at]
 		entries = slices.Delete(entries, at, at+1)
 	}
 
 	// A manual change may have read the entry before it was shared.
-	if HasField(previous.Details, TagShared) && !HasField(q.Details, TagShared) {
+	if journal.HasField(previous.Details, journal.TagShared) && !journal.HasField(q.Details, journal.TagShared) {
 		q.Details, q.Until = previous.Details, previous.Until
 	}
 
@@ -112,13 +113,13 @@ func (c *cardRules) changePending(h *Header, q *ChangePending, card tables.Code,
 	rec.Ref, rec.Applied, rec.Order, rec.Details = q.ID, q.Amount, previous.Amount+q.Amount, q.Details
 
 	if q.Now {
-		rec.Flags |= RecordEnd
+		rec.Flags |= journal.RecordEnd
 		rec.Applied = -previous.Amount
 	}
 
 	c.editor.finishChange(card, v, rec, r)
 
-	entry := Pending{ID: rec.ID, From: q.From, Until: q.Until, Amount: q.Amount, Details: q.Details}
+	entry := tables.Pending{ID: rec.ID, From: q.From, Until: q.Until, Amount: q.Amount, Details: q.Details}
 	if at >= 0 {
 		entry = q.appliedTo(previous, now)
 	}
@@ -136,7 +137,7 @@ func (c *cardRules) changePending(h *Header, q *ChangePending, card tables.Code,
 }
 
 // appliedTo returns an existing entry after the change.
-func (r *ChangePending) appliedTo(e Pending, now int64) Pending {
+func (r *ChangePending) appliedTo(e tables.Pending, now int64) tables.Pending {
 	e.Amount += r.Amount
 
 	if r.Now {
@@ -147,13 +148,13 @@ func (r *ChangePending) appliedTo(e Pending, now int64) Pending {
 		e.Details = r.Details
 	}
 
-	if !HasField(r.Details, TagShared) {
+	if !journal.HasField(r.Details, journal.TagShared) {
 		return e
 	}
 
 	// A shared entry loses its reference to an order.
-	e.Details = AppendDetail(nil, TagEarned, DetailOf(r.Details, TagEarned))
-	e.Details = AppendDetail(e.Details, TagShared, DetailOf(r.Details, TagShared))
+	e.Details = journal.AppendDetail(nil, journal.TagEarned, journal.DetailOf(r.Details, journal.TagEarned))
+	e.Details = journal.AppendDetail(e.Details, journal.TagShared, journal.DetailOf(r.Details, journal.TagShared))
 
 	expiresLater := e.Until != 0 && (r.Until == 0 || r.Until > e.Until)
 	if r.Amount > 0 && expiresLater {

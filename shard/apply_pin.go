@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -50,7 +51,7 @@ func (c *cardRules) applyTryPIN(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
-	if !c.reviver.at(CodePlace{Slot: h.Slot, Ordinal: q.Ordinal}, r) {
+	if !c.reviver.at(journal.CodePlace{Slot: h.Slot, Ordinal: q.Ordinal}, r) {
 		return nil
 	}
 

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -13,7 +14,7 @@ var rightPIN = coupon.PIN{Hash: 4711, Salt: 9}
 func (w *world) tryPIN(code string, hash uint64, want coupon.Outcome) {
 	w.t.Helper()
 	v := w.look(code).View
-	if r := w.apply(AppendTryPIN(w.header(KindTryPIN, v.Slot, ""), &TryPIN{v.Ordinal, 1, coupon.PIN{Hash: hash, Salt: rightPIN.Salt}})); r.Outcome != want {
+	if r := w.apply(AppendTryPIN(w.header(journal.KindTryPIN, v.Slot, ""), &TryPIN{v.Ordinal, 1, coupon.PIN{Hash: hash, Salt: rightPIN.Salt}})); r.Outcome != want {
 		w.t.Fatalf("%d is answered %v, want %v", hash, r.Outcome, want)
 	}
 }
@@ -22,7 +23,7 @@ func (w *world) updatePIN(code string, q Update) {
 	w.t.Helper()
 	v := w.look(code).View
 	q.Ordinal, q.Project = v.Ordinal, 1
-	if r := w.apply(AppendUpdate(w.header(KindUpdate, v.Slot, ""), &q)); r.Outcome != coupon.OK {
+	if r := w.apply(AppendUpdate(w.header(journal.KindUpdate, v.Slot, ""), &q)); r.Outcome != coupon.OK {
 		w.t.Fatal(r.Outcome)
 	}
 }
@@ -30,7 +31,7 @@ func (w *world) updatePIN(code string, q Update) {
 // Without it a guesser has more than three tries for a wait, a restart forgets them, or a card is locked for good (S16).
 func TestLockoutAfterThreeWrongPINs(t *testing.T) {
 	w := newWorld(t)
-	w.create("CARD", 0, Spec{Mask: SpecGift, Gift: 100, Currency: 978, PIN: rightPIN})
+	w.create("CARD", 0, tables.Spec{Mask: tables.SpecGift, Gift: 100, Currency: 978, PIN: rightPIN})
 	wrong := uint64(1)
 	fails := func(n int) {
 		t.Helper()
@@ -64,18 +65,18 @@ func TestLockoutAfterThreeWrongPINs(t *testing.T) {
 // The PIN lies between other parts of a block. Without this test one of them that grows overwrites it, or drops it.
 func TestAPINStaysWhileItsCardChanges(t *testing.T) {
 	w := newWorld(t)
-	w.create("CARD", 0, Spec{Mask: SpecGift | SpecLimit, Limit: Unlimited, Gift: 100, Currency: money.Points.Numeric()})
+	w.create("CARD", 0, tables.Spec{Mask: tables.SpecGift | tables.SpecLimit, Limit: tables.Unlimited, Gift: 100, Currency: money.Points.Numeric()})
 	w.tryPIN("CARD", rightPIN.Hash, coupon.LookAgain)
 	v := w.look("CARD").View
-	w.updatePIN("CARD", Update{Set: Spec{PIN: rightPIN}})
+	w.updatePIN("CARD", Update{Set: tables.Spec{PIN: rightPIN}})
 	if now := w.look("CARD").View; !(&Part{}).outdated(&now) {
 		t.Error("what was evaluated without the PIN passes")
 	}
 	w.tryPIN("CARD", 1, coupon.WrongPIN)
 	w.tryPIN("CARD", 3, coupon.WrongPIN)
-	w.apply(AppendBalance(w.header(KindBalance, v.Slot, ""), &Balance{Ordinal: v.Ordinal, Project: 1, Amount: 5, Until: w.now + 9_000_000}))
-	w.apply(AppendChangePending(w.header(KindPending, v.Slot, ""), &ChangePending{v.Ordinal, 1, coupon.ID{}, 5, w.now + 8_000_000, 0, false, nil}))
-	w.updatePIN("CARD", Update{Set: Spec{Mask: SpecMetadata, Metadata: []byte(`{"a":1}`)}})
+	w.apply(AppendBalance(w.header(journal.KindBalance, v.Slot, ""), &Balance{Ordinal: v.Ordinal, Project: 1, Amount: 5, Until: w.now + 9_000_000}))
+	w.apply(AppendChangePending(w.header(journal.KindPending, v.Slot, ""), &ChangePending{v.Ordinal, 1, coupon.ID{}, 5, w.now + 8_000_000, 0, false, nil}))
+	w.updatePIN("CARD", Update{Set: tables.Spec{Mask: tables.SpecMetadata, Metadata: []byte(`{"a":1}`)}})
 	w = w.restored()
 	w.tryPIN("CARD", 5, coupon.WrongPIN)
 	w.tryPIN("CARD", rightPIN.Hash, coupon.PINWait)

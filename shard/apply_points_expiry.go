@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -24,7 +25,7 @@ func (c *cardRules) applyExpire(h *Header, body []byte, r *Reply) error {
 		return err
 	}
 
-	if !c.reviver.at(CodePlace{Slot: h.Slot, Ordinal: q.Ordinal}, r) {
+	if !c.reviver.at(journal.CodePlace{Slot: h.Slot, Ordinal: q.Ordinal}, r) {
 		return nil
 	}
 

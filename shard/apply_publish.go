@@ -27,7 +27,7 @@ type publisher struct {
 	reservations *tables.Reservations
 
 	body Publish
-	view CodeView
+	view tables.CodeView
 }
 
 // applyPublish assigns all codes or none.
@@ -168,13 +168,13 @@ func (pb *publisher) checkCode(q *Publish, code tables.Code) coupon.Outcome {
 
 // checkAvailable checks a code's holder and uses. One chosen by the proposer must be unused and
 // unreserved, or another shopper has seen it.
-func (pb *publisher) checkAvailable(q *Publish, v *CodeView) coupon.Outcome {
+func (pb *publisher) checkAvailable(q *Publish, v *tables.CodeView) coupon.Outcome {
 	chosen := !q.Named && !q.Shared
 
 	switch {
 	case v.Holder != coupon.ID{} && (chosen || !pb.customers.Same(v.Holder, q.Customer)):
 		return coupon.NotTheHolder
-	case v.Limit != Unlimited && v.Used >= v.Limit, chosen && v.Used > 0:
+	case v.Limit != tables.Unlimited && v.Used >= v.Limit, chosen && v.Used > 0:
 		return coupon.QuantityExceeded
 	case chosen && pb.reservations.Uses(placeOf(v)) > 0:
 		return coupon.LockedBySession
@@ -187,19 +187,19 @@ func (pb *publisher) publishAll(h *Header, q *Publish, replaced []tables.Code, r
 	pb.codes.AddToFilter(q.New...)
 
 	creation := *h // the key belongs to the publication
-	creation.Kind, creation.Key, creation.Flags = KindCreate, coupon.Hash{}, 0
+	creation.Kind, creation.Key, creation.Flags = journal.KindCreate, coupon.Hash{}, 0
 
 	for i := range q.New {
 		created := pb.issuer.create(&creation, &Create{Project: q.Project, Campaign: q.Campaign, Rules: q.Rules, Code: q.New[i]}, replaced[i])
-		q.Codes = append(q.Codes, CodePlace{Slot: created.ID.Slot, Ordinal: created.Ordinal})
+		q.Codes = append(q.Codes, journal.CodePlace{Slot: created.ID.Slot, Ordinal: created.Ordinal})
 	}
 
 	rec := pb.recorder.begin(h)
 	rec.Project, rec.Campaign, rec.Customer, rec.Uses = q.Project, q.Campaign, q.Customer, int64(len(q.Codes))
-	rec.Details = AppendDetail(slices.Clip(q.Details), TagPublished, journal.AppendLocations(nil, q.Codes))
+	rec.Details = journal.AppendDetail(slices.Clip(q.Details), journal.TagPublished, journal.AppendLocations(nil, q.Codes))
 
 	if q.Shared {
-		rec.Flags |= RecordShared
+		rec.Flags |= journal.RecordShared
 	} else {
 		pb.assignAll(q)
 	}

@@ -103,7 +103,7 @@ func (r *Reply) replayPublication(id, customer coupon.ID) {
 }
 
 // isAssigned reports whether the code exists and is assigned to q's customer.
-func (pb *publisher) isAssigned(q *Publish, p CodePlace) bool {
+func (pb *publisher) isAssigned(q *Publish, p journal.CodePlace) bool {
 	holder, exists := pb.holderOf(p)
 	if holder == (coupon.ID{}) {
 		return exists && q.Shared
@@ -112,7 +112,7 @@ func (pb *publisher) isAssigned(q *Publish, p CodePlace) bool {
 	return exists && pb.customers.Same(holder, q.Customer)
 }
 
-func (pb *publisher) holderOf(place CodePlace) (holder coupon.ID, exists bool) {
+func (pb *publisher) holderOf(place journal.CodePlace) (holder coupon.ID, exists bool) {
 	code := pb.codes.At(place.Slot, place.Ordinal)
 	if !code.Exists() || code.IsGone() {
 		return coupon.ID{}, false

@@ -69,10 +69,10 @@ type redemption struct {
 
 type foundCode struct {
 	code tables.Code
-	view CodeView // zero if the code does not exist
+	view tables.CodeView // zero if the code does not exist
 }
 
-func (p *Part) place() CodePlace { return CodePlace{Slot: p.Slot, Ordinal: p.Ordinal} }
+func (p *Part) place() journal.CodePlace { return journal.CodePlace{Slot: p.Slot, Ordinal: p.Ordinal} }
 
 // applyRedeem applies the compact form of an order: one code, using only its own counters.
 func (rd *redeemer) applyRedeem(h *Header, body []byte, r *Reply) error {
@@ -117,7 +117,7 @@ func (rd *redeemer) redeem(h *Header, o *redemption, size int, r *Reply) error {
 
 	anchor := rd.codes.At(h.Slot, o.Anchor)
 	if o.Name != 0 && !anchor.Exists() {
-		o.Anchor = NoCode
+		o.Anchor = journal.NoCode
 	}
 
 	r.Slot, r.Ordinal = h.Slot, o.Anchor
@@ -204,13 +204,13 @@ func (rd *redeemer) reviveCodes(h *Header, o *redemption, r *Reply) bool {
 		rd.reviver.ofRedemptions(o.replaces.Was, r)
 	}
 
-	return rd.reviver.at(CodePlace{Slot: h.Slot, Ordinal: o.Anchor}, r)
+	return rd.reviver.at(journal.CodePlace{Slot: h.Slot, Ordinal: o.Anchor}, r)
 }
 
 // receiptOf returns the receipt for the key under the order's name or first code, or nil.
 func (rd *redeemer) receiptOf(h *Header, o *redemption, anchor tables.Code) journal.Encoded {
 	if o.Name != 0 {
-		if f := rd.receipts.Find(KindOrder, h.Slot, o.Name, h.Key); f != nil {
+		if f := rd.receipts.Find(journal.KindOrder, h.Slot, o.Name, h.Key); f != nil {
 			return f
 		}
 	}
@@ -219,7 +219,7 @@ func (rd *redeemer) receiptOf(h *Header, o *redemption, anchor tables.Code) jour
 		return nil
 	}
 
-	return rd.receipts.OfCode(rd.clock.Now(), anchor, KindRedeem, h.Key)
+	return rd.receipts.OfCode(rd.clock.Now(), anchor, journal.KindRedeem, h.Key)
 }
 
 // readCodes loads the order's codes.
@@ -238,7 +238,7 @@ func (rd *redeemer) readCodes(o *redemption) {
 		if c.code.Exists() {
 			c.code.Read(&c.view)
 		} else {
-			c.view = CodeView{}
+			c.view = tables.CodeView{}
 		}
 	}
 }

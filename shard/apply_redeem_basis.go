@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -15,7 +16,7 @@ const BasisTerms uint32 = 1 << 1
 const BasisOpen uint32 = 1 << 2
 
 // outdated reports whether the terms (P7) or version that p was evaluated against have changed.
-func (p *Part) outdated(v *CodeView) bool {
+func (p *Part) outdated(v *tables.CodeView) bool {
 	switch p.BasisMask &^ BasisOpen {
 	case 0:
 		return v.Terms != 0
@@ -112,11 +113,11 @@ func (rd *redeemer) orderCurrent(h *Header, o *redemption) bool {
 // opensOutdatedSale reports whether a command opens the sale of an order that was updated after it was
 // read. Unlike FlagPaid, this covers orders without a source ID.
 func (rd *redeemer) opensOutdatedSale(h *Header, o *redemption) bool {
-	if len(o.Parts) > 0 || !HasField(o.Details, TagOpened) {
+	if len(o.Parts) > 0 || !journal.HasField(o.Details, journal.TagOpened) {
 		return false
 	}
 
-	order := Record{Details: o.Details}
+	order := journal.Record{Details: o.Details}
 
 	return !rd.guards.orderUnchanged(h.Seen, o.Project, order.OrderName())
 }

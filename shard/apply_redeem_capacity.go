@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -82,7 +83,7 @@ func (rd *redeemer) addsMeter(p *Part, customer coupon.ID) bool {
 		}
 
 		_, exists := rd.meters.Get(t.meterOf(p.Campaign, customer))
-		if !exists || t.Measure == MeasureCustomers && !rd.usage.hasPlace(t, customer) {
+		if !exists || t.Measure == journal.MeasureCustomers && !rd.usage.hasPlace(t, customer) {
 			return true
 		}
 	}

@@ -108,7 +108,7 @@ func (rd *redeemer) examinePart(o *redemption, i int) (Check, uint8) {
 	}
 
 	if o.reconciled {
-		v.Until = AlwaysUntil
+		v.Until = tables.AlwaysUntil
 	}
 
 	if o.usesLiveBalance && v.IsGift {
@@ -216,7 +216,7 @@ func (rd *redeemer) roomOf(o *redemption, campaign uint32, t *Take) int64 {
 }
 
 // giftUnchanged reports whether the card still pays the evaluated amount, on which later parts depend.
-func (p *Part) giftUnchanged(v *CodeView) bool {
+func (p *Part) giftUnchanged(v *tables.CodeView) bool {
 	if !v.IsGift {
 		return p.Gift == 0
 	}

@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // What was taken in a period that is over may be forgotten. Were more taken there than the
 // session has reserved, a budget of yesterday would be overspent and nobody could tell.
 func TestRetainedDoesNotExceedReserved(t *testing.T) {
 	w := newMeterWorld(t)
-	day := Take{w.secret.KeyHash([]byte("day")), MeasureDiscount, ScopeCampaign, false, 100, w.now + 60_000, false, false}
+	day := Take{w.secret.KeyHash([]byte("day")), journal.MeasureDiscount, ScopeCampaign, false, 100, w.now + 60_000, false, false}
 	other := day
 	other.Meter = w.secret.KeyHash([]byte("other"))
 	f := func(session string, reserve int64, kept bool, applied int64, take Take, want coupon.Outcome) {
@@ -23,7 +24,7 @@ func TestRetainedDoesNotExceedReserved(t *testing.T) {
 		if reserve != 0 {
 			q.ReserveUntil = w.now + reserve
 		}
-		if r := w.apply(AppendOrder(w.header(KindOrder, w.code.Slot, ""), q)); r.Outcome != want {
+		if r := w.apply(AppendOrder(w.header(journal.KindOrder, w.code.Slot, ""), q)); r.Outcome != want {
 			t.Errorf("session %q takes %d: %v, want %v", session, applied, r.Outcome, want)
 		}
 	}

@@ -26,7 +26,7 @@ func (rd *redeemer) replayByOrder(h *Header, o *redemption, r *Reply) bool {
 			continue
 		}
 
-		if f := rd.receipts.OfOrder(code, DetailOf(p.Details, TagOrderSource), h.Kind == KindPast); f != nil {
+		if f := rd.receipts.OfOrder(code, journal.DetailOf(p.Details, journal.TagOrderSource), h.Kind == journal.KindPast); f != nil {
 			rd.replayRedemption(h, f, o.Amount, r)
 			return true
 		}
@@ -42,7 +42,7 @@ func (rd *redeemer) replayByOrder(h *Header, o *redemption, r *Reply) bool {
 
 // mayPayAgain reports whether a code is a card that may pay for an order repeatedly, under distinct keys.
 func (rd *redeemer) mayPayAgain(h *Header, code tables.Code) bool {
-	if h.Flags&FlagDerived != 0 || h.Kind == KindPast {
+	if h.Flags&FlagDerived != 0 || h.Kind == journal.KindPast {
 		return false
 	}
 
@@ -51,13 +51,13 @@ func (rd *redeemer) mayPayAgain(h *Header, code tables.Code) bool {
 
 // replayRedemption replies with an order's earlier redemption, or with its parent if it has one.
 func (rd *redeemer) replayRedemption(h *Header, f journal.Encoded, amount int64, r *Reply) {
-	var rec Record
-	invariant.Check(DecodeRecord(f, &rec) == nil, "S8: a receipt cannot be decoded")
+	var rec journal.Record
+	invariant.Check(journal.DecodeRecord(f, &rec) == nil, "S8: a receipt cannot be decoded")
 
 	switch {
 	case !rec.SameOrder(h.FingerprintVersion, h.Fingerprint, amount):
 		r.Outcome = coupon.KeyConflict
-	case rec.Flags&RecordChild != 0 && !rd.journal.ByID(rec.Ref).CopyTo(&rec):
+	case rec.Flags&journal.RecordChild != 0 && !rd.journal.ByID(rec.Ref).CopyTo(&rec):
 		r.Outcome = coupon.LookAgain // the parent is archived; the proposer must read it
 	default:
 		r.replay(&rec)

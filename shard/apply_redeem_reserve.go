@@ -25,7 +25,7 @@ func (rd *redeemer) reserve(h *Header, o *redemption, r *Reply) {
 
 	if o.MultiCapture {
 		session.Until, session.Paying, session.MultiCapture = o.ReserveUntil, true, true
-		session.Order = orderDigest(o.Project, DetailOf(o.orderDetails(), TagOrderSource))
+		session.Order = orderDigest(o.Project, journal.DetailOf(o.orderDetails(), journal.TagOrderSource))
 	}
 
 	parts := make([]tables.ReservedPart, len(o.Parts))
@@ -102,12 +102,12 @@ func (o *redemption) uncaptured() *tables.Reservation {
 // trimMultiCaptures releases what an order's reservations hold beyond the amount that its change leaves
 // to capture. Changes before format 5, which have no TagPayment, release nothing.
 func (rd *redeemer) trimMultiCaptures(o *redemption) {
-	uncaptured, n := binary.Uvarint(DetailOf(o.Details, TagUncaptured))
-	if n <= 0 || !HasField(o.Details, TagPayment) {
+	uncaptured, n := binary.Uvarint(journal.DetailOf(o.Details, journal.TagUncaptured))
+	if n <= 0 || !journal.HasField(o.Details, journal.TagPayment) {
 		return
 	}
 
-	order := orderDigest(o.Project, DetailOf(o.Details, TagOrderSource))
+	order := orderDigest(o.Project, journal.DetailOf(o.Details, journal.TagOrderSource))
 	needed := int64(min(uncaptured, money.AmountMax))
 
 	for _, res := range slices.SortedFunc(rd.reservations.OfOrder(order), compareLatestFirst) {

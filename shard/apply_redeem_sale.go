@@ -28,7 +28,7 @@ func readOrderWrite(c *codec.Cursor, of *Order) *OrderWrite {
 	err := w.Sale.fields(codec.NewDecoder(c.Bytes(longDetailsMax + tables.OverheadMax))).End()
 
 	isOfRedemption := of.ReserveUntil == 0 && w.Sale.Project == of.Project
-	if err != nil || w.Slot >= coupon.Slots || !isOfRedemption || !HasField(w.Sale.Details, TagOrderSource) {
+	if err != nil || w.Slot >= coupon.Slots || !isOfRedemption || !journal.HasField(w.Sale.Details, journal.TagOrderSource) {
 		c.Fail("write of a paid order")
 	}
 
@@ -60,19 +60,19 @@ func (rd *redeemer) writeSale(h *Header, slot uint16, sale *Sale) {
 
 	rec := rd.recorder.begin(h)
 	setSale(rec, sale)
-	rec.Key, rec.Flags = coupon.Hash{}, rec.Flags&RecordForeign
+	rec.Key, rec.Flags = coupon.Hash{}, rec.Flags&journal.RecordForeign
 	rd.recorder.append(slot, rec)
 }
 
 // Preview returns the records that q would write after the record last, given the codes of its parts. Their
 // IDs are provisional; see PendingPart. If q has no parent record, parent is its only redemption.
-func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView) (parent Record, codes []Record) {
-	parent = Record{
-		Kind: KindOrder, ID: coupon.ID{Seq: journal.PendingParentSeq}, Seq: last + 1, Stamp: now,
+func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *tables.CodeView) (parent journal.Record, codes []journal.Record) {
+	parent = journal.Record{
+		Kind: journal.KindOrder, ID: coupon.ID{Seq: journal.PendingParentSeq}, Seq: last + 1, Stamp: now,
 		Project: q.Project, Ordinal: q.Anchor, Customer: q.Customer, Currency: q.Currency, Order: q.Amount,
 	}
 
-	codes = make([]Record, len(q.Parts))
+	codes = make([]journal.Record, len(q.Parts))
 	ids := make([]coupon.ID, len(q.Parts))
 
 	for i := range q.Parts {
@@ -86,7 +86,7 @@ func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView)
 	}
 
 	if q.Name == 0 && len(codes) == 1 {
-		codes[0].Flags &^= RecordChild
+		codes[0].Flags &^= journal.RecordChild
 		codes[0].Ref = coupon.ID{}
 
 		return codes[0], codes
@@ -97,14 +97,14 @@ func (q *Order) Preview(last uint64, now int64, codeOf func(part int) *CodeView)
 	return parent, codes
 }
 
-func previewPart(parent *Record, p *Part, v *CodeView) Record {
+func previewPart(parent *journal.Record, p *Part, v *tables.CodeView) journal.Record {
 	rec := *parent
-	rec.Kind, rec.Flags, rec.Ref, rec.Ordinal, rec.Campaign = KindRedeem, RecordChild, parent.ID, p.Ordinal, p.Campaign
+	rec.Kind, rec.Flags, rec.Ref, rec.Ordinal, rec.Campaign = journal.KindRedeem, journal.RecordChild, parent.ID, p.Ordinal, p.Campaign
 	rec.Discount, rec.Applied, rec.Gift, rec.Lines, rec.Details = p.Discount, p.Applied, p.Gift, p.Lines, p.Details
 	rec.Uses, rec.Balance = v.Used+1, v.Balance-p.Gift
 
 	if v.IsGift {
-		rec.Flags |= RecordIsGift
+		rec.Flags |= journal.RecordIsGift
 		rec.Currency = v.Currency
 	}
 

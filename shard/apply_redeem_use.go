@@ -32,7 +32,7 @@ func (rd *redeemer) redeemAll(h *Header, o *redemption, r *Reply) {
 		rd.rollBackReplaced(h, o)
 	}
 
-	hasParent := o.Name != 0 || len(o.Parts) > 1 || o.Parts[0].place() != CodePlace{Slot: h.Slot, Ordinal: o.Anchor}
+	hasParent := o.Name != 0 || len(o.Parts) > 1 || o.Parts[0].place() != journal.CodePlace{Slot: h.Slot, Ordinal: o.Anchor}
 	if hasParent {
 		rd.recordOrder(h, o, r)
 	}
@@ -83,7 +83,7 @@ func (rd *redeemer) createCustomer(h *Header, o *redemption) {
 // recordOrder writes the parent record, which precedes its redemptions.
 func (rd *redeemer) recordOrder(h *Header, o *redemption, r *Reply) {
 	rec := rd.recorder.begin(h)
-	rec.Kind = KindOrder
+	rec.Kind = journal.KindOrder
 	rec.Project, rec.Ordinal, rec.Customer = o.Project, o.Anchor, o.customer
 	rec.Currency, rec.Order = o.Currency, o.Amount
 	o.children = o.children[:0]
@@ -109,9 +109,9 @@ func (rd *redeemer) recordOrder(h *Header, o *redemption, r *Reply) {
 func (o *redemption) startDetails(request []byte, session bool) {
 	o.details = append(o.details[:0], request...)
 	if session {
-		o.details = codec.AppendHash(append(o.details, byte(TagSession), journal.SessionBytes), o.Session)
+		o.details = codec.AppendHash(append(o.details, byte(journal.TagSession), journal.SessionBytes), o.Session)
 		if o.own.IsMultiCapture() && o.replaces == nil {
-			o.details = AppendDetail(o.details, TagUncaptured, binary.AppendUvarint(nil, uint64(o.uncaptured().Credits())))
+			o.details = journal.AppendDetail(o.details, journal.TagUncaptured, binary.AppendUvarint(nil, uint64(o.uncaptured().Credits())))
 		}
 	}
 }
@@ -122,11 +122,11 @@ func (rd *redeemer) redeemPart(h *Header, o *redemption, i int, parent coupon.ID
 	standalone := parent == coupon.ID{}
 
 	rec := rd.recorder.begin(h)
-	rec.Kind, rec.Ref = KindRedeem, parent
+	rec.Kind, rec.Ref = journal.KindRedeem, parent
 	setRedemption(rec, o, p, v)
 
 	if !standalone {
-		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived) | RecordChild
+		rec.Flags = rec.Flags&^(journal.RecordMinted|journal.RecordDerived) | journal.RecordChild
 		rec.Key = coupon.Hash{}
 	}
 
@@ -165,7 +165,7 @@ func (rd *redeemer) redeemPart(h *Header, o *redemption, i int, parent coupon.ID
 	invariant.Check(rec.ID == o.children[i], "S6: a redemption got another id than its order names")
 }
 
-func setRedemption(rec *Record, o *redemption, p *Part, v *CodeView) {
+func setRedemption(rec *journal.Record, o *redemption, p *Part, v *tables.CodeView) {
 	gift := int64(0)
 	if v.IsGift {
 		gift = min(p.Gift, tables.Unreserved(v))
@@ -177,7 +177,7 @@ func setRedemption(rec *Record, o *redemption, p *Part, v *CodeView) {
 	rec.Uses, rec.Balance = v.Used+1, v.Balance-gift
 
 	if v.IsGift {
-		rec.Flags |= RecordIsGift
+		rec.Flags |= journal.RecordIsGift
 		rec.Currency = v.Currency
 	}
 
@@ -186,20 +186,20 @@ func setRedemption(rec *Record, o *redemption, p *Part, v *CodeView) {
 		return
 	}
 
-	invariant.Check(p.Keeps || rec.Balance >= min(v.ReservedBalance, v.Balance) && (v.Limit == Unlimited || rec.Uses+v.Reserved <= v.Limit),
+	invariant.Check(p.Keeps || rec.Balance >= min(v.ReservedBalance, v.Balance) && (v.Limit == tables.Unlimited || rec.Uses+v.Reserved <= v.Limit),
 		"S5: a use above the limit or the balance")
 }
 
 // addUsageDetails adds the meters that a part charges to o.details and, in an order change, the
 // redemption that it replaces.
-func (rd *redeemer) addUsageDetails(o *redemption, part int, rec *Record) {
+func (rd *redeemer) addUsageDetails(o *redemption, part int, rec *journal.Record) {
 	o.takes = rd.appendUsage(o.takes[:0], o, part)
 	if o.replaces != nil {
 		o.takes = o.replaces.appendCarried(o.takes, part)
 	}
 
 	if len(o.takes) > 0 {
-		rec.Flags |= RecordTakes
+		rec.Flags |= journal.RecordTakes
 		o.details = journal.AppendUsageDetail(o.details, o.takes)
 	}
 
@@ -223,10 +223,10 @@ func (rd *redeemer) appendUsage(all []journal.Usage, o *redemption, part int) []
 			all = append(all, journal.Usage{Meter: name, Measure: journal.MeasureSharedUse})
 		case journal.Enrolls(t.Measure) && o.ReserveUntil == 0:
 			all = append(all, rd.usage.enrollment(t, p.Campaign, o.customer))
-		case t.Measure == MeasureDuration, rd.usage.hasPlace(t, o.customer): // nothing to reserve
+		case t.Measure == journal.MeasureDuration, rd.usage.hasPlace(t, o.customer): // nothing to reserve
 		case o.isShared(part, i):
 			all = append(all, journal.Usage{Meter: name, Measure: journal.MeasureShared})
-		case !t.Again, t.Measure == MeasureCustomers:
+		case !t.Again, t.Measure == journal.MeasureCustomers:
 			all = append(all, journal.Usage{Meter: name, Measure: t.Measure})
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -29,7 +30,7 @@ func (sr *sessionRules) applyRelease(h *Header, body []byte, r *Reply) error {
 	}
 
 	old := sr.reservations.Get(q.Session)
-	isReleased := func(p tables.ReservedPart) bool { return p.Code == CodePlace{Slot: h.Slot, Ordinal: q.Ordinal} }
+	isReleased := func(p tables.ReservedPart) bool { return p.Code == journal.CodePlace{Slot: h.Slot, Ordinal: q.Ordinal} }
 
 	switch {
 	case sr.gate.isLate(h):

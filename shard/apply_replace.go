@@ -21,9 +21,9 @@ import (
 type replacement struct {
 	Replace
 	refunds    []refund // of Replace.Was
-	sale       Record
+	sale       journal.Record
 	carried    []carriedTake
-	selections []Record // of Replace.Empty
+	selections []journal.Record // of Replace.Empty
 }
 
 // carriedTake is the usage that a retained code keeps in its original period.
@@ -115,7 +115,7 @@ func (rd *redeemer) findReplacedSelections(x *replacement, seen uint64) (outcome
 		return outcome
 	}
 
-	isReturned := slices.ContainsFunc(x.Empty, func(q Rollback) bool { return rd.receipts.ReversedSince(KindReturn, q.Redemption, seen) })
+	isReturned := slices.ContainsFunc(x.Empty, func(q Rollback) bool { return rd.receipts.ReversedSince(journal.KindReturn, q.Redemption, seen) })
 	if isReturned || len(x.selections) < len(x.Empty) {
 		return coupon.LookAgain
 	}
@@ -130,16 +130,16 @@ func (rd *redeemer) updatedOrReturned(seen uint64, o *redemption) bool {
 		red := &o.replaces.refunds[i].red
 		parent := red.ID
 
-		if red.Flags&RecordChild != 0 {
+		if red.Flags&journal.RecordChild != 0 {
 			parent = red.Ref
 		}
 
-		if rd.receipts.ReversedSince(KindReturn, parent, seen) {
+		if rd.receipts.ReversedSince(journal.KindReturn, parent, seen) {
 			return true
 		}
 	}
 
-	order := Record{Details: o.Details}
+	order := journal.Record{Details: o.Details}
 	return !rd.guards.orderUnchanged(seen, o.Project, order.OrderName())
 }
 
@@ -157,12 +157,12 @@ func (rd *redeemer) rollBackReplaced(h *Header, o *redemption) {
 	rollbacks, parent, children := rd.planReplacementIDs(h, o)
 
 	for i := range x.selections {
-		details := journal.AppendReplaced(slices.Clip(x.Empty[i].Details), Replaced{By: parent})
+		details := journal.AppendReplaced(slices.Clip(x.Empty[i].Details), journal.Replaced{By: parent})
 		rd.refunder.endEmptySelection(&x.selections[i], rd.newReplacedRecord(h), details)
 	}
 
 	for i := range x.refunds {
-		b, q, by := &x.refunds[i], &x.Was[i], Replaced{By: parent}
+		b, q, by := &x.refunds[i], &x.Was[i], journal.Replaced{By: parent}
 
 		for k := range o.Parts {
 			if b.isOf(o.Parts[k].Slot, o.Parts[k].Ordinal) {
@@ -214,10 +214,10 @@ func (rd *redeemer) planReplacementIDs(h *Header, o *redemption) (rollbacks []co
 }
 
 // newReplacedRecord starts a rollback that is part of a Replace.
-func (rd *redeemer) newReplacedRecord(h *Header) *Record {
+func (rd *redeemer) newReplacedRecord(h *Header) *journal.Record {
 	rec := rd.recorder.begin(h)
-	rec.Kind, rec.Key = KindRollback, coupon.Hash{}
-	rec.Flags = rec.Flags&^(RecordMinted|RecordDerived|RecordOrder) | RecordChild | RecordShown
+	rec.Kind, rec.Key = journal.KindRollback, coupon.Hash{}
+	rec.Flags = rec.Flags&^(journal.RecordMinted|journal.RecordDerived|journal.RecordOrder) | journal.RecordChild | journal.RecordShown
 
 	return rec
 }
@@ -233,5 +233,5 @@ func (x *replacement) appendPredecessor(details []byte, p *Part) []byte {
 		return details
 	}
 
-	return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, codec.PackID(x.refunds[i].red.ID)))
+	return journal.AppendDetail(details, journal.TagGoesOn, binary.LittleEndian.AppendUint64(nil, codec.PackID(x.refunds[i].red.ID)))
 }

@@ -7,6 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without it an order that changes would leave other sums behind than one that is given back and redeemed anew with
@@ -16,18 +18,18 @@ func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 	seed := suite.Seed(t)
 	rng := rand.New(rand.NewPCG(seed, 1))
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 3})
-	w.campaign(Campaign{Ordinal: 2, Project: 1, CreatedIndex: 5, Limit: Unlimited, IsGift: true, Gift: 100, Currency: 978})
-	w.create("A", 1, Spec{})
-	w.create("B", 1, Spec{})
-	w.create("CARD", 2, Spec{})
-	w.create("ONE", 0, Spec{Mask: SpecLimit, Limit: 1})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 3})
+	w.campaign(tables.Campaign{Ordinal: 2, Project: 1, CreatedIndex: 5, Limit: tables.Unlimited, IsGift: true, Gift: 100, Currency: 978})
+	w.create("A", 1, tables.Spec{})
+	w.create("B", 1, tables.Spec{})
+	w.create("CARD", 2, tables.Spec{})
+	w.create("ONE", 0, tables.Spec{Mask: tables.SpecLimit, Limit: 1})
 	codes := []string{"A", "B", "CARD", "ONE"}
-	budget := Take{Meter: w.hash("budget"), Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 60, Until: AlwaysUntil}
-	value := Take{Meter: w.hash("value"), Measure: MeasureOrder, Scope: ScopeCampaign, Limit: 400, Until: AlwaysUntil}
+	budget := Take{Meter: w.hash("budget"), Measure: journal.MeasureDiscount, Scope: ScopeCampaign, Limit: 60, Until: tables.AlwaysUntil}
+	value := Take{Meter: w.hash("value"), Measure: journal.MeasureOrder, Scope: ScopeCampaign, Limit: 400, Until: tables.AlwaysUntil}
 	draw := func(name string) *Order {
-		q := &Order{Project: 1, Currency: 978, Amount: 1 + rng.Int64N(150), Anchor: NoCode, Name: NameOf(w.hash(name)), Shared: true,
-			Details: AppendDetail(nil, TagOrderSource, []byte(name))}
+		q := &Order{Project: 1, Currency: 978, Amount: 1 + rng.Int64N(150), Anchor: journal.NoCode, Name: NameOf(w.hash(name)), Shared: true,
+			Details: journal.AppendDetail(nil, journal.TagOrderSource, []byte(name))}
 		for _, i := range rng.Perm(len(codes))[:rng.IntN(len(codes)+1)] {
 			v := w.look(codes[i]).View
 			p := Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
@@ -41,13 +43,13 @@ func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 		}
 		return q
 	}
-	header := func(w *world, kind Kind, name string) []byte {
-		h := Header{Kind: kind, Slot: w.hash(name).Slot(), Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100, ValidFrom: AlwaysFrom,
-			ValidUntil: AlwaysUntil, FingerprintVersion: 1, Seen: w.s.LastSeq()}
+	header := func(w *world, kind journal.Kind, name string) []byte {
+		h := Header{Kind: kind, Slot: w.hash(name).Slot(), Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100, ValidFrom: tables.AlwaysFrom,
+			ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Seen: w.s.LastSeq()}
 		return AppendHeader(nil, &h)
 	}
 	order := func(w *world, name string, q *Order) Reply {
-		return w.apply(AppendOrder(header(w, KindOrder, name), q))
+		return w.apply(AppendOrder(header(w, journal.KindOrder, name), q))
 	}
 	// sums are all that later commands are decided by.
 	sums := func(w *world) (out string) {
@@ -72,11 +74,11 @@ func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 				r = order(w, name, q)
 			}
 		} else {
-			twin, change := w.restored(), Replace{Order: *q, BackUntil: AlwaysUntil}
+			twin, change := w.restored(), Replace{Order: *q, BackUntil: tables.AlwaysUntil}
 			for _, id := range was {
 				back := Rollback{Redemption: id, Project: 1, Amount: RollbackAll}
 				change.Was = append(change.Was, back)
-				if r := twin.apply(AppendRollback(twin.header(KindRollback, id.Slot, ""), &back)); r.Outcome != coupon.OK {
+				if r := twin.apply(AppendRollback(twin.header(journal.KindRollback, id.Slot, ""), &back)); r.Outcome != coupon.OK {
 					t.Fatalf("step %d: %v is not given back: %+v", step, id, r)
 				}
 			}
@@ -84,7 +86,7 @@ func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 			if len(q.Parts) > 0 {
 				want = order(twin, name, q).Outcome
 			}
-			r = w.apply(AppendReplace(header(w, KindReplace, name), &change))
+			r = w.apply(AppendReplace(header(w, journal.KindReplace, name), &change))
 			if r.Outcome != want {
 				t.Fatalf("step %d: %v, want %v for %+v", step, r.Outcome, want, q)
 			}
@@ -99,9 +101,9 @@ func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 			}
 		}
 		if r.Outcome == coupon.OK && r.ID != (coupon.ID{}) {
-			var rec Record
+			var rec journal.Record
 			w.s.Event(r.ID, &rec)
-			isActive[name] = Children(nil, &rec)
+			isActive[name] = journal.Children(nil, &rec)
 		}
 	}
 	if replaced < 20 || refused < 20 {

@@ -18,7 +18,7 @@ func (o *redemption) addRefundedUsage() {
 	for i := range o.replaces.refunds {
 		b := &o.replaces.refunds[i]
 
-		for m := MeasureUses; m <= MeasureCredits && !b.red.IsPast(); m++ {
+		for m := journal.MeasureUses; m <= journal.MeasureCredits && !b.red.IsPast(); m++ {
 			free(journal.CampaignMeter(b.red.Campaign, m), b.amountIn(m))
 		}
 
@@ -68,8 +68,8 @@ func (x *replacement) isFirstFreed(at int, t journal.Usage) bool {
 }
 
 // mayKeep reports whether a part with Keeps may skip the checks of its code.
-func (x *replacement) mayKeep(p *Part, v *CodeView) bool {
-	if HasField(p.Details, TagRestored) {
+func (x *replacement) mayKeep(p *Part, v *tables.CodeView) bool {
+	if journal.HasField(p.Details, journal.TagRestored) {
 		return v.Found && !v.IsGift && p.Gift == 0 && !p.isHistorical()
 	}
 
@@ -125,7 +125,7 @@ func (x *replacement) addedPayment(p *Part) int64 {
 }
 
 // excludeRefunded removes the order's existing usage from v.
-func (rd *redeemer) excludeRefunded(o *redemption, v *CodeView) {
+func (rd *redeemer) excludeRefunded(o *redemption, v *tables.CodeView) {
 	for i := range o.replaces.refunds {
 		b := &o.replaces.refunds[i]
 		if !b.isOf(v.Slot, v.Ordinal) {

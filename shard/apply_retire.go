@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -18,7 +19,7 @@ type retirer struct {
 	codes *tables.Codes
 
 	body Retire
-	view CodeView
+	view tables.CodeView
 }
 
 func (rt *retirer) applyRetire(h *Header, body []byte, r *Reply) error {
@@ -70,8 +71,8 @@ func (rt *retirer) applyTrimCreations(h *Header, body []byte, r *Reply) error {
 }
 
 func (rt *retirer) record(h *Header, batch []byte, codes int, r *Reply) {
-	rec := rt.recorder.begin(&Header{Kind: KindRetire})
-	rec.Ordinal, rec.Uses, rec.Details = NoCode, int64(codes), AppendDetail(nil, TagRetired, batch)
+	rec := rt.recorder.begin(&Header{Kind: journal.KindRetire})
+	rec.Ordinal, rec.Uses, rec.Details = journal.NoCode, int64(codes), journal.AppendDetail(nil, journal.TagRetired, batch)
 
 	rt.recorder.append(h.Slot, rec)
 	r.fill(rec)

@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // retiringWorld keeps all records, for an index.
@@ -19,7 +21,7 @@ type retiringWorld struct {
 func newRetiringWorld(t *testing.T) *retiringWorld {
 	w := &retiringWorld{world: newWorld(t)}
 	w.s.UseIndex(&modelIndex{history: &w.history})
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: 1})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: 1})
 
 	return w
 }
@@ -32,12 +34,12 @@ func (w *retiringWorld) archive() {
 	}
 
 	w.now += coupon.KeyMemoryMillis
-	w.wantOutcome(w.apply(AppendArchive(w.header(KindArchive, 0, ""), &Archive{Seq: w.s.LastSeq()})), coupon.OK)
+	w.wantOutcome(w.apply(AppendArchive(w.header(journal.KindArchive, 0, ""), &Archive{Seq: w.s.LastSeq()})), coupon.OK)
 }
 
 func (w *retiringWorld) retire(code string) (isRetired bool) {
 	v := w.look(code).View
-	return w.apply(AppendRetire(w.header(KindRetire, v.Slot, ""), &Retire{Ordinals: []uint32{v.Ordinal}})).Uses == 1
+	return w.apply(AppendRetire(w.header(journal.KindRetire, v.Slot, ""), &Retire{Ordinals: []uint32{v.Ordinal}})).Uses == 1
 }
 
 // retireForGood retires a code, and archives its batch.
@@ -52,7 +54,7 @@ func (w *retiringWorld) retireForGood(code string) {
 	w.archive()
 }
 
-func (w *retiringWorld) withRetired(cmd []byte, places ...CodePlace) []byte {
+func (w *retiringWorld) withRetired(cmd []byte, places ...journal.CodePlace) []byte {
 	w.t.Helper()
 
 	completed, err := w.s.WithRetired(cmd, places)
@@ -72,27 +74,27 @@ func (w *retiringWorld) wantOutcome(r Reply, want coupon.Outcome) {
 }
 
 // lateHeader is for a command that is applied after others have advanced the time.
-func lateHeader(kind Kind, slot uint16) []byte {
-	return AppendHeader(nil, &Header{Kind: kind, Slot: slot, Epoch: 1, NotAfter: AlwaysUntil, CatalogIndex: 100, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil})
+func lateHeader(kind journal.Kind, slot uint16) []byte {
+	return AppendHeader(nil, &Header{Kind: kind, Slot: slot, Epoch: 1, NotAfter: tables.AlwaysUntil, CatalogIndex: 100, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil})
 }
 
 func TestRetireSkipsCodesThatMustStay(t *testing.T) {
 	t.Parallel()
 
 	w := newRetiringWorld(t)
-	w.create("plain", 1, Spec{})
-	w.create("empty card", 0, Spec{Mask: SpecGift, Currency: 978})
-	w.create("card", 0, Spec{Mask: SpecGift, Gift: 1, Currency: 978})
-	w.create("points", 0, Spec{Mask: SpecGift, Currency: money.Points.Numeric()})
-	w.create("reserved", 1, Spec{})
-	w.create("just used", 1, Spec{})
+	w.create("plain", 1, tables.Spec{})
+	w.create("empty card", 0, tables.Spec{Mask: tables.SpecGift, Currency: 978})
+	w.create("card", 0, tables.Spec{Mask: tables.SpecGift, Gift: 1, Currency: 978})
+	w.create("points", 0, tables.Spec{Mask: tables.SpecGift, Currency: money.Points.Numeric()})
+	w.create("reserved", 1, tables.Spec{})
+	w.create("just used", 1, tables.Spec{})
 	w.archive()
 
 	w.wantOutcome(w.redeem("just used", "k", Redeem{Order: 1000, Applied: 100}), coupon.OK)
 
 	v := w.look("reserved").View
 	order := Order{Project: 1, Anchor: v.Ordinal, Session: coupon.Hash{Lo: 1}, ReserveUntil: w.now + 60_000, Parts: []Part{{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: 1}}}
-	w.wantOutcome(w.apply(AppendOrder(w.header(KindOrder, v.Slot, ""), &order)), coupon.OK)
+	w.wantOutcome(w.apply(AppendOrder(w.header(journal.KindOrder, v.Slot, ""), &order)), coupon.OK)
 
 	for code, want := range map[string]bool{"plain": true, "empty card": true, "card": false, "points": false, "reserved": false, "just used": false} {
 		if got := w.retire(code); got != want {
@@ -111,11 +113,11 @@ func TestOutdatedCopyOfARetiredCodeGrantsNoSecondUse(t *testing.T) {
 
 	for _, isArchived := range []bool{false, true} {
 		w := newRetiringWorld(t)
-		w.create("once", 1, Spec{})
+		w.create("once", 1, tables.Spec{})
 		w.retireForGood("once")
 
 		v := w.look("once").View
-		redeem := AppendRedeem(lateHeader(KindRedeem, v.Slot), &Redeem{Ordinal: v.Ordinal, Project: 1, Campaign: 1, Order: 1000, Applied: 100})
+		redeem := AppendRedeem(lateHeader(journal.KindRedeem, v.Slot), &Redeem{Ordinal: v.Ordinal, Project: 1, Campaign: 1, Order: 1000, Applied: 100})
 
 		asked := w.apply(redeem)
 		w.wantOutcome(asked, coupon.LookAgain)
@@ -141,11 +143,11 @@ func TestOutdatedSearchCreatesNoDuplicate(t *testing.T) {
 
 	for _, isArchived := range []bool{false, true} {
 		w := newRetiringWorld(t)
-		w.create("other", 1, Spec{})
+		w.create("other", 1, tables.Spec{})
 		w.retireForGood("other")
 
 		h := w.hash("twice")
-		create := AppendCreate(lateHeader(KindCreate, h.Slot()), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: NewCode{Hash: h, Issued: []byte("twice")}})
+		create := AppendCreate(lateHeader(journal.KindCreate, h.Slot()), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: tables.NewCode{Hash: h, Issued: []byte("twice")}})
 
 		outdated := w.withRetired(create)
 		w.wantOutcome(w.apply(outdated), coupon.OK)
@@ -170,15 +172,15 @@ func TestCommandRevivesLargeCodesInSeveralSteps(t *testing.T) {
 
 	var withdraw Withdraw
 	for i := range 2*carriedBytesMax/len(metadata) + 1 {
-		r := w.create(fmt.Sprint("large-", i), 1, Spec{Mask: SpecMetadata, Metadata: metadata})
-		withdraw.Project, withdraw.Codes = 1, append(withdraw.Codes, CodePlace{Slot: r.Slot, Ordinal: r.Ordinal})
+		r := w.create(fmt.Sprint("large-", i), 1, tables.Spec{Mask: tables.SpecMetadata, Metadata: metadata})
+		withdraw.Project, withdraw.Codes = 1, append(withdraw.Codes, journal.CodePlace{Slot: r.Slot, Ordinal: r.Ordinal})
 	}
 
 	for i := range withdraw.Codes {
 		w.retireForGood(fmt.Sprint("large-", i))
 	}
 
-	cmd, attempts := AppendWithdraw(lateHeader(KindWithdraw, 0), &withdraw), 0
+	cmd, attempts := AppendWithdraw(lateHeader(journal.KindWithdraw, 0), &withdraw), 0
 	for r := w.apply(cmd); r.NeedsRetired; attempts++ {
 		r = w.apply(w.withRetired(cmd, withdraw.Codes...))
 	}
@@ -192,8 +194,8 @@ func TestReadWithoutAnIndexIsUndecided(t *testing.T) {
 	t.Parallel()
 
 	w := newRetiringWorld(t)
-	w.create("old", 1, Spec{})
-	w.create("live", 1, Spec{})
+	w.create("old", 1, tables.Spec{})
+	w.create("live", 1, tables.Spec{})
 	w.retireForGood("old")
 	w.s.UseIndex(nil)
 

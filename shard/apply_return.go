@@ -27,7 +27,7 @@ func (rf *refunder) applyReversal(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
-	var order Record
+	var order journal.Record
 
 	known, missed := rf.loadOrder(h, q, &order)
 	if f := rf.receipts.Find(h.Kind, h.Slot, codec.PackID(q.Parent), h.Key); known && f != nil {
@@ -62,10 +62,10 @@ func (r *Reversal) overhead() int {
 }
 
 // loadOrder is loadRedemption for a parent record.
-func (rf *refunder) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bool) {
+func (rf *refunder) loadOrder(h *Header, q *Reversal, rec *journal.Record) (known, missed bool) {
 	if child := q.parentAsChild(h); child != nil {
 		known, missed = rf.loadRedemption(child, h.Seen, rec)
-		return known && rec.Flags&RecordChild == 0 && rec.Project == q.Project, missed
+		return known && rec.Flags&journal.RecordChild == 0 && rec.Project == q.Project, missed
 	}
 
 	f, missed := rf.recordOrAttached(q.Parent, q.Archived, h.Seen)
@@ -73,11 +73,11 @@ func (rf *refunder) loadOrder(h *Header, q *Reversal, rec *Record) (known, misse
 		return false, true
 	}
 
-	return f != nil && f.Kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
+	return f != nil && f.Kind() == journal.KindOrder && journal.DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
 }
 
 // missedChange reports whether a return or payment followed the computation of the amounts.
-func (rf *refunder) missedChange(h *Header, q *Reversal, order *Record) bool {
+func (rf *refunder) missedChange(h *Header, q *Reversal, order *journal.Record) bool {
 	if q.Goods && rf.hasNewerReturn(q) {
 		return true
 	}
@@ -88,7 +88,7 @@ func (rf *refunder) missedChange(h *Header, q *Reversal, order *Record) bool {
 // hasNewerReturn reports whether another return followed the computation of the amounts. The proposer has
 // seen any archived return, or the order lookup would have missed.
 func (rf *refunder) hasNewerReturn(q *Reversal) bool {
-	if f := rf.receipts.NewestReversal(KindReturn, q.Parent); f != nil {
+	if f := rf.receipts.NewestReversal(journal.KindReturn, q.Parent); f != nil {
 		return f.Seq() != q.Before
 	}
 
@@ -98,16 +98,16 @@ func (rf *refunder) hasNewerReturn(q *Reversal) bool {
 // reversedSince reports whether red was rolled back after the record seen. The proposer has seen
 // any archived rollback, or the redemption lookup would have missed.
 func (rf *refunder) reversedSince(red coupon.ID, seen uint64) bool {
-	return rf.receipts.ReversedSince(KindRollback, red, seen)
+	return rf.receipts.ReversedSince(journal.KindRollback, red, seen)
 }
 
 // planRefunds computes rf.refunds for the order's redemptions. part is the child that was declined.
-func (rf *refunder) planRefunds(h *Header, q *Reversal, order *Record) (outcome coupon.Outcome, part uint8) {
+func (rf *refunder) planRefunds(h *Header, q *Reversal, order *journal.Record) (outcome coupon.Outcome, part uint8) {
 	if rf.missedChange(h, q, order) {
 		return coupon.LookAgain, 0
 	}
 
-	children := Children(nil, order)
+	children := journal.Children(nil, order)
 	if q.parentAsChild(h) != nil {
 		children = append(children, q.Parent)
 	}
@@ -164,7 +164,7 @@ func (rf *refunder) planRefund(h *Header, q *Rollback, children []coupon.ID, b *
 	return rf.refundable(h, q, b)
 }
 
-func (rf *refunder) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
+func (rf *refunder) reverseAll(h *Header, q *Reversal, order *journal.Record, r *Reply) {
 	for i := range rf.refunds {
 		if b := &rf.refunds[i]; !b.isNoop() {
 			rf.recordDuePoints(h, b)
@@ -176,8 +176,8 @@ func (rf *refunder) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) 
 	for i := range rf.refunds {
 		if b := &rf.refunds[i]; !b.isNoop() {
 			child := rf.recorder.begin(h)
-			child.Kind, child.Key = KindRollback, coupon.Hash{}
-			child.Flags = child.Flags&^(RecordMinted|RecordDerived) | RecordChild
+			child.Kind, child.Key = journal.KindRollback, coupon.Hash{}
+			child.Flags = child.Flags&^(journal.RecordMinted|journal.RecordDerived) | journal.RecordChild
 			rf.writeRollback(b, &q.Children[i], child)
 		}
 	}
@@ -186,7 +186,7 @@ func (rf *refunder) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) 
 }
 
 // recordReversal writes the parent record, which precedes its rollbacks.
-func (rf *refunder) recordReversal(h *Header, q *Reversal, order *Record) *Record {
+func (rf *refunder) recordReversal(h *Header, q *Reversal, order *journal.Record) *journal.Record {
 	rec := rf.recorder.begin(h)
 	rec.Project, rec.Ordinal, rec.Customer, rec.Ref = order.Project, order.Ordinal, order.Customer, q.Parent
 	rec.Currency, rec.Order = order.Currency, order.Order
@@ -210,12 +210,12 @@ func (rf *refunder) recordReversal(h *Header, q *Reversal, order *Record) *Recor
 	}
 
 	if isFinal {
-		rec.Flags |= RecordEnd
+		rec.Flags |= journal.RecordEnd
 	}
 
 	rf.recorder.planIDs(h.Slot, ids)
 	rec.Details = journal.AppendChildren(slices.Clip(rf.excess.lower(q.Details)), ids)
-	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagPast, journal.DetailOf(order.Details, journal.TagPast))
 	rf.recorder.appendReceipt(h.Slot, rec)
 
 	if q.Goods {

@@ -30,7 +30,7 @@ type refunder struct {
 	receipts  *tables.Receipts
 	uses      *tables.Uses
 
-	view         CodeView
+	view         tables.CodeView
 	single       refund   // of a KindRollback
 	refunds      []refund // of a reversal
 	reversalBody Reversal
@@ -56,7 +56,7 @@ func (rf *refunder) applyRollback(h *Header, body []byte, r *Reply) error {
 	b := &rf.single
 
 	known, missed := rf.loadRedemption(&q, h.Seen, &b.red)
-	if f := rf.receipts.Find(KindRollback, h.Slot, codec.PackID(q.Redemption), h.Key); known && f != nil {
+	if f := rf.receipts.Find(journal.KindRollback, h.Slot, codec.PackID(q.Redemption), h.Key); known && f != nil {
 		return replayReceipt(f, h, r)
 	}
 
@@ -108,14 +108,14 @@ func (rf *refunder) lookupOutcome(h *Header, known, missed bool) coupon.Outcome 
 // refundable computes the amounts of b and checks that the refund is allowed.
 func (rf *refunder) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
 	b.refunded, b.retained, b.units, b.exhausted = 0, 0, 0, false
-	f := rf.receipts.NewestReversal(KindRollback, q.Redemption)
+	f := rf.receipts.NewestReversal(journal.KindRollback, q.Redemption)
 
 	if f == nil && len(q.Back) > 0 {
 		f = journal.Encoded(q.Back)
 	}
 
 	if f != nil {
-		b.exhausted = f.Flags()&RecordEnd != 0
+		b.exhausted = f.Flags()&journal.RecordEnd != 0
 		if b.exhausted {
 			return coupon.AlreadyRolledBack
 		}
@@ -144,13 +144,13 @@ func (rf *refunder) refundOverflows(b *refund) bool {
 
 // loadRedemption reads a redemption from the journal or, if archived, from the command. missed is set
 // if the proposer may not have seen all archived records.
-func (rf *refunder) loadRedemption(q *Rollback, seen uint64, rec *Record) (known, missed bool) {
+func (rf *refunder) loadRedemption(q *Rollback, seen uint64, rec *journal.Record) (known, missed bool) {
 	f, missed := rf.recordOrAttached(q.Redemption, q.Archived, seen)
 	if missed {
 		return false, true
 	}
 
-	known = f != nil && f.Kind() == KindRedeem && DecodeRecord(f, rec) == nil && rec.Project == q.Project
+	known = f != nil && f.Kind() == journal.KindRedeem && journal.DecodeRecord(f, rec) == nil && rec.Project == q.Project
 	return known && rf.codes.At(q.Redemption.Slot, rec.Ordinal).Exists(), false
 }
 
@@ -171,7 +171,7 @@ func (rf *refunder) recordDuePoints(h *Header, b *refund) {
 }
 
 // writeRollback writes one rollback and restores all counters except the campaign's.
-func (rf *refunder) writeRollback(b *refund, q *Rollback, rec *Record) {
+func (rf *refunder) writeRollback(b *refund, q *Rollback, rec *journal.Record) {
 	red, code, v := &b.red, rf.codeOf(b), &rf.view
 	invariant.Check(code.Exists(), "S6: a redemption whose code is gone")
 	code.Read(v)
@@ -221,7 +221,7 @@ func (rf *refunder) countRefund(b *refund) {
 		uses = 1
 	}
 
-	rf.campaigns.CountRefunded(b.red.Campaign, uses, b.amountIn(MeasureDiscount), b.credits())
+	rf.campaigns.CountRefunded(b.red.Campaign, uses, b.amountIn(journal.MeasureDiscount), b.credits())
 }
 
 // finishRefunds follows a command's own records. It applies all refunds to the campaigns' counters at

@@ -5,12 +5,13 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/invariant"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // refund is the part of a redemption that a rollback or return restores: discount for a discount or
 // a payment with points, otherwise credits.
 type refund struct {
-	red       Record
+	red       journal.Record
 	amount    int64
 	units     int64 // released to unit limits
 	refunded  int64 // by earlier rollbacks
@@ -29,7 +30,7 @@ func (rf *refund) originalAmount() int64 {
 	return rf.red.Gift
 }
 
-func (rf *refund) isGift() bool { return rf.red.Flags&RecordIsGift != 0 }
+func (rf *refund) isGift() bool { return rf.red.Flags&journal.RecordIsGift != 0 }
 
 // isFinal reports whether the refund completes the rollback.
 func (rf *refund) isFinal() bool { return !rf.isReturn && rf.refunded+rf.amount == rf.originalAmount() }
@@ -74,17 +75,17 @@ func (rf *refund) discount() int64 {
 
 // amountIn returns the refund in measure m. Uses and order amounts are refunded only by the final
 // rollback.
-func (rf *refund) amountIn(m Measure) int64 {
+func (rf *refund) amountIn(m journal.Measure) int64 {
 	switch {
-	case m == MeasureCredits:
+	case m == journal.MeasureCredits:
 		return rf.credits()
-	case m == MeasureDiscount:
+	case m == journal.MeasureDiscount:
 		return rf.red.Summed(rf.discount())
-	case m == MeasureUnits:
+	case m == journal.MeasureUnits:
 		return rf.units
 	case !rf.isFinal(), journal.Enrolls(m):
 	case m == journal.MeasureSharedUse && rf.useRemains:
-	case m == MeasureOrder || m == journal.MeasureShared:
+	case m == journal.MeasureOrder || m == journal.MeasureShared:
 		return journal.LimitedOrder(&rf.red)
 	default:
 		return 1
@@ -121,8 +122,8 @@ func (rf *refund) setUnits(q *Rollback, newest journal.Encoded) {
 		return
 	}
 
-	var rollback Record
-	if newest != nil && DecodeRecord(newest, &rollback) == nil {
+	var rollback journal.Record
+	if newest != nil && journal.DecodeRecord(newest, &rollback) == nil {
 		held, _ = rollback.Units()
 	}
 
@@ -131,12 +132,12 @@ func (rf *refund) setUnits(q *Rollback, newest journal.Encoded) {
 }
 
 // fillRecord sets the amounts of the refund's rollback. v is the code before it.
-func (rf *refund) fillRecord(rec *Record, q *Rollback, v *CodeView) {
+func (rf *refund) fillRecord(rec *journal.Record, q *Rollback, v *tables.CodeView) {
 	red := &rf.red
 
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Customer = red.Project, red.Campaign, red.Ordinal, red.Customer
 	rec.Currency, rec.Order, rec.Gift, rec.Ref, rec.Details = red.Currency, red.Order, rf.credits(), q.Redemption, q.Details
-	rec.Flags |= red.Flags&(RecordIsGift|RecordForeign) | statusFlags(rec.Flags, v)
+	rec.Flags |= red.Flags&(journal.RecordIsGift|journal.RecordForeign) | statusFlags(rec.Flags, v)
 	rec.Uses, rec.Balance = v.Used, v.Balance+v.Ended+rf.credits() // an earlier refund may have restored expired points
 
 	if red.IsDiscount() {
@@ -146,11 +147,11 @@ func (rf *refund) fillRecord(rec *Record, q *Rollback, v *CodeView) {
 	rec.Applied = rf.refunded + rf.amount // total refunded
 	if rf.isFinal() {
 		rec.Applied = red.Gift // the final rollback of a discount omits the total
-		rec.Flags |= RecordEnd
+		rec.Flags |= journal.RecordEnd
 	}
 
 	if red.IsPast() { // consumed no use of the code
-		rec.Details = AppendDetail(slices.Clip(rec.Details), TagPast, DetailOf(red.Details, TagPast))
+		rec.Details = journal.AppendDetail(slices.Clip(rec.Details), journal.TagPast, journal.DetailOf(red.Details, journal.TagPast))
 	} else if rf.isFinal() {
 		rec.Uses--
 	}
@@ -159,17 +160,17 @@ func (rf *refund) fillRecord(rec *Record, q *Rollback, v *CodeView) {
 }
 
 // statusFlags returns the code's status flags if RecordShown is set.
-func statusFlags(flags uint16, v *CodeView) (out uint16) {
-	if flags&RecordShown == 0 {
+func statusFlags(flags uint16, v *tables.CodeView) (out uint16) {
+	if flags&journal.RecordShown == 0 {
 		return 0
 	}
 
 	if v.Disabled {
-		out |= RecordOff
+		out |= journal.RecordOff
 	}
 
 	if v.Deleted {
-		out |= RecordGone
+		out |= journal.RecordGone
 	}
 
 	return out

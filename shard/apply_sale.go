@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -46,8 +47,8 @@ func (sr *saleRules) applySale(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-func setSale(rec *Record, q *Sale) {
-	rec.Kind, rec.Project = KindSale, q.Project
+func setSale(rec *journal.Record, q *Sale) {
+	rec.Kind, rec.Project = journal.KindSale, q.Project
 	rec.Ref, rec.Customer, rec.Currency, rec.Details = q.Order, q.Customer, q.Currency, q.Details
 	rec.Order, rec.Discount, rec.Uses = q.Amount, q.Discount, q.Count
 	rec.Balance = int64(codec.BoolByte(q.Over) | codec.BoolByte(q.GivesBack)<<1)
@@ -78,7 +79,7 @@ func (sr *saleRules) applyHappening(h *Header, body []byte, r *Reply) error {
 
 // beginRecordOnly runs the checks for a command that only writes a record, and starts that record. If it
 // returns nil, r is final.
-func (sr *saleRules) beginRecordOnly(h *Header, project uint32, size int, r *Reply) (*Record, error) {
+func (sr *saleRules) beginRecordOnly(h *Header, project uint32, size int, r *Reply) (*journal.Record, error) {
 	if f := sr.gate.receipt(h); f != nil {
 		return nil, replayReceipt(f, h, r)
 	}

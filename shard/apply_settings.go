@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/internal/journal/codec"
+import (
+	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
+)
 
 // Settings changes parameters that affect Apply. They go through the log because every replica and
 // replay must use the same values.
@@ -15,7 +18,7 @@ type Settings struct {
 func (r *Settings) fields(c *codec.Coder) *codec.Coder {
 	c.I64(&r.Budget)
 	c.U16(&r.Generation)
-	c.Check(r.Budget >= 0 && r.Budget <= BudgetBytesMax, "budget")
+	c.Check(r.Budget >= 0 && r.Budget <= tables.BudgetBytesMax, "budget")
 	return c
 }
 

@@ -56,7 +56,7 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
-	if !c.reviver.atAll([]CodePlace{{Slot: h.Slot, Ordinal: q.Ordinal}, {Slot: q.FromSlot, Ordinal: q.FromOrdinal}}, r) {
+	if !c.reviver.atAll([]journal.CodePlace{{Slot: h.Slot, Ordinal: q.Ordinal}, {Slot: q.FromSlot, Ordinal: q.FromOrdinal}}, r) {
 		return nil
 	}
 
@@ -66,7 +66,7 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 
-	var to, from CodeView
+	var to, from tables.CodeView
 	target.Read(&to)
 	source.Read(&from)
 
@@ -91,7 +91,7 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 
 	// ---- no declines below this line ----
 	if !q.Replaces && !to.InPoints() {
-		q.Details = AppendDetail(nil, TagRepays, []byte{1})
+		q.Details = journal.AppendDetail(nil, journal.TagRepays, []byte{1})
 	}
 
 	c.ledger.recordDuePoints(h, source, &from)
@@ -108,7 +108,7 @@ func (c *cardRules) applyTransfer(h *Header, body []byte, r *Reply) error {
 }
 
 // transferAmount returns what should move, or 0 with a decline.
-func (c *cardRules) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
+func (c *cardRules) transferAmount(q *Transfer, to, from *tables.CodeView) (int64, coupon.Outcome) {
 	switch {
 	case to.Deleted || to.Project != q.Project || !to.IsGift:
 		return 0, coupon.NotFound
@@ -129,7 +129,7 @@ func (c *cardRules) transferAmount(q *Transfer, to, from *CodeView) (int64, coup
 }
 
 // replacementAmount is transferAmount for a gift card that replaces another.
-func replacementAmount(to, from *CodeView) (int64, coupon.Outcome) {
+func replacementAmount(to, from *tables.CodeView) (int64, coupon.Outcome) {
 	switch {
 	case to.InPoints(), from.Deleted, from.Project != to.Project, !from.IsGift, from.ID == to.ID:
 		return 0, coupon.NotFound
@@ -143,20 +143,20 @@ func replacementAmount(to, from *CodeView) (int64, coupon.Outcome) {
 }
 
 // sameMember reports whether two distinct cards share a program and holder.
-func (c *cardRules) sameMember(a, b *CodeView) bool {
+func (c *cardRules) sameMember(a, b *tables.CodeView) bool {
 	shareProgram := a.ID != b.ID && a.Campaign != 0 && a.Campaign == b.Campaign
 	haveHolders := a.Holder != (coupon.ID{}) && b.Holder != (coupon.ID{})
 
 	return shareProgram && haveHolders && c.customers.Same(a.Holder, b.Holder)
 }
 
-func appendOtherCard(details []byte, v *CodeView) []byte {
-	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, journal.PackPlace(v.Slot, v.Ordinal)))
+func appendOtherCard(details []byte, v *tables.CodeView) []byte {
+	return journal.AppendDetail(details[:len(details):len(details)], journal.TagOtherCard, binary.LittleEndian.AppendUint32(nil, journal.PackPlace(v.Slot, v.Ordinal)))
 }
 
 // writeTransfer applies and records one side of a transfer. v is the card before the change, and lots
 // are its lots afterward.
-func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *CodeView, lots journal.Lots, amount int64, details []byte) *Record {
+func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *tables.CodeView, lots journal.Lots, amount int64, details []byte) *journal.Record {
 	card.SetBalance(v.Balance+amount, v.Issued+amount, c.clock.Now())
 	card.IncrementVersion()
 
@@ -164,7 +164,7 @@ func (c *cardRules) writeTransfer(h *Header, card tables.Code, v *CodeView, lots
 		card.SetLots(lots)
 	}
 
-	rec := c.recorder.beginLedgerEntry(h, v, KindBalance)
+	rec := c.recorder.beginLedgerEntry(h, v, journal.KindBalance)
 	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, journal.AppendDebt(details, 0, v.Debt)
 
 	c.recorder.append(v.Slot, rec)

@@ -6,35 +6,37 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without it the codes of a wrong list redeem for as long as the memory has no room to delete them; or one that a
 // customer holds or has used stops to work; or a restart or a snapshot brings them back.
 func TestWithdrawnCodesAreDeclined(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 2})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 2})
 	codes := []string{"free", "used", "held", "off", "on"}
-	var places []CodePlace
+	var places []journal.CodePlace
 	for _, code := range codes {
-		spec := Spec{}
+		spec := tables.Spec{}
 		if code == "off" {
-			spec.Mask = SpecDisabled
+			spec.Mask = tables.SpecDisabled
 		}
 		w.create(code, 1, spec)
 		v := w.look(code).View
-		places = append(places, CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
+		places = append(places, journal.CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
 	}
 	w.redeem("used", "u", Redeem{})
-	update := &Update{Ordinal: places[2].Ordinal, Project: 1, Set: Spec{Mask: SpecHolder, Holder: coupon.ID{Slot: 1, Seq: 1}}}
-	w.apply(AppendUpdate(w.header(KindUpdate, places[2].Slot, ""), update))
-	w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: 1})) // no room for anything
+	update := &Update{Ordinal: places[2].Ordinal, Project: 1, Set: tables.Spec{Mask: tables.SpecHolder, Holder: coupon.ID{Slot: 1, Seq: 1}}}
+	w.apply(AppendUpdate(w.header(journal.KindUpdate, places[2].Slot, ""), update))
+	w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: 1})) // no room for anything
 	used := false
 	f := func(project uint32, back bool, off ...string) {
 		t.Helper()
 		before, last := logicalOf(w.s), w.s.LastSeq()
 		q := &Withdraw{Project: project, Back: back, Used: used, Codes: places}
 		for range 2 { // it may come again
-			if r := w.apply(AppendWithdraw(w.header(KindWithdraw, 0, ""), q)); r.Outcome != coupon.OK {
+			if r := w.apply(AppendWithdraw(w.header(journal.KindWithdraw, 0, ""), q)); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}
 		}
@@ -48,7 +50,7 @@ func TestWithdrawnCodesAreDeclined(t *testing.T) {
 					want = want || o == code
 				}
 				v := world.look(code).View
-				isFree, err := world.s.CheckFree(CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}, true)
+				isFree, err := world.s.CheckFree(journal.CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}, true)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -63,11 +65,11 @@ func TestWithdrawnCodesAreDeclined(t *testing.T) {
 	}
 	f(2, false, "off")
 	f(1, false, "free", "on", "off")
-	w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: 1 << 30}))
-	if r := w.apply(AppendEnable(w.header(KindEnable, places[4].Slot, ""), &Enable{Ordinal: places[4].Ordinal, Project: 1, On: true})); r.Outcome != coupon.OK {
+	w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: 1 << 30}))
+	if r := w.apply(AppendEnable(w.header(journal.KindEnable, places[4].Slot, ""), &Enable{Ordinal: places[4].Ordinal, Project: 1, On: true})); r.Outcome != coupon.OK {
 		t.Fatalf("%+v", r)
 	}
-	w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: 1}))
+	w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: 1}))
 	f(1, true, "off")
 	used = true // as for a deletion of all that match
 	f(1, false, codes...)
@@ -91,7 +93,7 @@ func (g *generator) withdraw() *command {
 	q := &Withdraw{Project: pick(g, "project", uint32(1), 1, 1, 2), Back: pick(g, "back", false, false, true), Used: pick(g, "used", false, true)}
 	for range rapid.IntRange(0, 3).Draw(g.t, "codes") {
 		c := g.place()
-		q.Codes = append(q.Codes, CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)})
+		q.Codes = append(q.Codes, journal.CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)})
 	}
-	return &command{Header{Kind: KindWithdraw, Slot: 3}, q}
+	return &command{Header{Kind: journal.KindWithdraw, Slot: 3}, q}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A batch of unique codes out of very many: each row, text and index page is in
@@ -22,16 +23,16 @@ func coldShard(b *testing.B) (*Shard, *Header) {
 	b.Helper()
 	s := New(Config{Last: coupon.Slots - 1, Epoch: 1})
 	b.Cleanup(s.Close)
-	h := &Header{Kind: KindCampaign, Epoch: 1, NotAfter: coldNow + 10_000, CatalogIndex: 100,
-		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
-	coldApply(b, s, AppendCampaign(AppendHeader(nil, h), &Campaign{Ordinal: 1, Project: 1, Limit: 1}))
-	h.Kind = KindImport
+	h := &Header{Kind: journal.KindCampaign, Epoch: 1, NotAfter: coldNow + 10_000, CatalogIndex: 100,
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
+	coldApply(b, s, AppendCampaign(AppendHeader(nil, h), &tables.Campaign{Ordinal: 1, Project: 1, Limit: 1}))
+	h.Kind = journal.KindImport
 	q := Import{Project: 1, Campaign: 1, Rules: testRules, Job: 1}
 	for n := uint64(0); n < coldCodes; {
 		q.Codes, q.Chunk = q.Codes[:0], q.Chunk+1
 		for ; len(q.Codes) < coupon.ImportChunkCodesMax && n < coldCodes; n++ {
 			hash, text := coldCode(nil, n)
-			q.Codes = append(q.Codes, NewCode{Hash: hash, Issued: text})
+			q.Codes = append(q.Codes, tables.NewCode{Hash: hash, Issued: text})
 		}
 		coldApply(b, s, AppendImport(AppendHeader(nil, h), &q))
 	}
@@ -102,7 +103,7 @@ func BenchmarkColdApply(b *testing.B) {
 		if n%coldCodes == 0 {
 			b.StopTimer()
 			s, h = coldShard(b)
-			h.Kind, places = KindRedeem, places[:0]
+			h.Kind, places = journal.KindRedeem, places[:0]
 			for i := range uint32(coldCodes) {
 				slot, ordinal, _ := s.Place(i * 0x9E3779B1 % coldCodes)
 				places = append(places, journal.PackPlace(slot, ordinal))

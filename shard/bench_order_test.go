@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // orderBench sends orders for codes that never end, a hundred an entry.
@@ -31,15 +33,15 @@ func newOrderBench(b *testing.B) *orderBench {
 	o := &orderBench{b: b, s: New(Config{Last: coupon.Slots - 1, Epoch: 1}), now: 1_700_000_000_000, replies: make([]Reply, 100)}
 	b.Cleanup(o.s.Close)
 	secret := coupon.NewSecret([32]byte{1, 2, 3})
-	o.h = Header{Kind: KindCampaign, Epoch: 1, NotAfter: AlwaysUntil, CatalogIndex: 100,
-		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
-	o.send(AppendCampaign(AppendHeader(nil, &o.h), &Campaign{Ordinal: 1, Project: 1, Limit: Unlimited}))
+	o.h = Header{Kind: journal.KindCampaign, Epoch: 1, NotAfter: tables.AlwaysUntil, CatalogIndex: 100,
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
+	o.send(AppendCampaign(AppendHeader(nil, &o.h), &tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited}))
 	o.flush()
 	for i := range coupon.RedeemablesMax {
 		text := fmt.Appendf(nil, "code-%d", i)
 		hash := secret.Hash("proj", coupon.DomainCode, text)
-		o.h.Kind, o.h.Slot = KindCreate, hash.Slot()
-		o.send(AppendCreate(AppendHeader(nil, &o.h), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: NewCode{Hash: hash, Issued: text}}))
+		o.h.Kind, o.h.Slot = journal.KindCreate, hash.Slot()
+		o.send(AppendCreate(AppendHeader(nil, &o.h), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: tables.NewCode{Hash: hash, Issued: text}}))
 		o.flush()
 		o.places = append(o.places, Part{Slot: hash.Slot(), Ordinal: o.replies[0].Ordinal, Campaign: 1, Discount: 100, Applied: 100})
 	}
@@ -65,7 +67,7 @@ func (o *orderBench) flush() {
 }
 
 func (o *orderBench) order(n uint64, q *Order) {
-	o.h.Kind, o.h.Slot, q.Anchor = KindOrder, q.Parts[0].Slot, q.Parts[0].Ordinal
+	o.h.Kind, o.h.Slot, q.Anchor = journal.KindOrder, q.Parts[0].Slot, q.Parts[0].Ordinal
 	o.h.Key = coupon.Hash{Hi: n * 0x9E3779B97F4A7C15, Lo: n}
 	o.send(AppendOrder(AppendHeader(o.buffer(), &o.h), q))
 }
@@ -99,9 +101,9 @@ func BenchmarkApplyOrder(b *testing.B) {
 	f("codes=5", 5, false)
 	f("codes=30", 30, false)
 	f("reserved-first", 1, true)
-	f("campaign-limit", 1, false, Take{Measure: MeasureUses, Scope: ScopeCampaign, Limit: money.AmountMax, Until: AlwaysUntil})
-	f("daily-limit", 1, false, Take{day, MeasureUses, ScopeCampaign, false, money.AmountMax, 1_800_000_000_000, false, false})
-	f("budget", 1, false, Take{day, MeasureDiscount, ScopeCampaign, false, money.AmountMax, AlwaysUntil, false, false})
+	f("campaign-limit", 1, false, Take{Measure: journal.MeasureUses, Scope: ScopeCampaign, Limit: money.AmountMax, Until: tables.AlwaysUntil})
+	f("daily-limit", 1, false, Take{day, journal.MeasureUses, ScopeCampaign, false, money.AmountMax, 1_800_000_000_000, false, false})
+	f("budget", 1, false, Take{day, journal.MeasureDiscount, ScopeCampaign, false, money.AmountMax, tables.AlwaysUntil, false, false})
 }
 
 // BenchmarkSessionsEnd is one reservation of a code under two limits that ends, when
@@ -120,7 +122,7 @@ func BenchmarkSessionsEnd(b *testing.B) {
 		b.StopTimer()
 		for i := range uint64(size) {
 			meter.Lo = i
-			q.Parts[0].Takes = []Take{{meter, MeasureUses, ScopeIdentifier, false, 1, AlwaysUntil, false, false}, {o.places[1].key(), MeasureUses, ScopeCampaign, false, size, AlwaysUntil, false, false}}
+			q.Parts[0].Takes = []Take{{meter, journal.MeasureUses, ScopeIdentifier, false, 1, tables.AlwaysUntil, false, false}, {o.places[1].key(), journal.MeasureUses, ScopeCampaign, false, size, tables.AlwaysUntil, false, false}}
 			q.Session, q.ReserveUntil = coupon.Hash{Hi: i, Lo: 1}, o.now+60_000
 			o.order(i, q)
 		}

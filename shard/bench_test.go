@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // BenchmarkApplyRedeem is the time that a shard itself takes for one redemption of a code with
@@ -14,8 +16,8 @@ func BenchmarkApplyRedeem(b *testing.B) {
 	s := New(Config{Last: coupon.Slots - 1, Epoch: 1})
 	b.Cleanup(s.Close)
 	secret := coupon.NewSecret([32]byte{1, 2, 3})
-	h := Header{Kind: KindCampaign, Epoch: 1, NotAfter: now + 10_000, CatalogIndex: 100,
-		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
+	h := Header{Kind: journal.KindCampaign, Epoch: 1, NotAfter: now + 10_000, CatalogIndex: 100,
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
 	replies := make([]Reply, size)
 	apply := func(cmds ...[]byte) {
 		if err := s.Apply(now, cmds, replies[:len(cmds)]); err != nil {
@@ -27,12 +29,12 @@ func BenchmarkApplyRedeem(b *testing.B) {
 			}
 		}
 	}
-	apply(AppendCampaign(AppendHeader(nil, &h), &Campaign{Ordinal: 1, Project: 1, Limit: Unlimited}))
-	h.Kind = KindCreate
+	apply(AppendCampaign(AppendHeader(nil, &h), &tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited}))
+	h.Kind = journal.KindCreate
 	hash := secret.Hash("proj", coupon.DomainCode, []byte("hot"))
 	h.Slot = hash.Slot()
-	apply(AppendCreate(AppendHeader(nil, &h), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: NewCode{Hash: hash, Issued: []byte("hot")}}))
-	h.Kind = KindRedeem
+	apply(AppendCreate(AppendHeader(nil, &h), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: tables.NewCode{Hash: hash, Issued: []byte("hot")}}))
+	h.Kind = journal.KindRedeem
 	q := Redeem{Project: 1, Campaign: 1, Order: 10_000, Discount: 1_000, Applied: 1_000, Currency: 840}
 	cmds := make([][]byte, size)
 	b.ReportAllocs()

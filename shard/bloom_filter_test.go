@@ -54,7 +54,7 @@ func TestBloomRebuildFindsAddedCodes(t *testing.T) {
 	}
 	f.walk.Wait()
 	for _, code := range codes {
-		if !slices.Contains(f.found, BloomKey(w.hash(code))) {
+		if !slices.Contains(f.found, tables.BloomKey(w.hash(code))) {
 			t.Errorf("%s is lost", code)
 		}
 	}
@@ -72,7 +72,7 @@ func TestRestoreFillsBloomFilter(t *testing.T) {
 	w.chunk(1, 1, 1, "OLD-1", "OLD-2", "OLD-3")
 	w.restoredWith(Config{BloomFilter: f})
 	for _, code := range []string{"OLD-1", "OLD-2", "OLD-3"} {
-		if !slices.Contains(f.keys, BloomKey(w.hash(code))) {
+		if !slices.Contains(f.keys, tables.BloomKey(w.hash(code))) {
 			t.Errorf("the filter was not told of %s", code)
 		}
 	}

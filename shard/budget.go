@@ -5,7 +5,7 @@ import "github.com/scrip-engine/scrip/shard/tables"
 // BudgetNeeds returns the log version that a budget requires.
 func BudgetNeeds(budget int64) uint32 {
 	if budget > legacyBudgetBytesMax {
-		return RoomVersion
+		return tables.RoomVersion
 	}
 
 	return 1
@@ -32,7 +32,7 @@ func (s *Shard) IsFull() bool { return s.tables.Budget.IsFull() }
 func (s *Shard) IsFullForDeletions() bool { return s.tables.Budget.IsFullForDeletions() }
 
 // Pressure takes no locks.
-func (s *Shard) Pressure() Pressure { return s.tables.Budget.Pressure() }
+func (s *Shard) Pressure() tables.Pressure { return s.tables.Budget.Pressure() }
 
 // Crowded reports whether fragmentation has pushed mapped memory far above the budget, or the
 // system is out of memory. The node then rejects growth before proposing it.
@@ -40,7 +40,7 @@ func (s *Shard) Crowded() bool { return s.tables.Crowded() }
 
 // Memory returns totals as of the last entry, and table sizes. It scans all slots in under a
 // millisecond; use it for metrics, not per request.
-func (s *Shard) Memory() Memory { return s.tables.Memory() }
+func (s *Shard) Memory() tables.Memory { return s.tables.Memory() }
 
 // CustomerNeed returns the cost of a new customer.
 func CustomerNeed(q *Customer) int64 { return tables.CustomerCost(len(q.Profile), len(q.Names)) }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -13,8 +14,8 @@ import (
 func TestBudgetPriorities(t *testing.T) {
 	const budget = int64(64) << 20
 	w := newWorld(t)
-	w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
-	w.create("a", 0, Spec{})
+	w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: budget}))
+	w.create("a", 0, tables.Spec{})
 	job := uint64(0)
 	f := func(version uint32, part, of int64, many, one, off coupon.Outcome) {
 		t.Helper()
@@ -24,11 +25,11 @@ func TestBudgetPriorities(t *testing.T) {
 		if r := w.chunk(job, 1, job, "MANY"); r.Outcome != many {
 			t.Errorf("version %d at %d/%d, many codes: %v, want %v", version, part, of, r.Outcome, many)
 		}
-		if r := w.create("one", 0, Spec{}); r.Outcome != one && r.Outcome != coupon.DuplicateFound {
+		if r := w.create("one", 0, tables.Spec{}); r.Outcome != one && r.Outcome != coupon.DuplicateFound {
 			t.Errorf("version %d at %d/%d, one code: %v, want %v", version, part, of, r.Outcome, one)
 		}
 		look := w.look("a").View
-		r := w.apply(AppendEnable(w.header(KindEnable, look.Slot, ""), &Enable{Ordinal: look.Ordinal, Project: 1, On: job%2 == 0}))
+		r := w.apply(AppendEnable(w.header(journal.KindEnable, look.Slot, ""), &Enable{Ordinal: look.Ordinal, Project: 1, On: job%2 == 0}))
 		if r.Outcome != off {
 			t.Errorf("version %d at %d/%d, a switch: %v, want %v", version, part, of, r.Outcome, off)
 		}
@@ -50,21 +51,21 @@ func TestDeletionsPreserveRedemptionCapacity(t *testing.T) {
 	const budget, codes = int64(4) << 20, 4_000
 	redeemed := func(deletes bool, full int64) (uses, deleted int) {
 		w := newWorld(t)
-		w.s.Follow(RoomVersion)
-		w.create("many", 0, Spec{Mask: SpecLimit, Limit: Unlimited})
-		var places []CodePlace
+		w.s.Follow(tables.RoomVersion)
+		w.create("many", 0, tables.Spec{Mask: tables.SpecLimit, Limit: tables.Unlimited})
+		var places []journal.CodePlace
 		for i := range codes {
 			code := fmt.Sprint("code-", i)
-			w.create(code, 0, Spec{})
+			w.create(code, 0, tables.Spec{})
 			v := w.look(code).View
-			places = append(places, CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
+			places = append(places, journal.CodePlace{Slot: v.Slot, Ordinal: v.Ordinal})
 		}
-		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
+		w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: budget}))
 		w.fillTo(full)
-		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
+		w.apply(AppendSettings(w.header(journal.KindSettings, 0, ""), &Settings{Budget: budget}))
 		for ; deletes && !w.s.IsFullForDeletions(); deleted++ {
 			at := places[deleted]
-			if r := w.apply(AppendDelete(w.header(KindDelete, at.Slot, ""), &Delete{Ordinal: at.Ordinal, Project: 1, Untouched: true})); r.Outcome != coupon.OK {
+			if r := w.apply(AppendDelete(w.header(journal.KindDelete, at.Slot, ""), &Delete{Ordinal: at.Ordinal, Project: 1, Untouched: true})); r.Outcome != coupon.OK {
 				t.Fatalf("deletion %d: %+v", deleted, r)
 			}
 		}
@@ -91,7 +92,7 @@ func TestDeletionsPreserveRedemptionCapacity(t *testing.T) {
 // fillTo brings the use of the budget to the given bytes, with the quote of one reservation.
 func (w *world) fillTo(bytes int64) {
 	setQuote := func(size int64) {
-		session := tables.Session{Name: coupon.Hash{Lo: 1}, Until: AlwaysUntil, Quote: make([]byte, size)}
+		session := tables.Session{Name: coupon.Hash{Lo: 1}, Until: tables.AlwaysUntil, Quote: make([]byte, size)}
 		reservations := &w.s.tables.Reservations
 
 		w.s.tables.BeginEntry()

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -42,7 +43,7 @@ func carriesCodes(cmd []byte) bool { return len(cmd) > 1 && cmd[1]&versionCarrie
 func cutCarriedCodes(cmd []byte) (rest []byte, carried carriedCodes, err error) {
 	end := len(cmd) - carriedTrailerBytes
 	if end < 0 || int64(binary.LittleEndian.Uint32(cmd[end:])) > int64(end) {
-		return nil, carried, fmt.Errorf("carried codes: %w", ErrFormat)
+		return nil, carried, fmt.Errorf("carried codes: %w", codec.ErrFormat)
 	}
 
 	start := end - int(binary.LittleEndian.Uint32(cmd[end:]))
@@ -54,7 +55,7 @@ func cutCarriedCodes(cmd []byte) (rest []byte, carried carriedCodes, err error) 
 	}
 
 	if !isValid {
-		return nil, carried, fmt.Errorf("a carried code: %w", ErrFormat)
+		return nil, carried, fmt.Errorf("a carried code: %w", codec.ErrFormat)
 	}
 
 	return cmd[:start], carried, nil
@@ -63,7 +64,7 @@ func cutCarriedCodes(cmd []byte) (rest []byte, carried carriedCodes, err error) 
 // WithRetired returns cmd with the retired codes that it needs: those with the text of a code that it
 // issues, and those at the given places, which come from Reply.Retired. It returns cmd itself if it
 // can need none. Call it after WithKeyCheck. Errors wrap ErrUndecided or ErrFormat.
-func (s *Shard) WithRetired(cmd []byte, places []CodePlace) ([]byte, error) {
+func (s *Shard) WithRetired(cmd []byte, places []journal.CodePlace) ([]byte, error) {
 	if s.LastRetirement() == 0 {
 		return cmd, nil
 	}
@@ -112,20 +113,20 @@ func queriesOfNewCodes(cmd []byte) ([]Query, error) {
 	var issued Import
 
 	switch h.Kind {
-	case KindMessage:
+	case journal.KindMessage:
 		inner, err := decodeMessage(body, new(Message))
 		if len(inner) == 0 {
 			return nil, err
 		}
 
 		return queriesOfNewCodes(inner)
-	case KindImport:
+	case journal.KindImport:
 		err = decodeImport(body, &issued)
-	case KindCreate:
+	case journal.KindCreate:
 		var q Create
 		err = q.fields(codec.NewDecoder(body)).End()
-		issued = Import{Project: q.Project, Rules: q.Rules, Codes: []NewCode{q.Code}}
-	case KindPublish:
+		issued = Import{Project: q.Project, Rules: q.Rules, Codes: []tables.NewCode{q.Code}}
+	case journal.KindPublish:
 		var q Publish
 		err = decodePublish(body, &q)
 		issued = Import{Project: q.Project, Rules: q.Rules, Codes: q.New}
@@ -144,7 +145,7 @@ func (r *Import) queries() ([]Query, error) {
 	for i := range r.Codes {
 		folded, err := r.Rules.AppendFolded(nil, r.Codes[i].Issued)
 		if err != nil {
-			return nil, fmt.Errorf("text of a code: %w", ErrFormat)
+			return nil, fmt.Errorf("text of a code: %w", codec.ErrFormat)
 		}
 
 		queries[i] = Query{Project: r.Project, Rules: r.Rules, Hash: r.Codes[i].Hash, Folded: folded}
@@ -154,19 +155,19 @@ func (r *Import) queries() ([]Query, error) {
 }
 
 // RetiredPlacesOf returns the places of the retired codes that a command redeems, for WithRetired.
-func (s *Shard) RetiredPlacesOf(cmd []byte) []CodePlace {
+func (s *Shard) RetiredPlacesOf(cmd []byte) []journal.CodePlace {
 	if s.LastRetirement() == 0 {
 		return nil
 	}
 
-	return slices.DeleteFunc(redeemedPlaces(cmd), func(place CodePlace) bool {
+	return slices.DeleteFunc(redeemedPlaces(cmd), func(place journal.CodePlace) bool {
 		defer s.tables.ViewSlot(place.Slot).Close()
 		return !s.tables.Codes.IsRetired(place)
 	})
 }
 
 // redeemedPlaces returns nothing for a malformed command, which Apply rejects.
-func redeemedPlaces(cmd []byte) (places []CodePlace) {
+func redeemedPlaces(cmd []byte) (places []journal.CodePlace) {
 	var h Header
 
 	body, _, err := decodeCommand(cmd, &h)
@@ -175,12 +176,12 @@ func redeemedPlaces(cmd []byte) (places []CodePlace) {
 	}
 
 	var redeem Redeem
-	if h.Kind == KindRedeem && decodeRedeem(body, &redeem, new(Customer)) == nil {
-		return []CodePlace{{Slot: h.Slot, Ordinal: redeem.Ordinal}}
+	if h.Kind == journal.KindRedeem && decodeRedeem(body, &redeem, new(Customer)) == nil {
+		return []journal.CodePlace{{Slot: h.Slot, Ordinal: redeem.Ordinal}}
 	}
 
 	var order Order
-	if h.Kind == KindOrder && decodeOrder(body, &order, new(Customer)) == nil {
+	if h.Kind == journal.KindOrder && decodeOrder(body, &order, new(Customer)) == nil {
 		for i := range order.Parts {
 			places = append(places, order.Parts[i].place())
 		}

@@ -39,13 +39,13 @@ func (f *Facts) needed() int64 {
 }
 
 // reserved reports whether the caller's session has reserved the credits it needs.
-func (f *Facts) reserved(v *CodeView) bool {
+func (f *Facts) reserved(v *tables.CodeView) bool {
 	return f.Needs && v.OwnReserved > 0 && v.OwnReservedBalance >= f.needed()
 }
 
 // AllowAll returns the Facts of a campaign that is always active.
 func AllowAll() Facts {
-	return Facts{CampaignFrom: AlwaysFrom, CampaignUntil: AlwaysUntil}
+	return Facts{CampaignFrom: tables.AlwaysFrom, CampaignUntil: tables.AlwaysUntil}
 }
 
 // Check is the result of one check of a code (P6).
@@ -62,7 +62,7 @@ type Check struct {
 // coupon.OK. A non-nil trace receives every step, including those after a decline.
 //
 // It is a pure function, shared by Apply, in-memory declines and explanations.
-func Examine(v *CodeView, f *Facts, trace func(Check)) Check {
+func Examine(v *tables.CodeView, f *Facts, trace func(Check)) Check {
 	x := examination{first: Check{Outcome: coupon.OK}, trace: trace}
 	// The order must match coupon.Precedence.
 	switch {
@@ -117,16 +117,16 @@ func (x *examination) note(c Check) bool {
 	return c.Refuses && c.Outcome == coupon.NotFound // later checks need a code
 }
 
-func checkFound(v *CodeView, f *Facts) Check {
+func checkFound(v *tables.CodeView, f *Facts) Check {
 	return Check{Outcome: coupon.NotFound, Refuses: !v.Found || v.Deleted || v.Project != f.Project}
 }
 
 // checkPIN precedes all checks that could reveal the card's state.
-func checkPIN(v *CodeView, f *Facts) Check {
+func checkPIN(v *tables.CodeView, f *Facts) Check {
 	return Check{Outcome: f.PIN, Scope: ScopeCode, Refuses: true, Actual: f.Now, Wanted: v.PINWait}
 }
 
-func checkEnabled(v *CodeView, f *Facts) Check {
+func checkEnabled(v *tables.CodeView, f *Facts) Check {
 	c := Check{Outcome: coupon.VoucherDisabled, Refuses: v.Disabled || f.CampaignOff}
 	switch {
 	case v.Disabled && f.CampaignOff:
@@ -139,7 +139,7 @@ func checkEnabled(v *CodeView, f *Facts) Check {
 	return c
 }
 
-func checkStarted(v *CodeView, f *Facts) Check {
+func checkStarted(v *tables.CodeView, f *Facts) Check {
 	from, scope := v.From, ScopeCode
 	if f.CampaignFrom > from {
 		from, scope = f.CampaignFrom, ScopeCampaign
@@ -147,7 +147,7 @@ func checkStarted(v *CodeView, f *Facts) Check {
 	return Check{Outcome: coupon.VoucherNotActive, Scope: scope, Refuses: f.Now < from, Actual: f.Now, Wanted: from}
 }
 
-func checkNotExpired(v *CodeView, f *Facts) Check {
+func checkNotExpired(v *tables.CodeView, f *Facts) Check {
 	until, scope := v.Until, ScopeCode
 	if f.CampaignUntil < until {
 		until, scope = f.CampaignUntil, ScopeCampaign
@@ -155,13 +155,13 @@ func checkNotExpired(v *CodeView, f *Facts) Check {
 	return Check{Outcome: coupon.VoucherExpired, Scope: scope, Refuses: f.Now >= until, Actual: f.Now, Wanted: until}
 }
 
-func checkHasCustomer(v *CodeView, f *Facts) Check {
+func checkHasCustomer(v *tables.CodeView, f *Facts) Check {
 	c := Check{Outcome: coupon.MissingCustomer, Scope: ScopeCode}
 	c.Refuses = f.Customer == (coupon.ID{}) && (forHolder(v, f) || v.Referral || v.PerCustomer > 0)
 	return c
 }
 
-func checkHolder(v *CodeView, f *Facts) Check {
+func checkHolder(v *tables.CodeView, f *Facts) Check {
 	if v.Referral && v.Holder != (coupon.ID{}) {
 		return Check{Outcome: coupon.ReferrerRedeems, Scope: ScopeCode,
 			Refuses: v.Holder == f.Customer || f.Evaluated == coupon.ReferrerRedeems}
@@ -171,42 +171,44 @@ func checkHolder(v *CodeView, f *Facts) Check {
 }
 
 // forHolder reports whether only the holder may redeem the code, which may have none yet.
-func forHolder(v *CodeView, f *Facts) bool {
-	return !v.Referral && !f.Open && v.Holder != (coupon.ID{}) || v.Mask&SpecHolderOnly != 0
+func forHolder(v *tables.CodeView, f *Facts) bool {
+	return !v.Referral && !f.Open && v.Holder != (coupon.ID{}) || v.Mask&tables.SpecHolderOnly != 0
 }
 
 func evaluated(f *Facts, o coupon.Outcome) Check {
 	return Check{Outcome: o, Refuses: f.Evaluated == o}
 }
 
-func checkSchedule(_ *CodeView, f *Facts) Check { return evaluated(f, coupon.VoucherNotActiveNow) }
+func checkSchedule(_ *tables.CodeView, f *Facts) Check {
+	return evaluated(f, coupon.VoucherNotActiveNow)
+}
 
-func checkOrder(_ *CodeView, f *Facts) Check  { return evaluated(f, coupon.MissingOrder) }
-func checkAmount(_ *CodeView, f *Facts) Check { return evaluated(f, coupon.MissingAmount) }
+func checkOrder(_ *tables.CodeView, f *Facts) Check  { return evaluated(f, coupon.MissingOrder) }
+func checkAmount(_ *tables.CodeView, f *Facts) Check { return evaluated(f, coupon.MissingAmount) }
 
-func checkOrderRules(_ *CodeView, f *Facts) Check { return evaluated(f, coupon.OrderRules) }
-func checkRules(_ *CodeView, f *Facts) Check      { return evaluated(f, coupon.RedemptionRules) }
-func checkEffect(_ *CodeView, f *Facts) Check     { return evaluated(f, coupon.NoEffect) }
+func checkOrderRules(_ *tables.CodeView, f *Facts) Check { return evaluated(f, coupon.OrderRules) }
+func checkRules(_ *tables.CodeView, f *Facts) Check      { return evaluated(f, coupon.RedemptionRules) }
+func checkEffect(_ *tables.CodeView, f *Facts) Check     { return evaluated(f, coupon.NoEffect) }
 
 // checkCurrency requires a gift card to match the order's currency. Points are exempt.
-func checkCurrency(v *CodeView, f *Facts) Check {
+func checkCurrency(v *tables.CodeView, f *Facts) Check {
 	differs := v.IsGift && !v.InPoints() && f.Currency != 0 && f.Currency != v.Currency
 	return Check{Outcome: coupon.CurrencyMismatch, Scope: ScopeCode, Actual: int64(f.Currency), Wanted: int64(v.Currency),
 		Refuses: differs || f.Evaluated == coupon.CurrencyMismatch}
 }
 
-func checkLimit(v *CodeView, _ *Facts) Check {
+func checkLimit(v *tables.CodeView, _ *Facts) Check {
 	return Check{Outcome: coupon.QuantityExceeded, Scope: ScopeCode, Actual: v.Used, Wanted: v.Limit,
-		Refuses: v.Limit != Unlimited && v.Used >= v.Limit}
+		Refuses: v.Limit != tables.Unlimited && v.Used >= v.Limit}
 }
 
-func checkCustomerLimit(v *CodeView, f *Facts) Check {
+func checkCustomerLimit(v *tables.CodeView, f *Facts) Check {
 	return Check{Outcome: coupon.QuantityExceeded, Scope: ScopeCustomer, Actual: v.CustomerUses, Wanted: v.PerCustomer,
 		Refuses: v.PerCustomer > 0 && v.CustomerUses >= v.PerCustomer}
 }
 
 // checkGift requires the balance to cover GiftAsked, and to be nonzero if GiftMax is.
-func checkGift(v *CodeView, f *Facts) Check {
+func checkGift(v *tables.CodeView, f *Facts) Check {
 	c := Check{Outcome: coupon.GiftAmountExceeded, Scope: ScopeCode, Actual: v.Balance, Wanted: max(f.GiftMax, f.GiftAsked)}
 	if !v.IsGift {
 		c.Actual, c.Wanted = 0, 0
@@ -221,11 +223,11 @@ func checkGift(v *CodeView, f *Facts) Check {
 }
 
 // checkSessions runs last and declines a code that is blocked only by other sessions.
-func checkSessions(v *CodeView, f *Facts) Check {
+func checkSessions(v *tables.CodeView, f *Facts) Check {
 	c := evaluated(f, coupon.LockedBySession)
 	free := tables.Unreserved(v)
 	switch {
-	case v.Reserved > 0 && v.Limit != Unlimited && v.Used+v.Reserved >= v.Limit:
+	case v.Reserved > 0 && v.Limit != tables.Unlimited && v.Used+v.Reserved >= v.Limit:
 		c.Scope, c.Refuses, c.Actual, c.Wanted = ScopeCode, true, v.Used+v.Reserved, v.Limit
 	case v.CustomerReserved > 0 && v.PerCustomer > 0 && v.CustomerUses+v.CustomerReserved >= v.PerCustomer:
 		c.Scope, c.Refuses, c.Actual, c.Wanted = ScopeCustomer, true, v.CustomerUses+v.CustomerReserved, v.PerCustomer

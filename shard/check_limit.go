@@ -32,7 +32,7 @@ type Take struct {
 	// are in the code's slot; see coupon.Hash.In. Zero selects the campaign's lifetime counters, so
 	// that a limit added later includes earlier usage.
 	Meter   coupon.Hash
-	Measure Measure
+	Measure journal.Measure
 	Scope   Scope // reported on decline
 	// ByCustomer selects one meter per customer. The shard mixes in the ID, since the command may
 	// create the customer.
@@ -51,22 +51,22 @@ type Take struct {
 
 func (t *Take) cost(p *Part) int64 {
 	switch t.Measure {
-	case MeasureDiscount:
+	case journal.MeasureDiscount:
 		return p.counted()
-	case MeasureCredits:
+	case journal.MeasureCredits:
 		return p.Gift
-	case MeasureOrder:
+	case journal.MeasureOrder:
 		if t.Again {
 			return 0
 		}
 		return p.countedOrder()
-	case MeasureUnits:
+	case journal.MeasureUnits:
 		return p.Units
-	case MeasureCustomers:
+	case journal.MeasureCustomers:
 		if t.Again {
 			return 0
 		}
-	case MeasureDuration:
+	case journal.MeasureDuration:
 		return 0
 	}
 	return 1
@@ -93,7 +93,7 @@ func countOrders(parts []Part) {
 	for i := range parts {
 		for k := range parts[i].Takes {
 			t := &parts[i].Takes[k]
-			t.Again = (t.Measure == MeasureOrder || t.Measure == MeasureCustomers) && (t.IsAmong(parts[i].Takes[:k]) ||
+			t.Again = (t.Measure == journal.MeasureOrder || t.Measure == journal.MeasureCustomers) && (t.IsAmong(parts[i].Takes[:k]) ||
 				slices.ContainsFunc(parts[:i], func(before Part) bool { return t.IsAmong(before.Takes) }))
 		}
 	}
@@ -116,7 +116,7 @@ type MeterView struct {
 // Combine returns the view of t for a customer with two IDs, given the view for each.
 func (t *Take) Combine(a, b MeterView) MeterView {
 	switch {
-	case t.Measure == MeasureDuration && a.Used != 0 && b.Used != 0, t.Measure == MeasureCustomers:
+	case t.Measure == journal.MeasureDuration && a.Used != 0 && b.Used != 0, t.Measure == journal.MeasureCustomers:
 		return MeterView{min(a.Used, b.Used), min(a.Reserved, b.Reserved)}
 	case t.ByCustomer:
 		return MeterView{a.Used + b.Used, a.Reserved + b.Reserved}
@@ -127,7 +127,7 @@ func (t *Take) Combine(a, b MeterView) MeterView {
 // ExaminePart runs Examine and the limit checks on one code of an order. meters holds a view per
 // take. It returns the first decline by precedence and the 1-based index of the responsible take,
 // or 0.
-func ExaminePart(v *CodeView, f *Facts, p *Part, meters []MeterView, trace func(Check)) (first Check, take uint8) {
+func ExaminePart(v *tables.CodeView, f *Facts, p *Part, meters []MeterView, trace func(Check)) (first Check, take uint8) {
 	f.GiftMax, f.GiftAsked, f.Open = p.GiftMax, p.GiftAsked, p.BasisMask&BasisOpen != 0
 	return examineTakes(Examine(v, f, trace), f, p, meters, trace)
 }
@@ -154,15 +154,15 @@ func examineTakes(first Check, f *Facts, p *Part, meters []MeterView, trace func
 func examineTake(t *Take, p *Part, f *Facts, m MeterView) Check {
 	c := Check{Outcome: coupon.QuantityExceeded, Scope: t.Scope, Actual: m.Used, Wanted: t.Limit}
 	switch t.Measure {
-	case MeasureDiscount, MeasureCredits, MeasureOrder:
+	case journal.MeasureDiscount, journal.MeasureCredits, journal.MeasureOrder:
 		c.Outcome = coupon.BudgetExceeded
-	case MeasureDuration:
+	case journal.MeasureDuration:
 		c.Outcome, c.Actual, c.Wanted = coupon.VoucherExpired, f.Now, cmp.Or(m.Used, f.Now)+t.Limit
 		c.Refuses = c.Actual >= c.Wanted
 	}
 	cost := t.cost(p)
 	switch {
-	case (t.ByCustomer || t.Measure == MeasureCustomers) && f.Customer == (coupon.ID{}):
+	case (t.ByCustomer || t.Measure == journal.MeasureCustomers) && f.Customer == (coupon.ID{}):
 		c.Outcome, c.Refuses = coupon.MissingCustomer, true
 	case cost == 0:
 	case m.Used > t.Limit-cost:
@@ -201,7 +201,7 @@ func (t *Take) MeterKey(campaign uint32, customer coupon.ID) coupon.Hash {
 
 // lifetime returns the time until which the take's meter is kept.
 func (t *Take) lifetime(campaign uint32) int64 {
-	if t.Until == AlwaysUntil {
+	if t.Until == tables.AlwaysUntil {
 		return tables.CampaignLifetime(campaign)
 	}
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/money"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without this a refusal that the engine finds could be told after others that come behind
@@ -18,12 +19,12 @@ func TestEveryDeclineHasCheck(t *testing.T) {
 	}
 	var checked []coupon.Outcome
 	facts := AllowAll()
-	for _, v := range []CodeView{{Found: true, Limit: Unlimited}, {Found: true, Limit: Unlimited, IsGift: true, Currency: uint16(money.Points)},
-		{Found: true, Limit: Unlimited, Referral: true, Holder: coupon.ID{Slot: 1, Seq: 1}}} {
+	for _, v := range []tables.CodeView{{Found: true, Limit: tables.Unlimited}, {Found: true, Limit: tables.Unlimited, IsGift: true, Currency: uint16(money.Points)},
+		{Found: true, Limit: tables.Unlimited, Referral: true, Holder: coupon.ID{Slot: 1, Seq: 1}}} {
 		Examine(&v, &facts, func(c Check) { checked = append(checked, c.Outcome) })
 	}
 	for _, facts.PIN = range []coupon.Outcome{coupon.PINRequired, coupon.PINWait, coupon.WrongPIN} {
-		checked = append(checked, Examine(&CodeView{Found: true, Disabled: true}, &facts, nil).Outcome)
+		checked = append(checked, Examine(&tables.CodeView{Found: true, Disabled: true}, &facts, nil).Outcome)
 	}
 	for _, o := range coupon.Precedence() {
 		if slices.Contains(checked, o) == slices.Contains(elsewhere, o) {

@@ -13,9 +13,9 @@ import (
 const (
 	// FlagMinted marks a key generated at ingress, so that a command with an unknown outcome can be
 	// proposed again. It is retained only for coupon.MintedKeyMillis.
-	FlagMinted = RecordMinted
+	FlagMinted = journal.RecordMinted
 	// FlagDerived marks a key derived from the request body. A full rollback releases it (P3).
-	FlagDerived = RecordDerived
+	FlagDerived = journal.RecordDerived
 	// FlagOnce, with FlagOrder, deduplicates by order under any key. Cards are exempt.
 	FlagOnce uint16 = 1 << 2
 	// FlagPaid makes the reply Reevaluate if the order may have been redeemed on or updated after
@@ -41,12 +41,12 @@ const (
 	FlagUnread uint16 = 1 << 9
 	// FlagOrder indexes a redemption by its order source ID. With FlagDerived, a code is redeemed
 	// at most once per order.
-	FlagOrder = RecordOrder
+	FlagOrder = journal.RecordOrder
 	// FlagNeeds sets Facts.Needs. Older commands lack it and replay unchanged (S1).
 	FlagNeeds uint16 = 1 << 10
 	// FlagShown records in a rollback whether the code was disabled or deleted. Older commands lack
 	// it and replay unchanged (S1).
-	FlagShown = RecordShown
+	FlagShown = journal.RecordShown
 	// FlagFree allows immediate reuse of the text of a deleted, unused code. Without it the text is
 	// blocked for a day (S1).
 	FlagFree uint16 = 1 << 14
@@ -56,7 +56,7 @@ const (
 	FlagPast uint16 = 1 << 13
 	// FlagForeign marks an order that is not in the project's currency. Its amounts are excluded
 	// from totals and budgets.
-	FlagForeign = RecordForeign
+	FlagForeign = journal.RecordForeign
 )
 
 // The format of a command header; see Header.
@@ -83,7 +83,7 @@ const (
 //	68 fingerprint version u8   69 fingerprint u64   77 actor u32   81 seen u64
 //	89 branch u32  93 till u32, only in command version 2
 type Header struct {
-	Kind  Kind
+	Kind  journal.Kind
 	Flags uint16
 	// Slot is the slot of the command's subject. Its owner applies the command.
 	Slot  uint16
@@ -111,7 +111,7 @@ type Header struct {
 	// Message is the queue message that wraps the command, or nil.
 	Message *Message
 	// At is the location where the command originated.
-	At Spot
+	At journal.Spot
 	// AfterBarrier exempts the command from the soft fence: its evaluation saw every write that was
 	// acknowledged before its request. It needs format 6.
 	AfterBarrier bool
@@ -167,14 +167,14 @@ func layoutOf(cmd []byte) byte {
 // DecodeHeader decodes a header and returns the command body, which aliases b.
 func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if len(b) < HeaderBytes {
-		return nil, fmt.Errorf("command of %d bytes: %w", len(b), ErrFormat)
+		return nil, fmt.Errorf("command of %d bytes: %w", len(b), codec.ErrFormat)
 	}
 	if b[0] != EntryFormat || layoutOf(b) != CommandVersion && layoutOf(b) != versionWithLocation {
-		return nil, fmt.Errorf("command format %d version %d: %w", b[0], b[1], ErrFormat)
+		return nil, fmt.Errorf("command format %d version %d: %w", b[0], b[1], codec.ErrFormat)
 	}
 	le := binary.LittleEndian
 	*h = Header{
-		Kind:               Kind(le.Uint16(b[2:])),
+		Kind:               journal.Kind(le.Uint16(b[2:])),
 		Flags:              le.Uint16(b[4:]),
 		Slot:               le.Uint16(b[6:]),
 		Epoch:              le.Uint32(b[8:]),
@@ -193,13 +193,13 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 		HistoryMayGrow:     b[1]&versionHistoryMayGrow != 0,
 	}
 	if h.Slot >= coupon.Slots {
-		return nil, fmt.Errorf("slot %d: %w", h.Slot, ErrFormat)
+		return nil, fmt.Errorf("slot %d: %w", h.Slot, codec.ErrFormat)
 	}
 	if body = b[HeaderBytes:]; layoutOf(b) == CommandVersion {
 		return body, nil
 	}
 	if len(body) < journal.LocationBytes || journal.DecodeLocation(body).Branch == 0 {
-		return nil, fmt.Errorf("spot of a command: %w", ErrFormat)
+		return nil, fmt.Errorf("spot of a command: %w", codec.ErrFormat)
 	}
 	h.At = journal.DecodeLocation(body)
 	return body[journal.LocationBytes:], nil

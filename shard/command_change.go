@@ -28,8 +28,8 @@ func AppendEnable(dst []byte, r *Enable) []byte { return r.fields(codec.NewEncod
 type Update struct {
 	Ordinal uint32
 	Project uint32
-	Clear   SpecMask
-	Set     Spec
+	Clear   tables.SpecMask
+	Set     tables.Spec
 	Details []byte
 	// Merged makes the reply LookAgain unless the metadata still equals Was. Concurrent changes to
 	// different keys thus both survive, without conflicting with redemptions as a version check
@@ -52,13 +52,13 @@ const (
 )
 
 // Updatable is the set of fields that Update may change. Use Balance for the balance.
-const Updatable = Terms | SpecFrom | SpecUntil | SpecHolder | SpecMetadata | SpecInfo | SpecCategory | SpecDisabled | SpecHolderOnly
+const Updatable = tables.Terms | tables.SpecFrom | tables.SpecUntil | tables.SpecHolder | tables.SpecMetadata | tables.SpecInfo | tables.SpecCategory | tables.SpecDisabled | tables.SpecHolderOnly
 
 func (r *Update) fields(c *codec.Coder) *codec.Coder {
 	c.U32(&r.Ordinal, &r.Project)
 	flags := uint16(r.Clear) | uint16(codec.BoolByte(r.Merged))*updateMerged | uint16(codec.BoolByte(r.Terms))*updateTerms
 	if c.U16(&flags); !c.Writes {
-		r.Clear, r.Merged, r.Terms = SpecMask(flags&^(updateMerged|updateTerms)), flags&updateMerged != 0, flags&updateTerms != 0
+		r.Clear, r.Merged, r.Terms = tables.SpecMask(flags&^(updateMerged|updateTerms)), flags&updateMerged != 0, flags&updateTerms != 0
 	}
 	specFields(c, &r.Set)
 	c.Bytes(&r.Details, coupon.TailBytesMax)
@@ -73,7 +73,7 @@ func (r *Update) fields(c *codec.Coder) *codec.Coder {
 		c.Check(r.DropsPIN || r.EndsPINWait, "change of a PIN")
 	}
 	changed := r.Clear | r.Set.Mask
-	c.Check(changed&^Updatable == 0 && (changed&Terms == 0 || r.Terms) && r.Clear&r.Set.Mask == 0, "fields of an update")
+	c.Check(changed&^Updatable == 0 && (changed&tables.Terms == 0 || r.Terms) && r.Clear&r.Set.Mask == 0, "fields of an update")
 	return c
 }
 
@@ -176,7 +176,7 @@ func (r *Fence) fields(c *codec.Coder) *codec.Coder {
 // AppendFence appends the body to dst.
 func AppendFence(dst []byte, r *Fence) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-func campaignFields(c *codec.Coder, r *Campaign) *codec.Coder {
+func campaignFields(c *codec.Coder, r *tables.Campaign) *codec.Coder {
 	c.U32(&r.Ordinal, &r.Project)
 	c.U64(&r.CreatedIndex)
 	c.Varint(&r.Limit, &r.PerCustomer, &r.Gift)
@@ -192,7 +192,7 @@ func campaignFields(c *codec.Coder, r *Campaign) *codec.Coder {
 }
 
 // AppendCampaign appends the body to dst.
-func AppendCampaign(dst []byte, r *Campaign) []byte {
+func AppendCampaign(dst []byte, r *tables.Campaign) []byte {
 	return campaignFields(codec.NewEncoder(dst), r).Out
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -20,16 +21,16 @@ type Customer struct {
 	// Fresh makes the reply Reevaluate if Source already exists, to prevent a lost update.
 	Fresh   bool
 	Profile []byte
-	DataKey [DataKeyBytes]byte
+	DataKey [tables.DataKeyBytes]byte
 
 	// Nameless marks a new anonymous customer with a random Source. Limit and holder checks treat
 	// them as no customer.
 	Nameless bool
 	// Names are additional, unclaimed identifiers. For a new customer they require Fresh.
-	Names []Name
+	Names []tables.Name
 	// Merged lists customers to merge into this existing one. Profile already includes their data.
 	// They must be guests unless Accounts is set.
-	Merged   []Merged
+	Merged   []journal.Merged
 	Accounts bool
 }
 
@@ -73,14 +74,14 @@ func readCustomer(c *codec.Cursor, r *Customer) {
 	flags := c.U8()
 	r.Minted, r.Fresh = flags&customerBodyMinted != 0, flags&customerBodyFresh != 0
 	r.Nameless, r.Accounts, r.Email = flags&customerBodyNameless != 0, flags&customerBodyAccounts != 0, flags&customerBodyEmail != 0
-	copy(r.DataKey[:], c.Take(DataKeyBytes))
+	copy(r.DataKey[:], c.Take(tables.DataKeyBytes))
 	r.Profile = c.Bytes(tables.ProfileBytesMax)
 	if flags&customerBodyNames != 0 {
 		for range c.Count(namesPerCommandMax) {
-			names = append(names, Name{Hash: c.Hash(), Kind: NameKind(c.U8())})
+			names = append(names, tables.Name{Hash: c.Hash(), Kind: tables.NameKind(c.U8())})
 		}
 		for range c.Count(namesPerCommandMax) {
-			merged = append(merged, Merged{ID: c.ID(), Version: c.U32()})
+			merged = append(merged, journal.Merged{ID: c.ID(), Version: c.U32()})
 		}
 	}
 	r.Names, r.Merged = names, merged
@@ -97,12 +98,12 @@ func (r *Customer) validNames() bool {
 		return false
 	}
 	for i, n := range r.Names {
-		if n.Hash.IsZero() || n.Kind > NameEmail || n.Hash == r.Source || slices.ContainsFunc(r.Names[:i], func(o Name) bool { return o.Hash == n.Hash }) {
+		if n.Hash.IsZero() || n.Kind > tables.NameEmail || n.Hash == r.Source || slices.ContainsFunc(r.Names[:i], func(o tables.Name) bool { return o.Hash == n.Hash }) {
 			return false
 		}
 	}
 	for i, m := range r.Merged {
-		if slices.ContainsFunc(r.Merged[:i], func(o Merged) bool { return o.ID == m.ID }) {
+		if slices.ContainsFunc(r.Merged[:i], func(o journal.Merged) bool { return o.ID == m.ID }) {
 			return false
 		}
 	}

@@ -46,9 +46,9 @@ func (e Excess) Lowered(amount, units int64) Excess {
 		switch {
 		case amount == 0:
 			usage.Wanted = 0
-		case usage.Measure == MeasureDiscount:
+		case usage.Measure == journal.MeasureDiscount:
 			usage.Wanted = min(usage.Wanted, amount)
-		case usage.Measure == MeasureUnits:
+		case usage.Measure == journal.MeasureUnits:
 			usage.Wanted = min(usage.Wanted, units)
 		}
 
@@ -75,7 +75,7 @@ func AppendExcess(details []byte, all []Excess) []byte {
 		field = all[i].append(field)
 	}
 
-	return AppendDetail(details, TagExcess, field)
+	return journal.AppendDetail(details, journal.TagExcess, field)
 }
 
 func (e *Excess) append(dst []byte) []byte {
@@ -104,7 +104,7 @@ func ExcessOf(details []byte) []Excess {
 }
 
 func decodeExcess(details []byte) (all []Excess, isValid bool) {
-	field := DetailOf(details, TagExcess)
+	field := journal.DetailOf(details, journal.TagExcess)
 	if field == nil {
 		return nil, false
 	}
@@ -132,7 +132,7 @@ func readExcess(c *codec.Cursor) Excess {
 		c.Fail("excess")
 	}
 
-	for range c.Count(TakesMax) {
+	for range c.Count(journal.TakesMax) {
 		usage := ExcessUsage{Take: readTake(c), Wanted: c.Varint(), Counted: c.I64()}
 		if money.CheckAmount(usage.Wanted) != nil || !usage.Measure.CountsExcess() {
 			c.Fail("usage of an excess")
@@ -147,8 +147,8 @@ func readExcess(c *codec.Cursor) Excess {
 // withExcess returns a copy of a command's details in which TagExcess has the completed statements.
 func withExcess(details []byte, all []Excess) (out []byte) {
 	for c := codec.NewCursor(details); c.Len() > 0; {
-		tag, value := Tag(c.U8()), c.Bytes(longDetailsMax)
-		if tag&^journal.CompressedBit != TagExcess {
+		tag, value := journal.Tag(c.U8()), c.Bytes(longDetailsMax)
+		if tag&^journal.CompressedBit != journal.TagExcess {
 			out = codec.AppendBytes(append(out, byte(tag)), value)
 		}
 	}

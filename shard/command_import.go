@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Import issues one chunk of a job's codes. Chunks apply in order and at most once.
@@ -18,7 +19,7 @@ type Import struct {
 	// OldestActive is the oldest unfinished job. Earlier jobs may be evicted from a full job table;
 	// 0 allows no eviction.
 	OldestActive uint64
-	Codes        []NewCode
+	Codes        []tables.NewCode
 }
 
 func (r *Import) head(c *codec.Coder) {
@@ -61,13 +62,13 @@ func verifyImport(b []byte) error {
 	r.head(c)
 	var folded []byte
 	for i := range c.In.Count(coupon.ImportChunkCodesMax) {
-		var code NewCode
+		var code tables.NewCode
 		if newCodeFields(c, &code); !c.In.Ok() {
 			break
 		}
 		var err error
 		if folded, err = r.Rules.AppendFolded(folded[:0], code.Issued); err != nil {
-			return fmt.Errorf("text of code %d: %w", i, ErrFormat)
+			return fmt.Errorf("text of code %d: %w", i, codec.ErrFormat)
 		}
 	}
 	return c.End()

@@ -4,7 +4,9 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Message identifies a queue message. It is recorded atomically with its command, so redelivery has
@@ -23,8 +25,8 @@ type Message struct {
 }
 
 func (m *Message) header(h *Header) Header {
-	return Header{Kind: KindMessage, Slot: m.Slot, Epoch: h.Epoch, NotAfter: h.NotAfter, CatalogIndex: h.CatalogIndex,
-		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, Key: m.Key, FingerprintVersion: coupon.FingerprintVersion, Fingerprint: m.Fingerprint, Actor: h.Actor}
+	return Header{Kind: journal.KindMessage, Slot: m.Slot, Epoch: h.Epoch, NotAfter: h.NotAfter, CatalogIndex: h.CatalogIndex,
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, Key: m.Key, FingerprintVersion: coupon.FingerprintVersion, Fingerprint: m.Fingerprint, Actor: h.Actor}
 }
 
 // appendEnvelope appends the envelope that precedes the command with header h.
@@ -62,8 +64,8 @@ func verifyMessage(body []byte) error {
 	if _, err := DecodeHeader(command, &h); err != nil {
 		return err
 	}
-	if h.Kind == KindMessage || h.Kind == KindArchive || h.Flags&FlagKeyCheck != 0 || carriesCodes(command) {
-		return fmt.Errorf("%v in a message: %w", h.Kind, ErrFormat)
+	if h.Kind == journal.KindMessage || h.Kind == journal.KindArchive || h.Flags&FlagKeyCheck != 0 || carriesCodes(command) {
+		return fmt.Errorf("%v in a message: %w", h.Kind, codec.ErrFormat)
 	}
 	return Verify(command)
 }

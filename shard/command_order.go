@@ -206,7 +206,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 		r.Paid = readOrderWrite(&c, r)
 	}
 	n := c.Count(ordersize.RedemptionsMax)
-	if n == 0 && r.Name != 0 && HasField(r.Details, TagAutomatic) {
+	if n == 0 && r.Name != 0 && journal.HasField(r.Details, journal.TagAutomatic) {
 		minParts = 0
 	}
 	parts = slices.Grow(parts, n)[:n]
@@ -280,7 +280,7 @@ func readPart(c *codec.Cursor, p *Part) {
 	p.Gift, p.GiftMax, p.GiftAsked = binread.Signed(amounts[2]), binread.Signed(amounts[3]), binread.Signed(amounts[4])
 
 	p.Lines = journal.ReadLines(c, lines, true)
-	n := c.Count(TakesMax)
+	n := c.Count(journal.TakesMax)
 	p.Takes = slices.Grow(takes, n)[:n]
 	for i := range p.Takes {
 		p.Takes[i] = readTake(c)
@@ -302,29 +302,29 @@ func readTake(c *codec.Cursor) Take {
 		return Take{}
 	}
 
-	t, flags := Take{Meter: codec.HashAt(fixed), Measure: Measure(fixed[16]), Scope: Scope(fixed[17])}, fixed[18]
+	t, flags := Take{Meter: codec.HashAt(fixed), Measure: journal.Measure(fixed[16]), Scope: Scope(fixed[17])}, fixed[18]
 	t.ByCustomer, t.PerOrder = flags&takeByCustomer != 0, flags&takePerOrder != 0
 	t.Limit, t.Until = c.Varint(), c.I64()
-	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == journal.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
-		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > money.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
+	if t.Measure < journal.MeasureUses || t.Measure > journal.MeasureDuration || t.Measure == journal.MeasureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
+		!t.allowsFlags(flags) || t.Limit < 0 || t.Limit > money.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != tables.AlwaysUntil || t.Measure >= journal.MeasureOrder) {
 		c.Fail("take")
 	}
 	return t
 }
 
 func (t *Take) allowsFlags(flags uint8) bool {
-	return flags&^takeFlags == 0 && (flags&takePerOrder == 0 || t.Measure == MeasureUses)
+	return flags&^takeFlags == 0 && (flags&takePerOrder == 0 || t.Measure == journal.MeasureUses)
 }
 
 // readRequestDetails reads details, and rejects tags reserved for the shard and a malformed Excess.
 func readRequestDetails(c *codec.Cursor) []byte {
 	details := c.Bytes(longDetailsMax)
 	for f := codec.NewCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
-		switch Tag(f.U8()) &^ journal.CompressedBit {
-		case TagTakes, TagSession, TagChildren, TagNamed, TagLots:
+		switch journal.Tag(f.U8()) &^ journal.CompressedBit {
+		case journal.TagTakes, journal.TagSession, journal.TagChildren, journal.TagNamed, journal.TagLots:
 			c.Fail("detail reserved for the shard")
 			return nil
-		case TagExcess:
+		case journal.TagExcess:
 			if _, isValid := decodeExcess(details); !isValid {
 				c.Fail("excess of an order")
 				return nil
@@ -340,7 +340,7 @@ func AppendUse(dst []byte, h *Header, q *Order) []byte {
 		return AppendOrder(AppendHeader(dst, h), q)
 	}
 	p := &q.Parts[0]
-	h.Kind, h.BasisMask, h.BasisVersion = KindRedeem, p.BasisMask, p.BasisVersion
+	h.Kind, h.BasisMask, h.BasisVersion = journal.KindRedeem, p.BasisMask, p.BasisVersion
 	r := Redeem{Ordinal: p.Ordinal, Project: q.Project, Campaign: p.Campaign, Currency: q.Currency,
 		Order: q.Amount, Discount: p.Discount, Applied: p.Applied, GiftMax: p.GiftMax, GiftAsked: p.GiftAsked,
 		Customer: q.Customer, NewCustomer: q.NewCustomer, Lines: p.Lines, Details: p.Details}

@@ -32,9 +32,9 @@ type Publish struct {
 	Lasts int64
 	// Codes are existing codes. A command without any codes returns an existing publication or
 	// coupon.NotFound.
-	Codes []CodePlace
+	Codes []journal.CodePlace
 	// New are codes to create and publish.
-	New     []NewCode
+	New     []tables.NewCode
 	Rules   coupon.CodeRules // of New
 	Details []byte
 }
@@ -80,7 +80,7 @@ func verifyPublish(b []byte) error {
 	}
 	for i := range r.New {
 		if _, err := r.Rules.AppendFolded(nil, r.New[i].Issued); err != nil {
-			return fmt.Errorf("text of code %d: %w", i, ErrFormat)
+			return fmt.Errorf("text of code %d: %w", i, codec.ErrFormat)
 		}
 	}
 	return nil
@@ -94,7 +94,7 @@ func (r *Publish) valid() bool {
 		}
 	}
 	for i := range r.New {
-		if slices.ContainsFunc(r.New[:i], func(o NewCode) bool { return o.Hash == r.New[i].Hash }) {
+		if slices.ContainsFunc(r.New[:i], func(o tables.NewCode) bool { return o.Hash == r.New[i].Hash }) {
 			return false
 		}
 	}

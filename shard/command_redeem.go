@@ -153,7 +153,7 @@ type Create struct {
 	Project  uint32
 	Campaign uint32 // 0: standalone
 	Rules    coupon.CodeRules
-	Code     NewCode
+	Code     tables.NewCode
 	Details  []byte
 }
 
@@ -167,7 +167,7 @@ func (r *Create) fields(c *codec.Coder) *codec.Coder {
 // AppendCreate appends the body to dst.
 func AppendCreate(dst []byte, r *Create) []byte { return r.fields(codec.NewEncoder(dst)).Out }
 
-func newCodeFields(c *codec.Coder, n *NewCode) {
+func newCodeFields(c *codec.Coder, n *tables.NewCode) {
 	c.Hash(&n.Hash)
 	c.Bytes(&n.Issued, coupon.CodeBytesMax)
 	specFields(c, &n.Spec)
@@ -187,24 +187,26 @@ func rulesFields(c *codec.Coder, rules *coupon.CodeRules) {
 }
 
 // verifyArchived checks that the attached records belong to the redemption.
-func (r *Rollback) verifyArchived() error { return r.verifyAttached(KindRedeem, KindRollback) }
+func (r *Rollback) verifyArchived() error {
+	return r.verifyAttached(journal.KindRedeem, journal.KindRollback)
+}
 
-func (r *Rollback) verifyAttached(redemption, rollback Kind) error {
-	var rec Record
+func (r *Rollback) verifyAttached(redemption, rollback journal.Kind) error {
+	var rec journal.Record
 	if len(r.Archived) > 0 {
-		if err := DecodeRecord(r.Archived, &rec); err != nil {
+		if err := journal.DecodeRecord(r.Archived, &rec); err != nil {
 			return err
 		}
 		if rec.Kind != redemption || rec.ID != r.Redemption {
-			return fmt.Errorf("archived record of a redemption: %w", ErrFormat)
+			return fmt.Errorf("archived record of a redemption: %w", codec.ErrFormat)
 		}
 	}
 	if len(r.Back) > 0 {
-		if err := DecodeRecord(r.Back, &rec); err != nil {
+		if err := journal.DecodeRecord(r.Back, &rec); err != nil {
 			return err
 		}
 		if rec.Kind != rollback || rec.Ref != r.Redemption || len(r.Archived) == 0 {
-			return fmt.Errorf("archived record of a rollback: %w", ErrFormat)
+			return fmt.Errorf("archived record of a rollback: %w", codec.ErrFormat)
 		}
 	}
 	return nil

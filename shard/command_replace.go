@@ -120,7 +120,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	for i := range order.Parts {
 		p := &order.Parts[i]
 		if p.isHistorical() && (!p.Keeps || len(p.Takes) > 0) {
-			return fmt.Errorf("a historical redemption consumes new value: %w", ErrFormat)
+			return fmt.Errorf("a historical redemption consumes new value: %w", codec.ErrFormat)
 		}
 	}
 	if len(sale) > 0 {
@@ -139,7 +139,7 @@ func (r *Replace) verifyWas() error {
 			return err
 		}
 		if rollback.Amount != RollbackAll || slices.ContainsFunc(r.Was[:i], func(other Rollback) bool { return other.Redemption == rollback.Redemption }) {
-			return fmt.Errorf("a redemption is replaced in part, or twice: %w", ErrFormat)
+			return fmt.Errorf("a redemption is replaced in part, or twice: %w", codec.ErrFormat)
 		}
 	}
 	return nil

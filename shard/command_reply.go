@@ -30,51 +30,51 @@ type Reply struct {
 	Created       uint32
 	Failed        uint32
 	// FailedRows lists the declined codes of an import chunk. The receiver owns the slice.
-	FailedRows []FailedRow
+	FailedRows []journal.FailedRow
 
 	// NeedsRetired marks a LookAgain that the proposer resolves with Shard.WithRetired. Retired lists the
 	// places to pass to it.
 	NeedsRetired bool
-	Retired      []CodePlace
+	Retired      []journal.CodePlace
 }
 
 // fill builds both first replies and replays from the record, so they cannot differ (P3) except in
 // Version.
-func (r *Reply) fill(rec *Record) {
+func (r *Reply) fill(rec *journal.Record) {
 	*r = Reply{
 		Outcome: coupon.OK, ID: rec.ID, Seq: rec.Seq, Stamp: rec.Stamp,
 		Slot: rec.ID.Slot, Ordinal: rec.Ordinal, Customer: rec.Customer,
 		Uses: rec.Uses, Balance: rec.Balance,
 	}
 	switch rec.Kind {
-	case KindRedeem, KindOrder:
+	case journal.KindRedeem, journal.KindOrder:
 		r.Applied = rec.Applied + rec.Gift
-	case KindRollback, KindOrderRollback, KindReturn:
+	case journal.KindRollback, journal.KindOrderRollback, journal.KindReturn:
 		r.Applied = rec.Gift + rec.Discount
-	case KindBalance, KindExpire:
+	case journal.KindBalance, journal.KindExpire:
 		r.Applied = rec.Gift
-	case KindPending:
+	case journal.KindPending:
 		r.Applied = rec.Applied
-	case KindCreate:
+	case journal.KindCreate:
 		r.Created = 1
-	case KindCustomer, KindForget:
-		if r.ID = rec.Customer; rec.Flags&RecordCreated != 0 {
+	case journal.KindCustomer, journal.KindForget:
+		if r.ID = rec.Customer; rec.Flags&journal.RecordCreated != 0 {
 			r.ID = rec.ID // a customer's ID is that of the creation record
 		}
 		r.Customer, r.Ordinal = r.ID, 0
-	case KindImport:
+	case journal.KindImport:
 		r.Created, r.Uses = uint32(rec.Uses), 0
 	}
 }
 
-func (r *Reply) replay(rec *Record) {
+func (r *Reply) replay(rec *journal.Record) {
 	r.fill(rec)
 	r.Replayed = true
 }
 
 // ReplayChunk fills r from the record of an import chunk.
-func ReplayChunk(rec *Record, r *Reply) error {
-	failed, err := journal.DecodeFailed(DetailOf(rec.Details, TagFailedRows))
+func ReplayChunk(rec *journal.Record, r *Reply) error {
+	failed, err := journal.DecodeFailed(journal.DetailOf(rec.Details, journal.TagFailedRows))
 	if err != nil {
 		return err
 	}

@@ -75,7 +75,7 @@ func (r *Reversal) parentAsChild(h *Header) *Rollback {
 	return nil
 }
 
-func spansRequests(h *Header) bool { return h.Kind == KindReturn && h.Flags&FlagWhole != 0 }
+func spansRequests(h *Header) bool { return h.Kind == journal.KindReturn && h.Flags&FlagWhole != 0 }
 
 // AppendReversal appends the body to dst.
 func AppendReversal(dst []byte, r *Reversal) []byte {
@@ -93,9 +93,9 @@ func AppendReversal(dst []byte, r *Reversal) []byte {
 	return appendEmptySelections(dst, r.Empty)
 }
 
-func decodeReversal(kind Kind, b []byte, r *Reversal) error {
+func decodeReversal(kind journal.Kind, b []byte, r *Reversal) error {
 	c := codec.NewCursor(b)
-	children, isReturn, before := r.Children[:0], kind == KindReturn, uint64(0)
+	children, isReturn, before := r.Children[:0], kind == journal.KindReturn, uint64(0)
 	if isReturn {
 		before = c.U64()
 	}
@@ -119,7 +119,7 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 		}
 		for k := range i {
 			if children[i].Redemption == children[k].Redemption {
-				return fmt.Errorf("a redemption is rolled back twice: %w", ErrFormat)
+				return fmt.Errorf("a redemption is rolled back twice: %w", codec.ErrFormat)
 			}
 		}
 	}
@@ -131,12 +131,12 @@ func (r *Reversal) verifyArchived() error {
 	if len(r.Archived) == 0 {
 		return nil
 	}
-	var rec Record
-	if err := DecodeRecord(r.Archived, &rec); err != nil {
+	var rec journal.Record
+	if err := journal.DecodeRecord(r.Archived, &rec); err != nil {
 		return err
 	}
-	if rec.Kind != KindOrder || rec.ID != r.Parent {
-		return fmt.Errorf("archived record of an order: %w", ErrFormat)
+	if rec.Kind != journal.KindOrder || rec.ID != r.Parent {
+		return fmt.Errorf("archived record of an order: %w", codec.ErrFormat)
 	}
 	return nil
 }
@@ -170,7 +170,7 @@ func readEmptySelections(c *codec.Cursor) []Rollback {
 		readRollback(c, q, false)
 
 		isRepeated := slices.ContainsFunc(named[:i], func(other Rollback) bool { return other.Redemption == q.Redemption })
-		if isRepeated || q.Amount != RollbackAll || q.verifyAttached(KindOrder, KindOrderRollback) != nil {
+		if isRepeated || q.Amount != RollbackAll || q.verifyAttached(journal.KindOrder, journal.KindOrderRollback) != nil {
 			c.Fail("empty selection")
 		}
 	}

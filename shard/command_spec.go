@@ -10,9 +10,9 @@ import (
 )
 
 // specPIN flags a PIN in the mask of a command's Spec.
-const specPIN SpecMask = 1 << 15
+const specPIN tables.SpecMask = 1 << 15
 
-func specFields(c *codec.Coder, s *Spec) {
+func specFields(c *codec.Coder, s *tables.Spec) {
 	mask := s.Mask
 	if !s.PIN.IsZero() {
 		mask |= specPIN
@@ -23,23 +23,23 @@ func specFields(c *codec.Coder, s *Spec) {
 	if mask&specPIN != 0 {
 		pinFields(c, &s.PIN)
 	}
-	if s.Mask&SpecLimit != 0 {
+	if s.Mask&tables.SpecLimit != 0 {
 		c.Varint(&s.Limit)
 	}
-	if s.Mask&SpecPerCustomer != 0 {
+	if s.Mask&tables.SpecPerCustomer != 0 {
 		c.Varint(&s.PerCustomer)
 	}
-	if s.Mask&SpecGift != 0 {
+	if s.Mask&tables.SpecGift != 0 {
 		c.Varint(&s.Gift)
 		c.U16(&s.Currency)
 	}
-	if s.Mask&SpecFrom != 0 {
+	if s.Mask&tables.SpecFrom != 0 {
 		c.I64(&s.From)
 	}
-	if s.Mask&SpecUntil != 0 {
+	if s.Mask&tables.SpecUntil != 0 {
 		c.I64(&s.Until)
 	}
-	if s.Mask&SpecHolder != 0 {
+	if s.Mask&tables.SpecHolder != 0 {
 		c.ID(&s.Holder)
 	}
 	for _, f := range tables.Blobs(s) {
@@ -47,9 +47,9 @@ func specFields(c *codec.Coder, s *Spec) {
 			c.Bytes(f.Value, f.Max)
 		}
 	}
-	if s.Mask&SpecOpening != 0 {
+	if s.Mask&tables.SpecOpening != 0 {
 		if !c.Writes {
-			s.Opening = new(Opening)
+			s.Opening = new(tables.Opening)
 		}
 		openingFields(c, s.Opening)
 		c.Check(s.Opening.Balance <= s.Gift, "imported usage of a code")
@@ -63,7 +63,7 @@ func pinFields(c *codec.Coder, v *coupon.PIN) {
 	c.Check(!v.IsZero(), "PIN")
 }
 
-func openingFields(c *codec.Coder, o *Opening) {
+func openingFields(c *codec.Coder, o *tables.Opening) {
 	c.Natural(&o.Uses)
 	c.Natural(&o.Balance)
 	codec.Length(c, &o.By, coupon.CarriedCustomersMax)

@@ -3,7 +3,9 @@ package shard
 import (
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Verify decodes a command without applying it. Proposers must call it, because a malformed
@@ -35,8 +37,8 @@ func (v *Verifier) Verify(cmd []byte) error {
 	return nil
 }
 
-func (v *Verifier) verifyBody(kind Kind, body []byte) error {
-	if kind != KindOrder {
+func (v *Verifier) verifyBody(kind journal.Kind, body []byte) error {
+	if kind != journal.KindOrder {
 		return verifyBody(kind, body)
 	}
 
@@ -47,72 +49,72 @@ func (v *Verifier) verifyBody(kind Kind, body []byte) error {
 	return err
 }
 
-func verifyBody(kind Kind, body []byte) error {
+func verifyBody(kind journal.Kind, body []byte) error {
 	switch kind {
-	case KindRedeem:
+	case journal.KindRedeem:
 		return verifyRedeem(body)
-	case KindRollback:
+	case journal.KindRollback:
 		return decodeRollback(body, new(Rollback))
-	case KindCreate:
+	case journal.KindCreate:
 		return verifyCreate(body)
-	case KindImport:
+	case journal.KindImport:
 		return verifyImport(body)
-	case KindEnable:
+	case journal.KindEnable:
 		return new(Enable).fields(codec.NewDecoder(body)).End()
-	case KindUpdate:
+	case journal.KindUpdate:
 		return new(Update).fields(codec.NewDecoder(body)).End()
-	case KindDelete:
+	case journal.KindDelete:
 		return new(Delete).fields(codec.NewDecoder(body)).End()
-	case KindBalance:
+	case journal.KindBalance:
 		return new(Balance).fields(codec.NewDecoder(body)).End()
-	case KindFence:
+	case journal.KindFence:
 		return new(Fence).fields(codec.NewDecoder(body)).End()
-	case KindCustomer:
+	case journal.KindCustomer:
 		return decodeCustomer(body, new(Customer))
-	case KindForget:
+	case journal.KindForget:
 		return new(Forget).fields(codec.NewDecoder(body)).End()
-	case KindSettings:
+	case journal.KindSettings:
 		return new(Settings).fields(codec.NewDecoder(body)).End()
-	case KindClaim:
+	case journal.KindClaim:
 		return new(Claim).fields(codec.NewDecoder(body)).End()
-	case KindArchive:
+	case journal.KindArchive:
 		return new(Archive).fields(codec.NewDecoder(body)).End()
-	case KindReplace:
+	case journal.KindReplace:
 		return decodeReplace(body, new(Replace), new(Order), new(Customer))
-	case KindPast:
+	case journal.KindPast:
 		return decodePast(body, new(Order), new(Customer))
-	case KindRelease:
+	case journal.KindRelease:
 		return new(Release).fields(codec.NewDecoder(body)).End()
-	case KindOrderRollback, KindReturn:
+	case journal.KindOrderRollback, journal.KindReturn:
 		return decodeReversal(kind, body, new(Reversal))
-	case KindPublish:
+	case journal.KindPublish:
 		return verifyPublish(body)
-	case KindSale:
+	case journal.KindSale:
 		return new(Sale).fields(codec.NewDecoder(body)).End()
-	case KindHappening:
+	case journal.KindHappening:
 		return new(Happening).fields(codec.NewDecoder(body)).End()
-	case KindExpire:
+	case journal.KindExpire:
 		return new(Expire).fields(codec.NewDecoder(body)).End()
-	case KindPending:
+	case journal.KindPending:
 		return new(ChangePending).fields(codec.NewDecoder(body)).End()
-	case KindWithdraw:
+	case journal.KindWithdraw:
 		return new(Withdraw).fields(codec.NewDecoder(body)).End()
-	case KindTransfer:
+	case journal.KindTransfer:
 		return new(Transfer).fields(codec.NewDecoder(body)).End()
-	case KindTryPIN:
+	case journal.KindTryPIN:
 		return new(TryPIN).fields(codec.NewDecoder(body)).End()
-	case KindTakeOver:
+	case journal.KindTakeOver:
 		return new(TakeOver).fields(codec.NewDecoder(body)).End()
-	case KindRetire:
+	case journal.KindRetire:
 		return new(Retire).fields(codec.NewDecoder(body)).End()
-	case KindTrimCreations:
+	case journal.KindTrimCreations:
 		return new(TrimCreations).fields(codec.NewDecoder(body)).End()
-	case KindMessage:
+	case journal.KindMessage:
 		return verifyMessage(body)
-	case KindCampaign:
-		return campaignFields(codec.NewDecoder(body), new(Campaign)).End()
+	case journal.KindCampaign:
+		return campaignFields(codec.NewDecoder(body), new(tables.Campaign)).End()
 	}
-	return fmt.Errorf("kind %d: %w", kind, ErrFormat)
+	return fmt.Errorf("kind %d: %w", kind, codec.ErrFormat)
 }
 
 func verifyCreate(body []byte) error {
@@ -121,7 +123,7 @@ func verifyCreate(body []byte) error {
 		return err
 	}
 	if _, err := q.Rules.AppendFolded(nil, q.Code.Issued); err != nil { // as Apply will do
-		return fmt.Errorf("text of a code: %w", ErrFormat)
+		return fmt.Errorf("text of a code: %w", codec.ErrFormat)
 	}
 	return nil
 }

@@ -13,7 +13,7 @@ type Withdraw struct {
 	Back bool
 	// Used includes codes that are in use.
 	Used  bool
-	Codes []CodePlace // of this shard, up to coupon.ImportChunkCodesMax
+	Codes []journal.CodePlace // of this shard, up to coupon.ImportChunkCodesMax
 }
 
 func (r *Withdraw) fields(c *codec.Coder) *codec.Coder {

@@ -11,7 +11,7 @@
 // # Structure
 //
 // Package internal/journal defines the records, and shard/tables stores the state with
-// its locks and snapshots. api_gen.go exports their public names. This package has the rest:
+// its locks and snapshots. This package has the rest:
 //
 //	command_….go  commands and their encoding
 //	apply_….go    one type per family of commands, such as redeemer, refunder and issuer

@@ -5,24 +5,26 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 const selectionSlot = 7
 
 func emptyOrder() *Order {
-	details := AppendDetail(nil, TagOrderSource, []byte("o"))
+	details := journal.AppendDetail(nil, journal.TagOrderSource, []byte("o"))
 
-	return &Order{Project: 1, Amount: 100, Anchor: NoCode, Name: NameOf(coupon.Hash{Lo: 1}), Details: AppendDetail(details, TagAutomatic, []byte{0})}
+	return &Order{Project: 1, Amount: 100, Anchor: journal.NoCode, Name: NameOf(coupon.Hash{Lo: 1}), Details: journal.AppendDetail(details, journal.TagAutomatic, []byte{0})}
 }
 
 // afterSale returns a rollback, return or replacement of an empty selection.
-func (w *world) afterSale(kind Kind, selection Rollback, seen uint64) []byte {
+func (w *world) afterSale(kind journal.Kind, selection Rollback, seen uint64) []byte {
 	header, named := w.guardedHeader(kind, selectionSlot, 0, seen), []Rollback{selection}
-	if kind == KindReplace {
-		return AppendReplace(header, &Replace{Order: *emptyOrder(), Empty: named, BackUntil: AlwaysUntil})
+	if kind == journal.KindReplace {
+		return AppendReplace(header, &Replace{Order: *emptyOrder(), Empty: named, BackUntil: tables.AlwaysUntil})
 	}
 
-	return AppendReversal(header, &Reversal{Parent: selection.Redemption, Project: 1, Archived: selection.Archived, Goods: kind == KindReturn, Empty: named})
+	return AppendReversal(header, &Reversal{Parent: selection.Redemption, Project: 1, Archived: selection.Archived, Goods: kind == journal.KindReturn, Empty: named})
 }
 
 func (w *world) wantOutcome(name string, cmd []byte, want coupon.Outcome) {
@@ -37,39 +39,39 @@ func TestEmptySelectionGuardsItsOrder(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 
-	selection := AppendOrder(w.guardedHeader(KindOrder, selectionSlot, FlagPaid, 0), emptyOrder())
+	selection := AppendOrder(w.guardedHeader(journal.KindOrder, selectionSlot, FlagPaid, 0), emptyOrder())
 	rec := w.commits(selection)
-	w.commits(w.afterSale(KindReturn, rollbackOf(rec), rec.Seq))
+	w.commits(w.afterSale(journal.KindReturn, rollbackOf(rec), rec.Seq))
 
 	for _, w := range []*world{w, w.restored()} {
 		w.wantOutcome("concurrent selection", selection, coupon.Reevaluate)
-		w.wantOutcome("change that missed the return", w.afterSale(KindReplace, rollbackOf(rec), rec.Seq), coupon.LookAgain)
+		w.wantOutcome("change that missed the return", w.afterSale(journal.KindReplace, rollbackOf(rec), rec.Seq), coupon.LookAgain)
 	}
 }
 
 func TestEmptySelectionEndsOnce(t *testing.T) {
 	t.Parallel()
 
-	for _, ending := range []Kind{KindOrderRollback, KindReplace} {
+	for _, ending := range []journal.Kind{journal.KindOrderRollback, journal.KindReplace} {
 		t.Run(ending.String(), func(t *testing.T) {
 			w := newWorld(t)
-			rec := w.commits(AppendOrder(w.header(KindOrder, selectionSlot, ""), emptyOrder()))
+			rec := w.commits(AppendOrder(w.header(journal.KindOrder, selectionSlot, ""), emptyOrder()))
 			named := rollbackOf(rec)
 			result := w.commits(w.afterSale(ending, named, rec.Seq))
 
-			var end Record
-			if !w.s.NewestReversal(KindRollback, rec.ID, &end) {
+			var end journal.Record
+			if !w.s.NewestReversal(journal.KindRollback, rec.ID, &end) {
 				t.Fatal("the selection has no rollback")
 			}
-			if by, _ := end.Replaced(); (by.By == result.ID) != (ending == KindReplace) {
+			if by, _ := end.Replaced(); (by.By == result.ID) != (ending == journal.KindReplace) {
 				t.Errorf("replaced by %v, after a command that wrote %v", by.By, result.ID)
 			}
 
 			check := func(w *world, state string) {
-				for kind, want := range map[Kind]coupon.Outcome{
-					KindOrderRollback: coupon.AlreadyRolledBack,
-					KindReturn:        coupon.AlreadyRolledBack,
-					KindReplace:       coupon.LookAgain,
+				for kind, want := range map[journal.Kind]coupon.Outcome{
+					journal.KindOrderRollback: coupon.AlreadyRolledBack,
+					journal.KindReturn:        coupon.AlreadyRolledBack,
+					journal.KindReplace:       coupon.LookAgain,
 				} {
 					w.wantOutcome(fmt.Sprint(state, ", later ", kind), w.afterSale(kind, named, w.s.LastSeq()), want)
 					w.wantOutcome(fmt.Sprint(state, ", concurrent ", kind), w.afterSale(kind, named, rec.Seq), coupon.LookAgain)
@@ -80,7 +82,7 @@ func TestEmptySelectionEndsOnce(t *testing.T) {
 			check(w.restored(), "restored")
 
 			w.archiveEarly()
-			named.Back = AppendArchived(nil, &end)
+			named.Back = journal.AppendArchived(nil, &end)
 			check(w, "archived")
 		})
 	}

@@ -17,112 +17,112 @@ import (
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
-func formatHeader(kind Kind) Header {
+func formatHeader(kind journal.Kind) Header {
 	return Header{Kind: kind, Flags: FlagMinted | FlagDerived, Slot: 0x123, Epoch: 4, NotAfter: 5, CatalogIndex: 6,
-		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, BasisVersion: 7, BasisMask: 8,
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, BasisVersion: 7, BasisMask: 8,
 		Key: coupon.Hash{Hi: 0x0102030405060708, Lo: 0x090a0b0c0d0e0f10}, FingerprintVersion: 1, Fingerprint: 11, Actor: 12, Seen: 13}
 }
 
 // formatCommands has one command of each kind with every field in use.
 func formatCommands() []*command {
 	source := coupon.Hash{Hi: 0x123<<52 | 5, Lo: 6}
-	full := Spec{Mask: SpecHolderOnly - 1, Limit: 3, PerCustomer: 2, Gift: 1000, Currency: 978, From: 10, Until: 20,
+	full := tables.Spec{Mask: tables.SpecHolderOnly - 1, Limit: 3, PerCustomer: 2, Gift: 1000, Currency: 978, From: 10, Until: 20,
 		Holder: coupon.ID{Slot: 2, Seq: 3}, Discount: []byte("d"), Metadata: []byte("{}"), Info: []byte("i"), Category: []byte("c")}
-	creation := Customer{Project: 1, Source: source, ID: coupon.ID{Slot: 1, Seq: 2}, Minted: true, Fresh: true, Profile: []byte("sealed"), DataKey: [DataKeyBytes]byte{1, 31: 2}}
-	code := NewCode{Hash: source, Issued: []byte("SUMMER"), Spec: full}
-	details := AppendDetail(AppendDetail(nil, TagOrderSource, []byte("o-1")), TagMetadata, []byte("{}"))
-	patch := Spec{Mask: Updatable &^ (SpecFrom | SpecHolderOnly | Terms), Until: 20, Holder: full.Holder, Metadata: full.Metadata, Info: full.Info, Category: full.Category}
-	archived := Record{Kind: KindRedeem, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Gift: 50}
-	back := Record{Kind: KindRollback, Seq: 5, ID: coupon.ID{Slot: 0x123, Seq: 10}, Project: 2, Applied: 20, Ref: archived.ID}
+	creation := Customer{Project: 1, Source: source, ID: coupon.ID{Slot: 1, Seq: 2}, Minted: true, Fresh: true, Profile: []byte("sealed"), DataKey: [tables.DataKeyBytes]byte{1, 31: 2}}
+	code := tables.NewCode{Hash: source, Issued: []byte("SUMMER"), Spec: full}
+	details := journal.AppendDetail(journal.AppendDetail(nil, journal.TagOrderSource, []byte("o-1")), journal.TagMetadata, []byte("{}"))
+	patch := tables.Spec{Mask: Updatable &^ (tables.SpecFrom | tables.SpecHolderOnly | tables.Terms), Until: 20, Holder: full.Holder, Metadata: full.Metadata, Info: full.Info, Category: full.Category}
+	archived := journal.Record{Kind: journal.KindRedeem, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Gift: 50}
+	back := journal.Record{Kind: journal.KindRollback, Seq: 5, ID: coupon.ID{Slot: 0x123, Seq: 10}, Project: 2, Applied: 20, Ref: archived.ID}
 	var all []*command
 	for _, body := range []any{
 		&Redeem{1, 2, 3, 978, 1000, 90, 100, 50, 77, full.Holder, &creation, []int64{60, 40}, details},
-		&Rollback{coupon.ID{Slot: 0x123, Seq: 9}, 2, RollbackAll, details, AppendArchived(nil, &archived), AppendArchived(nil, &back)},
+		&Rollback{coupon.ID{Slot: 0x123, Seq: 9}, 2, RollbackAll, details, journal.AppendArchived(nil, &archived), journal.AppendArchived(nil, &back)},
 		&Create{2, 3, testRules, code, details},
-		&Import{2, 3, testRules, 77, 1, 70, []NewCode{code, {Hash: source, Issued: []byte("B")}}},
-		&Enable{1, 2, true}, &Update{Ordinal: 1, Project: 2, Clear: SpecFrom, Set: patch, Details: details}, &Delete{Ordinal: 1, Project: 2}, &Balance{1, 2, -5, details, 0, 0},
+		&Import{2, 3, testRules, 77, 1, 70, []tables.NewCode{code, {Hash: source, Issued: []byte("B")}}},
+		&Enable{1, 2, true}, &Update{Ordinal: 1, Project: 2, Clear: tables.SpecFrom, Set: patch, Details: details}, &Delete{Ordinal: 1, Project: 2}, &Balance{1, 2, -5, details, 0, 0},
 		&Fence{Scope: FenceCampaign, Ordinal: 3, Index: 100}, &creation, &Forget{Project: 1, ID: coupon.ID{Slot: 0x123, Seq: 2}},
-		&Campaign{Ordinal: 3, Project: 2, CreatedIndex: 99, Limit: Unlimited, PerCustomer: 1, Gift: 500, IsGift: true, Currency: 978, Ended: true, Referral: false},
+		&tables.Campaign{Ordinal: 3, Project: 2, CreatedIndex: 99, Limit: tables.Unlimited, PerCustomer: 1, Gift: 500, IsGift: true, Currency: 978, Ended: true, Referral: false},
 	} {
-		all = append(all, &command{formatHeader(Kind(len(all) + 1)), body})
+		all = append(all, &command{formatHeader(journal.Kind(len(all) + 1)), body})
 	}
 	several := formatOrder(full.Holder, nil, details)
 	several.body.(*Order).Name, several.body.(*Order).Kept = NameOf(source), true
-	return append(all, &command{formatHeader(KindSettings), &Settings{1 << 30, 5}}, &command{formatHeader(KindClaim), &Claim{2, 3}},
-		&command{formatHeader(KindArchive), &Archive{Seq: 7}}, formatOrder(full.Holder, &creation, details),
-		&command{formatHeader(KindRelease), &Release{coupon.Hash{Hi: 5, Lo: 6}, true, 1}}, formatReversal(KindOrderRollback, details),
-		&command{formatHeader(KindCustomer), &Customer{Project: 1, ID: creation.ID, Profile: []byte("s"), Accounts: true,
-			Names: []Name{{Hash: source, Kind: NameSource}, {Hash: coupon.Hash{Hi: 7, Lo: 8}, Kind: NamePhone}}, Merged: []Merged{{ID: full.Holder, Version: 5}}}},
-		&command{formatHeader(KindCustomer), &Customer{Project: 1, Source: source, Minted: true, Fresh: true, Email: true, Profile: []byte("s"),
-			Names: []Name{{Hash: coupon.Hash{Hi: 7, Lo: 8}, Kind: NameEmail}}}}, several, formatReversal(KindReturn, details),
-		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: patch, Details: details, Merged: true, Was: []byte("{}")}},
-		&command{formatHeader(KindCreate), &Create{2, 3, testRules, NewCode{Hash: source, Issued: []byte("C"), Spec: Spec{Mask: SpecHolderOnly}}, []byte{}}},
-		&command{formatHeader(KindCreate), &Create{2, 3, testRules, NewCode{Hash: source, Issued: []byte("C"), Spec: Spec{Mask: SpecGift | SpecGiven | SpecOpening, Gift: 1000, Currency: 978,
-			Opening: &Opening{Uses: 300, Balance: 70, By: []CustomerUses{{Customer: full.Holder, Uses: 2}}}}}, []byte{}}},
-		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Source: coupon.Hash{Hi: 7, Lo: 8}, Once: true,
-			Lasts: 86_400_000, Codes: []CodePlace{{Slot: 0x123, Ordinal: 4}}, Details: details}},
-		&command{formatHeader(KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Shared: true, Codes: []CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}},
-			New: []NewCode{{Hash: source, Issued: []byte("N")}}, Rules: testRules, Details: details}},
-		&command{formatHeader(KindCampaign), &Campaign{Ordinal: 3, Project: 2, CreatedIndex: 99, Limit: Unlimited, Referral: true}},
-		&command{formatHeader(KindSale), &Sale{2, archived.ID, full.Holder, 978, 1000, 100, 1, true, true, AppendBefore(details, Counted{Customer: full.Holder, Orders: 1, Amount: 900, Settled: true})}},
-		&command{formatHeader(KindHappening), &Happening{2, full.Holder, details}},
-		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Clear: SpecLimit, Terms: true, Seen: 7,
-			Set: Spec{Mask: SpecPerCustomer | SpecDiscount, PerCustomer: 2, Discount: []byte("d")}, Details: details}},
-		&command{formatHeader(KindDelete), &Delete{Ordinal: 1, Project: 2, Untouched: true}},
-		&command{formatHeader(KindFence), &Fence{Scope: FenceCampaign, Ordinal: 3, Index: 100, Terms: true, Limit: Unlimited, PerCustomer: 1, Gift: 500}},
-		&command{formatHeader(KindOrder), &Order{Project: 1, Shared: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
-		&command{formatHeader(KindOrder), &Order{Project: 1, Currency: 978, Amount: 1000, Details: details, Parts: []Part{
-			{Slot: 0x123, Takes: []Take{{source, MeasureOrder, ScopeCampaign, false, 5000, AlwaysUntil, false, false}}, Details: details}}}},
-		&command{formatHeader(KindBalance), &Balance{1, 2, 5, details, 7, 0}}, &command{formatHeader(KindExpire), &Expire{1}},
-		&command{formatHeader(KindPending), &ChangePending{1, 2, coupon.ID{}, 5, 6, 7, false, details}},
-		&command{formatHeader(KindWithdraw), &Withdraw{1, true, false, []CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}}}},
-		&command{formatHeader(KindReplace), &Replace{BackUntil: 9_000, Was: []Rollback{{archived.ID, 2, RollbackAll, details, AppendArchived(nil, &archived), AppendArchived(nil, &back)}},
-			Order: Order{Project: 2, Currency: 978, Amount: 1000, Anchor: NoCode, Name: NameOf(source), Details: details,
+	return append(all, &command{formatHeader(journal.KindSettings), &Settings{1 << 30, 5}}, &command{formatHeader(journal.KindClaim), &Claim{2, 3}},
+		&command{formatHeader(journal.KindArchive), &Archive{Seq: 7}}, formatOrder(full.Holder, &creation, details),
+		&command{formatHeader(journal.KindRelease), &Release{coupon.Hash{Hi: 5, Lo: 6}, true, 1}}, formatReversal(journal.KindOrderRollback, details),
+		&command{formatHeader(journal.KindCustomer), &Customer{Project: 1, ID: creation.ID, Profile: []byte("s"), Accounts: true,
+			Names: []tables.Name{{Hash: source, Kind: tables.NameSource}, {Hash: coupon.Hash{Hi: 7, Lo: 8}, Kind: tables.NamePhone}}, Merged: []journal.Merged{{ID: full.Holder, Version: 5}}}},
+		&command{formatHeader(journal.KindCustomer), &Customer{Project: 1, Source: source, Minted: true, Fresh: true, Email: true, Profile: []byte("s"),
+			Names: []tables.Name{{Hash: coupon.Hash{Hi: 7, Lo: 8}, Kind: tables.NameEmail}}}}, several, formatReversal(journal.KindReturn, details),
+		&command{formatHeader(journal.KindUpdate), &Update{Ordinal: 1, Project: 2, Set: patch, Details: details, Merged: true, Was: []byte("{}")}},
+		&command{formatHeader(journal.KindCreate), &Create{2, 3, testRules, tables.NewCode{Hash: source, Issued: []byte("C"), Spec: tables.Spec{Mask: tables.SpecHolderOnly}}, []byte{}}},
+		&command{formatHeader(journal.KindCreate), &Create{2, 3, testRules, tables.NewCode{Hash: source, Issued: []byte("C"), Spec: tables.Spec{Mask: tables.SpecGift | tables.SpecGiven | tables.SpecOpening, Gift: 1000, Currency: 978,
+			Opening: &tables.Opening{Uses: 300, Balance: 70, By: []tables.CustomerUses{{Customer: full.Holder, Uses: 2}}}}}, []byte{}}},
+		&command{formatHeader(journal.KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Source: coupon.Hash{Hi: 7, Lo: 8}, Once: true,
+			Lasts: 86_400_000, Codes: []journal.CodePlace{{Slot: 0x123, Ordinal: 4}}, Details: details}},
+		&command{formatHeader(journal.KindPublish), &Publish{Project: 1, Campaign: 2, Customer: full.Holder, Shared: true, Codes: []journal.CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}},
+			New: []tables.NewCode{{Hash: source, Issued: []byte("N")}}, Rules: testRules, Details: details}},
+		&command{formatHeader(journal.KindCampaign), &tables.Campaign{Ordinal: 3, Project: 2, CreatedIndex: 99, Limit: tables.Unlimited, Referral: true}},
+		&command{formatHeader(journal.KindSale), &Sale{2, archived.ID, full.Holder, 978, 1000, 100, 1, true, true, journal.AppendBefore(details, journal.Counted{Customer: full.Holder, Orders: 1, Amount: 900, Settled: true})}},
+		&command{formatHeader(journal.KindHappening), &Happening{2, full.Holder, details}},
+		&command{formatHeader(journal.KindUpdate), &Update{Ordinal: 1, Project: 2, Clear: tables.SpecLimit, Terms: true, Seen: 7,
+			Set: tables.Spec{Mask: tables.SpecPerCustomer | tables.SpecDiscount, PerCustomer: 2, Discount: []byte("d")}, Details: details}},
+		&command{formatHeader(journal.KindDelete), &Delete{Ordinal: 1, Project: 2, Untouched: true}},
+		&command{formatHeader(journal.KindFence), &Fence{Scope: FenceCampaign, Ordinal: 3, Index: 100, Terms: true, Limit: tables.Unlimited, PerCustomer: 1, Gift: 500}},
+		&command{formatHeader(journal.KindOrder), &Order{Project: 1, Shared: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
+		&command{formatHeader(journal.KindOrder), &Order{Project: 1, Currency: 978, Amount: 1000, Details: details, Parts: []Part{
+			{Slot: 0x123, Takes: []Take{{source, journal.MeasureOrder, ScopeCampaign, false, 5000, tables.AlwaysUntil, false, false}}, Details: details}}}},
+		&command{formatHeader(journal.KindBalance), &Balance{1, 2, 5, details, 7, 0}}, &command{formatHeader(journal.KindExpire), &Expire{1}},
+		&command{formatHeader(journal.KindPending), &ChangePending{1, 2, coupon.ID{}, 5, 6, 7, false, details}},
+		&command{formatHeader(journal.KindWithdraw), &Withdraw{1, true, false, []journal.CodePlace{{Slot: 0x123, Ordinal: 4}, {Slot: 1, Ordinal: 2}}}},
+		&command{formatHeader(journal.KindReplace), &Replace{BackUntil: 9_000, Was: []Rollback{{archived.ID, 2, RollbackAll, details, journal.AppendArchived(nil, &archived), journal.AppendArchived(nil, &back)}},
+			Order: Order{Project: 2, Currency: 978, Amount: 1000, Anchor: journal.NoCode, Name: NameOf(source), Details: details,
 				Parts: []Part{{Slot: 0x123, Ordinal: 1, Details: details, Keeps: true}, {Slot: 0x124, Ordinal: 2, Details: details}}},
 			Sale: &Sale{Project: 2, Order: archived.ID, Currency: 978, Amount: 1000, Details: details}, SaleSlot: 0x125}},
-		&command{formatHeader(KindPast), &Order{Project: 2, Currency: 978, Amount: 1000, Anchor: 1, Parts: []Part{
-			{Slot: 0x123, Ordinal: 1, Gift: 500, GiftMax: 500, Details: AppendPast(details, 1_700_000_000_000)}}, Details: details}},
-		&command{formatHeader(KindMessage), &Message{Project: 2, Answer: details}},
-		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250, false, nil}},
-		&command{formatHeader(KindTryPIN), &TryPIN{1, 2, coupon.PIN{Hash: 3, Salt: 4}}},
-		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: Spec{PIN: coupon.PIN{Hash: 3, Salt: 4}}, Details: details}},
-		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Details: details, DropsPIN: true, EndsPINWait: true}},
-		&command{formatHeader(KindTakeOver), &TakeOver{2, 1, 3, source, full.Holder}},
-		&command{formatHeader(KindOrder), &Order{Project: 1, Session: source, ReserveUntil: 5_000, Paying: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
-		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 0, true, details}})
+		&command{formatHeader(journal.KindPast), &Order{Project: 2, Currency: 978, Amount: 1000, Anchor: 1, Parts: []Part{
+			{Slot: 0x123, Ordinal: 1, Gift: 500, GiftMax: 500, Details: journal.AppendPast(details, 1_700_000_000_000)}}, Details: details}},
+		&command{formatHeader(journal.KindMessage), &Message{Project: 2, Answer: details}},
+		&command{formatHeader(journal.KindTransfer), &Transfer{1, 2, 0x124, 3, 250, false, nil}},
+		&command{formatHeader(journal.KindTryPIN), &TryPIN{1, 2, coupon.PIN{Hash: 3, Salt: 4}}},
+		&command{formatHeader(journal.KindUpdate), &Update{Ordinal: 1, Project: 2, Set: tables.Spec{PIN: coupon.PIN{Hash: 3, Salt: 4}}, Details: details}},
+		&command{formatHeader(journal.KindUpdate), &Update{Ordinal: 1, Project: 2, Details: details, DropsPIN: true, EndsPINWait: true}},
+		&command{formatHeader(journal.KindTakeOver), &TakeOver{2, 1, 3, source, full.Holder}},
+		&command{formatHeader(journal.KindOrder), &Order{Project: 1, Session: source, ReserveUntil: 5_000, Paying: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
+		&command{formatHeader(journal.KindTransfer), &Transfer{1, 2, 0x124, 3, 0, true, details}})
 }
 
 func formatOrder(customer coupon.ID, creation *Customer, details []byte) *command {
 	meter := coupon.Hash{Hi: 0x123<<52 | 7, Lo: 8}
-	return &command{formatHeader(KindOrder), &Order{1, 978, 2, 1000, customer, creation, coupon.Hash{Hi: 5, Lo: 6}, 5_000, 10, []Part{
+	return &command{formatHeader(journal.KindOrder), &Order{1, 978, 2, 1000, customer, creation, coupon.Hash{Hi: 5, Lo: 6}, 5_000, 10, []Part{
 		{0x123, 2, 3, 4, 5, 90, 100, 50, 77, 50, []int64{60, 40}, []Take{
-			{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: AlwaysUntil},
-			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false, false}}, details, false, 0, 0, false},
-		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0, nil}}
+			{Measure: journal.MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: tables.AlwaysUntil},
+			{meter, journal.MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false, false}}, details, false, 0, 0, false},
+		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, journal.MeasureCredits, ScopeIdentifier, false, 5, 9_000, false, false}}, Details: details}}, details, 0, false, false, false, false, nil, 0, nil}}
 }
 
-func formatReversal(kind Kind, details []byte) *command {
-	dropped := slices.Clip(AppendDetail(nil, TagMetadata, []byte("{}"))) // by AppendArchived
+func formatReversal(kind journal.Kind, details []byte) *command {
+	dropped := slices.Clip(journal.AppendDetail(nil, journal.TagMetadata, []byte("{}"))) // by AppendArchived
 	children := []coupon.ID{{Slot: 0x123, Seq: 10}, {Slot: 1, Seq: 2}}
-	parent := Record{Kind: KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: journal.AppendChildren(dropped, children)}
-	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0, nil}
+	parent := journal.Record{Kind: journal.KindOrder, Seq: 4, ID: coupon.ID{Slot: 0x123, Seq: 9}, Project: 2, Details: journal.AppendChildren(dropped, children)}
+	q := &Reversal{parent.ID, 2, details, journal.AppendArchived(nil, &parent), nil, false, 0, nil}
 	for i, id := range children {
-		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
-			Details: journal.AppendUsageDetail(dropped, []journal.Usage{{Meter: coupon.Hash{Hi: 7, Lo: 8}, Measure: MeasureUses}})}
-		back := Record{Kind: KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
-		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, AppendArchived(nil, &child), AppendArchived(nil, &back)})
-		if kind == KindReturn {
+		child := journal.Record{Kind: journal.KindRedeem, Flags: journal.RecordChild | journal.RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
+			Details: journal.AppendUsageDetail(dropped, []journal.Usage{{Meter: coupon.Hash{Hi: 7, Lo: 8}, Measure: journal.MeasureUses}})}
+		back := journal.Record{Kind: journal.KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
+		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, journal.AppendArchived(nil, &child), journal.AppendArchived(nil, &back)})
+		if kind == journal.KindReturn {
 			q.Goods, q.Before, q.Children[i].Amount = true, 8, int64(i)*20
 		}
 	}
 	return &command{formatHeader(kind), q}
 }
 
-func formatRecord() Record {
-	return Record{Kind: KindRedeem, Flags: RecordMinted | RecordIsGift, Seq: 1, ID: coupon.ID{Slot: 2, Seq: 3}, Stamp: 4,
+func formatRecord() journal.Record {
+	return journal.Record{Kind: journal.KindRedeem, Flags: journal.RecordMinted | journal.RecordIsGift, Seq: 1, ID: coupon.ID{Slot: 2, Seq: 3}, Stamp: 4,
 		Key: coupon.Hash{Hi: 5, Lo: 6}, FPVersion: 1, Fingerprint: 7, CatalogIndex: 8, Project: 9, Campaign: 10, Ordinal: 11,
 		Customer: coupon.ID{Slot: 12, Seq: 13}, Actor: 14, Currency: 978, Order: 15, Discount: 16, Applied: 17, Gift: 18,
-		Uses: 19, Balance: 20, Ref: coupon.ID{Slot: 21, Seq: 22}, Lines: []int64{23, -24}, Details: AppendDetail(nil, TagReason, []byte("r"))}
+		Uses: 19, Balance: 20, Ref: coupon.ID{Slot: 21, Seq: 22}, Lines: []int64{23, -24}, Details: journal.AppendDetail(nil, journal.TagReason, []byte("r"))}
 }
 
 // The log, the journal and the snapshot of today are read by every later version:
@@ -317,13 +317,13 @@ func TestRoundTrips(t *testing.T) {
 		}
 	}
 	want := formatRecord()
-	var got Record
-	if err := DecodeRecord(journal.Append(nil, &want), &got); err != nil || !reflect.DeepEqual(got, want) {
+	var got journal.Record
+	if err := journal.DecodeRecord(journal.Append(nil, &want), &got); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("record %+v, %v; want %+v", got, err, want)
 	}
 }
 
-func decodeBody(kind Kind, b []byte, into any) error {
+func decodeBody(kind journal.Kind, b []byte, into any) error {
 	switch q := into.(type) {
 	case *Redeem:
 		return decodeRedeem(b, q, &Customer{})
@@ -347,7 +347,7 @@ func decodeBody(kind Kind, b []byte, into any) error {
 		return decodeCustomer(b, q)
 	case *Forget:
 		return q.fields(codec.NewDecoder(b)).End()
-	case *Campaign:
+	case *tables.Campaign:
 		return campaignFields(codec.NewDecoder(b), q).End()
 	case *Settings:
 		return q.fields(codec.NewDecoder(b)).End()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -17,16 +18,16 @@ func fuzzShard(t testing.TB) *Shard {
 	s := New(Config{Last: coupon.Slots - 1, Epoch: 1})
 	t.Cleanup(s.Close)
 	commands := formatCommands()
-	commands = append([]*command{commands[KindCampaign-1]}, commands...) // which comes before its codes
+	commands = append([]*command{commands[journal.KindCampaign-1]}, commands...) // which comes before its codes
 	for i, c := range commands {
-		c.h.Epoch, c.h.NotAfter, c.h.BasisMask, c.h.ValidFrom = 1, math.MaxInt64, 0, AlwaysFrom
+		c.h.Epoch, c.h.NotAfter, c.h.BasisMask, c.h.ValidFrom = 1, math.MaxInt64, 0, tables.AlwaysFrom
 		c.h.CatalogIndex, c.h.Flags = 1000, 0
 		c.h.Key.Lo += uint64(i)
 		switch q := c.body.(type) {
-		case *Campaign:
+		case *tables.Campaign:
 			q.Ended = false
 		case *Create:
-			q.Code.Spec = Spec{Mask: SpecGift, Gift: 100, Currency: 978}
+			q.Code.Spec = tables.Spec{Mask: tables.SpecGift, Gift: 100, Currency: 978}
 		case *Import:
 			q.Codes[0].Issued = []byte("C")
 		default:
@@ -44,30 +45,30 @@ func fuzzShard(t testing.TB) *Shard {
 	return s
 }
 
-func fuzzHeader(kind Kind) Header {
-	return Header{Kind: kind, Slot: 0x123, Epoch: 1, NotAfter: math.MaxInt64, CatalogIndex: 1000, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}
+func fuzzHeader(kind journal.Kind) Header {
+	return Header{Kind: kind, Slot: 0x123, Epoch: 1, NotAfter: math.MaxInt64, CatalogIndex: 1000, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil}
 }
 
 // fuzzOrder redeems the card and the code of fuzzShard, or reserves the card.
 func fuzzOrder(holdUntil int64) *command {
 	meter := coupon.Hash{Hi: 0x123<<52 | 9, Lo: 9}
 	q := &Order{Project: 2, Customer: coupon.ID{Slot: 2, Seq: 3 + uint64(holdUntil)}, Session: coupon.Hash{Hi: 5, Lo: 6}, ReserveUntil: holdUntil, Parts: []Part{
-		{Slot: 0x123, Campaign: 3, Gift: 20, GiftMax: 20, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 90, AlwaysUntil, false, false}}},
+		{Slot: 0x123, Campaign: 3, Gift: 20, GiftMax: 20, Takes: []Take{{meter, journal.MeasureCredits, ScopeIdentifier, false, 90, tables.AlwaysUntil, false, false}}},
 		{Slot: 0x123, Ordinal: 2, Campaign: 3, Applied: 5}}}
 	if holdUntil != 0 {
 		q.Parts = q.Parts[:1]
 	}
-	return &command{fuzzHeader(KindOrder), q}
+	return &command{fuzzHeader(journal.KindOrder), q}
 }
 
 // fuzzParent is the order that fuzzShard redeemed: behind it are its two redemptions.
 var fuzzParent = coupon.ID{Slot: 0x123, Seq: 4}
 
-func fuzzReversal(kind Kind) *command {
+func fuzzReversal(kind journal.Kind) *command {
 	q := &Reversal{Parent: fuzzParent, Project: 2}
 	for i := range uint64(2) {
 		q.Children = append(q.Children, Rollback{Redemption: coupon.ID{Slot: 0x123, Seq: fuzzParent.Seq + 1 + i}, Project: 2, Amount: RollbackAll})
-		if kind == KindReturn {
+		if kind == journal.KindReturn {
 			q.Goods, q.Children[i].Amount = true, 3
 		}
 	}
@@ -85,9 +86,9 @@ func FuzzApply(f *testing.F) {
 		c.h.Slot, c.h.Key = 0, coupon.Hash{}
 		f.Add(int64(math.MaxInt64), c.encode())
 	}
-	for _, c := range []*command{fuzzOrder(0), fuzzOrder(2000), fuzzReversal(KindOrderRollback), fuzzReversal(KindReturn),
-		{fuzzHeader(KindRollback), &fuzzReversal(KindOrderRollback).body.(*Reversal).Children[0]},
-		{fuzzHeader(KindRelease), &Release{Session: coupon.Hash{Hi: 5, Lo: 6}}}} {
+	for _, c := range []*command{fuzzOrder(0), fuzzOrder(2000), fuzzReversal(journal.KindOrderRollback), fuzzReversal(journal.KindReturn),
+		{fuzzHeader(journal.KindRollback), &fuzzReversal(journal.KindOrderRollback).body.(*Reversal).Children[0]},
+		{fuzzHeader(journal.KindRelease), &Release{Session: coupon.Hash{Hi: 5, Lo: 6}}}} {
 		f.Add(int64(5), c.encode())
 	}
 	f.Fuzz(func(t *testing.T, stamp int64, cmd []byte) {
@@ -95,7 +96,7 @@ func FuzzApply(f *testing.F) {
 		replies := make([]Reply, 2)
 		err := s.Apply(stamp, [][]byte{cmd, cmd}, replies)
 		if err != nil {
-			if !errors.Is(err, ErrFormat) {
+			if !errors.Is(err, codec.ErrFormat) {
 				t.Fatalf("an error of another family: %v", err)
 			}
 			if stamp <= tables.StampMax && Verify(cmd) == nil {
@@ -136,7 +137,7 @@ func FuzzDecodeHeader(f *testing.F) {
 		var h Header
 		body, err := DecodeHeader(b, &h)
 		if err != nil {
-			if !errors.Is(err, ErrFormat) {
+			if !errors.Is(err, codec.ErrFormat) {
 				t.Fatal(err)
 			}
 			return
@@ -152,17 +153,17 @@ func FuzzDecodeRecord(f *testing.F) {
 	rec := formatRecord()
 	f.Add(journal.Append(nil, &rec))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		var rec, again Record
-		if err := DecodeRecord(b, &rec); err != nil {
-			if !errors.Is(err, ErrFormat) {
+		var rec, again journal.Record
+		if err := journal.DecodeRecord(b, &rec); err != nil {
+			if !errors.Is(err, codec.ErrFormat) {
 				t.Fatal(err)
 			}
 			return
 		}
-		for tag := range Tag(20) {
-			DetailOf(rec.Details, tag)
+		for tag := range journal.Tag(20) {
+			journal.DetailOf(rec.Details, tag)
 		}
-		if err := DecodeRecord(journal.Append(nil, &rec), &again); err != nil || again.Seq != rec.Seq || journal.Encoded(b).Anchor() == math.MaxUint64 {
+		if err := journal.DecodeRecord(journal.Append(nil, &rec), &again); err != nil || again.Seq != rec.Seq || journal.Encoded(b).Anchor() == math.MaxUint64 {
 			t.Fatalf("%+v, read again: %+v, %v", rec, again, err)
 		}
 	})
@@ -195,7 +196,7 @@ func FuzzRestore(f *testing.F) {
 		s := New(Config{Last: coupon.Slots - 1, Epoch: 1})
 		defer s.Close()
 		if err := s.Restore(bytes.NewReader(b)); err != nil {
-			if !errors.Is(err, ErrFormat) {
+			if !errors.Is(err, codec.ErrFormat) {
 				t.Fatalf("an error of another family: %v", err)
 			}
 			return

@@ -28,11 +28,11 @@ type keyCheck struct {
 
 // WithKeyCheck returns a copy of cmd with the result of searching the history up to a record.
 // receipt is nil if the search found none.
-func WithKeyCheck(cmd []byte, upTo uint64, receipt *Record) []byte {
+func WithKeyCheck(cmd []byte, upTo uint64, receipt *journal.Record) []byte {
 	out := append(make([]byte, 0, len(cmd)+keyCheckBytes), cmd...)
 	binary.LittleEndian.PutUint16(out[headerFlagsAt:], flagsOf(cmd)|FlagKeyCheck)
 	if receipt != nil {
-		out = AppendArchived(out, receipt)
+		out = journal.AppendArchived(out, receipt)
 	}
 	out = binary.LittleEndian.AppendUint32(out, uint32(len(out)-len(cmd)))
 	return binary.LittleEndian.AppendUint64(out, upTo)
@@ -48,19 +48,19 @@ func decodeCommand(cmd []byte, h *Header) (body []byte, check keyCheck, err erro
 	}
 	end := len(body) - keyCheckBytes
 	if end < 0 || int64(binary.LittleEndian.Uint32(body[end:])) > int64(end) {
-		return nil, check, fmt.Errorf("key check: %w", ErrFormat)
+		return nil, check, fmt.Errorf("key check: %w", codec.ErrFormat)
 	}
 	start := end - int(binary.LittleEndian.Uint32(body[end:]))
 	check = keyCheck{binary.LittleEndian.Uint64(body[end+4:]), body[start:end]}
-	if start < end && !IsRecord(check.receipt) {
-		return nil, check, fmt.Errorf("receipt of a key check: %w", ErrFormat)
+	if start < end && !journal.IsRecord(check.receipt) {
+		return nil, check, fmt.Errorf("receipt of a key check: %w", codec.ErrFormat)
 	}
 	return body[:start], check, nil
 }
 
 // KeyRef identifies an idempotency key within its scope. The zero value refers to no key.
 type KeyRef struct {
-	Kind Kind
+	Kind journal.Kind
 	Slot uint16
 	Key  coupon.Hash
 	// At most one of the following is set.
@@ -77,7 +77,7 @@ func (k *KeyRef) anchor() uint64 {
 }
 
 // Trace returns the trace under which the history indexes the key's receipts.
-func (k *KeyRef) Trace() uint64 { return ReceiptTrace(k.Kind, k.Slot, k.anchor(), k.Key) }
+func (k *KeyRef) Trace() uint64 { return journal.ReceiptTrace(k.Kind, k.Slot, k.anchor(), k.Key) }
 
 // KeyRefsOf returns where Apply looks for the receipt of a command, in order of precedence.
 func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
@@ -88,31 +88,31 @@ func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
 	}
 	k := KeyRef{Kind: h.Kind, Slot: h.Slot, Key: h.Key}
 	switch h.Kind {
-	case KindMessage:
+	case journal.KindMessage:
 		var inner []byte
 		if inner, err = decodeMessage(body, new(Message)); len(inner) > 0 {
 			return KeyRefsOf(inner)
 		}
-	case KindOrder, KindPast, KindReplace:
+	case journal.KindOrder, journal.KindPast, journal.KindReplace:
 		return orderKeyRefs(&h, body)
-	case KindRollback:
+	case journal.KindRollback:
 		var q Rollback
 		err = decodeRollback(body, &q)
 		k.Of = q.Redemption
-	case KindOrderRollback, KindReturn:
+	case journal.KindOrderRollback, journal.KindReturn:
 		var q Reversal
 		err = decodeReversal(h.Kind, body, &q)
 		k.Of = q.Parent
-	case KindCreate:
+	case journal.KindCreate:
 		var q Create
 		if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 			return refs, err
 		}
 		k.Code = &Query{Project: q.Project, Rules: q.Rules}
 		k.Code.Folded, err = q.Rules.AppendFolded(nil, q.Code.Issued)
-	case KindRedeem, KindEnable, KindUpdate, KindDelete, KindBalance, KindPending:
+	case journal.KindRedeem, journal.KindEnable, journal.KindUpdate, journal.KindDelete, journal.KindBalance, journal.KindPending:
 		k.Anchor, err = codeAnchor(h.Kind, body)
-	case KindCustomer, KindForget, KindClaim, KindPublish, KindSale, KindHappening:
+	case journal.KindCustomer, journal.KindForget, journal.KindClaim, journal.KindPublish, journal.KindSale, journal.KindHappening:
 	default:
 		return refs, nil // idempotent without a receipt
 	}
@@ -126,17 +126,17 @@ func orderKeyRefs(h *Header, body []byte) (refs [2]KeyRef, err error) {
 		return refs, err
 	}
 	if o.Name != 0 {
-		refs[0] = KeyRef{Kind: KindOrder, Slot: h.Slot, Key: h.Key, Anchor: o.Name}
+		refs[0] = KeyRef{Kind: journal.KindOrder, Slot: h.Slot, Key: h.Key, Anchor: o.Name}
 	}
-	if o.Anchor != NoCode {
-		refs[1] = KeyRef{Kind: KindRedeem, Slot: h.Slot, Key: h.Key, Anchor: uint64(o.Anchor)}
+	if o.Anchor != journal.NoCode {
+		refs[1] = KeyRef{Kind: journal.KindRedeem, Slot: h.Slot, Key: h.Key, Anchor: uint64(o.Anchor)}
 	}
 	return refs, nil
 }
 
 // orderHeadOf returns a command's order, which may lack its lines and parts.
-func orderHeadOf(kind Kind, body []byte) (Order, error) {
-	if kind == KindReplace {
+func orderHeadOf(kind journal.Kind, body []byte) (Order, error) {
+	if kind == journal.KindReplace {
 		var whole Order
 		err := decodeReplace(body, new(Replace), &whole, new(Customer))
 
@@ -152,25 +152,25 @@ func orderHeadOf(kind Kind, body []byte) (Order, error) {
 }
 
 // codeAnchor returns the ordinal of the code that a single-code command changes.
-func codeAnchor(kind Kind, body []byte) (uint64, error) {
+func codeAnchor(kind journal.Kind, body []byte) (uint64, error) {
 	switch kind {
-	case KindRedeem:
+	case journal.KindRedeem:
 		var q Redeem
 		_, err := readRedeem(body, &q, new(Customer), false)
 		return uint64(q.Ordinal), err
-	case KindEnable:
+	case journal.KindEnable:
 		var q Enable
 		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
-	case KindUpdate:
+	case journal.KindUpdate:
 		var q Update
 		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
-	case KindDelete:
+	case journal.KindDelete:
 		var q Delete
 		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err
-	case KindBalance:
+	case journal.KindBalance:
 		var q Balance
 		err := q.fields(codec.NewDecoder(body)).End()
 		return uint64(q.Ordinal), err

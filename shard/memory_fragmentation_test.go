@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/arena"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -23,7 +24,7 @@ func newSized(t *testing.T, count int, budget int64) *sized {
 	w.s.tables.Budget.SetLimit(budget)
 	for n := range count {
 		code := fmt.Sprintf("SIZED-%d", n)
-		if r := w.create(code, 0, Spec{}); r.Outcome != coupon.OK {
+		if r := w.create(code, 0, tables.Spec{}); r.Outcome != coupon.OK {
 			t.Fatalf("create: %+v", r)
 		}
 		w.codes = append(w.codes, *w.look(code))
@@ -36,8 +37,8 @@ func (w *sized) resize(n, bytesWanted int) coupon.Outcome {
 	const extraFixedBytes = 88
 	v := &w.codes[n].View
 	half := bytes.Repeat([]byte("m"), min(max(bytesWanted-extraFixedBytes, 2)/2, coupon.MetadataBytesMax))
-	return w.apply(AppendUpdate(w.header(KindUpdate, v.Slot, ""), &Update{Ordinal: v.Ordinal, Project: 1,
-		Set: Spec{Mask: SpecMetadata | SpecInfo, Metadata: half, Info: half}})).Outcome
+	return w.apply(AppendUpdate(w.header(journal.KindUpdate, v.Slot, ""), &Update{Ordinal: v.Ordinal, Project: 1,
+		Set: tables.Spec{Mask: tables.SpecMetadata | tables.SpecInfo, Metadata: half, Info: half}})).Outcome
 }
 
 // Without it: extra blocks that grow and shrink would leave behind blocks that nothing

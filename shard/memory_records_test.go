@@ -7,14 +7,16 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/arena"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without it the place of a long record that was archived would fit only another one of the
 // very same length: the memory of a node would grow with its age, until it is crowded.
 func TestLongRecordSpaceIsReused(t *testing.T) {
 	w := newWorld(t)
-	w.create("MANY", 0, Spec{Mask: SpecLimit, Limit: Unlimited})
+	w.create("MANY", 0, tables.Spec{Mask: tables.SpecLimit, Limit: tables.Unlimited})
 	seed := suite.Seed(t)
 	rng := rand.New(rand.NewPCG(seed, 1))
 	noise := make([]byte, 200<<10)
@@ -25,7 +27,7 @@ func TestLongRecordSpaceIsReused(t *testing.T) {
 	live := int64(0)
 	for round := range rounds {
 		for i := range orders {
-			details := AppendDetail(nil, TagItems, noise[:1+rng.IntN(1<<(10+rng.IntN(7)))])
+			details := journal.AppendDetail(nil, journal.TagItems, noise[:1+rng.IntN(1<<(10+rng.IntN(7)))])
 			if r := w.redeem("MANY", fmt.Sprint(round, i), Redeem{Details: details}); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}
@@ -37,7 +39,7 @@ func TestLongRecordSpaceIsReused(t *testing.T) {
 			if steps > 2*orders {
 				t.Fatalf("archiving stands at %d of %d", archived, w.s.LastSeq())
 			}
-			if r := w.apply(AppendArchive(w.header(KindArchive, 0, ""), &Archive{Seq: upTo})); r.Outcome != coupon.OK {
+			if r := w.apply(AppendArchive(w.header(journal.KindArchive, 0, ""), &Archive{Seq: upTo})); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}
 			archived, _ = w.s.Archived()

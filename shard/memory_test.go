@@ -10,6 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Ten million codes must fit a small machine: 48 bytes each, for single-use codes
@@ -28,10 +30,10 @@ func TestBytesPerCode(t *testing.T) {
 			t.Fatalf("%+v, %v", replies[0], err)
 		}
 	}
-	h := Header{Kind: KindCampaign, Epoch: 1, NotAfter: 1, CatalogIndex: 1, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}
-	apply(AppendCampaign(AppendHeader(nil, &h), &Campaign{Ordinal: 1, Project: 1, Limit: 1}))
-	h.Kind = KindImport
-	codes := make([]NewCode, coupon.ImportChunkCodesMax)
+	h := Header{Kind: journal.KindCampaign, Epoch: 1, NotAfter: 1, CatalogIndex: 1, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil}
+	apply(AppendCampaign(AppendHeader(nil, &h), &tables.Campaign{Ordinal: 1, Project: 1, Limit: 1}))
+	h.Kind = journal.KindImport
+	codes := make([]tables.NewCode, coupon.ImportChunkCodesMax)
 	for i := range codes {
 		codes[i].Issued = make([]byte, 12)
 	}
@@ -60,21 +62,21 @@ func TestBytesPerCode(t *testing.T) {
 // times a second.
 func TestRedeemAllocatesNothing(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: 1})
-	w.campaign(Campaign{Ordinal: 2, Project: 1, Limit: Unlimited, PerCustomer: 1000})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: 1})
+	w.campaign(tables.Campaign{Ordinal: 2, Project: 1, Limit: tables.Unlimited, PerCustomer: 1000})
 	const slot, runs = 7, 2000
 	create := func(code string, campaign uint32) {
-		w.apply(AppendCreate(w.header(KindCreate, slot, ""), &Create{Project: 1, Campaign: campaign, Rules: testRules,
-			Code: NewCode{Hash: coupon.Hash{Hi: slot<<52 | 1, Lo: w.hash(code).Lo}, Issued: []byte(code)}}))
+		w.apply(AppendCreate(w.header(journal.KindCreate, slot, ""), &Create{Project: 1, Campaign: campaign, Rules: testRules,
+			Code: tables.NewCode{Hash: coupon.Hash{Hi: slot<<52 | 1, Lo: w.hash(code).Lo}, Issued: []byte(code)}}))
 	}
 	create("many", 2)
 	var cmds [][]byte
 	for i := range uint32(runs) {
 		key := fmt.Sprint(i)
 		create("once-"+key, 1)
-		cmds = append(cmds, AppendRedeem(w.header(KindRedeem, slot, key), &Redeem{Ordinal: i + 1, Project: 1, Campaign: 1, Order: 10, Lines: []int64{1, 2}}))
-		cmds = append(cmds, AppendRedeem(w.header(KindRedeem, slot, key), &Redeem{Project: 1, Campaign: 2, Order: 10,
-			Customer: coupon.ID{Slot: 1, Seq: uint64(i % 5)}, Details: AppendDetail(nil, TagTracking, []byte("t"))}))
+		cmds = append(cmds, AppendRedeem(w.header(journal.KindRedeem, slot, key), &Redeem{Ordinal: i + 1, Project: 1, Campaign: 1, Order: 10, Lines: []int64{1, 2}}))
+		cmds = append(cmds, AppendRedeem(w.header(journal.KindRedeem, slot, key), &Redeem{Project: 1, Campaign: 2, Order: 10,
+			Customer: coupon.ID{Slot: 1, Seq: uint64(i % 5)}, Details: journal.AppendDetail(nil, journal.TagTracking, []byte("t"))}))
 	}
 	replies, next := make([]Reply, 1), 0
 	if n := testing.AllocsPerRun(len(cmds)-2, func() {

@@ -2,8 +2,10 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/money"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // command is one command as it was before it was encoded.
@@ -37,7 +39,7 @@ func (c *command) encode() []byte {
 		return AppendCustomer(b, q)
 	case *Forget:
 		return AppendForget(b, q)
-	case *Campaign:
+	case *tables.Campaign:
 		return AppendCampaign(b, q)
 	case *Settings:
 		return AppendSettings(b, q)
@@ -135,7 +137,7 @@ func (m *model) decide(c *command) Reply {
 		return m.customer(&c.h, q)
 	case *Forget:
 		return m.forget(&c.h, q)
-	case *Campaign:
+	case *tables.Campaign:
 		return m.campaign(&c.h, q)
 	case *Archive:
 		return m.archive(&c.h, q)
@@ -180,7 +182,7 @@ func (m *model) mayIssue(h *Header, project uint32, text string) coupon.Outcome 
 	return coupon.OK
 }
 
-func (m *model) issue(project, campaign uint32, n *NewCode) *modelCode {
+func (m *model) issue(project, campaign uint32, n *tables.NewCode) *modelCode {
 	folded, err := testRules.AppendFolded(nil, n.Issued)
 	if err != nil {
 		panic(err)
@@ -193,18 +195,18 @@ func (m *model) issue(project, campaign uint32, n *NewCode) *modelCode {
 	}
 	c := &modelCode{text: string(folded), place: coupon.ID{Slot: n.Hash.Slot(), Seq: ordinal},
 		project: project, campaign: campaign, own: n.Spec, version: 1, created: m.now}
-	c.off = n.Spec.Mask&SpecDisabled != 0
+	c.off = n.Spec.Mask&tables.SpecDisabled != 0
 	if ca := m.campaigns[campaign]; ca != nil {
 		ca.sums.codes++
 		c.balance = ca.Gift
 	}
-	if n.Spec.Mask&SpecGift != 0 {
+	if n.Spec.Mask&tables.SpecGift != 0 {
 		c.balance = n.Spec.Gift
 	}
 	c.added, c.ends = c.balance, modelEnds{}
 	if o := n.Spec.Opening; o != nil {
 		c.used, c.before = o.Uses, o.By
-		if n.Spec.Mask&SpecGift != 0 {
+		if n.Spec.Mask&tables.SpecGift != 0 {
 			c.balance = o.Balance
 		}
 	}
@@ -237,7 +239,7 @@ func (m *model) create(h *Header, q *Create) Reply {
 	if !m.open(q.Project, q.Campaign) {
 		return Reply{Outcome: coupon.ResourceNotFound}
 	}
-	e := m.event(h, h.Slot, KindCreate)
+	e := m.event(h, h.Slot, journal.KindCreate)
 	e.code = m.issue(q.Project, q.Campaign, &q.Code)
 	e.reply.Created = 1
 	return m.close(e, q.Code.Spec.Holder, 0)
@@ -270,14 +272,14 @@ func (m *model) importChunk(h *Header, q *Import) Reply {
 		m.jobs[q.Job] = j
 	}
 	first := len(m.codes)
-	e := m.event(h, h.Slot, KindImport)
+	e := m.event(h, h.Slot, journal.KindImport)
 	for i := range q.Codes {
 		folded, err := testRules.AppendFolded(nil, q.Codes[i].Issued)
 		if err != nil {
 			panic(err)
 		}
 		if o := m.mayIssue(h, q.Project, string(folded)); o != coupon.OK {
-			e.reply.FailedRows = append(e.reply.FailedRows, FailedRow{Row: uint32(i), Outcome: o})
+			e.reply.FailedRows = append(e.reply.FailedRows, journal.FailedRow{Row: uint32(i), Outcome: o})
 			continue
 		}
 		m.issue(q.Project, q.Campaign, &q.Codes[i])
@@ -323,7 +325,7 @@ func (m *model) change(h *Header, project, ordinal uint32, f func(*modelCode) (i
 	e := m.event(h, h.Slot, h.Kind)
 	e.code = c
 	holder := coupon.ID{}
-	if h.Kind == KindUpdate {
+	if h.Kind == journal.KindUpdate {
 		holder = c.lastHolder
 	}
 	return m.close(e, holder, applied)
@@ -331,16 +333,16 @@ func (m *model) change(h *Header, project, ordinal uint32, f func(*modelCode) (i
 
 func (c *modelCode) update(q *Update) {
 	for _, f := range []struct {
-		bit  SpecMask
-		copy func(from *Spec)
+		bit  tables.SpecMask
+		copy func(from *tables.Spec)
 	}{
-		{SpecFrom, func(s *Spec) { c.own.From = s.From }},
-		{SpecUntil, func(s *Spec) { c.own.Until = s.Until }},
-		{SpecHolder, func(s *Spec) { c.own.Holder = s.Holder }},
-		{SpecMetadata, func(s *Spec) { c.own.Metadata = s.Metadata }},
-		{SpecLimit, func(s *Spec) { c.own.Limit = s.Limit }},
-		{SpecPerCustomer, func(s *Spec) { c.own.PerCustomer = s.PerCustomer }},
-		{SpecDiscount, func(s *Spec) { c.own.Discount = s.Discount }},
+		{tables.SpecFrom, func(s *tables.Spec) { c.own.From = s.From }},
+		{tables.SpecUntil, func(s *tables.Spec) { c.own.Until = s.Until }},
+		{tables.SpecHolder, func(s *tables.Spec) { c.own.Holder = s.Holder }},
+		{tables.SpecMetadata, func(s *tables.Spec) { c.own.Metadata = s.Metadata }},
+		{tables.SpecLimit, func(s *tables.Spec) { c.own.Limit = s.Limit }},
+		{tables.SpecPerCustomer, func(s *tables.Spec) { c.own.PerCustomer = s.PerCustomer }},
+		{tables.SpecDiscount, func(s *tables.Spec) { c.own.Discount = s.Discount }},
 	} {
 		if q.Set.Mask&f.bit != 0 {
 			c.own.Mask |= f.bit
@@ -348,13 +350,13 @@ func (c *modelCode) update(q *Update) {
 		}
 		if q.Clear&f.bit != 0 {
 			c.own.Mask &^= f.bit
-			f.copy(&Spec{})
+			f.copy(&tables.Spec{})
 		}
 	}
-	if q.Set.Mask&SpecDisabled != 0 {
+	if q.Set.Mask&tables.SpecDisabled != 0 {
 		c.off, c.withdrawn = true, false
 	}
-	if q.Clear&SpecDisabled != 0 {
+	if q.Clear&tables.SpecDisabled != 0 {
 		c.off, c.withdrawn = false, false
 	}
 	c.lastHolder = q.Set.Holder

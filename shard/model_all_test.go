@@ -7,6 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A coupon that two replicas decide differently, a retry that counts twice, a
@@ -43,8 +45,8 @@ func modelOfOrders(t *rapid.T, p *pair) {
 	defer p.close()
 	p.gen = newGenerator(t, p.m)
 	p.gen.record = p.record
-	p.gen.kinds = []Kind{KindOrder, KindOrder, KindOrder, KindOrder, KindOrder, KindOrder, KindRedeem, KindRelease,
-		KindOrderRollback, KindReturn, KindReturn, KindReturn, KindRollback, KindRollback, KindBalance, KindDelete, KindEnable, KindForget}
+	p.gen.kinds = []journal.Kind{journal.KindOrder, journal.KindOrder, journal.KindOrder, journal.KindOrder, journal.KindOrder, journal.KindOrder, journal.KindRedeem, journal.KindRelease,
+		journal.KindOrderRollback, journal.KindReturn, journal.KindReturn, journal.KindReturn, journal.KindRollback, journal.KindRollback, journal.KindBalance, journal.KindDelete, journal.KindEnable, journal.KindForget}
 	p.gen.later = []int64{0, 0, 0, 1, 500, 999, 1000, -1000, dayMillis / 2, dayMillis}
 	p.gen.calm = true
 	for _, c := range p.gen.campaigns() {
@@ -52,14 +54,14 @@ func modelOfOrders(t *rapid.T, p *pair) {
 	}
 	for _, name := range []string{"ann", "bob"} {
 		q := Customer{Project: 1, Source: p.gen.secret.Hash("b", coupon.DomainCustomer, []byte(name))}
-		p.run(modelStart, &command{Header{Kind: KindCustomer, Slot: q.Source.Slot(), Epoch: 1, NotAfter: AlwaysUntil}, &q})
+		p.run(modelStart, &command{Header{Kind: journal.KindCustomer, Slot: q.Source.Slot(), Epoch: 1, NotAfter: tables.AlwaysUntil}, &q})
 	}
 	for i, campaign := range []uint32{1, 2, 3, 3, 0, 2} {
-		n := NewCode{Hash: p.gen.hash(1, string(rune('a'+i))), Issued: []byte{byte('a' + i)}}
+		n := tables.NewCode{Hash: p.gen.hash(1, string(rune('a'+i))), Issued: []byte{byte('a' + i)}}
 		if campaign == 0 {
-			n.Spec = Spec{Mask: SpecLimit, Limit: 3}
+			n.Spec = tables.Spec{Mask: tables.SpecLimit, Limit: 3}
 		}
-		h := Header{Slot: n.Hash.Slot(), Kind: KindCreate, Epoch: 1, NotAfter: AlwaysUntil, CatalogIndex: 200, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}
+		h := Header{Slot: n.Hash.Slot(), Kind: journal.KindCreate, Epoch: 1, NotAfter: tables.AlwaysUntil, CatalogIndex: 200, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil}
 		p.run(modelStart, &command{h, &Create{Project: 1, Campaign: campaign, Rules: testRules, Code: n}})
 	}
 	p.live(rapid.IntRange(1, 60).Draw(t, "steps"))
@@ -75,9 +77,9 @@ func TestModelOfCustomers(t *testing.T) {
 		w := &script{world: newWorld(t)}
 		p := &people{t: rt, w: w, quiet: w.s, moved: modelShard(movedShards)}
 		defer func() { p.moved.Close() }()
-		p.run(KindCampaign, 0, &Campaign{Ordinal: 1, Project: 1, Limit: Unlimited, PerCustomer: 2})
+		p.run(journal.KindCampaign, 0, &tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited, PerCustomer: 2})
 		for _, code := range []string{"a", "b"} {
-			p.run(KindCreate, w.hash(code).Slot(), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: NewCode{Hash: w.hash(code), Issued: []byte(code)}})
+			p.run(journal.KindCreate, w.hash(code).Slot(), &Create{Project: 1, Campaign: 1, Rules: testRules, Code: tables.NewCode{Hash: w.hash(code), Issued: []byte(code)}})
 		}
 		for len(p.all) == 0 {
 			p.create()
@@ -101,14 +103,14 @@ func TestModelOfPoints(t *testing.T) {
 		defer func() { p.quiet.Close(); p.moved.Close() }()
 		p.gen = newGenerator(t, p.m)
 		p.gen.record = p.record
-		p.gen.kinds = []Kind{KindBalance, KindBalance, KindBalance, KindRedeem, KindOrder, KindOrder, KindOrder, KindRollback, KindRollback,
-			KindRollback, KindOrderRollback, KindReturn, KindExpire, KindPending, KindPending, KindPending, KindUpdate, KindRelease}
+		p.gen.kinds = []journal.Kind{journal.KindBalance, journal.KindBalance, journal.KindBalance, journal.KindRedeem, journal.KindOrder, journal.KindOrder, journal.KindOrder, journal.KindRollback, journal.KindRollback,
+			journal.KindRollback, journal.KindOrderRollback, journal.KindReturn, journal.KindExpire, journal.KindPending, journal.KindPending, journal.KindPending, journal.KindUpdate, journal.KindRelease}
 		p.gen.later = []int64{0, 0, 0, 1, 500, 999, 1000, -1000, dayMillis / 2, dayMillis}
 		p.gen.calm = true
 		for i := range 3 {
-			n := NewCode{Hash: p.gen.hash(1, string(rune('a'+i))), Issued: []byte{byte('a' + i)},
-				Spec: Spec{Mask: SpecGift | SpecLimit, Gift: int64(20 * i), Currency: modelPoints, Limit: Unlimited}}
-			h := Header{Slot: n.Hash.Slot(), Kind: KindCreate, Epoch: 1, NotAfter: AlwaysUntil, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}
+			n := tables.NewCode{Hash: p.gen.hash(1, string(rune('a'+i))), Issued: []byte{byte('a' + i)},
+				Spec: tables.Spec{Mask: tables.SpecGift | tables.SpecLimit, Gift: int64(20 * i), Currency: modelPoints, Limit: tables.Unlimited}}
+			h := Header{Slot: n.Hash.Slot(), Kind: journal.KindCreate, Epoch: 1, NotAfter: tables.AlwaysUntil, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil}
 			p.run(modelStart, &command{h, &Create{Project: 1, Rules: testRules, Code: n}})
 		}
 		p.live(rapid.IntRange(1, 60).Draw(t, "steps"))

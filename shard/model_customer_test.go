@@ -7,14 +7,16 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Who is who, once more and plainly: a person is a list of ids and a list of names. A
 // redemption is somebody's; what a limit counts is found by going through all of them.
 
 type modelPerson struct {
-	ids       []coupon.ID // the one that stays first
-	names     []Name      // all, the first one too
+	ids       []coupon.ID   // the one that stays first
+	names     []tables.Name // all, the first one too
 	version   uint32
 	account   bool
 	email     bool
@@ -34,21 +36,21 @@ type people struct {
 	quiet, moved *Shard
 	all          []*modelPerson
 	uses         []*personUses
-	fz           *Snapshot
+	fz           *tables.Snapshot
 	want         []byte
 }
 
 func (p *people) who(name coupon.Hash) *modelPerson {
 	for _, m := range p.all {
-		if !m.forgotten && slices.ContainsFunc(m.names, func(n Name) bool { return n.Hash == name }) {
+		if !m.forgotten && slices.ContainsFunc(m.names, func(n tables.Name) bool { return n.Hash == name }) {
 			return m
 		}
 	}
 	return nil
 }
 
-func (p *people) run(kind Kind, slot uint16, body any) Reply {
-	c := &command{Header{Kind: kind, Slot: slot, Epoch: 1, NotAfter: modelStart, CatalogIndex: 100, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil}, body}
+func (p *people) run(kind journal.Kind, slot uint16, body any) Reply {
+	c := &command{Header{Kind: kind, Slot: slot, Epoch: 1, NotAfter: modelStart, CatalogIndex: 100, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil}, body}
 	var got [2][1]Reply
 	for i, s := range []*Shard{p.quiet, p.moved} {
 		if err := s.Apply(modelStart, [][]byte{c.encode()}, got[i][:]); err != nil {
@@ -68,23 +70,23 @@ func (p *people) expect(r Reply, want coupon.Outcome, of any) {
 }
 
 // someNames draws names in an order, each once: sources, addresses and phones.
-func (p *people) someNames(from int) (names []Name) {
+func (p *people) someNames(from int) (names []tables.Name) {
 	pool := []string{"S1", "S2", "S3", "m1", "m2", "m3", "p1", "p2"}
 	for _, i := range rapid.SliceOfNDistinct(rapid.IntRange(0, len(pool)-1), from, 3, rapid.ID[int]).Draw(p.t, "names") {
-		names = append(names, Name{Hash: p.w.hash(pool[i]), Kind: map[byte]NameKind{'S': NameSource, 'm': NameEmail, 'p': NamePhone}[pool[i][0]]})
+		names = append(names, tables.Name{Hash: p.w.hash(pool[i]), Kind: map[byte]tables.NameKind{'S': tables.NameSource, 'm': tables.NameEmail, 'p': tables.NamePhone}[pool[i][0]]})
 	}
 	return names
 }
 
 func (p *people) anyone() *modelPerson { return rapid.SampledFrom(p.all).Draw(p.t, "who") }
 
-func (m *modelPerson) learn(names []Name) {
+func (m *modelPerson) learn(names []tables.Name) {
 	for _, n := range names {
-		m.account, m.email = m.account || n.Kind == NameSource, m.email || n.Kind == NameEmail
+		m.account, m.email = m.account || n.Kind == tables.NameSource, m.email || n.Kind == tables.NameEmail
 	}
 }
 
-func (p *people) created(names []Name, id coupon.ID) {
+func (p *people) created(names []tables.Name, id coupon.ID) {
 	m := &modelPerson{ids: []coupon.ID{id}, names: names, version: 1}
 	m.learn(names)
 	p.all = append(p.all, m)
@@ -93,12 +95,12 @@ func (p *people) created(names []Name, id coupon.ID) {
 func (p *people) create() {
 	names := p.someNames(1)
 	q := &Customer{Project: 1, Source: names[0].Hash, Names: names[1:], Fresh: true, Profile: []byte("x"),
-		Minted: names[0].Kind != NameSource, Email: names[0].Kind == NameEmail}
+		Minted: names[0].Kind != tables.NameSource, Email: names[0].Kind == tables.NameEmail}
 	want := coupon.OK
-	if slices.ContainsFunc(names, func(n Name) bool { return p.who(n.Hash) != nil }) {
+	if slices.ContainsFunc(names, func(n tables.Name) bool { return p.who(n.Hash) != nil }) {
 		want = coupon.Reevaluate
 	}
-	r := p.run(KindCustomer, q.Source.Slot(), q)
+	r := p.run(journal.KindCustomer, q.Source.Slot(), q)
 	if p.expect(r, want, q); want == coupon.OK {
 		p.created(names, r.ID)
 	}
@@ -111,7 +113,7 @@ func (p *people) change() {
 	others := rapid.SliceOfNDistinct(rapid.SampledFrom(p.all), 0, 2, rapid.ID[*modelPerson]).Draw(p.t, "others")
 	want := coupon.OK
 	for _, o := range others {
-		q.Merged = append(q.Merged, Merged{ID: o.ids[0], Version: o.version})
+		q.Merged = append(q.Merged, journal.Merged{ID: o.ids[0], Version: o.version})
 		if o == m || o.forgotten || o.account && !q.Accounts {
 			want = coupon.Reevaluate
 		}
@@ -124,7 +126,7 @@ func (p *people) change() {
 	if m.forgotten {
 		want = coupon.ResourceNotFound
 	}
-	if p.expect(p.run(KindCustomer, m.ids[0].Slot, q), want, q); want != coupon.OK {
+	if p.expect(p.run(journal.KindCustomer, m.ids[0].Slot, q), want, q); want != coupon.OK {
 		return
 	}
 	m.version++
@@ -156,20 +158,20 @@ func (p *people) redeem() {
 	code := rapid.SampledFrom([]string{"a", "b"}).Draw(p.t, "code")
 	slot, ordinal, campaign := p.w.place(code)
 	q := &Redeem{Ordinal: ordinal, Project: 1, Campaign: campaign}
-	m, names := p.anyone(), []Name(nil)
+	m, names := p.anyone(), []tables.Name(nil)
 	if q.Customer = rapid.SampledFrom(m.ids).Draw(p.t, "as"); rapid.Bool().Draw(p.t, "create") {
 		names = p.someNames(1)
 		q.Customer, q.NewCustomer = coupon.ID{}, &Customer{Source: names[0].Hash, Names: names[1:], Fresh: true,
-			Minted: names[0].Kind != NameSource, Email: names[0].Kind == NameEmail}
+			Minted: names[0].Kind != tables.NameSource, Email: names[0].Kind == tables.NameEmail}
 	}
 	want := coupon.OK
 	switch {
-	case names != nil && slices.ContainsFunc(names, func(n Name) bool { return p.who(n.Hash) != nil }):
+	case names != nil && slices.ContainsFunc(names, func(n tables.Name) bool { return p.who(n.Hash) != nil }):
 		want = coupon.Reevaluate
 	case names == nil && p.count(m, code) >= 2:
 		want = coupon.QuantityExceeded
 	}
-	r := p.run(KindRedeem, slot, q)
+	r := p.run(journal.KindRedeem, slot, q)
 	if p.expect(r, want, q); want != coupon.OK {
 		return
 	}
@@ -192,7 +194,7 @@ func (p *people) rollback() {
 	if u.over {
 		want = coupon.AlreadyRolledBack
 	}
-	p.expect(p.run(KindRollback, u.id.Slot, &Rollback{Redemption: u.id, Project: 1, Amount: RollbackAll}), want, u)
+	p.expect(p.run(journal.KindRollback, u.id.Slot, &Rollback{Redemption: u.id, Project: 1, Amount: RollbackAll}), want, u)
 	u.over = true
 }
 
@@ -203,7 +205,7 @@ func (p *people) forget() {
 		want = coupon.NotFound
 	}
 	id := rapid.SampledFrom(m.ids).Draw(p.t, "as")
-	p.expect(p.run(KindForget, id.Slot, &Forget{1, id}), want, id)
+	p.expect(p.run(journal.KindForget, id.Slot, &Forget{1, id}), want, id)
 	m.forgotten = true
 }
 
@@ -253,7 +255,7 @@ func (p *people) compare() {
 }
 
 func (p *people) compareID(s *Shard, m *modelPerson, id coupon.ID) {
-	var v CustomerView
+	var v tables.CustomerView
 	if found := s.Customer(1, id, &v); found == m.forgotten || found && v.ID != m.ids[0] || len(s.Persons(id)) != len(m.ids) {
 		p.t.Fatalf("%v: found %v %+v, want %+v", id, found, v, m)
 	}

@@ -64,7 +64,7 @@ func (m *model) endPoints() {
 // noteEnded writes down what has come to a card and what has ended, as every change of its balance
 // does first.
 func (m *model) noteEnded(h *Header, c *modelCode) (r Reply, any bool) {
-	note := func(kind Kind, by int64) {
+	note := func(kind journal.Kind, by int64) {
 		e := m.event(h, c.place.Slot, kind)
 		e.h.Key = coupon.Hash{}
 		e.code = c
@@ -76,10 +76,10 @@ func (m *model) noteEnded(h *Header, c *modelCode) (r Reply, any bool) {
 		r.Version = 0
 	}
 	for _, e := range c.come {
-		note(KindBalance, e.Amount)
+		note(journal.KindBalance, e.Amount)
 	}
 	if c.ended > 0 {
-		note(KindExpire, -c.ended)
+		note(journal.KindExpire, -c.ended)
 	}
 	c.come, c.ended = nil, 0
 	return r, any
@@ -90,7 +90,7 @@ func (m *model) changePending(h *Header, q *ChangePending) Reply {
 	at := -1
 	r := m.change(h, q.Project, q.Ordinal, func(c *modelCode) (int64, coupon.Outcome) {
 		_, _, _, currency := m.limits(c)
-		at = slices.IndexFunc(c.pending, func(e Pending) bool { return e.ID == q.ID })
+		at = slices.IndexFunc(c.pending, func(e tables.Pending) bool { return e.ID == q.ID })
 		switch {
 		case currency != modelPoints, at >= 0 && c.pending[at].Amount+q.Amount < 0:
 			return 0, coupon.InvalidAmount
@@ -108,12 +108,12 @@ func (m *model) changePending(h *Header, q *ChangePending) Reply {
 	}
 	c := m.code(h.Slot, q.Ordinal)
 	if at < 0 {
-		c.pending = append(c.pending, Pending{ID: r.ID, From: q.From, Until: q.Until, Amount: q.Amount})
+		c.pending = append(c.pending, tables.Pending{ID: r.ID, From: q.From, Until: q.Until, Amount: q.Amount})
 	} else if c.pending[at].Amount += q.Amount; q.Now {
 		c.pending[at].From = m.now
 	}
-	c.pending = slices.DeleteFunc(c.pending, func(e Pending) bool { return e.Amount == 0 })
-	slices.SortStableFunc(c.pending, func(a, b Pending) int {
+	c.pending = slices.DeleteFunc(c.pending, func(e tables.Pending) bool { return e.Amount == 0 })
+	slices.SortStableFunc(c.pending, func(a, b tables.Pending) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.ID.Seq, b.ID.Seq))
 	})
 	if m.endPoints(); q.Now {
@@ -140,7 +140,7 @@ func (g *generator) laterPoints(c *modelCode) *ChangePending {
 	now := max(g.now, g.m.now)
 	q.Amount, q.From = pick(g, "points", int64(4), 25), now+pick(g, "from", int64(-1), 1, 600, 1000, dayMillis)
 	q.Until = pick(g, "until", 0, now+1, q.From+500, q.From+dayMillis)
-	q.Details = AppendDetail(nil, TagReason, []byte(pick(g, "why", "an order", "another order")))
+	q.Details = journal.AppendDetail(nil, journal.TagReason, []byte(pick(g, "why", "an order", "another order")))
 	return q
 }
 
@@ -168,14 +168,14 @@ func (g *generator) end(c *modelCode) int64 {
 }
 
 // lots compares when the points of a card end, and what the engine is told to write down.
-func (p *pair) lots(c *modelCode, v *CodeView) {
+func (p *pair) lots(c *modelCode, v *tables.CodeView) {
 	n, ended := tables.CardLots(v).Expired(p.m.now)
 	got := modelEnds{}
 	for i := n; i < tables.CardLots(v).Len(); i++ {
 		got[tables.CardLots(v).Until(i)] = tables.CardLots(v).Amount(i)
 	}
-	var coming []Pending
-	v.EachPending(func(e Pending) { e.Details = nil; coming = append(coming, e) })
+	var coming []tables.Pending
+	v.EachPending(func(e tables.Pending) { e.Details = nil; coming = append(coming, e) })
 	if !reflect.DeepEqual(coming, c.pending) && len(coming)+len(c.pending) > 0 {
 		p.t.Fatalf("code %s: pending are %+v, want %+v", c.text, coming, c.pending)
 	}
@@ -187,12 +187,12 @@ func (p *pair) lots(c *modelCode, v *CodeView) {
 // endings compares the cards whose records the engine is to ask for.
 func (p *pair) endings(s *Shard) {
 	got := s.EndedCards(nil, p.m.now, 1000)
-	slices.SortFunc(got, func(a, b CodePlace) int { return int(journal.Pack(a)) - int(journal.Pack(b)) })
-	var want []CodePlace
-	next := AlwaysUntil
+	slices.SortFunc(got, func(a, b journal.CodePlace) int { return int(journal.Pack(a)) - int(journal.Pack(b)) })
+	var want []journal.CodePlace
+	next := tables.AlwaysUntil
 	for _, c := range p.m.codes {
 		if c.ended > 0 || len(c.come) > 0 {
-			want = append(want, CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)})
+			want = append(want, journal.CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)})
 		}
 		for _, e := range c.pending {
 			next = min(next, e.From)
@@ -201,7 +201,7 @@ func (p *pair) endings(s *Shard) {
 			next = min(next, end)
 		}
 	}
-	slices.SortFunc(want, func(a, b CodePlace) int { return int(journal.Pack(a)) - int(journal.Pack(b)) })
+	slices.SortFunc(want, func(a, b journal.CodePlace) int { return int(journal.Pack(a)) - int(journal.Pack(b)) })
 	if !slices.Equal(got, want) || s.NextEnd() > next {
 		p.t.Fatalf("the points of %v have ended, and the next end at %d; want %v and at most %d", got, s.NextEnd(), want, next)
 	}

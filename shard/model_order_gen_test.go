@@ -6,7 +6,9 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // dayMillis is the period of the limits by day. It is short: a run has many of them.
@@ -24,20 +26,20 @@ func (g *generator) takes(c *modelCode, now int64) []Take {
 	name := string(rune('a'+day%7)) + string(rune('a'+day/7%26))
 	of := string(rune('0' + c.campaign)) // a meter is one campaign's, and goes with it
 	all := []Take{
-		{g.meter("people" + of), MeasureUses, ScopeCustomerCampaign, true, 2, AlwaysUntil, false, false},
-		{g.meter("device" + of), MeasureUses, ScopeIdentifier, false, 2, AlwaysUntil, false, false},
-		{g.meter("money" + of), MeasureDiscount, ScopeCampaign, false, 120, AlwaysUntil, false, false},
-		{g.meter("orders" + of), MeasureOrder, ScopeCampaign, false, 2500, AlwaysUntil, false, false},
-		{g.meter("bought" + name), MeasureOrder, ScopeCustomerCampaign, true, 1500, until, false, false},
-		{g.meter("cards" + of), MeasureCredits, ScopeCampaign, false, 110, AlwaysUntil, false, false},
-		{g.meter("uses" + name), MeasureUses, ScopeCampaign, false, 2, until, false, false},
-		{g.meter("spent" + name), MeasureDiscount, ScopeCustomerCampaign, true, 60, until, false, false},
-		{g.meter("code" + name).In(c.place.Slot), MeasureUses, ScopeCustomer, true, 1, until, false, false},
+		{g.meter("people" + of), journal.MeasureUses, ScopeCustomerCampaign, true, 2, tables.AlwaysUntil, false, false},
+		{g.meter("device" + of), journal.MeasureUses, ScopeIdentifier, false, 2, tables.AlwaysUntil, false, false},
+		{g.meter("money" + of), journal.MeasureDiscount, ScopeCampaign, false, 120, tables.AlwaysUntil, false, false},
+		{g.meter("orders" + of), journal.MeasureOrder, ScopeCampaign, false, 2500, tables.AlwaysUntil, false, false},
+		{g.meter("bought" + name), journal.MeasureOrder, ScopeCustomerCampaign, true, 1500, until, false, false},
+		{g.meter("cards" + of), journal.MeasureCredits, ScopeCampaign, false, 110, tables.AlwaysUntil, false, false},
+		{g.meter("uses" + name), journal.MeasureUses, ScopeCampaign, false, 2, until, false, false},
+		{g.meter("spent" + name), journal.MeasureDiscount, ScopeCustomerCampaign, true, 60, until, false, false},
+		{g.meter("code" + name).In(c.place.Slot), journal.MeasureUses, ScopeCustomer, true, 1, until, false, false},
 	}
 	if c.campaign != 0 {
-		all = append(all, Take{Measure: MeasureUses, Scope: ScopeCampaign, Limit: 4, Until: AlwaysUntil},
-			Take{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 100, Until: AlwaysUntil},
-			Take{Measure: MeasureCredits, Scope: ScopeCampaign, Limit: 150, Until: AlwaysUntil})
+		all = append(all, Take{Measure: journal.MeasureUses, Scope: ScopeCampaign, Limit: 4, Until: tables.AlwaysUntil},
+			Take{Measure: journal.MeasureDiscount, Scope: ScopeCampaign, Limit: 100, Until: tables.AlwaysUntil},
+			Take{Measure: journal.MeasureCredits, Scope: ScopeCampaign, Limit: 150, Until: tables.AlwaysUntil})
 	}
 	return all
 }
@@ -70,7 +72,7 @@ func (g *generator) part(c *modelCode, own coupon.Hash, now int64) Part {
 			p.Takes = append(p.Takes, t)
 		}
 	}
-	p.Details = AppendDetail(g.orderNumber(), TagTracking, []byte("t"))
+	p.Details = journal.AppendDetail(g.orderNumber(), journal.TagTracking, []byte("t"))
 	return p
 }
 
@@ -104,19 +106,19 @@ func (g *generator) order() *command {
 	q.Anchor = uint32(first.place.Seq)
 	if pick(g, "several", false, true, true) {
 		if first = g.place(); pick(g, "absent", false, false, true) { // at one time it was not there yet
-			q.Anchor = NoCode
+			q.Anchor = journal.NoCode
 		} else {
 			q.Anchor = uint32(first.place.Seq)
 		}
 		q.Name = NameOf(coupon.Hash{Lo: codec.PackID(first.place)})
 	}
-	q.Details = AppendDetail(nil, TagOrderSource, []byte("o"))
-	return &command{Header{Kind: KindOrder, Slot: first.place.Slot, Seen: g.seen()}, q}
+	q.Details = journal.AppendDetail(nil, journal.TagOrderSource, []byte("o"))
+	return &command{Header{Kind: journal.KindOrder, Slot: first.place.Slot, Seen: g.seen()}, q}
 }
 
 func (g *generator) release() *command {
 	c := g.place()
-	return &command{Header{Kind: KindRelease, Slot: c.place.Slot}, &Release{g.key(pick(g, "session", "s1", "s2", "s3")),
+	return &command{Header{Kind: journal.KindRelease, Slot: c.place.Slot}, &Release{g.key(pick(g, "session", "s1", "s2", "s3")),
 		pick(g, "one code", false, true), uint32(c.place.Seq)}}
 }
 
@@ -127,7 +129,7 @@ func (g *generator) goods() *command {
 	q := c.body.(*Reversal)
 	var alone []*modelEvent
 	for _, e := range g.m.events {
-		if e.kind == KindRedeem {
+		if e.kind == journal.KindRedeem {
 			alone = append(alone, e)
 		}
 	}
@@ -143,11 +145,11 @@ func (g *generator) goods() *command {
 		q.Children[i].Amount = pick(g, "goods", int64(0), 5, 10, 25, 40, 1000)
 	}
 	q.Goods = true
-	_, _, q.Before = g.m.sold(&Header{Kind: KindReturn}, q)
+	_, _, q.Before = g.m.sold(&Header{Kind: journal.KindReturn}, q)
 	if pick(g, "outdated", false, false, false, false, true) {
 		q.Before = g.m.seq + 1
 	}
-	return &command{Header{Kind: KindReturn, Slot: q.Parent.Slot, Seen: g.m.seq}, q}
+	return &command{Header{Kind: journal.KindReturn, Slot: q.Parent.Slot, Seen: g.m.seq}, q}
 }
 
 // giveBack returns an order, or something that is none.
@@ -156,7 +158,7 @@ func (g *generator) giveBack() *command {
 		Children: []Rollback{{Redemption: coupon.ID{Slot: 5, Seq: 78}, Project: 1, Amount: RollbackAll}}}
 	var orders []*modelEvent
 	for _, e := range g.m.events {
-		if e.kind == KindOrder {
+		if e.kind == journal.KindOrder {
 			orders = append(orders, e)
 		}
 	}
@@ -165,7 +167,7 @@ func (g *generator) giveBack() *command {
 		q.Parent, q.Children = e.reply.ID, nil
 		looked := g.record != nil && pick(g, "looked", true, true, true, false)
 		if looked {
-			q.Archived = AppendArchived(nil, g.record(e.reply.Seq))
+			q.Archived = journal.AppendArchived(nil, g.record(e.reply.Seq))
 		}
 		for _, child := range e.children {
 			c := Rollback{Redemption: child.reply.ID, Project: 1, Amount: pick(g, "amount", RollbackAll, RollbackAll, RollbackAll, 10)}
@@ -175,7 +177,7 @@ func (g *generator) giveBack() *command {
 			q.Children = append(q.Children, c)
 		}
 	}
-	return &command{Header{Kind: KindOrderRollback, Slot: q.Parent.Slot, Seen: g.m.seq}, q}
+	return &command{Header{Kind: journal.KindOrderRollback, Slot: q.Parent.Slot, Seen: g.m.seq}, q}
 }
 
 // limits compares what readers see of meters and sessions with the sums over what
@@ -184,7 +186,7 @@ func (p *pair) limits(s *Shard) {
 	if s.Reservations() != len(p.m.reservations) {
 		p.t.Fatalf("%d sessions are open at %d, want %d", s.Reservations(), p.m.now, len(p.m.reservations))
 	}
-	next := AlwaysUntil
+	next := tables.AlwaysUntil
 	for _, h := range p.m.reservations {
 		var v ReservationView
 		if !s.Reservation(h.name, &v) || v.Until != h.until || v.Customer != h.customer || len(v.Codes) != len(h.parts) {

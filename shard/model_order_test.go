@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -16,7 +17,7 @@ type modelMeter struct {
 	name     coupon.Hash // zero: the campaign's own
 	customer coupon.ID
 	campaign uint32
-	measure  Measure
+	measure  journal.Measure
 }
 
 type modelReservation struct {
@@ -45,8 +46,8 @@ func meterOfModel(p *Part, t *Take, customer coupon.ID) modelMeter {
 	return m
 }
 
-func costOf(m Measure, applied, gift, order int64) int64 {
-	return map[Measure]int64{MeasureUses: 1, MeasureDiscount: applied, MeasureCredits: gift, MeasureOrder: order}[m]
+func costOf(m journal.Measure, applied, gift, order int64) int64 {
+	return map[journal.Measure]int64{journal.MeasureUses: 1, journal.MeasureDiscount: applied, journal.MeasureCredits: gift, journal.MeasureOrder: order}[m]
 }
 
 // countedBefore: an order costs once what it costs, however many of its codes count it. Which of them, it says where
@@ -59,7 +60,7 @@ func countedBefore(q *Order, part, take int) bool {
 			if i == part && k == take {
 				return false
 			}
-			if t.Measure == MeasureOrder && other.Measure == MeasureOrder && other.Meter == t.Meter {
+			if t.Measure == journal.MeasureOrder && other.Measure == journal.MeasureOrder && other.Meter == t.Meter {
 				return true
 			}
 		}
@@ -70,17 +71,17 @@ func countedBefore(q *Order, part, take int) bool {
 // usedUnder sums what happened under a meter.
 func (m *model) usedUnder(of modelMeter) (n int64) {
 	for i, e := range m.events {
-		if e.kind != KindRedeem || of.measure == MeasureOrder && of.hasOrderOf(e, m.events[:i]) {
+		if e.kind != journal.KindRedeem || of.measure == journal.MeasureOrder && of.hasOrderOf(e, m.events[:i]) {
 			continue
 		}
 		_, _, gift, _ := m.limits(e.code)
 		times, back := of.times(e.code, e.meters), int64(0)
-		if gift == (of.measure == MeasureCredits) && of.measure != MeasureUses && of.measure != MeasureOrder {
+		if gift == (of.measure == journal.MeasureCredits) && of.measure != journal.MeasureUses && of.measure != journal.MeasureOrder {
 			back = e.back
-		} else if of.measure == MeasureDiscount {
+		} else if of.measure == journal.MeasureDiscount {
 			back = e.discountBack
 		}
-		if !e.over || of.measure == MeasureCredits {
+		if !e.over || of.measure == journal.MeasureCredits {
 			n += times * (costOf(of.measure, e.applied, e.credit, e.order) - back)
 		}
 	}
@@ -90,7 +91,7 @@ func (m *model) usedUnder(of modelMeter) (n int64) {
 // hasOrderOf: a code before it that stands has the same order counted.
 func (of modelMeter) hasOrderOf(e *modelEvent, before []*modelEvent) bool {
 	return e.parent != nil && slices.ContainsFunc(before, func(other *modelEvent) bool {
-		return other.kind == KindRedeem && other.parent == e.parent && !other.over && slices.Contains(other.meters, of)
+		return other.kind == journal.KindRedeem && other.parent == e.parent && !other.over && slices.Contains(other.meters, of)
 	})
 }
 
@@ -111,7 +112,7 @@ func (of modelMeter) times(c *modelCode, meters []modelMeter) (n int64) {
 func (m *model) reservedUnder(of modelMeter, own coupon.Hash) (n int64) {
 	m.eachHeld(own, func(h *modelReservation, p *modelPart) {
 		first := slices.IndexFunc(h.parts, func(one modelPart) bool { return slices.Contains(one.meters, of) })
-		if of.measure == MeasureOrder && first >= 0 && &h.parts[first] != p {
+		if of.measure == journal.MeasureOrder && first >= 0 && &h.parts[first] != p {
 			return // the order is reserved once
 		}
 		n += of.times(p.code, p.meters) * costOf(of.measure, p.applied, p.gift, p.order)
@@ -275,7 +276,7 @@ func (m *model) refusesOrder(h *Header, q *Order, codes []*modelCode, customer c
 			switch {
 			case t.ByCustomer && customer == (coupon.ID{}):
 				o = coupon.MissingCustomer
-			case cost > 0 && used+cost > t.Limit && t.Measure == MeasureUses:
+			case cost > 0 && used+cost > t.Limit && t.Measure == journal.MeasureUses:
 				o = coupon.QuantityExceeded
 			case cost > 0 && used+cost > t.Limit:
 				o = coupon.BudgetExceeded
@@ -356,19 +357,19 @@ func (m *model) use(h *Header, q *Order, codes []*modelCode, customer coupon.ID)
 	}
 	var parent *modelEvent
 	if len(codes) > 1 || codes[0] != anchor || q.Name != 0 {
-		parent = m.event(h, h.Slot, KindOrder)
+		parent = m.event(h, h.Slot, journal.KindOrder)
 		parent.code, parent.project, parent.name = anchor, q.Project, q.Name
 		parent.reply.Ordinal, parent.reply.Customer = q.Anchor, customer
 		if anchor == nil {
-			parent.reply.Ordinal = NoCode
+			parent.reply.Ordinal = journal.NoCode
 		}
 	}
 	for i, c := range codes {
 		part := partOfModel(q, i, c, customer)
-		e := m.event(h, c.place.Slot, KindRedeem)
+		e := m.event(h, c.place.Slot, journal.KindRedeem)
 		e.code, e.customer, e.applied, e.credit, e.order, e.meters = c, customer, part.applied, part.gift, part.order, part.meters
 		e.counts, e.terms = m.counts(c), c.own
-		e.number, e.parent = string(DetailOf(q.Parts[i].Details, TagOrderSource)), parent
+		e.number, e.parent = string(journal.DetailOf(q.Parts[i].Details, journal.TagOrderSource)), parent
 		e.spent = c.ends.spend(part.gift, 0)
 		c.used++
 		c.balance -= part.gift
@@ -424,12 +425,12 @@ func (m *model) pastStands(h *Header, customer coupon.ID) bool {
 
 // paidStands: nothing was redeemed on the order or said of it since the proposer looked, nor on one whose place is the same.
 func (m *model) paidStands(h *Header, project uint32, details []byte) bool {
-	number := string(DetailOf(details, TagOrderSource))
+	number := string(journal.DetailOf(details, journal.TagOrderSource))
 	if h.Flags&FlagPaid == 0 || number == "" {
 		return true
 	}
 	return h.Seen >= m.archived && !m.changedSince(h.Seen, tables.OrderBucket(project, []byte(number))) && !slices.ContainsFunc(m.events, func(e *modelEvent) bool {
-		return e.kind == KindRedeem && e.reply.Seq > h.Seen && e.number != "" &&
+		return e.kind == journal.KindRedeem && e.reply.Seq > h.Seen && e.number != "" &&
 			samePaid(e.code.project, e.number, project, number)
 	})
 }
@@ -451,12 +452,12 @@ func (m *model) changedSince(seen, place uint64) bool {
 func (e *modelEvent) places() (places []uint64) {
 	by := []coupon.ID{e.customer}
 	switch e.kind {
-	case KindRollback:
+	case journal.KindRollback:
 		by[0] = e.redemption.customer
-	case KindSale:
+	case journal.KindSale:
 		by = append(by, e.sale.before)
 		places = append(places, tables.OrderBucket(e.project, []byte(e.sale.name)))
-	case KindRedeem:
+	case journal.KindRedeem:
 	default:
 		return nil
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // modelPublication is one that happened. A customer has its codes for as long as they are
@@ -80,7 +82,7 @@ func (m *model) publish(h *Header, q *Publish) Reply {
 		}
 	}
 	for i := range q.New {
-		m.event(&Header{}, q.New[i].Hash.Slot(), KindCreate)
+		m.event(&Header{}, q.New[i].Hash.Slot(), journal.KindCreate)
 		codes = append(codes, m.issue(q.Project, q.Campaign, &q.New[i]))
 	}
 	p := &modelPublication{q: *q, customer: q.Customer, codes: codes, source: q.Source}
@@ -102,7 +104,7 @@ func (m *model) publish(h *Header, q *Publish) Reply {
 		held[n] = func() (*modelPublication, *modelCode) { return p, codes[0] } // which he has
 	}
 	m.publications = append(m.publications, p)
-	p.e = m.event(h, h.Slot, KindPublish)
+	p.e = m.event(h, h.Slot, journal.KindPublish)
 	p.e.customer, p.e.reply.Customer, p.e.reply.Uses = q.Customer, q.Customer, int64(len(codes))
 	return p.e.reply
 }
@@ -113,11 +115,11 @@ func (m *model) give(p *modelPublication) {
 		if p.q.Shared {
 			continue
 		}
-		if end := m.now + p.q.Lasts; p.q.Lasts != 0 && (c.own.Mask&SpecUntil == 0 || end < c.own.Until) {
-			c.own.Mask |= SpecUntil
+		if end := m.now + p.q.Lasts; p.q.Lasts != 0 && (c.own.Mask&tables.SpecUntil == 0 || end < c.own.Until) {
+			c.own.Mask |= tables.SpecUntil
 			c.own.Until = end
 		}
-		c.own.Mask |= SpecHolder
+		c.own.Mask |= tables.SpecHolder
 		c.own.Holder = p.customer
 		c.updated = m.now
 		c.version++
@@ -171,11 +173,11 @@ func (m *model) mayPublish(q *Publish, c *modelCode) coupon.Outcome {
 		return coupon.Reevaluate
 	case c.off || c.withdrawn:
 		return coupon.VoucherDisabled
-	case c.own.Mask&SpecUntil != 0 && m.now >= c.own.Until:
+	case c.own.Mask&tables.SpecUntil != 0 && m.now >= c.own.Until:
 		return coupon.VoucherExpired
 	case c.own.Holder != coupon.ID{} && (chosen || c.own.Holder != q.Customer):
 		return coupon.NotTheHolder
-	case limit != Unlimited && c.used >= limit, chosen && c.used > 0:
+	case limit != tables.Unlimited && c.used >= limit, chosen && c.used > 0:
 		return coupon.QuantityExceeded
 	case chosen && reserved > 0:
 		return coupon.LockedBySession
@@ -190,7 +192,7 @@ func (g *generator) publish() *command {
 	if q.Customer == (coupon.ID{}) {
 		q.Customer = coupon.ID{Slot: 9, Seq: 999}
 	}
-	code, none := CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)}, false
+	code, none := journal.CodePlace{Slot: c.place.Slot, Ordinal: uint32(c.place.Seq)}, false
 	switch pick(g, "how", "pool", "pool", "once", "once", "named", "several", "new", "new once", "none") {
 	case "named":
 		q.Named, q.Shared = true, pick(g, "shared", false, false, true)
@@ -198,7 +200,7 @@ func (g *generator) publish() *command {
 		q.Once = true
 	case "several":
 		if other := g.place(); other.place != c.place {
-			q.Codes = []CodePlace{{Slot: other.place.Slot, Ordinal: uint32(other.place.Seq)}}
+			q.Codes = []journal.CodePlace{{Slot: other.place.Slot, Ordinal: uint32(other.place.Seq)}}
 		}
 	case "none":
 		none, q.Once = true, pick(g, "once", false, true)
@@ -208,14 +210,14 @@ func (g *generator) publish() *command {
 	case "new":
 		if q.Campaign != 0 {
 			n := g.newCode()
-			q.New, q.Rules = []NewCode{{Hash: n.Hash, Issued: n.Issued}}, testRules
+			q.New, q.Rules = []tables.NewCode{{Hash: n.Hash, Issued: n.Issued}}, testRules
 		}
 	}
 	if len(q.New) == 0 && !none {
 		q.Codes = append(q.Codes, code)
 	}
 	if q.Source = g.key(pick(g, "source", "", "s1", "s2")); q.Campaign == 0 {
-		q.Named, q.Once, q.Codes = true, false, []CodePlace{code}
+		q.Named, q.Once, q.Codes = true, false, []journal.CodePlace{code}
 	}
-	return &command{Header{Kind: KindPublish, Slot: 7}, q}
+	return &command{Header{Kind: journal.KindPublish, Slot: 7}, q}
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 func (m *model) raise(q *Fence) Reply {
@@ -23,12 +25,12 @@ func (m *model) raise(q *Fence) Reply {
 	return Reply{}
 }
 
-func (m *model) campaign(h *Header, q *Campaign) Reply {
+func (m *model) campaign(h *Header, q *tables.Campaign) Reply {
 	old := m.campaigns[q.Ordinal]
 	if old != nil && (old.Ended || !q.Ended) {
 		return Reply{Replayed: true}
 	}
-	e := m.event(h, h.Slot, KindCampaign)
+	e := m.event(h, h.Slot, journal.KindCampaign)
 	if old == nil {
 		old = &modelCampaign{Campaign: *q, fence: q.CreatedIndex}
 		m.campaigns[q.Ordinal] = old
@@ -40,8 +42,8 @@ func (m *model) campaign(h *Header, q *Campaign) Reply {
 }
 
 func (m *model) createCustomer(h *Header, q *Customer, project uint32) *modelCustomer {
-	e := m.event(h, q.Source.Slot(), KindCustomer)
-	if h.Kind != KindCustomer {
+	e := m.event(h, q.Source.Slot(), journal.KindCustomer)
+	if h.Kind != journal.KindCustomer {
 		e.h.Key = coupon.Hash{} // a redemption's key belongs to the redemption
 	}
 	e.reply.Customer = e.reply.ID
@@ -83,7 +85,7 @@ func (m *model) customer(h *Header, q *Customer) Reply {
 	}
 	known.profile = string(q.Profile)
 	known.version++
-	e := m.event(h, h.Slot, KindCustomer)
+	e := m.event(h, h.Slot, journal.KindCustomer)
 	e.reply.ID, e.reply.Customer = known.id, known.id
 	r := e.reply
 	r.Version = known.version
@@ -102,8 +104,8 @@ func (m *model) forget(h *Header, q *Forget) Reply {
 		return Reply{Outcome: coupon.NotFound}
 	}
 	known.forgotten = true
-	m.forgettings = append(m.forgettings, Forgotten{ID: known.id, Stamp: m.now})
-	e := m.event(h, h.Slot, KindForget)
+	m.forgettings = append(m.forgettings, tables.Forgotten{ID: known.id, Stamp: m.now})
+	e := m.event(h, h.Slot, journal.KindForget)
 	e.reply.ID, e.reply.Customer = known.id, known.id
 	return e.reply
 }
@@ -144,7 +146,7 @@ func (m *model) archive(h *Header, q *Archive) Reply {
 // proposer did not look there.
 func (m *model) redemption(h *Header, q *Rollback) (red *modelEvent, missed bool) {
 	for _, e := range m.events {
-		if e.kind == KindRedeem && e.reply.ID == q.Redemption && e.code.project == q.Project {
+		if e.kind == journal.KindRedeem && e.reply.ID == q.Redemption && e.code.project == q.Project {
 			red = e
 		}
 	}
@@ -194,7 +196,7 @@ func (m *model) mayGiveBack(h *Header, q *Rollback, red *modelEvent) coupon.Outc
 	switch {
 	case red.over:
 		return coupon.AlreadyRolledBack
-	case h.Kind != KindReturn && q.Amount != RollbackAll && (q.Amount > left || (!gift || m.paidWithPoints(red) > 0) && q.Amount != left), m.now >= h.ValidUntil:
+	case h.Kind != journal.KindReturn && q.Amount != RollbackAll && (q.Amount > left || (!gift || m.paidWithPoints(red) > 0) && q.Amount != left), m.now >= h.ValidUntil:
 		return coupon.InvalidRollback
 	}
 	return coupon.OK
@@ -210,14 +212,14 @@ func (m *model) giveBack(h *Header, q *Rollback, red *modelEvent) Reply {
 	paid := m.paidWithPoints(red)
 	if paid > 0 { // a return is counted in money, and its points are rounded down
 		discount = paid - red.discountBack
-		if h.Kind == KindReturn {
+		if h.Kind == journal.KindReturn {
 			discount = min(discount, q.Amount)
 		}
 		red.discountBack += discount
 		amount = red.credit*red.discountBack/paid - red.back
 	}
 	c := red.code
-	e := m.event(h, c.place.Slot, KindRollback)
+	e := m.event(h, c.place.Slot, journal.KindRollback)
 	e.code, e.redemption = c, red
 	if gift {
 		for _, end := range red.spent[red.credit-red.back-amount : red.credit-red.back] {
@@ -226,7 +228,7 @@ func (m *model) giveBack(h *Header, q *Rollback, red *modelEvent) Reply {
 		delete(c.ends, 0)
 	}
 	red.back += amount
-	red.over = amount == left && h.Kind != KindReturn // who sends goods back has used the code
+	red.over = amount == left && h.Kind != journal.KindReturn // who sends goods back has used the code
 	c.version++
 	if red.over {
 		c.used--
@@ -256,13 +258,13 @@ func (m *model) giveBack(h *Header, q *Rollback, red *modelEvent) Reply {
 func (m *model) sold(h *Header, q *Reversal) (sale *modelEvent, children []*modelEvent, before uint64) {
 	for _, e := range m.events {
 		switch {
-		case e.kind == KindOrder && e.reply.ID == q.Parent && e.project == q.Project:
+		case e.kind == journal.KindOrder && e.reply.ID == q.Parent && e.project == q.Project:
 			sale, children = e, e.children
-		case e.kind == KindOrder && slices.ContainsFunc(e.children, func(c *modelEvent) bool { return c.reply.ID == q.Parent }):
+		case e.kind == journal.KindOrder && slices.ContainsFunc(e.children, func(c *modelEvent) bool { return c.reply.ID == q.Parent }):
 			return nil, nil, 0
-		case e.kind == KindRedeem && h.Kind == KindReturn && e.reply.ID == q.Parent && e.code.project == q.Project:
+		case e.kind == journal.KindRedeem && h.Kind == journal.KindReturn && e.reply.ID == q.Parent && e.code.project == q.Project:
 			sale, children = e, []*modelEvent{e}
-		case e.kind == KindReturn && e.redemption.reply.ID == q.Parent:
+		case e.kind == journal.KindReturn && e.redemption.reply.ID == q.Parent:
 			before = e.reply.Seq
 		}
 	}
@@ -274,7 +276,7 @@ func (m *model) sold(h *Header, q *Reversal) (sale *modelEvent, children []*mode
 func (m *model) giveAllBack(h *Header, q *Reversal) Reply {
 	order, children, before := m.sold(h, q)
 	archived := q.Archived
-	if h.Kind == KindReturn && len(q.Children) == 1 && q.Children[0].Redemption == q.Parent {
+	if h.Kind == journal.KindReturn && len(q.Children) == 1 && q.Children[0].Redemption == q.Parent {
 		archived = q.Children[0].Archived // one code alone
 	}
 	missed := m.isArchived(q.Parent) && (len(archived) == 0 || h.Seen < m.archived)
@@ -290,7 +292,7 @@ func (m *model) giveAllBack(h *Header, q *Reversal) Reply {
 		return Reply{Outcome: coupon.LookAgain}
 	case order == nil:
 		return Reply{Outcome: coupon.NotFound}
-	case h.Kind == KindReturn && q.Before != before:
+	case h.Kind == journal.KindReturn && q.Before != before:
 		return Reply{Outcome: coupon.LookAgain}
 	case len(q.Children) != len(children):
 		return Reply{Outcome: coupon.NotFound}
@@ -324,7 +326,7 @@ func (m *model) giveAllBack(h *Header, q *Reversal) Reply {
 		if paid := m.paidWithPoints(left[i]); paid > 0 {
 			some = paid - left[i].discountBack
 		}
-		return h.Kind != KindReturn || min(some, q.Children[i].Amount) > 0
+		return h.Kind != journal.KindReturn || min(some, q.Children[i].Amount) > 0
 	}
 	for i, red := range left {
 		if gives(i) {

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -67,11 +68,11 @@ func (p *pair) retire() {
 			continue
 		}
 
-		h := Header{Kind: KindRetire, Slot: code.place.Slot, Epoch: 1, NotAfter: AlwaysUntil}
+		h := Header{Kind: journal.KindRetire, Slot: code.place.Slot, Epoch: 1, NotAfter: tables.AlwaysUntil}
 		cmd := AppendRetire(AppendHeader(nil, &h), &Retire{Ordinals: []uint32{uint32(code.place.Seq)}})
 
-		if reply := p.apply(p.m.now, KindRetire, cmd)[0]; reply.Seq != 0 {
-			p.m.event(&Header{Kind: KindRetire}, h.Slot, KindRetire)
+		if reply := p.apply(p.m.now, journal.KindRetire, cmd)[0]; reply.Seq != 0 {
+			p.m.event(&Header{Kind: journal.KindRetire}, h.Slot, journal.KindRetire)
 		}
 	}
 

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -26,7 +27,7 @@ type pair struct {
 
 	want  []byte // snapshot of the quiet machine at the moment of the other's
 	img   bytes.Buffer
-	fz    *Snapshot
+	fz    *tables.Snapshot
 	step  func() (struct{}, bool)
 	since []entry // applied after the moment of the snapshot
 
@@ -72,13 +73,13 @@ func (p *pair) run(stamp int64, c *command) Reply {
 }
 
 // apply applies an encoded command to both machines, and returns their replies.
-func (p *pair) apply(stamp int64, kind Kind, cmd []byte) (got [2]Reply) {
+func (p *pair) apply(stamp int64, kind journal.Kind, cmd []byte) (got [2]Reply) {
 	for i, s := range []*Shard{p.quiet, p.moved} {
 		before := logicalOf(s)
 		if err := s.Apply(stamp, [][]byte{cmd}, got[i:i+1]); err != nil {
 			p.t.Fatalf("%v: %v", kind, err)
 		}
-		if grown := logicalOf(s) - before; kind != KindImport && grown > int64(len(cmd)+tables.OverheadMax) {
+		if grown := logicalOf(s) - before; kind != journal.KindImport && grown > int64(len(cmd)+tables.OverheadMax) {
 			p.t.Fatalf("%v of %d bytes took %d: more than was asked for", kind, len(cmd), grown)
 		}
 	}
@@ -190,9 +191,9 @@ func (p *pair) views() {
 		for ordinal, ca := range p.m.campaigns {
 			info, ok := s.Campaign(ordinal)
 			n := ca.sums
-			want := CampaignInfo{Campaign: ca.Campaign, Fence: ca.fence, Codes: n.codes, Redeemed: n.redeemed, RolledBack: n.rolledBack, Applied: n.applied, AppliedBack: n.appliedBack,
+			want := tables.CampaignInfo{Campaign: ca.Campaign, Fence: ca.fence, Codes: n.codes, Redeemed: n.redeemed, RolledBack: n.rolledBack, Applied: n.applied, AppliedBack: n.appliedBack,
 				Credits: n.credits, CreditsBack: n.creditsBack, CreditsIn: n.creditsIn, CreditsOut: n.creditsOut, ReservedUses: 0, ReservedApplied: 0, ReservedCredits: 0}
-			for m, reserved := range map[Measure]*int64{MeasureUses: &want.ReservedUses, MeasureDiscount: &want.ReservedApplied, MeasureCredits: &want.ReservedCredits} {
+			for m, reserved := range map[journal.Measure]*int64{journal.MeasureUses: &want.ReservedUses, journal.MeasureDiscount: &want.ReservedApplied, journal.MeasureCredits: &want.ReservedCredits} {
 				*reserved = p.m.reservedUnder(modelMeter{campaign: ordinal, measure: m}, coupon.Hash{})
 			}
 			if !ok || info != want {
@@ -200,7 +201,7 @@ func (p *pair) views() {
 			}
 		}
 		for _, c := range p.m.customers {
-			var v CustomerView
+			var v tables.CustomerView
 			if s.Customer(c.project+1, c.id, &v) {
 				p.t.Fatalf("customer %v is seen from another project", c.id)
 			}
@@ -230,7 +231,7 @@ func (p *pair) views() {
 func (p *pair) viewOf(s *Shard, c *modelCode) {
 	key, customer, session := p.gen.anyKey(), p.gen.anyCustomer(), p.gen.sessionName()
 	q := Query{Project: c.project, Rules: testRules, Folded: []byte(c.text), Hash: p.gen.hash(c.project, c.text),
-		Customer: customer, Session: session, Kind: KindRedeem, Key: key}
+		Customer: customer, Session: session, Kind: journal.KindRedeem, Key: key}
 	newest := p.m.newest(c.project, c.text) == c
 	if !newest {
 		q.ByPlace, q.Slot, q.Ordinal = true, c.place.Slot, uint32(c.place.Seq)
@@ -239,10 +240,10 @@ func (p *pair) viewOf(s *Shard, c *modelCode) {
 	s.Look(&q, &l)
 	v := &l.View
 	limit, perCustomer, gift, currency := p.m.limits(c)
-	want := CodeView{Found: true, Slot: c.place.Slot, Ordinal: uint32(c.place.Seq), Version: c.version, Project: c.project,
+	want := tables.CodeView{Found: true, Slot: c.place.Slot, Ordinal: uint32(c.place.Seq), Version: c.version, Project: c.project,
 		ID: coupon.ID{Slot: c.place.Slot, Seq: c.place.Seq + 1}, Campaign: c.campaign, CampaignCreatedIndex: v.CampaignCreatedIndex, Referral: p.m.campaigns[c.campaign] != nil && p.m.campaigns[c.campaign].Referral, Created: c.created, Updated: c.updated, IssueSeq: v.IssueSeq,
 		Disabled: c.off || c.withdrawn, Deleted: p.m.gone(c), Limit: limit, Used: c.used, PerCustomer: perCustomer,
-		IsGift: gift, Balance: c.balance, Issued: c.added, Currency: currency, From: AlwaysFrom, Until: AlwaysUntil,
+		IsGift: gift, Balance: c.balance, Issued: c.added, Currency: currency, From: tables.AlwaysFrom, Until: tables.AlwaysUntil,
 		Holder: c.own.Holder, Mask: v.Mask, Fence: p.m.fence(c.project, c.campaign), Code: v.Code, Metadata: c.own.Metadata}
 	if perCustomer > 0 {
 		want.CustomerUses = p.m.usesBy(c, customer)
@@ -250,13 +251,13 @@ func (p *pair) viewOf(s *Shard, c *modelCode) {
 	want.Reserved, want.CustomerReserved, want.ReservedBalance = p.m.reservedOf(c, customer, session)
 	uses, _, credits := p.m.reservedOf(c, customer, coupon.Hash{})
 	want.OwnReserved, want.OwnReservedBalance = uses-want.Reserved, credits-want.ReservedBalance
-	if c.own.Mask&SpecDiscount != 0 {
+	if c.own.Mask&tables.SpecDiscount != 0 {
 		want.Discount = c.own.Discount
 	}
-	if c.own.Mask&SpecFrom != 0 {
+	if c.own.Mask&tables.SpecFrom != 0 {
 		want.From = c.own.From
 	}
-	if c.own.Mask&SpecUntil != 0 {
+	if c.own.Mask&tables.SpecUntil != 0 {
 		want.Until = c.own.Until
 	}
 	if len(want.Metadata) == 0 {
@@ -276,7 +277,7 @@ func (p *pair) viewOf(s *Shard, c *modelCode) {
 		p.t.Fatalf("code %s:\n %+v, want\n %+v", c.text, *v, want)
 	}
 	p.termsThen(c, v)
-	h := Header{Kind: KindRedeem, Key: key}
+	h := Header{Kind: journal.KindRedeem, Key: key}
 	stored, ok := p.m.replay(&h, func(e *modelEvent) bool { return e.code == c })
 	ok = ok && !key.IsZero()
 	if l.HasReceipt != ok || ok && stored.Outcome == coupon.OK && l.Receipt.ID != stored.ID {
@@ -315,12 +316,12 @@ func (p *pair) archiveOld() {
 	p.gen.now = max(p.gen.now, p.m.now) + coupon.KeyMemoryMillis/pick(p.gen, "part of a day", int64(1), 2)
 	p.m.now = p.gen.now
 	upTo := p.m.archivable()
-	p.run(p.gen.now, &command{Header{Kind: KindArchive, Epoch: 1, NotAfter: p.gen.now}, &Archive{Seq: upTo - min(upTo, pick(p.gen, "less", uint64(0), 1, 3))}})
+	p.run(p.gen.now, &command{Header{Kind: journal.KindArchive, Epoch: 1, NotAfter: p.gen.now}, &Archive{Seq: upTo - min(upTo, pick(p.gen, "less", uint64(0), 1, 3))}})
 }
 
-func (p *pair) record(seq uint64) *Record {
-	var rec Record
-	if err := DecodeRecord([]byte(p.history[seq-1]), &rec); err != nil {
+func (p *pair) record(seq uint64) *journal.Record {
+	var rec journal.Record
+	if err := journal.DecodeRecord([]byte(p.history[seq-1]), &rec); err != nil {
 		p.t.Fatal(err)
 	}
 	return &rec
@@ -328,7 +329,7 @@ func (p *pair) record(seq uint64) *Record {
 
 // journal compares the records of both machines, and the place of every event.
 func (p *pair) journal() {
-	var a, b, c Record
+	var a, b, c journal.Record
 	chain := uint64(0)
 	for seq := uint64(1); seq <= p.m.archived; seq++ {
 		if p.quiet.Record(seq, &a) || p.moved.Record(seq, &b) || p.quiet.Event(p.record(seq).ID, &c) {
@@ -360,7 +361,7 @@ func (p *pair) journal() {
 }
 
 // exportedOf returns v without its lots, pending points and terms history, which are compared separately.
-func exportedOf(v *CodeView) (exported CodeView) {
+func exportedOf(v *tables.CodeView) (exported tables.CodeView) {
 	from, to := reflect.ValueOf(v).Elem(), reflect.ValueOf(&exported).Elem()
 	for i := range to.NumField() {
 		if to.Field(i).CanSet() {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // What the model knows of terms that change: of a code, and of a campaign for its codes.
@@ -14,7 +16,7 @@ func (m *model) changeTerms(c *modelCode, q *Update) {
 		return
 	}
 	c.after = c.updated + 1
-	if (q.Set.Mask|q.Clear)&Terms == 0 {
+	if (q.Set.Mask|q.Clear)&tables.Terms == 0 {
 		return
 	}
 	c.terms = m.seq + 1
@@ -46,16 +48,16 @@ func (c *modelCode) outdated(mask, version uint32) bool {
 
 // termsThen compares what the code says of each of its redemptions with the terms that it had
 // at that moment.
-func (p *pair) termsThen(c *modelCode, v *CodeView) {
+func (p *pair) termsThen(c *modelCode, v *tables.CodeView) {
 	for _, e := range p.m.events {
-		if e.kind != KindRedeem || e.code != c {
+		if e.kind != journal.KindRedeem || e.code != c {
 			continue
 		}
 		then := *v
 		changed := then.At(e.reply.Seq)
-		if changed != (c.terms > e.reply.Seq) || then.Mask&Terms != e.terms.Mask&Terms ||
-			e.terms.Mask&SpecLimit != 0 && then.Limit != e.terms.Limit || e.terms.Mask&SpecPerCustomer != 0 && then.PerCustomer != e.terms.PerCustomer ||
-			e.terms.Mask&SpecDiscount != 0 && string(then.Discount) != string(e.terms.Discount) {
+		if changed != (c.terms > e.reply.Seq) || then.Mask&tables.Terms != e.terms.Mask&tables.Terms ||
+			e.terms.Mask&tables.SpecLimit != 0 && then.Limit != e.terms.Limit || e.terms.Mask&tables.SpecPerCustomer != 0 && then.PerCustomer != e.terms.PerCustomer ||
+			e.terms.Mask&tables.SpecDiscount != 0 && string(then.Discount) != string(e.terms.Discount) {
 			p.t.Fatalf("terms of %s at record %d: %+v, want %+v", c.text, e.reply.Seq, then, e.terms)
 		}
 	}
@@ -82,10 +84,10 @@ func (m *model) untouched(c *modelCode) coupon.Outcome {
 		return coupon.InvalidAmount
 	}
 	for _, e := range slices.Backward(m.events) {
-		if e.code == c && e.reply.Seq > m.archived && e.kind == KindRedeem {
+		if e.code == c && e.reply.Seq > m.archived && e.kind == journal.KindRedeem {
 			return coupon.QuantityExceeded
 		}
-		if e.code == c && e.reply.Seq > m.archived && e.kind == KindBalance {
+		if e.code == c && e.reply.Seq > m.archived && e.kind == journal.KindBalance {
 			return coupon.InvalidAmount
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // The decisions of a shard once more, over plain maps and lists, written from the promises and
@@ -15,7 +17,7 @@ type modelCode struct {
 	text                 string // folded
 	place                coupon.ID
 	project, campaign    uint32
-	own                  Spec
+	own                  tables.Spec
 	off, dead, withdrawn bool
 	used, balance, added int64
 	version              uint32
@@ -25,14 +27,14 @@ type modelCode struct {
 	after                int64     // no earlier may the change that is made be
 	quiet                bool      // the change that is made is not noted as one
 	counting             bool      // uses by customer, since one of its terms had a limit of them
-	before               []CustomerUses
-	ends                 modelEnds // points that end
-	ended                int64     // whose record is to come
-	pending, come        []Pending // that are to come, and whose records are
+	before               []tables.CustomerUses
+	ends                 modelEnds        // points that end
+	ended                int64            // whose record is to come
+	pending, come        []tables.Pending // that are to come, and whose records are
 }
 
 type modelCampaign struct {
-	Campaign
+	tables.Campaign
 	fence    uint64
 	endedAt  int64
 	sums     modelCounters
@@ -49,7 +51,7 @@ type modelCustomer struct {
 }
 
 type modelEvent struct {
-	kind            Kind
+	kind            journal.Kind
 	h               Header
 	code            *modelCode
 	redemption      *modelEvent // of a rollback
@@ -69,7 +71,7 @@ type modelEvent struct {
 	parent   *modelEvent   // of one redemption of several
 	sale     modelSale     // of an order of the shop
 	counts   bool          // of a redemption: for its customer
-	terms    Spec          // of a redemption: what the code itself said then
+	terms    tables.Spec   // of a redemption: what the code itself said then
 	spent    []int64       // of a redemption: when each point ended, in the order in which they were taken; 0: never
 
 	discountBack int64 // money refunded of a payment with points
@@ -77,7 +79,7 @@ type modelEvent struct {
 
 // nothingLeft reports whether a redemption, or every one of an order, was given back.
 func (e *modelEvent) nothingLeft() bool {
-	if e.kind != KindOrder {
+	if e.kind != journal.KindOrder {
 		return e.over
 	}
 	return !slices.ContainsFunc(e.children, func(c *modelEvent) bool { return !c.over })
@@ -98,7 +100,7 @@ type model struct {
 	campaigns    map[uint32]*modelCampaign
 	fences       map[uint32]uint64
 	customers    []*modelCustomer
-	forgettings  []Forgotten
+	forgettings  []tables.Forgotten
 	jobs         map[uint64]*modelJob
 	events       []*modelEvent
 	reservations []*modelReservation
@@ -111,7 +113,7 @@ func newModel() *model {
 }
 
 // event gives out the next id, as every change does.
-func (m *model) event(h *Header, slot uint16, kind Kind) *modelEvent {
+func (m *model) event(h *Header, slot uint16, kind journal.Kind) *modelEvent {
 	m.seq++
 	m.perSlot[slot]++
 	e := &modelEvent{kind: kind, h: *h, stamp: m.now}
@@ -130,7 +132,7 @@ func (m *model) answers(e *modelEvent, key coupon.Hash) bool {
 
 // replay looks for an earlier answer to the key.
 func (m *model) replay(h *Header, same func(*modelEvent) bool) (Reply, bool) {
-	redeems := func(k Kind) bool { return k == KindRedeem || k == KindOrder }
+	redeems := func(k journal.Kind) bool { return k == journal.KindRedeem || k == journal.KindOrder }
 	for _, e := range m.events {
 		if (e.kind == h.Kind || redeems(e.kind) && redeems(h.Kind)) && m.answers(e, h.Key) && same(e) {
 			if e.h.Fingerprint != h.Fingerprint {
@@ -147,7 +149,7 @@ func (m *model) replay(h *Header, same func(*modelEvent) bool) (Reply, bool) {
 // once is what a code answers that stands redeemed for an order of the shop: of all that
 // ever happened and is still in memory, the first.
 func (m *model) once(h *Header, c *modelCode, details []byte) (Reply, bool) {
-	number := string(DetailOf(details, TagOrderSource))
+	number := string(journal.DetailOf(details, journal.TagOrderSource))
 	if h.Flags&FlagOrder == 0 || h.Flags&(FlagDerived|FlagOnce) == 0 || c == nil {
 		return Reply{}, false
 	}
@@ -156,7 +158,7 @@ func (m *model) once(h *Header, c *modelCode, details []byte) (Reply, bool) {
 	}
 	for _, e := range m.events {
 		known := e.h.Flags&FlagOrder != 0 || e.h.Flags&FlagDerived != 0 && e.parent == nil
-		if e.kind != KindRedeem || e.code != c || e.over || !known || number == "" || e.number != number || e.reply.Seq <= m.archived {
+		if e.kind != journal.KindRedeem || e.code != c || e.over || !known || number == "" || e.number != number || e.reply.Seq <= m.archived {
 			continue
 		}
 		first := e
@@ -226,13 +228,13 @@ func (m *model) limits(c *modelCode) (limit, perCustomer int64, gift bool, curre
 	if ca := m.campaigns[c.campaign]; ca != nil {
 		limit, perCustomer, gift, currency = ca.Limit, ca.PerCustomer, ca.IsGift, ca.Currency
 	}
-	if c.own.Mask&SpecLimit != 0 {
+	if c.own.Mask&tables.SpecLimit != 0 {
 		limit = c.own.Limit
 	}
-	if c.own.Mask&SpecPerCustomer != 0 {
+	if c.own.Mask&tables.SpecPerCustomer != 0 {
 		perCustomer = c.own.PerCustomer
 	}
-	if c.own.Mask&SpecGift != 0 {
+	if c.own.Mask&tables.SpecGift != 0 {
 		gift, currency = true, c.own.Currency
 	}
 	return limit, perCustomer, gift, currency
@@ -257,7 +259,7 @@ func (m *model) usesBy(c *modelCode, customer coupon.ID) (n int64) {
 		}
 	}
 	for _, e := range m.events {
-		if e.kind == KindRedeem && e.code == c && e.counts && e.customer == customer && customer != (coupon.ID{}) && !e.over {
+		if e.kind == journal.KindRedeem && e.code == c && e.counts && e.customer == customer && customer != (coupon.ID{}) && !e.over {
 			n++
 		}
 	}
@@ -315,7 +317,7 @@ func (m *model) redeem(h *Header, q *Redeem) Reply {
 		customer = m.createCustomer(h, q.NewCustomer, q.Project).id
 	}
 	m.noteEnded(h, c)
-	e := m.event(h, h.Slot, KindRedeem)
+	e := m.event(h, h.Slot, journal.KindRedeem)
 	_, _, gift, _ := m.limits(c)
 	if gift {
 		_, _, reserved := m.reservedOf(c, customer, coupon.Hash{})
@@ -323,7 +325,7 @@ func (m *model) redeem(h *Header, q *Redeem) Reply {
 		e.spent = c.ends.spend(e.credit, 0)
 	}
 	e.counts, e.terms = m.counts(c), c.own
-	e.code, e.customer, e.applied, e.number = c, customer, q.Applied, string(DetailOf(q.Details, TagOrderSource))
+	e.code, e.customer, e.applied, e.number = c, customer, q.Applied, string(journal.DetailOf(q.Details, journal.TagOrderSource))
 	c.used++
 	c.balance -= e.credit
 	c.version++
@@ -353,9 +355,9 @@ func (m *model) refuses(c *modelCode, q *Redeem, customer coupon.ID, creates boo
 		return coupon.NotFound, ScopeNone
 	case c.off || c.withdrawn:
 		return coupon.VoucherDisabled, ScopeCode
-	case c.own.Mask&SpecFrom != 0 && m.now < c.own.From:
+	case c.own.Mask&tables.SpecFrom != 0 && m.now < c.own.From:
 		return coupon.VoucherNotActive, ScopeCode
-	case c.own.Mask&SpecUntil != 0 && m.now >= c.own.Until:
+	case c.own.Mask&tables.SpecUntil != 0 && m.now >= c.own.Until:
 		return coupon.VoucherExpired, ScopeCode
 	case nobody && (holder != (coupon.ID{}) || refers || perCustomer > 0):
 		return coupon.MissingCustomer, ScopeCode
@@ -365,7 +367,7 @@ func (m *model) refuses(c *modelCode, q *Redeem, customer coupon.ID, creates boo
 		return coupon.NotTheHolder, ScopeCode
 	case gift && currency != modelPoints && q.Currency != 0 && q.Currency != currency:
 		return coupon.CurrencyMismatch, ScopeCode
-	case limit != Unlimited && c.used >= limit:
+	case limit != tables.Unlimited && c.used >= limit:
 		return coupon.QuantityExceeded, ScopeCode
 	case perCustomer > 0 && m.usesBy(c, customer) >= perCustomer:
 		return coupon.QuantityExceeded, ScopeCustomer
@@ -374,7 +376,7 @@ func (m *model) refuses(c *modelCode, q *Redeem, customer coupon.ID, creates boo
 			return coupon.PointsExceeded, ScopeCode
 		}
 		return coupon.GiftAmountExceeded, ScopeCode
-	case limit != Unlimited && c.used+reserved >= limit:
+	case limit != tables.Unlimited && c.used+reserved >= limit:
 		return coupon.LockedBySession, ScopeCode
 	case perCustomer > 0 && m.usesBy(c, customer)+reservedBy >= perCustomer:
 		return coupon.LockedBySession, ScopeCustomer

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -26,7 +27,7 @@ func (s *Shard) PrefetchOrder(project uint32, number []byte) {
 }
 
 // PrefetchNames loads the index entries that Named will read into the CPU cache.
-func (s *Shard) PrefetchNames(names []Name) {
+func (s *Shard) PrefetchNames(names []tables.Name) {
 	for depth := range tables.NameDepth {
 		for _, name := range names {
 			view := s.tables.ViewSlot(name.Hash.Slot())
@@ -65,7 +66,7 @@ func (p *prefetcher) prefetch(cmds [][]byte) {
 // is looked up in a different slot, which then gets a row.
 func (p *prefetcher) prefetchCheckouts(cmds [][]byte) {
 	type firstUse struct {
-		code CodePlace
+		code journal.CodePlace
 		slot uint16 // of the customer
 	}
 
@@ -83,7 +84,7 @@ func (p *prefetcher) prefetchCheckouts(cmds [][]byte) {
 			continue // apply reports it
 		}
 
-		if number := DetailOf(p.body.Details, TagOrderSource); number != nil {
+		if number := journal.DetailOf(p.body.Details, journal.TagOrderSource); number != nil {
 			p.tables.PrefetchOrder(code, p.body.Project, number)
 		}
 
@@ -134,13 +135,13 @@ func bodyBeforeTrailers(cmd []byte) (body []byte, err error) {
 }
 
 // placeOfRedeem extracts the code's location from a Redeem without decoding it.
-func placeOfRedeem(cmd []byte) (code CodePlace, ok bool) {
+func placeOfRedeem(cmd []byte) (code journal.CodePlace, ok bool) {
 	le := binary.LittleEndian
-	if len(cmd) < HeaderBytes+5 || layoutOf(cmd) != CommandVersion || Kind(le.Uint16(cmd[2:])) != KindRedeem {
+	if len(cmd) < HeaderBytes+5 || layoutOf(cmd) != CommandVersion || journal.Kind(le.Uint16(cmd[2:])) != journal.KindRedeem {
 		return code, false
 	}
 
-	code = CodePlace{Slot: le.Uint16(cmd[6:]), Ordinal: le.Uint32(cmd[HeaderBytes+1:])}
+	code = journal.CodePlace{Slot: le.Uint16(cmd[6:]), Ordinal: le.Uint32(cmd[HeaderBytes+1:])}
 
 	return code, code.Slot < coupon.Slots
 }

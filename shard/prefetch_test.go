@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Once records are archived, every redemption has a key check.
@@ -11,7 +12,7 @@ func TestPrefetcherReadsRedemptionsWithTrailers(t *testing.T) {
 	t.Parallel()
 
 	want := Redeem{Ordinal: 7, Project: 1, Customer: coupon.ID{Slot: 3, Seq: 9}}
-	plain := AppendRedeem(AppendHeader(nil, &Header{Kind: KindRedeem}), &want)
+	plain := AppendRedeem(AppendHeader(nil, &Header{Kind: journal.KindRedeem}), &want)
 	checked := WithKeyCheck(plain, 5, nil)
 
 	for name, cmd := range map[string][]byte{

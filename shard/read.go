@@ -27,7 +27,7 @@ type Query struct {
 	// Session is the reservation to exclude; zero for none.
 	Session coupon.Hash
 	// Kind and Key select the receipt of an earlier command on the code.
-	Kind Kind
+	Kind journal.Kind
 	Key  coupon.Hash
 	// Order, if set, selects the active redemption for this order source ID when Key has no
 	// receipt.
@@ -49,9 +49,9 @@ func (q *Query) text() tables.Text {
 // Look is a consistent view of a code and receipt. It owns its memory and can be reused without
 // allocating.
 type Look struct {
-	View    CodeView
+	View    tables.CodeView
 	Now     int64 // replicated time of that state
-	Receipt Record
+	Receipt journal.Record
 	// HasReceipt reports whether Receipt is valid.
 	HasReceipt bool
 	// Err is the result of the last Shard.Look or Shard.IsTextFree. If it is set, the code may exist
@@ -69,7 +69,7 @@ func (s *Shard) Look(q *Query, l *Look) { l.Err = s.Lookup(q, l) }
 
 // Lookup fills l. A code that does not exist leaves View.Found false. An error wraps ErrUndecided.
 func (s *Shard) Lookup(q *Query, l *Look) error {
-	l.View, l.HasReceipt = CodeView{}, false
+	l.View, l.HasReceipt = tables.CodeView{}, false
 	if q.slot() >= coupon.Slots {
 		return nil
 	}
@@ -122,13 +122,13 @@ func (s *Shard) read(q *Query, code tables.Code, l *Look) {
 
 func (l *Look) readReceipt(receipts *tables.Receipts, q *Query, code tables.Code) {
 	var f journal.Encoded
-	if q.Kind == KindCreate {
+	if q.Kind == journal.KindCreate {
 		f = receipts.OfCreation(l.Now, code, q.Key)
 	} else {
 		f = receipts.OfCode(l.Now, code, q.Kind, q.Key)
 	}
 
-	if f == nil && q.Kind == KindCreate && !q.ByPlace {
+	if f == nil && q.Kind == journal.KindCreate && !q.ByPlace {
 		text := q.text()
 		f = receipts.OfText(l.Now, &text, q.Key, &l.scratch)
 	}
@@ -140,7 +140,7 @@ func (l *Look) readReceipt(receipts *tables.Receipts, q *Query, code tables.Code
 
 	if f != nil {
 		l.record = append(l.record[:0], f...)
-		l.HasReceipt = DecodeRecord(l.record, &l.Receipt) == nil
+		l.HasReceipt = journal.DecodeRecord(l.record, &l.Receipt) == nil
 	}
 }
 

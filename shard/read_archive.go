@@ -54,7 +54,7 @@ func (s *Shard) CheckReceipt(k *KeyRef, encoded []byte) (isReceipt bool, err err
 	}
 
 	text := k.Code.text()
-	err = s.withCodeAt(CodePlace{Slot: k.Slot, Ordinal: f.Ordinal()}, func(code tables.Code) {
+	err = s.withCodeAt(journal.CodePlace{Slot: k.Slot, Ordinal: f.Ordinal()}, func(code tables.Code) {
 		isReceipt = code.HasText(&text, new([]byte))
 	})
 

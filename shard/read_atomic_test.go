@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // startBlocked runs f on another goroutine, and returns once that waits for a lock. The result is
@@ -42,7 +44,7 @@ func startBlocked(t *testing.T, f func()) <-chan struct{} {
 
 func TestReadHoldsCodeLock(t *testing.T) {
 	w := newWorld(t)
-	w.create("A", 0, Spec{})
+	w.create("A", 0, tables.Spec{})
 	a := w.look("A").View
 
 	code := w.s.tables.Codes.At(a.Slot, a.Ordinal)
@@ -61,15 +63,15 @@ func TestReadHoldsCodeLock(t *testing.T) {
 // While an order waits for a reader of its second code, no other reader sees its first code or its records.
 func TestAnOrderHoldsTheLocksOfAllItsCodes(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited})
-	w.create("A", 1, Spec{})
-	w.create("B", 1, Spec{})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited})
+	w.create("A", 1, tables.Spec{})
+	w.create("B", 1, tables.Spec{})
 
 	a, b, before := w.look("A").View, w.look("B").View, w.s.LastSeq()
-	order := AppendOrder(w.header(KindOrder, a.Slot, ""), &Order{Project: 1, Anchor: a.Ordinal,
+	order := AppendOrder(w.header(journal.KindOrder, a.Slot, ""), &Order{Project: 1, Anchor: a.Ordinal,
 		Parts: []Part{{Slot: a.Slot, Ordinal: a.Ordinal, Campaign: 1}, {Slot: b.Slot, Ordinal: b.Ordinal, Campaign: 1}}})
 
-	var parent Record
+	var parent journal.Record
 
 	view := w.s.tables.ViewSlot(b.Slot)
 	applied := startBlocked(t, func() { w.apply(order) })
@@ -86,7 +88,7 @@ func TestAnOrderHoldsTheLocksOfAllItsCodes(t *testing.T) {
 	<-recordRead
 
 	b = w.look("B").View
-	if a.Used != 1 || b.Used != 1 || parent.Kind != KindOrder {
+	if a.Used != 1 || b.Used != 1 || parent.Kind != journal.KindOrder {
 		t.Errorf("uses = %d and %d in a record of kind %v, want 1 and 1 in an order", a.Used, b.Used, parent.Kind)
 	}
 }

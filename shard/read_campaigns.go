@@ -2,10 +2,11 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Campaign returns a campaign's state as applied on this replica.
-func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
+func (s *Shard) Campaign(ordinal uint32) (tables.CampaignInfo, bool) {
 	defer s.tables.ViewShared().Close()
 
 	info, exists := s.tables.Campaigns.Info(ordinal)
@@ -13,8 +14,8 @@ func (s *Shard) Campaign(ordinal uint32) (CampaignInfo, bool) {
 		return info, false
 	}
 
-	reserved := func(m Measure) int64 { return s.tables.Reservations.Meter(journal.CampaignMeter(ordinal, m)) }
-	info.ReservedUses, info.ReservedApplied, info.ReservedCredits = reserved(MeasureUses), reserved(MeasureDiscount), reserved(MeasureCredits)
+	reserved := func(m journal.Measure) int64 { return s.tables.Reservations.Meter(journal.CampaignMeter(ordinal, m)) }
+	info.ReservedUses, info.ReservedApplied, info.ReservedCredits = reserved(journal.MeasureUses), reserved(journal.MeasureDiscount), reserved(journal.MeasureCredits)
 
 	return info, true
 }

@@ -18,7 +18,7 @@ func (s *Shard) CodeID(slot uint16, ordinal uint32) coupon.ID {
 
 	defer s.tables.ViewSlot(slot).Close()
 
-	return s.tables.Codes.ID(CodePlace{Slot: slot, Ordinal: ordinal})
+	return s.tables.Codes.ID(journal.CodePlace{Slot: slot, Ordinal: ordinal})
 }
 
 func (s *Shard) creationLog() tables.CreationLog {
@@ -43,14 +43,14 @@ var ErrNotIssued = errors.New("no code has this position")
 
 // Locate returns the location of the code with a shard-wide ordinal, counted from 0 in creation order.
 // An error is ErrNotIssued, or wraps ErrUndecided.
-func (s *Shard) Locate(ordinal uint32) (CodePlace, error) {
+func (s *Shard) Locate(ordinal uint32) (journal.CodePlace, error) {
 	log := s.creationLog()
 	return s.locate(&log, ordinal)
 }
 
-func (s *Shard) locate(log *tables.CreationLog, ordinal uint32) (CodePlace, error) {
+func (s *Shard) locate(log *tables.CreationLog, ordinal uint32) (journal.CodePlace, error) {
 	if ordinal >= log.Codes() {
-		return CodePlace{}, ErrNotIssued
+		return journal.CodePlace{}, ErrNotIssued
 	}
 
 	if place, isResident := log.Place(ordinal); isResident {
@@ -129,26 +129,26 @@ func (s *Shard) BloomKeys(yield func(key uint64) bool) { s.tables.Codes.ScanBloo
 func (s *Shard) NextEnd() int64 { return s.tables.Codes.NextDue() }
 
 // EndedCards appends cards with unrecorded expirations as of now, up to the given length.
-func (s *Shard) EndedCards(dst []CodePlace, now int64, limit int) []CodePlace {
+func (s *Shard) EndedCards(dst []journal.CodePlace, now int64, limit int) []journal.CodePlace {
 	return s.tables.Codes.ScanDueCards(dst, now, limit)
 }
 
 // PendingCards lists the cards of a campaign that have pending points, in the order of their slots.
-func (s *Shard) PendingCards(campaign uint32) (all []CodePlace) {
+func (s *Shard) PendingCards(campaign uint32) (all []journal.CodePlace) {
 	return s.tables.Codes.ScanPendingCards(campaign)
 }
 
 // EachResidentCode visits the codes that are not retired, slot by slot. visit must not retain v or call
 // the shard.
-func (s *Shard) EachResidentCode(visit func(v *CodeView)) {
+func (s *Shard) EachResidentCode(visit func(v *tables.CodeView)) {
 	for slot := range uint16(coupon.Slots) {
-		s.scanResident(slot, func(_ tables.Code, v *CodeView) { visit(v) })
+		s.scanResident(slot, func(_ tables.Code, v *tables.CodeView) { visit(v) })
 	}
 }
 
 // scanResident releases the slot between batches.
-func (s *Shard) scanResident(slot uint16, visit func(tables.Code, *CodeView)) {
-	var v CodeView
+func (s *Shard) scanResident(slot uint16, visit func(tables.Code, *tables.CodeView)) {
+	var v tables.CodeView
 
 	read := func(code tables.Code) {
 		code.Read(&v)

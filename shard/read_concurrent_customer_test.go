@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -50,15 +51,15 @@ func TestCustomerReadsDuringMerges(t *testing.T) {
 	w := newWorld(t)
 	create := func(name string) coupon.ID {
 		source := w.hash(name)
-		return w.apply(AppendCustomer(w.header(KindCustomer, source.Slot(), ""),
+		return w.apply(AppendCustomer(w.header(journal.KindCustomer, source.Slot(), ""),
 			&Customer{Project: 1, Source: source, Minted: true, Profile: []byte("guest")})).ID
 	}
-	var v CustomerView
+	var v tables.CustomerView
 	besideMerges(t, func(i int) coupon.ID { return create(fmt.Sprint("guest", i)) },
 		func(id coupon.ID) bool { return w.s.Customer(1, id, &v) && len(v.Profile) != 0 },
 		func(i int, id coupon.ID) {
-			q := &Customer{Project: 1, ID: create(fmt.Sprint("customer", i)), Profile: []byte("both"), Merged: []Merged{{ID: id, Version: 1}}}
-			if r := w.apply(AppendCustomer(w.header(KindCustomer, q.ID.Slot, ""), q)); r.Outcome != coupon.OK {
+			q := &Customer{Project: 1, ID: create(fmt.Sprint("customer", i)), Profile: []byte("both"), Merged: []journal.Merged{{ID: id, Version: 1}}}
+			if r := w.apply(AppendCustomer(w.header(journal.KindCustomer, q.ID.Slot, ""), q)); r.Outcome != coupon.OK {
 				t.Fatalf("%+v", r)
 			}
 		})
@@ -71,7 +72,7 @@ func TestMergedIDsConsistentDuringMerges(t *testing.T) {
 	customers := &w.s.tables.Customers
 	other := func(id coupon.ID, slot uint16) coupon.ID { return coupon.ID{Slot: slot, Seq: id.Seq} }
 	add := func(id coupon.ID) tables.CustomerRef {
-		return customers.Add(1, id, Name{Hash: w.hash(fmt.Sprint(id)).In(id.Slot)})
+		return customers.Add(1, id, tables.Name{Hash: w.hash(fmt.Sprint(id)).In(id.Slot)})
 	}
 	besideMerges(t, func(i int) coupon.ID {
 		id := coupon.ID{Slot: 1, Seq: uint64(i + 1)}

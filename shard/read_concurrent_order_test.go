@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -16,14 +17,14 @@ import (
 func TestReadsDuringOrders(t *testing.T) {
 	const orders = 20_000
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited})
-	w.create("A", 1, Spec{})
-	w.create("B", 1, Spec{})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited})
+	w.create("A", 1, tables.Spec{})
+	w.create("B", 1, tables.Spec{})
 	a, b := w.look("A").View, w.look("B").View
 	if a.Slot%tables.Stripes == b.Slot%tables.Stripes {
 		t.Fatal("the two codes share a lock")
 	}
-	take := Take{Meter: w.secret.KeyHash([]byte("m")), Measure: MeasureUses, Scope: ScopeCampaign, Limit: 1 << 40, Until: AlwaysUntil}
+	take := Take{Meter: w.secret.KeyHash([]byte("m")), Measure: journal.MeasureUses, Scope: ScopeCampaign, Limit: 1 << 40, Until: tables.AlwaysUntil}
 	session := w.secret.KeyHash([]byte("s"))
 	var stop atomic.Bool
 	var looks, whole atomic.Int64
@@ -32,7 +33,7 @@ func TestReadsDuringOrders(t *testing.T) {
 	for range 2 {
 		readers.Go(func() {
 			var l Look
-			used := func(v *CodeView) int64 {
+			used := func(v *tables.CodeView) int64 {
 				w.s.Look(&Query{ByPlace: true, Slot: v.Slot, Ordinal: v.Ordinal, Project: 1}, &l)
 				return l.View.Used + l.View.Reserved
 			}
@@ -68,7 +69,7 @@ func TestReadsDuringOrders(t *testing.T) {
 		if i%2 == 0 {
 			q.ReserveUntil = w.now + 1000 // what is held is used up by the next: no sum goes down
 		}
-		if r := w.apply(AppendOrder(w.header(KindOrder, a.Slot, ""), q)); r.Outcome != coupon.OK {
+		if r := w.apply(AppendOrder(w.header(journal.KindOrder, a.Slot, ""), q)); r.Outcome != coupon.OK {
 			t.Fatalf("order %d: %+v", i, r)
 		}
 	}
@@ -88,8 +89,8 @@ func TestReadsDuringOrders(t *testing.T) {
 // codes in one state, and a validation of them would never be answered.
 func TestBetweenEntriesBlocksApply(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited})
-	w.create("A", 1, Spec{})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited})
+	w.create("A", 1, tables.Spec{})
 	a := w.look("A").View
 	var applied sync.WaitGroup
 	w.s.BetweenEntries(func() {

@@ -13,6 +13,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Handlers read while redemptions are applied and a snapshot is written. A torn
@@ -23,10 +25,10 @@ func TestReadsDuringApply(t *testing.T) {
 	const cards, rounds = 8, 500
 	rng := suite.Rand(t)
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited, IsGift: true, Gift: rounds, Currency: 978, PerCustomer: rounds})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited, IsGift: true, Gift: rounds, Currency: 978, PerCustomer: rounds})
 	code := func(i int) string { return fmt.Sprintf("CARD-%d", i) }
 	for i := range cards {
-		if r := w.create(code(i), 1, Spec{}); r.Outcome != coupon.OK {
+		if r := w.create(code(i), 1, tables.Spec{}); r.Outcome != coupon.OK {
 			t.Fatalf("create: %+v", r)
 		}
 	}
@@ -46,15 +48,15 @@ func TestReadsDuringApply(t *testing.T) {
 		go func() {
 			defer readers.Done()
 			var l Look
-			var rec Record
-			var cv CustomerView
+			var rec journal.Record
+			var cv tables.CustomerView
 			for !stop.Load() {
 				c := code(rng.IntN(cards))
 				folded, err := testRules.AppendFolded(nil, []byte(c))
 				if err != nil {
 					fail("%v", err)
 				}
-				q := Query{Project: 1, Rules: testRules, Hash: w.hash(c), Folded: folded, Kind: KindRedeem,
+				q := Query{Project: 1, Rules: testRules, Hash: w.hash(c), Folded: folded, Kind: journal.KindRedeem,
 					Key: w.secret.KeyHash([]byte(c))}
 				for range 50 { // it is the shortest of these calls, and the one that must not be torn
 					w.s.Look(&q, &l)
@@ -68,7 +70,7 @@ func TestReadsDuringApply(t *testing.T) {
 				if !w.s.Record(1+rng.Uint64N(seq), &rec) || !w.s.Event(rec.ID, &rec) {
 					fail("record up to %d: %+v", seq, rec)
 				}
-				if rec.Kind == KindRedeem && (rec.Uses+rec.Balance != rounds || !w.s.Customer(1, rec.Customer, &cv)) {
+				if rec.Kind == journal.KindRedeem && (rec.Uses+rec.Balance != rounds || !w.s.Customer(1, rec.Customer, &cv)) {
 					fail("redemption %+v by %+v", rec, cv)
 				}
 				if info, ok := w.s.Campaign(1); !ok || info.Redeemed-info.RolledBack != info.Credits-info.CreditsBack {
@@ -77,8 +79,8 @@ func TestReadsDuringApply(t *testing.T) {
 				if _, _, ok := w.s.Place(uint32(rng.IntN(cards))); !ok || w.s.Fence(1, 1) != 0 || w.s.Memory().Live == 0 {
 					fail("places, fences or memory")
 				}
-				w.s.NewestReversal(KindRollback, rec.ID, &rec)
-				w.s.ReversalReceipt(KindRollback, rec.ID, w.secret.KeyHash([]byte("b")), &rec)
+				w.s.NewestReversal(journal.KindRollback, rec.ID, &rec)
+				w.s.ReversalReceipt(journal.KindRollback, rec.ID, w.secret.KeyHash([]byte("b")), &rec)
 				w.s.CustomerBySource(w.hash("ann"))
 				w.s.Job(1)
 			}
@@ -126,7 +128,7 @@ func applyBesideReaders(w *world, rng *rand.Rand, code func(int) string, cards, 
 		}
 		r := w.redeem(c, key, Redeem{Order: 10, GiftMax: 1, NewCustomer: &Customer{Source: w.hash("ann" + strconv.Itoa(rng.IntN(4))), Profile: []byte("x")}})
 		if r.Outcome == coupon.OK && !r.Replayed && rng.IntN(2) == 0 {
-			w.apply(AppendRollback(w.header(KindRollback, r.Slot, "b"), &Rollback{Redemption: r.ID, Project: 1, Amount: RollbackAll}))
+			w.apply(AppendRollback(w.header(journal.KindRollback, r.Slot, "b"), &Rollback{Redemption: r.ID, Project: 1, Amount: RollbackAll}))
 		}
 	}
 	writer.Wait()
@@ -136,15 +138,15 @@ func applyBesideReaders(w *world, rng *rand.Rand, code func(int) string, cards, 
 // change, also of rows that were written already, and lets go of it afterwards.
 func TestFreedBlocksWaitForTheSnapshot(t *testing.T) {
 	w := newWorld(t)
-	w.create("g", 0, Spec{Mask: SpecMetadata, Metadata: bytes.Repeat([]byte("a"), 300)})
+	w.create("g", 0, tables.Spec{Mask: tables.SpecMetadata, Metadata: bytes.Repeat([]byte("a"), 300)})
 	fz, err := w.s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
 	update := func(b string) {
 		l := w.look("g")
-		w.apply(AppendUpdate(w.header(KindUpdate, l.View.Slot, ""), &Update{Ordinal: l.View.Ordinal, Project: 1,
-			Set: Spec{Mask: SpecMetadata, Metadata: bytes.Repeat([]byte(b), 300)}}))
+		w.apply(AppendUpdate(w.header(journal.KindUpdate, l.View.Slot, ""), &Update{Ordinal: l.View.Ordinal, Project: 1,
+			Set: tables.Spec{Mask: tables.SpecMetadata, Metadata: bytes.Repeat([]byte(b), 300)}}))
 	}
 	update("b")
 	update("c")

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+)
 
 // Newest returns an upper bound on the sequence of the last change to a customer's order history,
 // across merged IDs, or 0 if none is in memory.
@@ -35,4 +38,4 @@ func (s *Shard) MaybeCancelled(project uint32, name []byte) (seq uint64, maybe b
 // Reindex adds an archived record to the tables behind Newest, Written and Paid, which a restore
 // builds from the records in memory only. It cannot change a decision: Apply compares those tables
 // only with positions at or after the newest archived record.
-func (s *Shard) Reindex(rec *Record) { s.tables.Reindex(rec) }
+func (s *Shard) Reindex(rec *journal.Record) { s.tables.Reindex(rec) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -18,7 +19,7 @@ func (s *Shard) CustomerBySource(source coupon.Hash) (coupon.ID, bool) {
 
 // Customer reads a customer into v, following merges. It returns false if they are erased or not in
 // the project.
-func (s *Shard) Customer(project uint32, id coupon.ID, v *CustomerView) bool {
+func (s *Shard) Customer(project uint32, id coupon.ID, v *tables.CustomerView) bool {
 	id, view := s.tables.ViewCustomer(id)
 	defer view.Close()
 
@@ -95,7 +96,7 @@ const useScanBatch = 4096
 
 // Users returns the users of a code with a per-customer limit, in order of first use. used is the code's
 // total use count. whole is false if the users exceed the given maximum. An error wraps ErrUndecided.
-func (s *Shard) Users(place CodePlace, used int64, limit int) (users []CustomerUses, whole bool, err error) {
+func (s *Shard) Users(place journal.CodePlace, used int64, limit int) (users []tables.CustomerUses, whole bool, err error) {
 	for {
 		// A retirement moves the slot's rows, and a revival moves them back.
 		head := s.tables.Codes.ChainSeq(place.Slot)
@@ -103,7 +104,7 @@ func (s *Shard) Users(place CodePlace, used int64, limit int) (users []CustomerU
 
 		err := s.withCodeAt(place, func(code tables.Code) {
 			for customer, uses := range code.RetiredUses() {
-				count.add(CustomerUses{Customer: customer, Uses: uses})
+				count.add(tables.CustomerUses{Customer: customer, Uses: uses})
 			}
 		})
 		if err != nil {
@@ -127,11 +128,11 @@ func (s *Shard) Users(place CodePlace, used int64, limit int) (users []CustomerU
 type userCount struct {
 	shard     *Shard
 	left      int64 // uses that are not counted yet
-	users     []CustomerUses
+	users     []tables.CustomerUses
 	positions map[coupon.ID]int
 }
 
-func (c *userCount) add(row CustomerUses) {
+func (c *userCount) add(row tables.CustomerUses) {
 	if row.Uses == 0 {
 		return
 	}
@@ -139,7 +140,7 @@ func (c *userCount) add(row CustomerUses) {
 	id := c.shard.Lead(row.Customer)
 	if _, isListed := c.positions[id]; !isListed {
 		c.positions[id] = len(c.users)
-		c.users = append(c.users, CustomerUses{Customer: id})
+		c.users = append(c.users, tables.CustomerUses{Customer: id})
 	}
 
 	c.users[c.positions[id]].Uses += row.Uses
@@ -147,7 +148,7 @@ func (c *userCount) add(row CustomerUses) {
 }
 
 // scan adds the resident rows, until it has all uses or more than limit users.
-func (c *userCount) scan(place CodePlace, limit int) {
+func (c *userCount) scan(place journal.CodePlace, limit int) {
 	t := c.shard.tables
 
 	for from, more := uint32(0), true; more && c.left > 0 && len(c.users) <= limit; from += useScanBatch {
@@ -172,11 +173,11 @@ func (s *Shard) ForgottenCount() uint32 {
 }
 
 // Forgotten returns the i-th erasure, counting from 0 in time order.
-func (s *Shard) Forgotten(i uint32) (Forgotten, bool) {
+func (s *Shard) Forgotten(i uint32) (tables.Forgotten, bool) {
 	defer s.tables.ViewShared().Close()
 
 	if i >= s.tables.Customers.Erasures() {
-		return Forgotten{}, false
+		return tables.Forgotten{}, false
 	}
 
 	return s.tables.Customers.Erasure(i), true

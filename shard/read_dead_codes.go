@@ -17,12 +17,12 @@ const deadScanBatch = 1024
 // FindDead scans the resident codes of a slot for those that isDead selects and that may be retired.
 // lastChanged is the time of the code's creation, last update or deletion. isDead must not retain v or
 // call the shard.
-func (s *Shard) FindDead(slot uint16, isDead func(v *CodeView, lastChanged int64) bool) (dead DeadCodes) {
+func (s *Shard) FindDead(slot uint16, isDead func(v *tables.CodeView, lastChanged int64) bool) (dead DeadCodes) {
 	residence := newResidenceRules(s.tables)
 
 	var recorded map[uint32]bool
 
-	s.scanResident(slot, func(code tables.Code, v *CodeView) {
+	s.scanResident(slot, func(code tables.Code, v *tables.CodeView) {
 		if !isDead(v, code.LastChanged()) || residence.mustStay(code, v) {
 			return
 		}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -56,7 +57,7 @@ const searchMax = 1 << 16
 
 // Find appends candidates to dst, up to the given length. done means that the search has reached
 // the newest code or has set f.Err; it can resume later. Apply makes the final decision.
-func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlace, done bool) {
+func (f *FreeCodes) Find(s *Shard, dst []journal.CodePlace, limit int) (found []journal.CodePlace, done bool) {
 	log := s.creationLog()
 	f.Err = nil
 
@@ -97,7 +98,7 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlac
 }
 
 type inspectedCode struct {
-	place      CodePlace
+	place      journal.CodePlace
 	issue      uint32
 	isSelected bool
 }
@@ -137,7 +138,7 @@ func (f *FreeCodes) selects(s *Shard, code tables.Code) bool {
 
 // CheckFree reports whether a code can be published: active, without a holder and, unless shared,
 // unused and unreserved. An error wraps ErrUndecided.
-func (s *Shard) CheckFree(p CodePlace, shared bool) (isFree bool, err error) {
+func (s *Shard) CheckFree(p journal.CodePlace, shared bool) (isFree bool, err error) {
 	err = s.withCodeAt(p, func(code tables.Code) { isFree = code.Exists() && s.isFree(code, shared) })
 	return isFree, err
 }

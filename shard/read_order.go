@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 )
 
@@ -160,11 +161,11 @@ type ReservedCode struct {
 func (s *Shard) ReservedCodes(dst []ReservedCode, campaign uint32, slot uint16, ordinal uint32) []ReservedCode {
 	defer s.tables.ViewShared().Close()
 
-	code := CodePlace{Slot: slot, Ordinal: ordinal}
+	code := journal.CodePlace{Slot: slot, Ordinal: ordinal}
 
 	for res := range s.tables.Reservations.All() {
 		for p := range res.Parts() {
-			if ordinal == NoCode && p.Campaign == campaign || p.Code == code {
+			if ordinal == journal.NoCode && p.Campaign == campaign || p.Code == code {
 				dst = append(dst, ReservedCode{res.Session().Name, p.Code.Slot, p.Code.Ordinal})
 			}
 		}

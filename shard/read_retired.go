@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -96,7 +97,7 @@ func (s *Shard) withCode(q *Query, scratch *[]byte, read func(tables.Code)) erro
 }
 
 // withCodeAt is withCode by place.
-func (s *Shard) withCodeAt(place CodePlace, read func(tables.Code)) error {
+func (s *Shard) withCodeAt(place journal.CodePlace, read func(tables.Code)) error {
 	return s.withCode(&Query{ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, nil, read)
 }
 
@@ -121,7 +122,7 @@ func (s *Shard) tryCode(q *Query, found *retired.Found, scratch *[]byte, read fu
 // findRetired returns the code that q selects among found and the unarchived batches. It needs a view.
 func (s *Shard) findRetired(q *Query, found retired.Found, scratch *[]byte) (code tables.Code, isDecided bool) {
 	if q.ByPlace {
-		code = s.tables.Codes.RetiredAt(CodePlace{Slot: q.Slot, Ordinal: q.Ordinal}, found)
+		code = s.tables.Codes.RetiredAt(journal.CodePlace{Slot: q.Slot, Ordinal: q.Ordinal}, found)
 		return code, code.Exists()
 	}
 

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // receiptsOf counts the ways from keys to records, of all slots.
@@ -20,12 +22,12 @@ func receiptsOf(s *Shard) (n int) {
 //test:norace
 func TestSweepKeepsUpWithOrders(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited})
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, Limit: tables.Unlimited})
 	const codes, orders = 30, 200
-	q := &Order{Project: 1, Name: NameOf(w.hash("FIRST")), Anchor: NoCode}
+	q := &Order{Project: 1, Name: NameOf(w.hash("FIRST")), Anchor: journal.NoCode}
 	for i := range codes {
 		code := fmt.Sprint("C", i)
-		w.create(code, 1, Spec{})
+		w.create(code, 1, tables.Spec{})
 		v := w.look(code).View
 		q.Parts = append(q.Parts, Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: 1})
 	}
@@ -33,7 +35,7 @@ func TestSweepKeepsUpWithOrders(t *testing.T) {
 	for day := range 4 {
 		for i := range orders {
 			w.now += coupon.KeyMemoryMillis / orders
-			if r := w.apply(AppendOrder(w.header(KindOrder, w.hash("FIRST").Slot(), fmt.Sprint(day, i)), q)); r.Outcome != coupon.OK || r.Replayed {
+			if r := w.apply(AppendOrder(w.header(journal.KindOrder, w.hash("FIRST").Slot(), fmt.Sprint(day, i)), q)); r.Outcome != coupon.OK || r.Replayed {
 				t.Fatalf("%+v", r)
 			}
 			if day == 0 {
@@ -54,7 +56,7 @@ func TestSweepKeepsUpWithOrders(t *testing.T) {
 	// After a day without any command all are dead: they go while others come.
 	w.now += 2 * coupon.KeyMemoryMillis
 	for i := range orders {
-		w.apply(AppendOrder(w.header(KindOrder, w.hash("FIRST").Slot(), fmt.Sprint("later", i)), q))
+		w.apply(AppendOrder(w.header(journal.KindOrder, w.hash("FIRST").Slot(), fmt.Sprint("later", i)), q))
 	}
 	if n := receiptsOf(w.s); n > orders {
 		t.Errorf("%d ways from keys, %d are alive", n, orders)

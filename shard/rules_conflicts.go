@@ -24,8 +24,8 @@ func (g *conflictGuards) hasSeen(seen, newest uint64) bool {
 
 // earningsUnchanged reports whether the card's earnings are unchanged since h.Seen, or the command does
 // not depend on them.
-func (g *conflictGuards) earningsUnchanged(h *Header, card CodePlace, details []byte) bool {
-	dependsOnEarnings := h.Flags&FlagPast != 0 && HasField(details, TagEarned)
+func (g *conflictGuards) earningsUnchanged(h *Header, card journal.CodePlace, details []byte) bool {
+	dependsOnEarnings := h.Flags&FlagPast != 0 && journal.HasField(details, journal.TagEarned)
 	return !dependsOnEarnings || g.hasSeen(h.Seen, g.conflicts.OfEarnings(card))
 }
 
@@ -67,8 +67,8 @@ func (g *conflictGuards) orderUnchanged(seen uint64, project uint32, name []byte
 }
 
 // saleUnchanged is orderUnchanged for a sale. A new, unnamed order cannot conflict.
-func (g *conflictGuards) saleUnchanged(seen uint64, rec *Record) bool {
-	if rec.Ref == (coupon.ID{}) && !HasField(rec.Details, TagOrderSource) && !HasField(rec.Details, TagOrderName) {
+func (g *conflictGuards) saleUnchanged(seen uint64, rec *journal.Record) bool {
+	if rec.Ref == (coupon.ID{}) && !journal.HasField(rec.Details, journal.TagOrderSource) && !journal.HasField(rec.Details, journal.TagOrderName) {
 		return true
 	}
 
@@ -77,21 +77,21 @@ func (g *conflictGuards) saleUnchanged(seen uint64, rec *Record) bool {
 
 // redeemedOrderUnchanged is orderUnchanged for the order that a redemption is for.
 func (g *conflictGuards) redeemedOrderUnchanged(seen uint64, project uint32, details []byte) bool {
-	number := DetailOf(details, TagOrderSource)
+	number := journal.DetailOf(details, journal.TagOrderSource)
 	return len(number) == 0 || g.orderUnchanged(seen, project, number)
 }
 
 // paymentsUnchanged reports whether nothing was redeemed on the order since a record.
 func (g *conflictGuards) paymentsUnchanged(seen uint64, project uint32, details []byte) bool {
-	number := DetailOf(details, TagOrderSource)
+	number := journal.DetailOf(details, journal.TagOrderSource)
 	return len(number) == 0 || g.hasSeen(seen, g.conflicts.Paid(project, number))
 }
 
 // isRefundOutdated reports whether a command's refund may miss a record that followed seen. The rollback of a
 // code refunds no cash, whatever has happened to the order.
-func (g *conflictGuards) isRefundOutdated(seen uint64, redemption *Record, details []byte) bool {
+func (g *conflictGuards) isRefundOutdated(seen uint64, redemption *journal.Record, details []byte) bool {
 	order, isStated := journal.RefundedOrder(details)
-	if !isStated || HasField(details, TagKeepsSale) {
+	if !isStated || journal.HasField(details, journal.TagKeepsSale) {
 		return false
 	}
 
@@ -102,8 +102,8 @@ func (g *conflictGuards) isRefundOutdated(seen uint64, redemption *Record, detai
 
 // redeemedSince reports whether the order of sale may have been redeemed on or changed after the
 // record seen.
-func (g *conflictGuards) redeemedSince(seen uint64, sale *Record) bool {
-	if HasField(sale.Details, TagOrderSource) {
+func (g *conflictGuards) redeemedSince(seen uint64, sale *journal.Record) bool {
+	if journal.HasField(sale.Details, journal.TagOrderSource) {
 		return !g.paymentsUnchanged(seen, sale.Project, sale.Details)
 	}
 
@@ -121,10 +121,10 @@ func (g *conflictGuards) changedSince(seen uint64, project uint32, name []byte) 
 		return true
 	}
 
-	var rec Record
+	var rec journal.Record
 	for seq := seen + 1; seq <= last; seq++ {
 		f := g.journal.Get(seq)
-		if f.Kind() == KindOrder && DecodeRecord(f, &rec) == nil && rec.Project == project && bytes.Equal(DetailOf(rec.Details, TagOrderName), name) {
+		if f.Kind() == journal.KindOrder && journal.DecodeRecord(f, &rec) == nil && rec.Project == project && bytes.Equal(journal.DetailOf(rec.Details, journal.TagOrderName), name) {
 			return true
 		}
 	}

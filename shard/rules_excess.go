@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -80,7 +81,7 @@ func (x *excessRules) lower(details []byte) []byte {
 
 func (x *excessRules) holdCost(e *Excess, cost int64) {
 	e.CostChange = cost - x.meters.Used(e.Account)
-	x.meters.Charge(e.Account, e.CostChange, AlwaysUntil)
+	x.meters.Charge(e.Account, e.CostChange, tables.AlwaysUntil)
 }
 
 // holdUsage moves a holding to what is wanted, but raises it by at most room.
@@ -97,7 +98,7 @@ func (x *excessRules) holdUsage(e *Excess, usage *ExcessUsage, room int64) {
 	switch {
 	case !usage.Meter.IsZero():
 		x.meters.Charge(meter, change, until)
-	case usage.Measure == MeasureUses:
+	case usage.Measure == journal.MeasureUses:
 		x.campaigns.CountRedeemed(e.Campaign, change, 0, 0)
 	case change > 0:
 		x.campaigns.CountRedeemed(e.Campaign, 0, change, 0)

@@ -92,8 +92,8 @@ func replayReceipt(f journal.Encoded, h *Header, r *Reply) error {
 		return nil
 	}
 
-	var rec Record
-	if err := DecodeRecord(f, &rec); err != nil {
+	var rec journal.Record
+	if err := journal.DecodeRecord(f, &rec); err != nil {
 		return err
 	}
 

@@ -18,7 +18,7 @@ type cardLedger struct {
 
 // recordDuePoints records the points that have activated or expired in v and returns the last record,
 // or nil. Every balance change calls it first, so that ledger entries add up to their running balance.
-func (l *cardLedger) recordDuePoints(h *Header, card tables.Code, v *CodeView) (rec *Record) {
+func (l *cardLedger) recordDuePoints(h *Header, card tables.Code, v *tables.CodeView) (rec *journal.Record) {
 	if v.Ended == 0 && v.Come == 0 {
 		return nil
 	}
@@ -31,7 +31,7 @@ func (l *cardLedger) recordDuePoints(h *Header, card tables.Code, v *CodeView) (
 		lots := tables.CardLots(v)
 		expired, _ := lots.Expired(l.clock.Now())
 
-		rec = l.recorder.beginLedgerEntry(h, v, KindExpire)
+		rec = l.recorder.beginLedgerEntry(h, v, journal.KindExpire)
 		rec.Gift, rec.Balance, rec.Details = -v.Ended, v.Balance, journal.AppendLots(nil, lots[:expired*journal.LotBytes])
 		l.recorder.append(v.Slot, rec)
 	}
@@ -44,7 +44,7 @@ func (l *cardLedger) recordDuePoints(h *Header, card tables.Code, v *CodeView) (
 }
 
 // recordActivations writes a record for each pending entry that has activated.
-func (l *cardLedger) recordActivations(h *Header, funds tables.Funds, v *CodeView) (rec *Record) {
+func (l *cardLedger) recordActivations(h *Header, funds tables.Funds, v *tables.CodeView) (rec *journal.Record) {
 	balance, debt := funds.Balance, funds.Debt
 
 	for _, entry := range funds.Pending.List() {
@@ -59,7 +59,7 @@ func (l *cardLedger) recordActivations(h *Header, funds tables.Funds, v *CodeVie
 
 		balance += entry.Amount
 
-		rec = l.recorder.beginLedgerEntry(h, v, KindBalance)
+		rec = l.recorder.beginLedgerEntry(h, v, journal.KindBalance)
 		rec.Gift, rec.Balance, rec.Ref, rec.Details = entry.Amount, balance, entry.ID, journal.AppendDebt(details, 0, debt)
 		l.recorder.append(v.Slot, rec)
 
@@ -82,7 +82,7 @@ func (l *cardLedger) repay(h *Header, card tables.Code) {
 		return
 	}
 
-	var v CodeView
+	var v tables.CodeView
 	card.Read(&v)
 	l.recordRepayment(h, &v, amount, funds.Balance-amount, funds.Debt-amount)
 
@@ -93,8 +93,8 @@ func (l *cardLedger) repay(h *Header, card tables.Code) {
 }
 
 // recordRepayment writes the ledger entry of a repayment, with the balance and debt that remain.
-func (l *cardLedger) recordRepayment(h *Header, v *CodeView, amount, balance, debt int64) *Record {
-	rec := l.recorder.beginLedgerEntry(h, v, KindBalance)
+func (l *cardLedger) recordRepayment(h *Header, v *tables.CodeView, amount, balance, debt int64) *journal.Record {
+	rec := l.recorder.beginLedgerEntry(h, v, journal.KindBalance)
 	rec.Gift, rec.Balance, rec.Details = -amount, balance, journal.AppendDebt(nil, -amount, debt)
 
 	l.recorder.append(v.Slot, rec)

@@ -12,16 +12,16 @@ type recorder struct {
 	journal  *tables.Journal
 	receipts *tables.Receipts
 
-	record   Record
-	location Spot // of the record's command
+	record   journal.Record
+	location journal.Spot // of the record's command
 }
 
 // begin starts the record of a command. It is valid until the next one begins.
-func (rc *recorder) begin(h *Header) *Record {
+func (rc *recorder) begin(h *Header) *journal.Record {
 	const keptFlags = FlagMinted | FlagDerived | FlagOrder | FlagShown | FlagForeign
 
 	rc.location = h.At
-	rc.record = Record{
+	rc.record = journal.Record{
 		Kind: h.Kind, Flags: h.Flags & keptFlags, Stamp: rc.clock.Now(), CatalogIndex: h.CatalogIndex,
 		Key: h.Key, FPVersion: h.FingerprintVersion, Fingerprint: h.Fingerprint, Actor: h.Actor,
 	}
@@ -30,10 +30,10 @@ func (rc *recorder) begin(h *Header) *Record {
 }
 
 // beginLedgerEntry starts a record of a card, without a key, actor or location.
-func (rc *recorder) beginLedgerEntry(h *Header, v *CodeView, kind Kind) *Record {
-	rc.location = Spot{}
-	rc.record = Record{
-		Kind: kind, Flags: RecordIsGift, Stamp: rc.clock.Now(), CatalogIndex: h.CatalogIndex,
+func (rc *recorder) beginLedgerEntry(h *Header, v *tables.CodeView, kind journal.Kind) *journal.Record {
+	rc.location = journal.Spot{}
+	rc.record = journal.Record{
+		Kind: kind, Flags: journal.RecordIsGift, Stamp: rc.clock.Now(), CatalogIndex: h.CatalogIndex,
 		Project: v.Project, Campaign: v.Campaign, Ordinal: v.Ordinal, Currency: v.Currency, Uses: v.Used,
 	}
 
@@ -41,7 +41,7 @@ func (rc *recorder) beginLedgerEntry(h *Header, v *CodeView, kind Kind) *Record 
 }
 
 // append appends the record under the next ID of a slot.
-func (rc *recorder) append(slot uint16, rec *Record) journal.Encoded {
+func (rc *recorder) append(slot uint16, rec *journal.Record) journal.Encoded {
 	if rc.location.Branch != 0 {
 		journal.SetLocation(rec, rc.location)
 	}
@@ -50,7 +50,9 @@ func (rc *recorder) append(slot uint16, rec *Record) journal.Encoded {
 }
 
 // appendReceipt also makes the record the receipt for its key.
-func (rc *recorder) appendReceipt(slot uint16, rec *Record) { rc.receipts.Add(rc.append(slot, rec)) }
+func (rc *recorder) appendReceipt(slot uint16, rec *journal.Record) {
+	rc.receipts.Add(rc.append(slot, rec))
+}
 
 // nextSeq returns the sequence of the next record.
 func (rc *recorder) nextSeq() uint64 { return rc.journal.Last() + 1 }

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/tables"
+import (
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
+)
 
 // residenceRules decides which codes cannot be retired (S18). It has no state of its own, so readers use
 // it too, within a view.
@@ -10,7 +13,7 @@ type residenceRules struct {
 }
 
 // mustStay reports whether a code is reserved, or is a card that holds points or money.
-func (rs *residenceRules) mustStay(code tables.Code, v *CodeView) bool {
+func (rs *residenceRules) mustStay(code tables.Code, v *tables.CodeView) bool {
 	funds := code.Funds()
 	hasValue := funds.Balance != 0 || funds.Debt != 0 || len(funds.Lots) > 0 || len(funds.Pending) > 0
 
@@ -24,7 +27,7 @@ func (rs *residenceRules) recordedCodes(slot uint16) map[uint32]bool {
 
 	for f := range rs.journal.SlotRecords(slot, 0) {
 		switch f.Kind() {
-		case KindCreate, KindEnable, KindUpdate, KindDelete, KindRedeem, KindOrder, KindRollback, KindBalance, KindExpire, KindPending:
+		case journal.KindCreate, journal.KindEnable, journal.KindUpdate, journal.KindDelete, journal.KindRedeem, journal.KindOrder, journal.KindRollback, journal.KindBalance, journal.KindExpire, journal.KindPending:
 			ordinals[f.Ordinal()] = true
 		}
 	}

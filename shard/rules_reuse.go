@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -15,7 +16,7 @@ type reuseRules struct {
 
 // checkText declines a text that belongs to a live or recently deleted code, old. If free is set, a
 // deleted code that was never used does not block it. v is scratch space.
-func (ru *reuseRules) checkText(old tables.Code, free bool, v *CodeView) coupon.Outcome {
+func (ru *reuseRules) checkText(old tables.Code, free bool, v *tables.CodeView) coupon.Outcome {
 	if !old.Exists() {
 		return coupon.OK
 	}
@@ -35,7 +36,7 @@ func (ru *reuseRules) checkText(old tables.Code, free bool, v *CodeView) coupon.
 
 // checkUnused returns OK if a code is unreserved and was not redeemed, assigned or adjusted after
 // creation, and otherwise the reason.
-func (ru *reuseRules) checkUnused(code tables.Code, v *CodeView) coupon.Outcome {
+func (ru *reuseRules) checkUnused(code tables.Code, v *tables.CodeView) coupon.Outcome {
 	changes := code.Version() - 1
 	if code.IsDeleted() {
 		changes--
@@ -60,18 +61,18 @@ func (ru *reuseRules) checkUnused(code tables.Code, v *CodeView) coupon.Outcome 
 }
 
 // checkChanges is checkUnused by the records of a code's changes.
-func (ru *reuseRules) checkChanges(v *CodeView, changes uint32) coupon.Outcome {
+func (ru *reuseRules) checkChanges(v *tables.CodeView, changes uint32) coupon.Outcome {
 	for f := range ru.journal.SlotRecords(v.Slot, v.IssueSeq) {
 		if f.Ordinal() != v.Ordinal {
 			continue
 		}
 
 		switch f.Kind() {
-		case KindEnable, KindUpdate:
+		case journal.KindEnable, journal.KindUpdate:
 			changes--
-		case KindRedeem:
+		case journal.KindRedeem:
 			return coupon.QuantityExceeded
-		case KindBalance:
+		case journal.KindBalance:
 			return coupon.InvalidAmount
 		}
 	}

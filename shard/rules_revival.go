@@ -44,12 +44,12 @@ func (rv *reviver) begin(carried *carriedCodes, r *Reply) bool {
 }
 
 // at revives the code at a place, if it is retired.
-func (rv *reviver) at(place CodePlace, r *Reply) bool {
+func (rv *reviver) at(place journal.CodePlace, r *Reply) bool {
 	rv.reviveAt(place, retired.Found{}, r)
 	return r.Outcome == coupon.OK
 }
 
-func (rv *reviver) atAll(places []CodePlace, r *Reply) bool {
+func (rv *reviver) atAll(places []journal.CodePlace, r *Reply) bool {
 	for _, place := range places {
 		rv.at(place, r)
 	}
@@ -57,7 +57,7 @@ func (rv *reviver) atAll(places []CodePlace, r *Reply) bool {
 	return r.Outcome == coupon.OK
 }
 
-func (rv *reviver) reviveAt(place CodePlace, found retired.Found, r *Reply) {
+func (rv *reviver) reviveAt(place journal.CodePlace, found retired.Found, r *Reply) {
 	if !rv.codes.IsRetired(place) {
 		return
 	}
@@ -74,8 +74,8 @@ func (rv *reviver) reviveAt(place CodePlace, found retired.Found, r *Reply) {
 // ofRedemptions revives the codes of archived redemptions. Those of the others are resident.
 func (rv *reviver) ofRedemptions(rollbacks []Rollback, r *Reply) bool {
 	for i := range rollbacks {
-		if f := journal.Encoded(rollbacks[i].Archived); len(f) > 0 && f.Kind() == KindRedeem {
-			rv.at(CodePlace{Slot: f.ID().Slot, Ordinal: f.Ordinal()}, r)
+		if f := journal.Encoded(rollbacks[i].Archived); len(f) > 0 && f.Kind() == journal.KindRedeem {
+			rv.at(journal.CodePlace{Slot: f.ID().Slot, Ordinal: f.Ordinal()}, r)
 		}
 	}
 
@@ -84,7 +84,7 @@ func (rv *reviver) ofRedemptions(rollbacks []Rollback, r *Reply) bool {
 
 // withTexts revives the newest code with the text of each new one. The proposer has searched for them,
 // so only later batches can hold any.
-func (rv *reviver) withTexts(project uint32, rules coupon.CodeRules, codes []NewCode, r *Reply) bool {
+func (rv *reviver) withTexts(project uint32, rules coupon.CodeRules, codes []tables.NewCode, r *Reply) bool {
 	for i := 0; i < len(codes) && rv.isNeeded(); i++ {
 		if n := &codes[i]; rv.codes.ChainSeq(n.Hash.Slot()) > rv.searchedUpTo {
 			rv.withText(project, rules, n, r)
@@ -94,7 +94,7 @@ func (rv *reviver) withTexts(project uint32, rules coupon.CodeRules, codes []New
 	return r.Outcome == coupon.OK
 }
 
-func (rv *reviver) withText(project uint32, rules coupon.CodeRules, n *NewCode, r *Reply) {
+func (rv *reviver) withText(project uint32, rules coupon.CodeRules, n *tables.NewCode, r *Reply) {
 	folded, err := rules.AppendFolded(rv.text.Folded[:0], n.Issued)
 	if err != nil {
 		return // issuer.findCode reports it

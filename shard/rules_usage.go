@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -15,10 +16,12 @@ type usageRules struct {
 	uses         *tables.Uses
 }
 
-func placeOf(v *CodeView) CodePlace { return CodePlace{Slot: v.Slot, Ordinal: v.Ordinal} }
+func placeOf(v *tables.CodeView) journal.CodePlace {
+	return journal.CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}
+}
 
 // addCustomerUses adds the customer's uses to v, and sets Holder to customer if the two are merged.
-func (ur *usageRules) addCustomerUses(v *CodeView, customer coupon.ID) {
+func (ur *usageRules) addCustomerUses(v *tables.CodeView, customer coupon.ID) {
 	if customer == (coupon.ID{}) {
 		return
 	}
@@ -38,7 +41,7 @@ func (ur *usageRules) addCustomerUses(v *CodeView, customer coupon.ID) {
 }
 
 // addRetiredUses completes addCustomerUses for a retired code.
-func (ur *usageRules) addRetiredUses(v *CodeView, code tables.Code, customers []coupon.ID) {
+func (ur *usageRules) addRetiredUses(v *tables.CodeView, code tables.Code, customers []coupon.ID) {
 	if v.PerCustomer == 0 {
 		return
 	}
@@ -53,7 +56,7 @@ func (ur *usageRules) addRetiredUses(v *CodeView, code tables.Code, customers []
 }
 
 // addGuestUses counts guests as if they were merged into customer.
-func (ur *usageRules) addGuestUses(v *CodeView, customer coupon.ID, guests []coupon.ID) {
+func (ur *usageRules) addGuestUses(v *tables.CodeView, customer coupon.ID, guests []coupon.ID) {
 	for _, guest := range guests {
 		ur.addCustomerUses(v, guest)
 
@@ -64,7 +67,7 @@ func (ur *usageRules) addGuestUses(v *CodeView, customer coupon.ID, guests []cou
 }
 
 // addReserved adds reservation totals to v. own is the caller's reservation, or nil.
-func (ur *usageRules) addReserved(v *CodeView, customer coupon.ID, own *tables.Reservation) {
+func (ur *usageRules) addReserved(v *tables.CodeView, customer coupon.ID, own *tables.Reservation) {
 	if ur.reservations.Len() == 0 {
 		return
 	}

@@ -24,7 +24,7 @@ func (ur *usageRules) enrolledID(meter coupon.Hash, customer coupon.ID) (coupon.
 
 // hasPlace reports whether t limits customers and already counts this one, who then sees it as unused.
 func (ur *usageRules) hasPlace(t *Take, customer coupon.ID) (found bool) {
-	if t.Measure == MeasureCustomers {
+	if t.Measure == journal.MeasureCustomers {
 		_, found = ur.enrolledID(t.Meter, customer)
 	}
 
@@ -34,7 +34,7 @@ func (ur *usageRules) hasPlace(t *Take, customer coupon.ID) (found bool) {
 // enrollment resolves a take whose measure enrolls.
 func (ur *usageRules) enrollment(t *Take, campaign uint32, customer coupon.ID) journal.Usage {
 	u := journal.Usage{Meter: t.meterOf(campaign, customer), Measure: t.Measure}
-	if t.Measure == MeasureCustomers {
+	if t.Measure == journal.MeasureCustomers {
 		id, _ := ur.enrolledID(u.Meter, customer)
 		u.Customer = codec.PackID(id)
 	}
@@ -47,9 +47,9 @@ func (ur *usageRules) enroll(u journal.Usage, at, until int64) {
 	refs, used := refCountMeter(u.Meter, codec.UnpackID(u.Customer)), ur.meters.Used(u.Meter)
 
 	switch {
-	case u.Measure == MeasureCustomers && ur.meters.Used(refs) == 0:
+	case u.Measure == journal.MeasureCustomers && ur.meters.Used(refs) == 0:
 		ur.meters.Charge(u.Meter, 1, until)
-	case u.Measure == MeasureDuration && (used == 0 || at < used):
+	case u.Measure == journal.MeasureDuration && (used == 0 || at < used):
 		ur.meters.Charge(u.Meter, at-used, until)
 	}
 
@@ -59,7 +59,7 @@ func (ur *usageRules) enroll(u journal.Usage, at, until int64) {
 // unenroll reverses enroll.
 func (ur *usageRules) unenroll(u journal.Usage) {
 	switch last := ur.releaseShare(u.Meter, codec.UnpackID(u.Customer)); {
-	case last && u.Measure == MeasureCustomers:
+	case last && u.Measure == journal.MeasureCustomers:
 		ur.meters.Charge(u.Meter, -1, 0)
 	case last:
 		ur.meters.Charge(u.Meter, -ur.meters.Used(u.Meter), 0)
@@ -68,7 +68,7 @@ func (ur *usageRules) unenroll(u journal.Usage) {
 
 // usedAt returns the time of a use, which is before now for a dated import.
 func (p *Part) usedAt(now int64) int64 {
-	rec := Record{Details: p.Details}
+	rec := journal.Record{Details: p.Details}
 	if at, ok := rec.PastSince(); ok {
 		return at
 	}

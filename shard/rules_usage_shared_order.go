@@ -2,6 +2,7 @@ package shard
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 )
 
@@ -18,7 +19,7 @@ func (o *redemption) isShared(part, take int) bool {
 	own := o.Parts[part].Takes
 	t := &own[take]
 
-	if t.Measure != MeasureOrder || t.IsAmong(own[:take]) {
+	if t.Measure != journal.MeasureOrder || t.IsAmong(own[:take]) {
 		return false
 	}
 

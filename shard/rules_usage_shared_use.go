@@ -29,7 +29,7 @@ type sharedMeter struct {
 
 // sharedUseRefs names the reference count, which is in the slot of the parent record.
 func sharedUseRefs(campaign uint32, parent coupon.ID) coupon.Hash {
-	return refCountMeter(journal.CampaignMeter(campaign, MeasureUses), parent).In(parent.Slot)
+	return refCountMeter(journal.CampaignMeter(campaign, journal.MeasureUses), parent).In(parent.Slot)
 }
 
 // sharedUseOf returns nil if a part has a use of its own.
@@ -175,8 +175,8 @@ func (ur *usageRules) countSharedUsesOnce(o *redemption) {
 }
 
 // leaveSharedUse ends a redemption's part in a use, and reports whether others still have it.
-func (ur *usageRules) leaveSharedUse(red *Record) (remains bool) {
-	if red.Flags&RecordChild == 0 || !red.SharesUse() {
+func (ur *usageRules) leaveSharedUse(red *journal.Record) (remains bool) {
+	if red.Flags&journal.RecordChild == 0 || !red.SharesUse() {
 		return false
 	}
 

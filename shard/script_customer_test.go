@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Lines about customers. Further names stand behind also=, joined by "+"; an upper-case
@@ -14,18 +16,18 @@ import (
 //	customer ann also=@ann+ANN-2
 //	change ann merge=guest+other accounts
 
-func (sc *script) names(a args) (names []Name) {
+func (sc *script) names(a args) (names []tables.Name) {
 	for name := range strings.SplitSeq(a.opts["also"], "+") {
-		kind := NamePhone
+		kind := tables.NamePhone
 		switch {
 		case name == "":
 			continue
 		case name[0] == '@':
-			kind = NameEmail
+			kind = tables.NameEmail
 		case strings.ToUpper(name) == name:
-			kind = NameSource
+			kind = tables.NameSource
 		}
-		names = append(names, Name{Hash: sc.source(name), Kind: kind})
+		names = append(names, tables.Name{Hash: sc.source(name), Kind: kind})
 	}
 	return names
 }
@@ -47,7 +49,7 @@ func (sc *script) customerLine(verb string, a args) string {
 		if !a.has("profile") {
 			a.opts["profile"] = ""
 		}
-		out := sc.send(AppendCustomer(sc.head(KindCustomer, sc.source(name).Slot(), a), sc.newCustomer(name, a)), name)
+		out := sc.send(AppendCustomer(sc.head(journal.KindCustomer, sc.source(name).Slot(), a), sc.newCustomer(name, a)), name)
 		if id := sc.named[name].ID; id != (coupon.ID{}) {
 			sc.customers[name] = id
 		}
@@ -58,14 +60,14 @@ func (sc *script) customerLine(verb string, a args) string {
 	for other := range strings.SplitSeq(a.opts["merge"], "+") {
 		if id, ok := sc.customers[other]; ok {
 			row := sc.s.tables.Customers.ByID(id)
-			m := Merged{ID: id, Version: 1}
+			m := journal.Merged{ID: id, Version: 1}
 			if row.Exists() {
 				m.Version = row.Version() - uint32(a.num("behind", 0))
 			}
 			q.Merged = append(q.Merged, m)
 		}
 	}
-	return sc.send(AppendCustomer(sc.head(KindCustomer, q.ID.Slot, a), &q), "")
+	return sc.send(AppendCustomer(sc.head(journal.KindCustomer, q.ID.Slot, a), &q), "")
 }
 
 // namedLine says who has a name, by the names of the script's customers.
@@ -74,7 +76,7 @@ func (sc *script) namedLine(a args) string {
 	if known.ID == (coupon.ID{}) {
 		return "nobody"
 	}
-	var v CustomerView
+	var v tables.CustomerView
 	if !sc.s.Customer(1, known.ID, &v) {
 		return "somebody of another project"
 	}

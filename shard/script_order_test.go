@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Lines about orders. A code of an order is one word: its text, and behind commas what
@@ -62,8 +64,8 @@ func (sc *script) part(word string) (p Part) {
 
 func (sc *script) take(word string) Take {
 	w := strings.Split(word, "/")
-	t := Take{Limit: sc.number(w[2]), Until: AlwaysUntil}
-	t.Measure = map[string]Measure{"uses": MeasureUses, "discount": MeasureDiscount, "credits": MeasureCredits, "order": MeasureOrder}[w[0]]
+	t := Take{Limit: sc.number(w[2]), Until: tables.AlwaysUntil}
+	t.Measure = map[string]journal.Measure{"uses": journal.MeasureUses, "discount": journal.MeasureDiscount, "credits": journal.MeasureCredits, "order": journal.MeasureOrder}[w[0]]
 	for scope, name := range scopeNames {
 		if name == w[1] {
 			t.Scope = Scope(scope)
@@ -96,7 +98,7 @@ func (sc *script) orderLine(a args) string {
 	if first := a.opts["first"]; first != "" {
 		slot, q.Anchor, _ = sc.place(first)
 	}
-	out := sc.send(AppendOrder(sc.head(KindOrder, slot, a), &q), a.opts["as"])
+	out := sc.send(AppendOrder(sc.head(journal.KindOrder, slot, a), &q), a.opts["as"])
 	if name := a.opts["create"]; name != "" {
 		if id, ok := sc.s.CustomerBySource(sc.source(name)); ok {
 			sc.customers[name] = id
@@ -112,37 +114,37 @@ func (sc *script) releaseLine(a args) string {
 		q.OneCode = true
 		slot, q.Ordinal, _ = sc.place(a.names[1])
 	}
-	return sc.send(AppendRelease(sc.head(KindRelease, slot, a), &q), "")
+	return sc.send(AppendRelease(sc.head(journal.KindRelease, slot, a), &q), "")
 }
 
 func (sc *script) orderRollbackLine(a args) string {
 	parent := sc.named[a.names[0]]
 	q := Reversal{Parent: parent.ID, Project: uint32(a.num("project", 1))}
-	var rec Record
+	var rec journal.Record
 	if !sc.s.Event(parent.ID, &rec) {
 		sc.t.Fatalf("no record of %s", a.names[0])
 	}
-	for _, id := range Children(nil, &rec) {
+	for _, id := range journal.Children(nil, &rec) {
 		q.Children = append(q.Children, Rollback{Redemption: id, Project: q.Project, Amount: a.num("amount", RollbackAll)})
 	}
 	q.Children = q.Children[:len(q.Children)-int(a.num("less", 0))]
-	return sc.send(AppendReversal(sc.head(KindOrderRollback, parent.Slot, a), &q), a.opts["as"])
+	return sc.send(AppendReversal(sc.head(journal.KindOrderRollback, parent.Slot, a), &q), a.opts["as"])
 }
 
 // returnLine sends goods of an order back, with what each code took for them: return o 5 0.
 func (sc *script) returnLine(a args) string {
 	sale := sc.named[a.names[0]]
 	q := Reversal{Parent: sale.ID, Project: uint32(a.num("project", 1)), Goods: true}
-	var rec, newest Record
+	var rec, newest journal.Record
 	if !sc.s.Event(sale.ID, &rec) {
 		sc.t.Fatalf("no record of %s", a.names[0])
 	}
-	if sc.s.NewestReversal(KindReturn, sale.ID, &newest) {
+	if sc.s.NewestReversal(journal.KindReturn, sale.ID, &newest) {
 		q.Before = newest.Seq
 	}
 	q.Before = uint64(a.num("before", int64(q.Before)))
-	children := Children(nil, &rec)
-	if rec.Kind == KindRedeem {
+	children := journal.Children(nil, &rec)
+	if rec.Kind == journal.KindRedeem {
 		children = []coupon.ID{sale.ID}
 	}
 	if with := a.opts["with"]; with != "" { // redeemed by another request
@@ -151,18 +153,18 @@ func (sc *script) returnLine(a args) string {
 	for i, id := range children {
 		q.Children = append(q.Children, Rollback{Redemption: id, Project: q.Project, Amount: sc.number(a.names[i+1])})
 	}
-	return sc.send(AppendReversal(sc.head(KindReturn, sale.Slot, a), &q), a.opts["as"])
+	return sc.send(AppendReversal(sc.head(journal.KindReturn, sale.Slot, a), &q), a.opts["as"])
 }
 
 // children gives names to the redemptions of an order, so that later lines can roll one
 // back: order a b as=o; children o o1 o2.
 func (sc *script) childrenLine(a args) string {
-	var rec, child Record
+	var rec, child journal.Record
 	if !sc.s.Event(sc.named[a.names[0]].ID, &rec) {
 		return "nothing"
 	}
 	var out []string
-	for i, id := range Children(nil, &rec) {
+	for i, id := range journal.Children(nil, &rec) {
 		if !sc.s.Event(id, &child) {
 			sc.t.Fatalf("redemption %v of an order is missing", id)
 		}

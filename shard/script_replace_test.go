@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // replaceLine has an order redeem anew, in the place of redemptions that have names:
@@ -15,16 +17,16 @@ import (
 func (sc *script) replaceLine(a args) string {
 	number := a.names[0]
 	slot := sc.hash(number).Slot()
-	q := Replace{BackUntil: sc.now + a.num("window", 10_000), Order: Order{Project: 1, Currency: 978, Amount: a.num("amount", 1000), Anchor: NoCode,
-		Name: NameOf(sc.hash(number)), Customer: sc.customers[a.opts["customer"]], Details: AppendDetail(nil, TagOrderSource, []byte(number))}}
+	q := Replace{BackUntil: sc.now + a.num("window", 10_000), Order: Order{Project: 1, Currency: 978, Amount: a.num("amount", 1000), Anchor: journal.NoCode,
+		Name: NameOf(sc.hash(number)), Customer: sc.customers[a.opts["customer"]], Details: journal.AppendDetail(nil, journal.TagOrderSource, []byte(number))}}
 	for _, word := range a.names[1:] {
 		p := sc.part(word)
 		among := func(list string) bool {
 			return strings.Contains("+"+a.opts[list]+"+", "+"+strings.Split(word, ",")[0]+"+")
 		}
-		p.Keeps, p.Details = among("keeps") || among("past"), AppendDetail(nil, TagOrderSource, []byte(number))
+		p.Keeps, p.Details = among("keeps") || among("past"), journal.AppendDetail(nil, journal.TagOrderSource, []byte(number))
 		if among("past") {
-			p.Details = AppendPast(p.Details, 0)
+			p.Details = journal.AppendPast(p.Details, 0)
 		}
 		q.Order.Parts = append(q.Order.Parts, p)
 	}
@@ -34,15 +36,15 @@ func (sc *script) replaceLine(a args) string {
 	if a.has("sale") {
 		q.Sale, q.SaleSlot = &Sale{Project: 1, Currency: 978, Amount: a.num("sale", 0), Details: q.Order.Details}, slot
 	}
-	h := Header{Kind: KindReplace, Slot: slot, Epoch: 1, NotAfter: sc.now + 10_000, CatalogIndex: 100, ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil,
+	h := Header{Kind: journal.KindReplace, Slot: slot, Epoch: 1, NotAfter: sc.now + 10_000, CatalogIndex: 100, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil,
 		Key: sc.key(a.opts["key"]), FingerprintVersion: 1, Fingerprint: uint64(a.num("request", 1)), Seen: uint64(a.num("seen", int64(sc.s.LastSeq())))}
 	return sc.send(AppendReplace(AppendHeader(nil, &h), &q), a.opts["as"])
 }
 
 // replacedLine says what became of a redemption when its order redeemed anew, and gives a name to the one that goes on.
 func (sc *script) replacedLine(a args) string {
-	var back, next Record
-	if !sc.s.NewestReversal(KindRollback, sc.named[a.names[0]].ID, &back) {
+	var back, next journal.Record
+	if !sc.s.NewestReversal(journal.KindRollback, sc.named[a.names[0]].ID, &back) {
 		return "stands"
 	}
 	by, ok := back.Replaced()

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the answers of the scripts in testdata anew; read them as a diff")
@@ -51,7 +53,7 @@ type script struct {
 	*world
 	named     map[string]Reply
 	customers map[string]coupon.ID
-	snapshot  *Snapshot
+	snapshot  *tables.Snapshot
 }
 
 func runScript(t *testing.T, text string) string {
@@ -165,7 +167,7 @@ func (sc *script) restore() string {
 }
 
 func (sc *script) lookup(a args) string {
-	q := Query{Project: 1, Rules: testRules, Hash: sc.hash(a.names[0]), Kind: KindRedeem, Key: sc.key(a.opts["key"])}
+	q := Query{Project: 1, Rules: testRules, Hash: sc.hash(a.names[0]), Kind: journal.KindRedeem, Key: sc.key(a.opts["key"])}
 	q.Customer, q.Session = sc.customers[a.opts["customer"]], sc.key(a.opts["session"])
 	if a.has("clock") {
 		q.Clock = sc.now

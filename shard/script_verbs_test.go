@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 func (sc *script) key(name string) coupon.Hash {
@@ -16,9 +18,9 @@ func (sc *script) key(name string) coupon.Hash {
 
 // head makes the header of a command: in time, evaluated at 100, always valid,
 // unless the line says otherwise.
-func (sc *script) head(kind Kind, slot uint16, a args) []byte {
+func (sc *script) head(kind journal.Kind, slot uint16, a args) []byte {
 	h := Header{Kind: kind, Slot: slot, Epoch: uint32(a.num("epoch", 1)), NotAfter: sc.now + a.num("not-after", 10_000),
-		CatalogIndex: uint64(a.num("at", 100)), ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil,
+		CatalogIndex: uint64(a.num("at", 100)), ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil,
 		Key: sc.key(a.opts["key"]), FingerprintVersion: 1, Fingerprint: uint64(a.num("request", 1))}
 	h.AfterBarrier = a.has("after-barrier")
 	h.HistoryMayGrow = a.has("may-grow")
@@ -96,27 +98,27 @@ func (sc *script) source(name string) coupon.Hash {
 func (sc *script) command(verb string, a args) string {
 	switch verb {
 	case "campaign":
-		c := Campaign{Ordinal: uint32(a.num("n", 1)), Project: 1, CreatedIndex: uint64(a.num("created", 5)), Limit: a.num("limit", 1),
+		c := tables.Campaign{Ordinal: uint32(a.num("n", 1)), Project: 1, CreatedIndex: uint64(a.num("created", 5)), Limit: a.num("limit", 1),
 			PerCustomer: a.num("per", 0), Gift: a.num("gift", 0), IsGift: a.has("gift"), Ended: a.has("ended")}
 		if c.IsGift {
 			c.Currency = 978
 		}
-		return sc.send(AppendCampaign(sc.head(KindCampaign, 0, a), &c), "")
+		return sc.send(AppendCampaign(sc.head(journal.KindCampaign, 0, a), &c), "")
 	case "create":
 		h := sc.hash(a.names[0])
-		return sc.send(AppendCreate(sc.head(KindCreate, h.Slot(), a), &Create{Project: 1, Campaign: uint32(a.num("campaign", 0)),
-			Rules: testRules, Code: NewCode{Hash: h, Issued: []byte(a.names[0]), Spec: sc.spec(a)}}), "")
+		return sc.send(AppendCreate(sc.head(journal.KindCreate, h.Slot(), a), &Create{Project: 1, Campaign: uint32(a.num("campaign", 0)),
+			Rules: testRules, Code: tables.NewCode{Hash: h, Issued: []byte(a.names[0]), Spec: sc.spec(a)}}), "")
 	case "import":
 		q := Import{Project: 1, Campaign: uint32(a.num("campaign", 0)), Rules: testRules, Job: uint64(a.num("job", 1)), Chunk: uint32(a.num("chunk", 1))}
 		for _, code := range a.names {
-			q.Codes = append(q.Codes, NewCode{Hash: sc.hash(code), Issued: []byte(code), Spec: sc.spec(a)})
+			q.Codes = append(q.Codes, tables.NewCode{Hash: sc.hash(code), Issued: []byte(code), Spec: sc.spec(a)})
 		}
-		return sc.send(AppendImport(sc.head(KindImport, 0, a), &q), "")
+		return sc.send(AppendImport(sc.head(journal.KindImport, 0, a), &q), "")
 	case "redeem":
 		return sc.redeemLine(a)
 	case "rollback":
 		red := sc.named[a.names[0]]
-		return sc.send(AppendRollback(sc.head(KindRollback, red.Slot, a),
+		return sc.send(AppendRollback(sc.head(journal.KindRollback, red.Slot, a),
 			&Rollback{Redemption: red.ID, Project: uint32(a.num("project", 1)), Amount: a.num("amount", RollbackAll)}), "")
 	case "order":
 		return sc.orderLine(a)
@@ -135,7 +137,7 @@ func (sc *script) command(verb string, a args) string {
 	case "return":
 		return sc.returnLine(a)
 	case "archive":
-		return sc.send(AppendArchive(sc.head(KindArchive, 0, a), &Archive{Seq: uint64(sc.number(a.names[0]))}), "")
+		return sc.send(AppendArchive(sc.head(journal.KindArchive, 0, a), &Archive{Seq: uint64(sc.number(a.names[0]))}), "")
 	case "fence":
 		q := Fence{Scope: FenceCampaign, Ordinal: uint32(a.num("campaign", 0)), Index: uint64(a.num("index", 0))}
 		if q.Terms = a.has("limit"); q.Terms {
@@ -147,7 +149,7 @@ func (sc *script) command(verb string, a args) string {
 		if a.has("soft") {
 			q.Scope = FenceSoft
 		}
-		return sc.send(AppendFence(sc.head(KindFence, 0, a), &q), "")
+		return sc.send(AppendFence(sc.head(journal.KindFence, 0, a), &q), "")
 	case "customer", "change":
 		return sc.customerLine(verb, a)
 	case "named":
@@ -156,7 +158,7 @@ func (sc *script) command(verb string, a args) string {
 		return sc.saleLine(a)
 	case "forget":
 		id := sc.customers[a.names[0]]
-		return sc.send(AppendForget(sc.head(KindForget, id.Slot, a), &Forget{uint32(a.num("project", 1)), id}), "")
+		return sc.send(AppendForget(sc.head(journal.KindForget, id.Slot, a), &Forget{uint32(a.num("project", 1)), id}), "")
 	}
 	return sc.change(verb, a)
 }
@@ -166,24 +168,24 @@ func (sc *script) change(verb string, a args) string {
 	project := uint32(a.num("project", 1))
 	switch verb {
 	case "enable", "disable":
-		return sc.send(AppendEnable(sc.head(KindEnable, slot, a), &Enable{ordinal, project, verb == "enable"}), "")
+		return sc.send(AppendEnable(sc.head(journal.KindEnable, slot, a), &Enable{ordinal, project, verb == "enable"}), "")
 	case "delete":
-		return sc.send(AppendDelete(sc.head(KindDelete, slot, a), &Delete{ordinal, project, a.has("untouched")}), "")
+		return sc.send(AppendDelete(sc.head(journal.KindDelete, slot, a), &Delete{ordinal, project, a.has("untouched")}), "")
 	case "balance":
-		return sc.send(AppendBalance(sc.head(KindBalance, slot, a), &Balance{ordinal, project, a.num("add", 0), earnedBy(a), sc.end(a), 0}), "")
+		return sc.send(AppendBalance(sc.head(journal.KindBalance, slot, a), &Balance{ordinal, project, a.num("add", 0), earnedBy(a), sc.end(a), 0}), "")
 	case "expire":
-		return sc.send(AppendExpire(sc.head(KindExpire, slot, a), &Expire{ordinal}), "")
+		return sc.send(AppendExpire(sc.head(journal.KindExpire, slot, a), &Expire{ordinal}), "")
 	case "update":
 		q := Update{Ordinal: ordinal, Project: project, Set: sc.spec(a)}
-		for name, bit := range map[string]SpecMask{"from": SpecFrom, "until": SpecUntil, "holder": SpecHolder} {
+		for name, bit := range map[string]tables.SpecMask{"from": tables.SpecFrom, "until": tables.SpecUntil, "holder": tables.SpecHolder} {
 			if a.has("clear-" + name) {
 				q.Clear |= bit
 			}
 		}
-		if q.Terms = q.Set.Mask&Terms != 0; q.Terms { // made for the code as it is, or was when it was changed so many ms ago
+		if q.Terms = q.Set.Mask&tables.Terms != 0; q.Terms { // made for the code as it is, or was when it was changed so many ms ago
 			q.Seen = sc.look(a.names[0]).View.Updated - a.num("older", 0)
 		}
-		return sc.send(AppendUpdate(sc.head(KindUpdate, slot, a), &q), "")
+		return sc.send(AppendUpdate(sc.head(journal.KindUpdate, slot, a), &q), "")
 	}
 	sc.t.Fatalf("verb %q", verb)
 	return ""
@@ -194,18 +196,18 @@ func earnedBy(a args) []byte {
 	if !a.has("earned") {
 		return nil
 	}
-	return AppendEarned(nil, &Earned{Rule: uint32(a.num("earned", 1))})
+	return journal.AppendEarned(nil, &journal.Earned{Rule: uint32(a.num("earned", 1))})
 }
 
 // pendingLine adds pending points, or changes those that a line before has named.
 func (sc *script) pendingLine(a args) string {
 	slot, ordinal, _ := sc.place(a.names[0])
 	q := ChangePending{Ordinal: ordinal, Project: 1, ID: sc.named[a.opts["of"]].ID, Amount: a.num("add", 0), Until: sc.end(a), Now: a.has("now"),
-		Details: AppendDetail(nil, TagReason, []byte("an order"))}
+		Details: journal.AppendDetail(nil, journal.TagReason, []byte("an order"))}
 	if a.has("from") {
 		q.From = sc.now + a.num("from", 0)
 	}
-	return sc.send(AppendChangePending(sc.head(KindPending, slot, a), &q), a.opts["as"])
+	return sc.send(AppendChangePending(sc.head(journal.KindPending, slot, a), &q), a.opts["as"])
 }
 
 // end is when the points of a line end, from now on; 0: never.
@@ -222,12 +224,12 @@ func (sc *script) redeemLine(a args) string {
 		Currency: uint16(a.num("currency", 0)), Order: a.num("order", 1000), Applied: a.num("applied", 0),
 		GiftMax: a.num("credits", 0), GiftAsked: a.num("asked", 0), Customer: sc.customers[a.opts["customer"]]}
 	if number := a.opts["shop"]; number != "" {
-		q.Details = AppendDetail(nil, TagOrderSource, []byte(number))
+		q.Details = journal.AppendDetail(nil, journal.TagOrderSource, []byte(number))
 	}
 	if name := a.opts["create"]; name != "" {
 		q.NewCustomer = sc.newCustomer(name, a)
 	}
-	out := sc.send(AppendRedeem(sc.head(KindRedeem, slot, a), &q), a.opts["as"])
+	out := sc.send(AppendRedeem(sc.head(journal.KindRedeem, slot, a), &q), a.opts["as"])
 	if name := a.opts["create"]; name != "" {
 		if id, ok := sc.s.CustomerBySource(sc.source(name)); ok {
 			sc.customers[name] = id
@@ -237,47 +239,47 @@ func (sc *script) redeemLine(a args) string {
 }
 
 // spec reads what a line says of a code. Times are relative to now.
-func (sc *script) spec(a args) Spec {
-	var sp Spec
-	set := func(bit SpecMask, name string) bool {
+func (sc *script) spec(a args) tables.Spec {
+	var sp tables.Spec
+	set := func(bit tables.SpecMask, name string) bool {
 		if a.has(name) {
 			sp.Mask |= bit
 		}
 		return a.has(name)
 	}
-	if set(SpecLimit, "limit") {
+	if set(tables.SpecLimit, "limit") {
 		sp.Limit = a.num("limit", 0)
 	}
-	if set(SpecPerCustomer, "per") {
+	if set(tables.SpecPerCustomer, "per") {
 		sp.PerCustomer = a.num("per", 0)
 	}
-	if set(SpecGift, "gift") {
+	if set(tables.SpecGift, "gift") {
 		sp.Gift, sp.Currency = a.num("gift", 0), 978
 	}
-	if set(SpecGift, "points") {
+	if set(tables.SpecGift, "points") {
 		sp.Gift, sp.Currency = a.num("points", 0), 1000
 	}
-	if set(SpecFrom, "from") {
+	if set(tables.SpecFrom, "from") {
 		sp.From = sc.now + a.num("from", 0)
 	}
-	if set(SpecUntil, "until") {
+	if set(tables.SpecUntil, "until") {
 		sp.Until = sc.now + a.num("until", 0)
 	}
-	if set(SpecHolder, "holder") {
+	if set(tables.SpecHolder, "holder") {
 		sp.Holder = sc.customers[a.opts["holder"]]
 	}
-	if set(SpecDiscount, "discount") {
+	if set(tables.SpecDiscount, "discount") {
 		sp.Discount = bytes.Clone([]byte(a.opts["discount"]))
 	}
-	if set(SpecMetadata, "metadata") {
+	if set(tables.SpecMetadata, "metadata") {
 		sp.Metadata = bytes.Clone([]byte(a.opts["metadata"]))
 	}
-	set(SpecDisabled, "disabled")
-	if set(SpecOpening, "used") {
-		sp.Opening = &Opening{Uses: a.num("used", 0), Balance: a.num("left", 0)}
+	set(tables.SpecDisabled, "disabled")
+	if set(tables.SpecOpening, "used") {
+		sp.Opening = &tables.Opening{Uses: a.num("used", 0), Balance: a.num("left", 0)}
 		for name := range strings.SplitSeq(a.opts["by"], "+") {
 			if id := sc.customers[name]; id != (coupon.ID{}) {
-				sp.Opening.By = append(sp.Opening.By, CustomerUses{Customer: id, Uses: 1})
+				sp.Opening.By = append(sp.Opening.By, tables.CustomerUses{Customer: id, Uses: 1})
 			}
 		}
 	}

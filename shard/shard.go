@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -18,12 +19,12 @@ type Config struct {
 	// change it.
 	BudgetBytes int64
 	// BloomFilter, if non-nil, receives every code before its creation is acknowledged.
-	BloomFilter BloomFilter
+	BloomFilter tables.BloomFilter
 	// Shards is the node-local number of arenas, rounded down to a power of two; 0 selects the
 	// default.
 	Shards int
 	// History stores archived records. It may be nil only in tests or if nothing is archived.
-	History History
+	History tables.History
 }
 
 // DefaultBudgetBytes leaves half of a 24 GiB machine to snapshots, the log and the
@@ -46,7 +47,7 @@ type Shard struct {
 
 // New returns an empty shard. Close frees its memory.
 func New(cfg Config) *Shard {
-	cfg.BudgetBytes = min(cmp.Or(cfg.BudgetBytes, DefaultBudgetBytes), BudgetBytesMax)
+	cfg.BudgetBytes = min(cmp.Or(cfg.BudgetBytes, DefaultBudgetBytes), tables.BudgetBytesMax)
 
 	slots := tables.SlotRange{First: cfg.First, Last: cfg.Last, Epoch: cfg.Epoch}
 	t := tables.New(tables.Config{
@@ -81,7 +82,7 @@ func (s *Shard) CloseWhenUnreachable() { s.tables.CloseWhenUnreachable() }
 // the process must stop.
 func (s *Shard) Apply(stamp int64, commands [][]byte, replies []Reply) error {
 	if stamp > tables.StampMax {
-		return fmt.Errorf("stamp %d: %w", stamp, ErrFormat)
+		return fmt.Errorf("stamp %d: %w", stamp, codec.ErrFormat)
 	}
 
 	s.tables.BeginEntry()
@@ -119,7 +120,7 @@ func (s *Shard) Apply(stamp int64, commands [][]byte, replies []Reply) error {
 // keep their remaining duration. Earlier decisions and stamps are unchanged; see Archive.Witness.
 func (s *Shard) TurnBack(to int64) error {
 	if to < 0 {
-		return fmt.Errorf("time %d: %w", to, ErrFormat)
+		return fmt.Errorf("time %d: %w", to, codec.ErrFormat)
 	}
 
 	s.tables.BeginEntry()

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // world drives a shard the way the engine does, with fixed facts.
@@ -35,9 +37,9 @@ func (w *world) hash(code string) coupon.Hash {
 	return w.secret.Hash("proj", coupon.DomainCode, folded)
 }
 
-func (w *world) header(kind Kind, slot uint16, key string) []byte {
+func (w *world) header(kind journal.Kind, slot uint16, key string) []byte {
 	h := Header{Kind: kind, Slot: slot, Epoch: 1, NotAfter: w.now + 10_000, CatalogIndex: 100,
-		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Fingerprint: 7, Actor: 1}
 	if key != "" {
 		h.Key = w.secret.KeyHash([]byte(key))
 	}
@@ -54,18 +56,18 @@ func (w *world) apply(cmd []byte) Reply {
 	return replies[0]
 }
 
-func (w *world) campaign(c Campaign) {
+func (w *world) campaign(c tables.Campaign) {
 	w.t.Helper()
-	if r := w.apply(AppendCampaign(w.header(KindCampaign, 0, ""), &c)); r.Outcome != coupon.OK {
+	if r := w.apply(AppendCampaign(w.header(journal.KindCampaign, 0, ""), &c)); r.Outcome != coupon.OK {
 		w.t.Fatalf("campaign: %+v", r)
 	}
 }
 
-func (w *world) create(code string, campaign uint32, sp Spec) Reply {
+func (w *world) create(code string, campaign uint32, sp tables.Spec) Reply {
 	w.t.Helper()
 	h := w.hash(code)
-	return w.apply(AppendCreate(w.header(KindCreate, h.Slot(), ""),
-		&Create{Project: 1, Campaign: campaign, Rules: testRules, Code: NewCode{Hash: h, Issued: []byte(code), Spec: sp}}))
+	return w.apply(AppendCreate(w.header(journal.KindCreate, h.Slot(), ""),
+		&Create{Project: 1, Campaign: campaign, Rules: testRules, Code: tables.NewCode{Hash: h, Issued: []byte(code), Spec: sp}}))
 }
 
 func (w *world) redeem(code, key string, q Redeem) Reply {
@@ -75,7 +77,7 @@ func (w *world) redeem(code, key string, q Redeem) Reply {
 		return Reply{Outcome: coupon.NotFound}
 	}
 	q.Ordinal, q.Project, q.Campaign = l.View.Ordinal, 1, l.View.Campaign
-	return w.apply(AppendRedeem(w.header(KindRedeem, l.View.Slot, key), &q))
+	return w.apply(AppendRedeem(w.header(journal.KindRedeem, l.View.Slot, key), &q))
 }
 
 func (w *world) look(code string) *Look {
@@ -91,11 +93,11 @@ func (w *world) look(code string) *Look {
 // The shortest life of a coupon: issued, used once, refused, given back, used.
 func TestOneUse(t *testing.T) {
 	w := newWorld(t)
-	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 1})
-	if r := w.create("Summer-1", 1, Spec{}); r.Outcome != coupon.OK {
+	w.campaign(tables.Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 1})
+	if r := w.create("Summer-1", 1, tables.Spec{}); r.Outcome != coupon.OK {
 		t.Fatalf("create: %+v", r)
 	}
-	if r := w.create("SUMMER-1", 1, Spec{}); r.Outcome != coupon.DuplicateFound {
+	if r := w.create("SUMMER-1", 1, tables.Spec{}); r.Outcome != coupon.DuplicateFound {
 		t.Fatalf("same code in other letters: %+v", r)
 	}
 	first := w.redeem("summer-1", "k1", Redeem{Order: 1000, Applied: 100})
@@ -108,11 +110,11 @@ func TestOneUse(t *testing.T) {
 	if r := w.redeem("summer-1", "k2", Redeem{Order: 1000, Applied: 100}); r.Outcome != coupon.QuantityExceeded {
 		t.Fatalf("second use: %+v", r)
 	}
-	back := w.apply(AppendRollback(w.header(KindRollback, first.Slot, "rb"), &Rollback{Redemption: first.ID, Project: 1, Amount: RollbackAll}))
+	back := w.apply(AppendRollback(w.header(journal.KindRollback, first.Slot, "rb"), &Rollback{Redemption: first.ID, Project: 1, Amount: RollbackAll}))
 	if back.Outcome != coupon.OK || back.Uses != 0 {
 		t.Fatalf("rollback: %+v", back)
 	}
-	if r := w.apply(AppendRollback(w.header(KindRollback, first.Slot, "rb2"), &Rollback{Redemption: first.ID, Project: 1, Amount: RollbackAll})); r.Outcome != coupon.AlreadyRolledBack {
+	if r := w.apply(AppendRollback(w.header(journal.KindRollback, first.Slot, "rb2"), &Rollback{Redemption: first.ID, Project: 1, Amount: RollbackAll})); r.Outcome != coupon.AlreadyRolledBack {
 		t.Fatalf("second rollback: %+v", r)
 	}
 	if r := w.redeem("summer-1", "k2", Redeem{Order: 1000, Applied: 100}); r.Outcome != coupon.OK || r.Replayed {

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // constants of the log's format, as they stand in the source.
@@ -41,7 +43,7 @@ func TestFormatAdditionsAreVersioned(t *testing.T) {
 		fieldsOf(names, reflect.TypeOf(c.body).Elem())
 	}
 	fieldsOf(names, reflect.TypeFor[Header]())
-	fieldsOf(names, reflect.TypeFor[Record]())
+	fieldsOf(names, reflect.TypeFor[journal.Record]())
 	for _, known := range []string{"KindPending", "TagCard", "FlagPast", "RecordTakes", "Spec.Gift", "Order.Parts", "Part.Takes", "Header.Seen"} {
 		if !names[known] {
 			t.Errorf("%s was not found in the source", known)
@@ -80,12 +82,12 @@ func fieldsOf(names map[string]bool, t reflect.Type) {
 
 // Without it: a new kind is committed while older nodes are left, and they stop.
 func TestNewKindsWaitForAllNodes(t *testing.T) {
-	f := func(kind Kind, want uint32) {
+	f := func(kind journal.Kind, want uint32) {
 		t.Helper()
 		if got := Since(AppendHeader(nil, &Header{Kind: kind})); got != want {
 			t.Errorf("%v needs version %d, want %d", kind, got, want)
 		}
 	}
-	f(KindTrimCreations, 0)
-	f(KindTrimCreations+1, 9)
+	f(journal.KindTrimCreations, 0)
+	f(journal.KindTrimCreations+1, 9)
 }

@@ -8,7 +8,7 @@ import (
 
 // Snapshot captures the current state. It runs on the Apply goroutine, does no I/O, and copies only
 // the lengths of 4,096 slots and the campaign and reservation pointers.
-func (s *Shard) Snapshot() (*Snapshot, error) { return s.tables.Snapshot(), nil }
+func (s *Shard) Snapshot() (*tables.Snapshot, error) { return s.tables.Snapshot(), nil }
 
 // Restore replaces the state with a snapshot. The caller verifies checksums; Restore checks
 // consistency, so that later commands cannot fail. After an error the shard must not be used.
@@ -30,7 +30,7 @@ type Log struct {
 
 // Join starts joining logs, which must cover all slots in order. Their states become unusable and
 // must be closed after the Joining. It needs 8 bytes per record, including archived ones.
-func Join(logs []Log, revise Revise) (*Joining, error) {
+func Join(logs []Log, revise tables.Revise) (*tables.Joining, error) {
 	joined := make([]tables.Log, len(logs))
 	for i, log := range logs {
 		joined[i] = tables.Log{State: log.State.tables, Archived: log.Archived}

@@ -1,6 +1,9 @@
 package shard
 
-import "github.com/scrip-engine/scrip/shard/tables"
+import (
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
+)
 
 // This file gives each family of rules the tables that it needs. No rule gets the Set, from which
 // views are opened, or the Shard.
@@ -75,49 +78,49 @@ func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 	keys.decideInner = d.decide
 
 	d.handlers = []handler{
-		KindRedeem:  redeemer.applyRedeem,
-		KindOrder:   redeemer.applyOrder,
-		KindReplace: redeemer.applyReplace,
-		KindPast:    redeemer.applyPast,
+		journal.KindRedeem:  redeemer.applyRedeem,
+		journal.KindOrder:   redeemer.applyOrder,
+		journal.KindReplace: redeemer.applyReplace,
+		journal.KindPast:    redeemer.applyPast,
 
-		KindRollback:      refunder.applyRollback,
-		KindOrderRollback: refunder.applyReversal,
-		KindReturn:        refunder.applyReversal,
+		journal.KindRollback:      refunder.applyRollback,
+		journal.KindOrderRollback: refunder.applyReversal,
+		journal.KindReturn:        refunder.applyReversal,
 
-		KindRelease:  sessions.applyRelease,
-		KindTakeOver: sessions.applyTakeOver,
+		journal.KindRelease:  sessions.applyRelease,
+		journal.KindTakeOver: sessions.applyTakeOver,
 
-		KindCreate:  issuer.applyCreate,
-		KindImport:  issuer.applyImport,
-		KindPublish: publisher.applyPublish,
+		journal.KindCreate:  issuer.applyCreate,
+		journal.KindImport:  issuer.applyImport,
+		journal.KindPublish: publisher.applyPublish,
 
-		KindEnable:   editor.applyEnable,
-		KindUpdate:   editor.applyUpdate,
-		KindDelete:   editor.applyDelete,
-		KindWithdraw: editor.applyWithdraw,
+		journal.KindEnable:   editor.applyEnable,
+		journal.KindUpdate:   editor.applyUpdate,
+		journal.KindDelete:   editor.applyDelete,
+		journal.KindWithdraw: editor.applyWithdraw,
 
-		KindBalance:  cards.applyBalance,
-		KindPending:  cards.applyPending,
-		KindExpire:   cards.applyExpire,
-		KindTransfer: cards.applyTransfer,
-		KindTryPIN:   cards.applyTryPIN,
+		journal.KindBalance:  cards.applyBalance,
+		journal.KindPending:  cards.applyPending,
+		journal.KindExpire:   cards.applyExpire,
+		journal.KindTransfer: cards.applyTransfer,
+		journal.KindTryPIN:   cards.applyTryPIN,
 
-		KindCustomer: profiles.applyCustomer,
-		KindForget:   profiles.applyForget,
+		journal.KindCustomer: profiles.applyCustomer,
+		journal.KindForget:   profiles.applyForget,
 
-		KindSale:      sales.applySale,
-		KindHappening: sales.applyHappening,
+		journal.KindSale:      sales.applySale,
+		journal.KindHappening: sales.applyHappening,
 
-		KindClaim:   keys.applyClaim,
-		KindMessage: keys.applyMessage,
+		journal.KindClaim:   keys.applyClaim,
+		journal.KindMessage: keys.applyMessage,
 
-		KindRetire:        retirer.applyRetire,
-		KindTrimCreations: retirer.applyTrimCreations,
+		journal.KindRetire:        retirer.applyRetire,
+		journal.KindTrimCreations: retirer.applyTrimCreations,
 
-		KindCampaign: admin.applyCampaign,
-		KindFence:    admin.applyFence,
-		KindSettings: admin.applySettings,
-		KindArchive:  admin.applyArchive,
+		journal.KindCampaign: admin.applyCampaign,
+		journal.KindFence:    admin.applyFence,
+		journal.KindSettings: admin.applySettings,
+		journal.KindArchive:  admin.applyArchive,
 	}
 
 	return d

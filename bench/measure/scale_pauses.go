@@ -10,7 +10,9 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 const (
@@ -89,16 +91,16 @@ func newFiller(seed uint64) *filler {
 	return &filler{
 		s:      shard.New(shard.Config{Last: coupon.Slots - 1, Epoch: 1}),
 		secret: coupon.NewSecret([32]byte{1}), codes: bench.NewCodes(seed),
-		header: shard.Header{Epoch: 1, NotAfter: 1, CatalogIndex: 1, ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil},
+		header: shard.Header{Epoch: 1, NotAfter: 1, CatalogIndex: 1, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil},
 		chunk: shard.Import{Project: pausesProject, Campaign: pausesCampaign, Rules: rules, Job: 1,
-			Codes: make([]shard.NewCode, coupon.ImportChunkCodesMax)},
+			Codes: make([]tables.NewCode, coupon.ImportChunkCodesMax)},
 	}
 }
 
 func (f *filler) open() error {
-	f.header.Kind = shard.KindCampaign
-	f.cmd = shard.AppendCampaign(shard.AppendHeader(nil, &f.header), &shard.Campaign{Ordinal: pausesCampaign, Project: pausesProject, Limit: 1})
-	f.header.Kind = shard.KindImport
+	f.header.Kind = journal.KindCampaign
+	f.cmd = shard.AppendCampaign(shard.AppendHeader(nil, &f.header), &tables.Campaign{Ordinal: pausesCampaign, Project: pausesProject, Limit: 1})
+	f.header.Kind = journal.KindImport
 	return f.apply()
 }
 
@@ -118,7 +120,7 @@ func (f *filler) add(p *pause) error {
 	f.chunk.Chunk++
 	for i := range f.chunk.Codes {
 		text := f.codes.Append(nil, f.created)
-		f.chunk.Codes[i] = shard.NewCode{Hash: f.secret.Hash("project", coupon.DomainCode, text), Issued: text}
+		f.chunk.Codes[i] = tables.NewCode{Hash: f.secret.Hash("project", coupon.DomainCode, text), Issued: text}
 		f.created++
 	}
 	f.cmd = shard.AppendImport(shard.AppendHeader(f.cmd[:0], &f.header), &f.chunk)
@@ -127,7 +129,7 @@ func (f *filler) add(p *pause) error {
 
 // snapshot takes one and writes it, and adds codes meanwhile.
 func (f *filler) snapshot(moment, beside *pause) error {
-	var taken *shard.Snapshot
+	var taken *tables.Snapshot
 	if err := moment.measure(func() (err error) { taken, err = f.s.Snapshot(); return err }); err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -135,7 +135,7 @@ func TestOlderErasureListIsAccepted(t *testing.T) {
 	tag := node.ErasureTag(w.core.Secret)
 	list, _, err := node.ReadErasures(w.fs, "data/"+erasuresFile, tag)
 	w.ok(err)
-	old := node.EncodeErasures(tag, []shard.Forgotten{list[0]})
+	old := node.EncodeErasures(tag, []tables.Forgotten{list[0]})
 	old[4] = 1
 	w.ok(w.Close())
 	w.ok(durable.WritePrivateFile(w.fs, w.fs.PathJoin("data", erasuresFile), old))

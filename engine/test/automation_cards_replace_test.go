@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -78,7 +78,7 @@ func TestAReplacementContinuesWhereItStopped(t *testing.T) {
 	}
 	c := w.c
 	m := w.core.SystemMessage(c.Caller.Project, "successor 0 of "+w.shop().Voucher("MADE").ID)
-	m.By, core.CallerState(&c.Caller).Message = shard.KindCreate, m
+	m.By, core.CallerState(&c.Caller).Message = journal.KindCreate, m
 	made, err := w.CreateVoucher(t.Context(), c, "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some[int64](0)}})
 	w.ok(err)
 	w.passDays()
@@ -110,7 +110,7 @@ func TestIrreplaceableCardIsUnchanged(t *testing.T) {
 // Without it the buyer keeps the money of a cancelled order on the card that has replaced hers, and the accountant cannot tell
 // money that was taken from money that was given away.
 func TestSalesGoodwillAndReplacementsAreSeparate(t *testing.T) {
-	same(t, "the event of a sale", shard.DeedCardSold, wire.EventCardSold)
+	same(t, "the event of a sale", journal.DeedCardSold, wire.EventCardSold)
 	w, _ := cardShop(t, 1)
 	w.setProject(`{"goodwill_a_day":2000}`)
 	w.shop().Add("Presents", "BLANK", `{}`)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/events/automation"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -142,7 +142,7 @@ func TestRefundToAnUnusableCardReachesTheCustomer(t *testing.T) {
 // crashingCards leaves out the step that follows the commit of a refund.
 type crashingCards struct{ *automation.Service }
 
-func (crashingCards) DeliverRefund(context.Context, *shard.Record) error { return nil }
+func (crashingCards) DeliverRefund(context.Context, *journal.Record) error { return nil }
 
 func TestRefundToAnUnusableCardSurvivesARestart(t *testing.T) {
 	t.Parallel()

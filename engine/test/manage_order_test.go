@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -283,7 +284,7 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	w.ok(err)
 	sale, err := w.orderState.ComposeSale(&w.c, p, ch, was)
 	w.ok(err)
-	h := w.core.Header(&w.c, shard.KindSale, w.orderState.SlotOfOrder(p, ch, was), ch.ID, w.core.Catalog.View().Index())
+	h := w.core.Header(&w.c, journal.KindSale, w.orderState.SlotOfOrder(p, ch, was), ch.ID, w.core.Catalog.View().Index())
 	h.Seen = seen
 	if reply, err := w.core.Propose(ctx, g, shard.AppendSale(core.StartCommand(&h), sale)); err != nil || reply.Outcome != coupon.OK {
 		t.Fatalf("%+v, %v", reply, err)

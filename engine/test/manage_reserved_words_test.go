@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -60,7 +61,7 @@ func TestCodesThatAreNamedLikeAnAction(t *testing.T) {
 			p := domain.ProjectOf(&w.c, w.core.Catalog.View())
 			ref := w.domain.Resolve(p, word, nil)
 			_, err := w.bulk.Jobs.IssueChunk(ctx, ref.Group.Index, &shard.Import{Project: p.Ordinal, Campaign: w.core.Catalog.View().Campaign(1).Ordinal,
-				Rules: ref.Query.Rules, Job: uint64(99 + i), Chunk: 1, Codes: []shard.NewCode{{Hash: ref.Query.Hash, Issued: []byte(word)}}})
+				Rules: ref.Query.Rules, Job: uint64(99 + i), Chunk: 1, Codes: []tables.NewCode{{Hash: ref.Query.Hash, Issued: []byte(word)}}})
 			w.ok(err)
 			w.shop().Redeem(word, `,"order":{"amount":1000}`)
 		}

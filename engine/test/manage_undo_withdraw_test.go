@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -119,7 +120,7 @@ func TestUndoneCodesRedeemOnNoNode(t *testing.T) {
 	tune := func(w *world, budget int64) {
 		t.Helper()
 		g := w.core.Shards[0]
-		_, err := w.core.Propose(c.ctx, g, shard.AppendSettings(w.core.Command(&Call{}, shard.KindSettings, 0, core.Identity{}, 0), &shard.Settings{Budget: budget}))
+		_, err := w.core.Propose(c.ctx, g, shard.AppendSettings(w.core.Command(&Call{}, journal.KindSettings, 0, core.Identity{}, 0), &shard.Settings{Budget: budget}))
 		w.ok(err)
 	}
 	tune(a, budget)

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -160,7 +161,7 @@ func TestEarlyArchiveRejectsDuplicateCommands(t *testing.T) {
 	w.ok(err)
 	g, v := w.core.Shards[0], &card.View
 	for _, message := range []*shard.Message{nil, w.core.MessageOf(v.Project, "m", nil).For(w.core, g, v.Project)} {
-		h := w.core.Header(&w.c, shard.KindRedeem, v.Slot, w.core.Identify(&w.c, core.OpRedeem, 1), w.core.Catalog.View().Index())
+		h := w.core.Header(&w.c, journal.KindRedeem, v.Slot, w.core.Identify(&w.c, core.OpRedeem, 1), w.core.Catalog.View().Index())
 		h.Message = message
 		cmd := shard.AppendRedeem(core.StartCommand(&h), &shard.Redeem{Project: v.Project, Ordinal: v.Ordinal, Currency: v.Currency, Order: 9, GiftMax: 9})
 		outdated := shard.WithKeyCheck(cmd, g.State.LastSeq(), nil)

@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -126,8 +127,8 @@ func TestAChunkIsReplayedFromTheHistory(t *testing.T) {
 	campaign := w.core.Catalog.View().Campaign(1)
 	p := domain.ProjectOf(&w.c, w.core.Catalog.View())
 	ref := w.domain.Resolve(p, "TWICE", nil)
-	code := shard.NewCode{Hash: ref.Query.Hash, Issued: []byte("TWICE")}
-	q := &shard.Import{Project: p.Ordinal, Campaign: campaign.Ordinal, Rules: ref.Query.Rules, Job: 99, Chunk: 1, Codes: []shard.NewCode{code, code}}
+	code := tables.NewCode{Hash: ref.Query.Hash, Issued: []byte("TWICE")}
+	q := &shard.Import{Project: p.Ordinal, Campaign: campaign.Ordinal, Rules: ref.Query.Rules, Job: 99, Chunk: 1, Codes: []tables.NewCode{code, code}}
 	ask := func() shard.Reply {
 		t.Helper()
 		r, err := w.bulk.Jobs.IssueChunk(context.Background(), 0, q)

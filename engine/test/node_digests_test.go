@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -32,7 +33,7 @@ func TestDivergentNodeIsReportedAndReplaced(t *testing.T) {
 	c.until("it has all", still)
 	c.net.Isolate("c", "a", "b") // so that it applies nothing meanwhile
 	c.until("it has applied what it has", func() bool { s := wrong.core.Shards[0].Log.Status(); return s.LastIndex == s.Applied })
-	bit := shard.AppendEnable(wrong.core.Command(&call, shard.KindEnable, l.View.Slot, core.Identity{}, wrong.core.Catalog.View().Index()), &shard.Enable{Ordinal: l.View.Ordinal, Project: l.View.Project})
+	bit := shard.AppendEnable(wrong.core.Command(&call, journal.KindEnable, l.View.Slot, core.Identity{}, wrong.core.Catalog.View().Index()), &shard.Enable{Ordinal: l.View.Ordinal, Project: l.View.Project})
 	replies := make([]shard.Reply, 1)
 	a.ok(wrong.core.Shards[0].State.Apply(0, [][]byte{bit}, replies))
 	if replies[0].Outcome != coupon.OK {

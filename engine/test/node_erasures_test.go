@@ -20,6 +20,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,7 +48,7 @@ func (w *world) listed(dir string) []string {
 // dataKey is the key of a customer's profile.
 func (w *world) dataKey(id string) []byte {
 	w.t.Helper()
-	var v shard.CustomerView
+	var v tables.CustomerView
 	if !w.domain.FindCustomer(domain.ProjectOf(&w.c, w.core.Catalog.View()), id, &v) {
 		w.t.Fatalf("no customer %s", id)
 	}
@@ -150,7 +151,7 @@ func TestErasuresWithoutAResponseAreListed(t *testing.T) {
 	w := newWorld(t, 1)
 	ann, err := w.put("", `{"source_id":"ann"}`)
 	w.ok(err)
-	var v shard.CustomerView
+	var v tables.CustomerView
 	if !w.domain.FindCustomer(domain.ProjectOf(&w.c, w.core.Catalog.View()), "ann", &v) {
 		t.Fatal("no customer")
 	}
@@ -273,7 +274,7 @@ func TestTheListOfErasuresIsRepaired(t *testing.T) {
 
 // A list that is another cluster's must not be taken for this one's: it would forget strangers.
 func TestListsThatAreRejected(t *testing.T) {
-	list := []shard.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 4}, Stamp: 5}}
+	list := []tables.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 4}, Stamp: 5}}
 	whole := node.EncodeErasures(coupon.Hash{Hi: 1, Lo: 2}, list)
 	w := newWorld(t, 1)
 	_, err := w.node.Backup(context.Background(), "backup")

@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,9 +58,9 @@ func (w *world) crowd() {
 		for i := range together {
 			code := fmt.Sprintf("LARGE-%d", n+i)
 			ref := w.domain.Resolve(p, code, nil)
-			q := shard.Create{Project: p.Ordinal, Rules: ref.Query.Rules, Code: shard.NewCode{Hash: ref.Query.Hash, Issued: []byte(code),
-				Spec: shard.Spec{Mask: shard.SpecMetadata | shard.SpecInfo, Metadata: large, Info: large}}}
-			cmds = append(cmds, shard.AppendCreate(w.core.Command(&w.c, shard.KindCreate, ref.Query.Hash.Slot(), core.Identity{}, w.core.Catalog.View().Index()), &q))
+			q := shard.Create{Project: p.Ordinal, Rules: ref.Query.Rules, Code: tables.NewCode{Hash: ref.Query.Hash, Issued: []byte(code),
+				Spec: tables.Spec{Mask: tables.SpecMetadata | tables.SpecInfo, Metadata: large, Info: large}}}
+			cmds = append(cmds, shard.AppendCreate(w.core.Command(&w.c, journal.KindCreate, ref.Query.Hash.Slot(), core.Identity{}, w.core.Catalog.View().Index()), &q))
 		}
 		replies := make([]shard.Reply, len(cmds))
 		_, err := w.core.ProposeAll(ctx, w.core.Shards[0], cmds, replies)

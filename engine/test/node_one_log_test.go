@@ -14,9 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/internal/sys/clock"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -77,7 +77,7 @@ func (w *twoDays) asksAgain(name string, i int) string {
 	w.ok(err)
 	changed, err := w.reorder(own, own+"-later", `{"order":{"amount":400}}`)
 	w.ok(err)
-	m, rec := w.core.MessageOf(w.c.Caller.Project, own, nil), new(shard.Record)
+	m, rec := w.core.MessageOf(w.c.Caller.Project, own, nil), new(journal.Record)
 	known, err := w.domain.FindMessage(&w.c, m, rec)
 	if w.ok(err); !known {
 		w.ok(w.domain.RecordMessage(ctx, &w.c, m, nil))
@@ -238,7 +238,7 @@ func (w *twoDays) knows(answered []string) {
 		_, err := w.shop().Try(own, own, `,"customer":{"source_id":"TUE-customer-`+fmt.Sprint(i)+`"},"order":{"amount":1000}`)
 		w.ok(err)
 		w.publish(fmt.Sprintf(`{"customer":{"source_id":"MON-customer-%d"},"campaign":"News","source_id":"MON-%d"}`, i, i))
-		if known, err := w.domain.FindMessage(&w.c, w.core.MessageOf(w.c.Caller.Project, fmt.Sprint("MON-", i), nil), new(shard.Record)); !known {
+		if known, err := w.domain.FindMessage(&w.c, w.core.MessageOf(w.c.Caller.Project, fmt.Sprint("MON-", i), nil), new(journal.Record)); !known {
 			w.t.Errorf("a message in the archive is not known: %v", err)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -27,7 +28,7 @@ func TestNothingOfAFormerLeaderTakesEffect(t *testing.T) {
 	a.ok(err)
 	off := func() []byte {
 		q := shard.Enable{Ordinal: l.View.Ordinal, Project: l.View.Project}
-		return shard.AppendEnable(a.core.Command(&call, shard.KindEnable, l.View.Slot, core.Identity{}, a.core.Catalog.View().Index()), &q)
+		return shard.AppendEnable(a.core.Command(&call, journal.KindEnable, l.View.Slot, core.Identity{}, a.core.Catalog.View().Index()), &q)
 	}
 	late := off() // and waits somewhere
 

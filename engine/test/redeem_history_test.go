@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -61,7 +61,7 @@ func TestCustomerHistory(t *testing.T) {
 		t.Fatalf("%+v", reply)
 	}
 	late := w.asking("PLAIN", ann+order)
-	_, err := w.orders.Rollback(t.Context(), w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, w.newestOfKind(shard.KindRedeem)), &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(t.Context(), w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, w.newestOfKind(journal.KindRedeem)), &wire.RollbackRequest{})
 	w.ok(err)
 	if reply := w.land(late); reply.Outcome != coupon.Reevaluate {
 		t.Fatalf("rests on an order that was given back: %+v", reply)
@@ -70,9 +70,9 @@ func TestCustomerHistory(t *testing.T) {
 	f(`,"customer":{"source_id":"bob"}`, discount.Past{})
 }
 
-func (w *world) newestOfKind(kind shard.Kind) coupon.ID {
+func (w *world) newestOfKind(kind journal.Kind) coupon.ID {
 	state := w.core.Shards[0].State
-	var rec shard.Record
+	var rec journal.Record
 	for seq := state.LastSeq(); seq > 0; seq-- {
 		if state.Record(seq, &rec) && rec.Kind == kind {
 			return rec.ID

@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -271,7 +272,7 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	}
 	q, err := f("")
 	w.ok(err)
-	if got, err := orderstate.DecodeReturn(&shard.Record{Details: q.Details}); err != nil || got.Policy != discount.Keep || got.Sum.Total() != 1800 {
+	if got, err := orderstate.DecodeReturn(&journal.Record{Details: q.Details}); err != nil || got.Policy != discount.Keep || got.Sum.Total() != 1800 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

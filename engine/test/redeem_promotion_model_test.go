@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -143,7 +143,7 @@ func (r *promotionRun) crowd() {
 // written is where in the journal a redemption stands.
 func (r *promotionRun) written(a *answered) uint64 {
 	id, _ := r.core.Secret.ParseID(coupon.PrefixRedemption, a.out.Redemptions[0].ID)
-	var rec shard.Record
+	var rec journal.Record
 	if ok := r.core.Shards[0].State.Event(id, &rec); !ok {
 		r.t.Fatalf("no record of %v", a)
 	}

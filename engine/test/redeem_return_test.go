@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -250,10 +250,10 @@ func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
 	for n := range 120 {
 		s.sell(n)
 	}
-	var rec shard.Record
+	var rec journal.Record
 	state := s.core.Shards[0].State
 	for seq := uint64(1); seq <= state.LastSeq(); seq++ {
-		if !state.Record(seq, &rec) || rec.Kind != shard.KindRedeem {
+		if !state.Record(seq, &rec) || rec.Kind != journal.KindRedeem {
 			continue
 		}
 		want, err := render.OrderOf(&rec)
@@ -265,7 +265,7 @@ func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
 		if a, b := jsonOf(t, got), jsonOf(t, want); a != b {
 			t.Fatalf("read    %s\nanswered %s", a, b)
 		}
-		if d := steps.Steps[0].Discount; (d == nil) != (rec.Flags&shard.RecordIsGift != 0) {
+		if d := steps.Steps[0].Discount; (d == nil) != (rec.Flags&journal.RecordIsGift != 0) {
 			t.Fatalf("the discount is %+v", d)
 		}
 		var again discount.Stack

@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 //test:norace
@@ -33,11 +33,11 @@ func (s *simulation) checkPromotionResults() {
 	want := map[resultsKey]views.Results{}
 
 	for seq := range group.State.LastSeq() {
-		var red shard.Record
+		var red journal.Record
 		_, err := domain.Record(group, seq+1, &red)
 		s.must(err)
 
-		if red.Kind != shard.KindRedeem || !shard.HasField(red.Details, shard.TagTier) {
+		if red.Kind != journal.KindRedeem || !journal.HasField(red.Details, journal.TagTier) {
 			continue
 		}
 
@@ -68,7 +68,7 @@ func (s *simulation) checkPromotionResults() {
 }
 
 // resultsIn returns what one redemption adds to the results, according to its order's ledger.
-func (s *simulation) resultsIn(books *ledger.Ledger, red *shard.Record) views.Results {
+func (s *simulation) resultsIn(books *ledger.Ledger, red *journal.Record) views.Results {
 	id := red.ID
 	request, step := books.RequestOf(id)
 

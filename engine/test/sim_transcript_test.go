@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/clock"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // tools/scripts/compare-shops.sh copies this file into other revisions, so it uses only what v1.5.0 has.
@@ -92,11 +92,11 @@ func (s *simulation) journalText(process *simProcess) (text []byte) {
 	group := process.core.Shards[0]
 
 	for seq := range group.State.LastSeq() {
-		var rec shard.Record
+		var rec journal.Record
 		_, err := domain.Record(group, seq+1, &rec)
 		s.must(err)
 
-		if hasRandomKey := rec.Flags&shard.RecordMinted != 0; hasRandomKey {
+		if hasRandomKey := rec.Flags&journal.RecordMinted != 0; hasRandomKey {
 			rec.Key = coupon.Hash{}
 		}
 
@@ -104,8 +104,8 @@ func (s *simulation) journalText(process *simProcess) (text []byte) {
 		rec.Details = nil
 		text = fmt.Appendf(text, "%+v\n", rec)
 
-		shard.AnyField(details, func(tag shard.Tag, _ []byte, _ bool) bool {
-			text = fmt.Appendf(text, "\t%d %+q\n", tag, shard.DetailOf(details, tag))
+		journal.AnyField(details, func(tag journal.Tag, _ []byte, _ bool) bool {
+			text = fmt.Appendf(text, "\t%d %+q\n", tag, journal.DetailOf(details, tag))
 
 			return false
 		})

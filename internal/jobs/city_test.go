@@ -14,8 +14,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/clock"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +45,7 @@ type city struct {
 	// gate is called at each step that a crash or an error may follow; nil for none.
 	gate func(ctx context.Context, step string) error
 	// spec replaces the plain compilation of a row.
-	spec func(life int, row *wire.VoucherImport) (shard.Spec, error)
+	spec func(life int, row *wire.VoucherImport) (tables.Spec, error)
 	// refuse answers a whole chunk in the shard's place when not OK.
 	refuse func(q *shard.Import) coupon.Outcome
 }
@@ -65,8 +67,8 @@ func newCity(t testing.TB, shards int) *city {
 	c.put(&catalog.CreateCampaign{Project: testProject, Name: "summer", CampaignType: "DISCOUNT_COUPONS", Type: "AUTO_UPDATE",
 		Voucher: catalog.VoucherSpec{Type: wire.VoucherDiscount, Quantity: 1}})
 	for s := range c.shards {
-		h := c.header(s, shard.KindCampaign, 0)
-		c.applyTo(s, shard.AppendCampaign(h, &shard.Campaign{Ordinal: testCampaign, Project: testProject, CreatedIndex: 5, Limit: 1}))
+		h := c.header(s, journal.KindCampaign, 0)
+		c.applyTo(s, shard.AppendCampaign(h, &tables.Campaign{Ordinal: testCampaign, Project: testProject, CreatedIndex: 5, Limit: 1}))
 	}
 	return c
 }
@@ -96,10 +98,10 @@ func (c *city) put(b catalog.Body) catalog.Reply {
 	return replies[0]
 }
 
-func (c *city) header(s int, kind shard.Kind, flags uint16) []byte {
+func (c *city) header(s int, kind journal.Kind, flags uint16) []byte {
 	first := uint16(s * coupon.Slots / len(c.shards))
 	return shard.AppendHeader(nil, &shard.Header{Kind: kind, Flags: flags, Slot: first, Epoch: 1, NotAfter: math.MaxInt64,
-		CatalogIndex: 1 << 40, ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil})
+		CatalogIndex: 1 << 40, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil})
 }
 
 func (c *city) applyTo(s int, cmd []byte) shard.Reply {
@@ -214,7 +216,7 @@ func (c *city) chunk(ctx context.Context, s int, q *shard.Import, flags uint16, 
 	if err := c.pass(ctx, "chunk"); err != nil {
 		return shard.Reply{}, err
 	}
-	cmd := shard.AppendImport(c.header(s, shard.KindImport, flags), q)
+	cmd := shard.AppendImport(c.header(s, journal.KindImport, flags), q)
 	c.mu.Lock()
 	reply := shard.Reply{}
 	if c.refuse != nil {
@@ -282,7 +284,7 @@ func (c *city) Holder(ctx context.Context, _ uint32, row *wire.VoucherImport) (c
 	return coupon.ID{Slot: 7, Seq: uint64(len(source))}, nil
 }
 
-func (c *city) Spec(_ context.Context, _ uint32, _ *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error) {
+func (c *city) Spec(_ context.Context, _ uint32, _ *catalog.Campaign, row *wire.VoucherImport) (tables.Spec, error) {
 	c.mu.Lock()
 	life := c.life
 	c.mu.Unlock()
@@ -294,7 +296,7 @@ func (c *city) Spec(_ context.Context, _ uint32, _ *catalog.Campaign, row *wire.
 
 // plainSpec compiles the fields that take most room, and refuses what the engine
 // would: an unlimited code, for one.
-func plainSpec(row *wire.VoucherImport) (sp shard.Spec, err error) {
+func plainSpec(row *wire.VoucherImport) (sp tables.Spec, err error) {
 	if row.Redemption.Quantity.Null {
 		e := wire.NewError(wire.KeyInvalidVoucher, "the quantity is missing")
 		return sp, &e
@@ -303,17 +305,17 @@ func plainSpec(row *wire.VoucherImport) (sp shard.Spec, err error) {
 		e := wire.NewError(wire.KeyInvalidVoucher, "the metadata is too large")
 		return sp, &e
 	}
-	bytesField := func(bit shard.SpecMask, at *[]byte, v []byte) {
+	bytesField := func(bit tables.SpecMask, at *[]byte, v []byte) {
 		if len(v) > 0 {
 			sp.Mask |= bit
 			*at = v
 		}
 	}
-	bytesField(shard.SpecMetadata, &sp.Metadata, row.Metadata)
-	bytesField(shard.SpecInfo, &sp.Info, []byte(row.AdditionalInfo))
-	bytesField(shard.SpecCategory, &sp.Category, []byte(row.Category))
+	bytesField(tables.SpecMetadata, &sp.Metadata, row.Metadata)
+	bytesField(tables.SpecInfo, &sp.Info, []byte(row.AdditionalInfo))
+	bytesField(tables.SpecCategory, &sp.Category, []byte(row.Category))
 	if q, ok := row.Redemption.Quantity.Get(); ok {
-		sp.Mask |= shard.SpecLimit
+		sp.Mask |= tables.SpecLimit
 		sp.Limit = q
 	}
 	return sp, nil

@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -137,10 +137,10 @@ func randomFile(rng *rand.Rand) *expected {
 }
 
 // fickle is a Spec whose answer for some rows depends on when it is asked.
-func fickle(life int, row *wire.VoucherImport) (shard.Spec, error) {
+func fickle(life int, row *wire.VoucherImport) (tables.Spec, error) {
 	if row.AdditionalInfo == "bad" || row.AdditionalInfo == fmt.Sprintf("fickle%d", life%2) {
 		e := wire.NewError(wire.KeyInvalidVoucher, "not now")
-		return shard.Spec{}, &e
+		return tables.Spec{}, &e
 	}
 	return plainSpec(row)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +15,7 @@ type generator struct {
 	w          *jobRun
 	pattern    *coupon.CodePattern
 	random     *bufio.Reader // avoids a system call per code
-	spec       shard.Spec
+	spec       tables.Spec
 	drawsPINs  bool
 	perCode    int // encoded bytes
 	scratch    []byte
@@ -24,7 +25,7 @@ type generator struct {
 }
 
 type drawnCodes struct {
-	codes []shard.NewCode
+	codes []tables.NewCode
 	text  []byte
 }
 
@@ -87,12 +88,12 @@ func (w *jobRun) newGenerator(ctx context.Context, p *GenerateParams) (*generato
 	}
 	empty := w.head(1)
 	full := w.head(1)
-	full.Codes = []shard.NewCode{{Issued: []byte(entry.Issued), Spec: g.nextSpec()}}
+	full.Codes = []tables.NewCode{{Issued: []byte(entry.Issued), Spec: g.nextSpec()}}
 	g.perCode = len(shard.AppendImport(nil, full)) - len(shard.AppendImport(nil, empty))
 	return g, nil
 }
 
-func (g *generator) nextSpec() shard.Spec {
+func (g *generator) nextSpec() tables.Spec {
 	spec := g.spec
 	if g.drawsPINs {
 		spec.PIN = g.w.r.cfg.Host.DrawPIN(g.w.job)
@@ -124,7 +125,7 @@ func (g *generator) fill(ctx context.Context, to *lanes[drawnCodes], count int64
 		t := &g.drawnCodes[s]
 		at := len(t.text)
 		t.text = append(t.text, code.Issued...)
-		t.codes = append(t.codes, shard.NewCode{Hash: hash, Issued: t.text[at:len(t.text):len(t.text)], Spec: g.nextSpec()})
+		t.codes = append(t.codes, tables.NewCode{Hash: hash, Issued: t.text[at:len(t.text):len(t.text)], Spec: g.nextSpec()})
 		if len(t.codes) == limit {
 			if err := g.send(to, s); err != nil {
 				return err
@@ -147,7 +148,7 @@ func (g *generator) send(to *lanes[drawnCodes], s int) error {
 	select {
 	case g.drawnCodes[s] = <-g.spare:
 	default:
-		g.drawnCodes[s] = drawnCodes{make([]shard.NewCode, 0, cap(full.codes)), make([]byte, 0, cap(full.text))}
+		g.drawnCodes[s] = drawnCodes{make([]tables.NewCode, 0, cap(full.codes)), make([]byte, 0, cap(full.text))}
 	}
 	return to.send(s, full)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +65,7 @@ type Host interface {
 	Holder(ctx context.Context, project uint32, row *wire.VoucherImport) (coupon.ID, error)
 	// Spec validates and compiles a row's terms, and writes those stored outside the shard.
 	// campaign is nil for standalone codes. Errors are as for Holder.
-	Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error)
+	Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (tables.Spec, error)
 	// DrawPIN generates the PIN for one code.
 	DrawPIN(job *catalog.Job) coupon.PIN
 }

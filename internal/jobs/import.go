@@ -9,7 +9,9 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +56,7 @@ func (w *jobRun) importFile(ctx context.Context) error {
 	for s := range began {
 		began[s] = w.appliedChunk(s)
 	}
-	spare := make([][]shard.NewCode, len(began)) // one per lane
+	spare := make([][]tables.NewCode, len(began)) // one per lane
 	to := openLanes(ctx, w, func(s int, c chunk) (*preparedChunk, error) {
 		switch {
 		case c.number < began[s]:
@@ -191,7 +193,7 @@ func (w *jobRun) replayChunk(ctx context.Context, s int, c chunk) error {
 }
 
 // packRows validates a chunk and packs its valid rows, reusing spare.
-func (w *jobRun) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*preparedChunk, error) {
+func (w *jobRun) packRows(ctx context.Context, c chunk, spare *[]tables.NewCode) (*preparedChunk, error) {
 	if w.isCancelled() {
 		return nil, w.skipRows(c.rows)
 	}
@@ -229,7 +231,7 @@ func (w *jobRun) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) 
 		}
 		p.item = nil // release it while the chunk is in flight
 		sent = append(sent, p)
-		q.Codes = append(q.Codes, shard.NewCode{Hash: p.hash, Issued: []byte(p.issued), Spec: is.spec})
+		q.Codes = append(q.Codes, tables.NewCode{Hash: p.hash, Issued: []byte(p.issued), Spec: is.spec})
 	}
 	return &preparedChunk{q: q, settle: func(reply shard.Reply) error {
 		*spare = q.Codes // the shard is done with them
@@ -265,7 +267,7 @@ func (w *jobRun) syncRejects(ctx context.Context) error {
 	return w.replicateRejects(ctx)
 }
 
-func (w *jobRun) recordShardRejects(sent []routedRow, rows []shard.FailedRow) error {
+func (w *jobRun) recordShardRejects(sent []routedRow, rows []journal.FailedRow) error {
 	for _, f := range rows {
 		if int(f.Row) >= len(sent) {
 			return failf(wire.KeyInternalError, "a shard rejected row %d of a chunk of %d", f.Row+1, len(sent))
@@ -280,7 +282,7 @@ func (w *jobRun) recordShardRejects(sent []routedRow, rows []shard.FailedRow) er
 }
 
 // compile compiles a row through the host. bad rejects the row; err stops the job.
-func (w *jobRun) compile(ctx context.Context, named string, row *wire.VoucherImport) (spec shard.Spec, bad *wire.Error, err error) {
+func (w *jobRun) compile(ctx context.Context, named string, row *wire.VoucherImport) (spec tables.Spec, bad *wire.Error, err error) {
 	err = w.retry(ctx, "row", func() error {
 		if reason := w.haltReason(); reason != nil {
 			return failf(wire.KeyInternalError, "the job has ended: %v", reason)
@@ -301,7 +303,7 @@ func (w *jobRun) compile(ctx context.Context, named string, row *wire.VoucherImp
 			return err
 		}
 		if row.HasHolder() {
-			spec.Mask |= shard.SpecHolder
+			spec.Mask |= tables.SpecHolder
 			spec.Holder = holder
 		}
 		return nil

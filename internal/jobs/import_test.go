@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -238,9 +239,9 @@ func TestPlacedBytesBoundWhatIsEncoded(t *testing.T) {
 	p := routedRow{issued: long, item: &wire.VoucherImport{
 		Metadata: wire.Raw(long), AdditionalInfo: long, Category: long,
 		Discount: &wire.Discount{UnitType: long, Product: wire.ItemProduct{ID: long, SourceID: long, Name: long}, SKU: wire.ItemProduct{ID: long}}}}
-	full := shard.Spec{
-		Mask: shard.SpecLimit | shard.SpecPerCustomer | shard.SpecGift | shard.SpecFrom | shard.SpecUntil | shard.SpecHolder |
-			shard.SpecDiscount | shard.SpecMetadata | shard.SpecInfo | shard.SpecCategory | shard.SpecDisabled,
+	full := tables.Spec{
+		Mask: tables.SpecLimit | tables.SpecPerCustomer | tables.SpecGift | tables.SpecFrom | tables.SpecUntil | tables.SpecHolder |
+			tables.SpecDiscount | tables.SpecMetadata | tables.SpecInfo | tables.SpecCategory | tables.SpecDisabled,
 		Limit: 1 << 62, PerCustomer: 1 << 62, Gift: 1 << 62, Metadata: []byte(long), Info: []byte(long), Category: []byte(long),
 		// A discount of promo: numbers, and the texts with their lengths.
 		Discount: make([]byte, 40+5*300),
@@ -249,7 +250,7 @@ func TestPlacedBytesBoundWhatIsEncoded(t *testing.T) {
 		t.Helper()
 		q := &shard.Import{}
 		empty := len(shard.AppendImport(nil, q))
-		q.Codes = []shard.NewCode{{Issued: []byte(p.issued), Spec: full}}
+		q.Codes = []tables.NewCode{{Issued: []byte(p.issued), Spec: full}}
 		if got, limit := len(shard.AppendImport(nil, q))-empty, maxRowBytes(&p); got > limit {
 			t.Errorf("%d bytes, bounded by %d", got, limit)
 		}

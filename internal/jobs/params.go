@@ -54,10 +54,10 @@ type ImportParams struct {
 	Into  string `json:"into,omitempty"`
 	// Withdraws lists the ordinals of campaigns to delete when undoing an import.
 	Withdraws []uint32 `json:"withdraws,omitempty"`
-	// Undoes is the job whose codes are withdrawn, then deleted. It requires shard.KindWithdraw.
+	// Undoes is the job whose codes are withdrawn, then deleted. It requires journal.KindWithdraw.
 	Undoes *Maker `json:"undoes,omitempty"`
 	// Listed withdraws the file's codes, including used ones, before deletion. It also requires
-	// shard.KindWithdraw.
+	// journal.KindWithdraw.
 	Listed bool `json:"listed,omitempty"`
 	// There lists invalid rows whose codes already exist, such as from a corrected earlier import.
 	There []int64 `json:"there,omitempty"`

@@ -6,12 +6,12 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 type compiledRow struct {
-	spec shard.Spec
+	spec tables.Spec
 	bad  *wire.Error
 	err  error
 	done bool

@@ -18,6 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/sys/clock"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,10 +39,10 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 		return o
 	}
 	request := map[string]int{}
-	c.spec = func(_ int, row *wire.VoucherImport) (shard.Spec, error) {
+	c.spec = func(_ int, row *wire.VoucherImport) (tables.Spec, error) {
 		if request[row.Code]++; request[row.Code] == 1 {
 			e := wire.NewError(wire.KeyUnavailable, "not now")
-			return shard.Spec{}, &e
+			return tables.Spec{}, &e
 		}
 		return plainSpec(row)
 	}
@@ -59,9 +60,9 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 	}
 }
 
-func lockedSpec(spec func(int, *wire.VoucherImport) (shard.Spec, error)) func(int, *wire.VoucherImport) (shard.Spec, error) {
+func lockedSpec(spec func(int, *wire.VoucherImport) (tables.Spec, error)) func(int, *wire.VoucherImport) (tables.Spec, error) {
 	var mu sync.Mutex
-	return func(life int, row *wire.VoucherImport) (shard.Spec, error) {
+	return func(life int, row *wire.VoucherImport) (tables.Spec, error) {
 		mu.Lock()
 		defer mu.Unlock()
 		return spec(life, row)

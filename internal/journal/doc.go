@@ -4,7 +4,5 @@
 // record.go has the layout, encoded.go reads single fields of it, and details.go lists the tags. Each
 // other file encodes and reads the details of one subject.
 //
-// Records are permanent, so kinds, flags, tags and encodings must not change. Package shard exports
-// the names in its api.txt. The methods of those types are public too, so a helper that only the
-// shard needs is a function.
+// Records are permanent, so kinds, flags, tags and encodings must not change.
 package journal

@@ -37,6 +37,6 @@
 // The budget counts logical sizes, not arena usage, so all replicas become full at the same
 // command. The last 1/64 is reserved for disabling, deleting and rolling back.
 //
-// Package shard exports the names in its api.txt, and lists the invariants S1 to S18. The methods
-// of those types are public too, so a helper that only the shard needs is a function.
+// Package shard lists the invariants S1 to S18. Only it holds a Set; other packages use the plain values that its
+// commands and readers take and return.
 package tables

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -85,7 +86,7 @@ func (p *Service) balanceChangeReason(r *catalog.Record) (reasons []wire.AuditCh
 }
 
 // codeOfRecord returns an empty view if the record is not about a code.
-func (p *Service) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView {
+func (p *Service) codeOfRecord(v catalog.View, r *catalog.Record) *tables.CodeView {
 	var l shard.Look
 	if id, ok := p.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && v.Project(r.Project) != nil {
 		if ref := p.domain.RefByID(v.Project(r.Project), id); ref.Known {

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +16,7 @@ import (
 // DropMailsTo deletes the queued and abandoned emails to a customer about to be erased, and those
 // with gift cards they bought.
 func (p *Service) DropMailsTo(project uint32, id coupon.ID) {
-	var v shard.CustomerView
+	var v tables.CustomerView
 	var customer wire.Customer
 	if !p.core.ShardOf(id.Slot).State.Customer(project, id, &v) || domain.DecryptProfile(&v, &customer) != nil {
 		return

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/publications"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -97,7 +97,7 @@ func (w *world) reopen() {
 // fixedProgram returns the same loyalty program for every card.
 type fixedProgram struct{ program *wire.WalletProgram }
 
-func (f fixedProgram) WalletProgram(context.Context, *core.Call, *shard.CodeView) (*wire.WalletProgram, error) {
+func (f fixedProgram) WalletProgram(context.Context, *core.Call, *tables.CodeView) (*wire.WalletProgram, error) {
 	return f.program, nil
 }
 

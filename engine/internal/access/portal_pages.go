@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/codeimage"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -125,7 +126,7 @@ func (p *Service) walletCode(ctx context.Context, ev *qualification.Evaluation, 
 	if l.View.InPoints() {
 		out.TimeZone = p.domain.ZoneOfCode(ev.Input.View, &l.View).String()
 		var pending []wire.WalletPending
-		l.View.EachPending(func(p shard.Pending) {
+		l.View.EachPending(func(p tables.Pending) {
 			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
 			out.Pending = &pending
 		})

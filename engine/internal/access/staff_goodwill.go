@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,7 +48,7 @@ func (b *goodwillBody) on(day string, now time.Time) (given map[string]int64, su
 
 // GiveGoodwill reserves amount from the caller's daily allowance. Callers with the balances
 // permission are unlimited. Call the returned function if the card was not credited.
-func (e *Service) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, reason string, id core.Identity) (back func(), err error) {
+func (e *Service) GiveGoodwill(ctx context.Context, c *core.Call, card *tables.CodeView, amount int64, reason string, id core.Identity) (back func(), err error) {
 	role := c.Caller.Staff
 	if role == 0 || role.May(staff.Balances, staff.Change) {
 		return func() {}, nil

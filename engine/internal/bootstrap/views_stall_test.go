@@ -9,14 +9,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 type unreadableJournal struct{ views.Source }
 
-func (unreadableJournal) LastSeq() uint64                   { return 1 }
-func (unreadableJournal) Record(uint64, *shard.Record) bool { return false }
+func (unreadableJournal) LastSeq() uint64                     { return 1 }
+func (unreadableJournal) Record(uint64, *journal.Record) bool { return false }
 
 func TestNodeWithStalledViewsIsNotReady(t *testing.T) {
 	t.Parallel()

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
 	"github.com/scrip-engine/scrip/internal/jobs"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +33,7 @@ func (b *Bulk) bulkCapacity(reclaimable func(*core.ShardGroup) int64) int64 {
 	for _, job := range v.ActiveJobs() {
 		switch job.Kind {
 		case wire.AsyncVoucherImport, wire.AsyncCampaignImport, wire.AsyncGenerate:
-			item := shard.CodeNeed(&shard.NewCode{Issued: make([]byte, shard.AverageCodeBytes)}, hasCards(v.Campaign(job.Campaign)))
+			item := tables.CodeNeed(&tables.NewCode{Issued: make([]byte, tables.AverageCodeBytes)}, hasCards(v.Campaign(job.Campaign)))
 			left -= item * max(0, job.Total-job.Created-job.Failed)
 		}
 	}
@@ -49,7 +49,7 @@ func hasCards(campaign *catalog.Campaign) bool {
 func (b *Bulk) checkCapacity(need, codes, commands int64, campaigns int) string {
 	need = b.withChunks(need, codes, campaigns)
 	// Each shard's last chunk needs extra headroom to be admitted.
-	last := min(shard.ChunksNeed(codes, commands, 0), shard.ChunksNeed(coupon.ImportChunkCodesMax, coupon.ImportChunkBytesMax, 0))
+	last := min(tables.ChunksNeed(codes, commands, 0), tables.ChunksNeed(coupon.ImportChunkCodesMax, coupon.ImportChunkBytesMax, 0))
 	headroom := last * int64(len(b.core.Shards))
 
 	left := max(0, b.bulkCapacity(func(*core.ShardGroup) int64 { return 0 })-headroom)
@@ -66,7 +66,7 @@ func (b *Bulk) checkCapacity(need, codes, commands int64, campaigns int) string 
 // withChunks adds chunk records and a margin for shard skew.
 func (b *Bulk) withChunks(need, codes int64, campaigns int) int64 {
 	const margin = 64
-	return need + need/margin + (codes/coupon.ImportChunkCodesMax+int64(len(b.core.Shards)*max(1, campaigns)))*shard.ChunkNeed
+	return need + need/margin + (codes/coupon.ImportChunkCodesMax+int64(len(b.core.Shards)*max(1, campaigns)))*tables.ChunkNeed
 }
 
 func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20)) }
@@ -79,7 +79,7 @@ func (b *Bulk) checkUpdateCapacity(codes int64) string {
 		m := g.State.Memory()
 		left += max(0, m.Budget-m.Logical)
 	}
-	if need := codes * shard.ChangeBytes; need > left {
+	if need := codes * tables.ChangeBytes; need > left {
 		return fmt.Sprintf("Updating %d codes needs %s more memory until the changes are archived, but only %s is available. %s", codes, mebibytes(need), mebibytes(left), messages.IncreaseMemory)
 	}
 	return ""
@@ -168,12 +168,12 @@ func (b *Bulk) checkGenerateCapacity(c *core.Call, p *catalog.Project, campaign 
 		return nil // the job will report the error
 	}
 	if row.HasHolder() {
-		spec.Mask |= shard.SpecHolder
+		spec.Mask |= tables.SpecHolder
 	}
 	if params.Voucher.DrawPIN {
 		spec.PIN = b.core.Secret.DrawPIN(coupon.Hash{})
 	}
-	item := shard.CodeNeed(&shard.NewCode{Issued: text, Spec: spec}, hasCards(campaign))
+	item := tables.CodeNeed(&tables.NewCode{Issued: text, Spec: spec}, hasCards(campaign))
 	if reason := b.checkCapacity(item*params.Count, params.Count, item*params.Count, 1); reason != "" {
 		return core.Fail(c, wire.KeyCapacity, reason)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,7 +57,7 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	}
 	terms := slices.Index(exportHeader, "Campaign Terms")
 	written := make(map[uint32]bool) // campaigns whose terms are already written
-	return b.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) ([]string, error) {
+	return b.writeCodes(ctx, &c, p, q, out, func(code *tables.CodeView) ([]string, error) {
 		row, err := b.exportRow(v, code)
 		if err != nil {
 			return nil, err
@@ -69,7 +70,7 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 }
 
 // writeCodes writes a row per matching code, skipping those for which cells returns nil.
-func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csvout.Writer, cells func(*shard.CodeView) ([]string, error)) error {
+func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csvout.Writer, cells func(*tables.CodeView) ([]string, error)) error {
 	var l shard.Look
 	for q.Limit = lists.ExportPage; ; {
 		if err := ctx.Err(); err != nil {
@@ -102,7 +103,7 @@ func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project,
 	}
 }
 
-func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) ([]string, error) {
+func (b *Bulk) exportRow(now catalog.View, code *tables.CodeView) ([]string, error) {
 	v := b.render.Voucher(now, code)
 	if err := b.render.PortableUsage(v, code, coupon.CarriedCustomersMax); err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,8 +34,8 @@ func (b *Bulk) checkFileCapacity(ctx context.Context, c *core.Call, i *fileImpor
 
 func maxMemoryBytes(s *jobs.Studied) int64 {
 	const profileBytes = 128 // field names and encryption overhead
-	customer := shard.CustomerNeed(&shard.Customer{Profile: make([]byte, profileBytes), Names: make([]shard.Name, domain.RequestIdentifiersMax)})
-	return shard.ChunksNeed(s.Report.Codes, s.CommandBytes, s.Customers) + s.Customers*customer
+	customer := shard.CustomerNeed(&shard.Customer{Profile: make([]byte, profileBytes), Names: make([]tables.Name, domain.RequestIdentifiersMax)})
+	return tables.ChunksNeed(s.Report.Codes, s.CommandBytes, s.Customers) + s.Customers*customer
 }
 
 type memoryEstimate struct {
@@ -69,7 +70,7 @@ func (w *memoryEstimate) add(row *wire.VoucherImport) {
 	var l shard.Look
 	if err := ref.Lookup(&l); err == nil && l.View.Found && !l.View.Deleted { // an undecided code counts as new
 		w.codes++
-		w.need += shard.RefusedNeed
+		w.need += tables.RefusedNeed
 		return
 	}
 	campaign := w.campaignOf(row)
@@ -82,9 +83,9 @@ func (w *memoryEstimate) add(row *wire.VoucherImport) {
 		return
 	}
 	if input.Uses > 0 {
-		spec.Opening = &shard.Opening{Uses: input.Uses}
+		spec.Opening = &tables.Opening{Uses: input.Uses}
 		if input.PerCustomer > 0 {
-			spec.Opening.By = make([]shard.CustomerUses, len(input.By))
+			spec.Opening.By = make([]tables.CustomerUses, len(input.By))
 			for n := range input.By {
 				person := input.By[n].Person()
 				w.addCustomer("", &person)
@@ -95,11 +96,11 @@ func (w *memoryEstimate) add(row *wire.VoucherImport) {
 		dropInherited(campaign, &spec)
 	}
 	if row.HasHolder() {
-		spec.Mask |= shard.SpecHolder
+		spec.Mask |= tables.SpecHolder
 		w.addCustomer(row.HolderID, row.Holder)
 	}
 	w.codes++
-	w.need += shard.CodeNeed(&shard.NewCode{Issued: []byte(code.Issued), Spec: spec}, hasCards(campaign))
+	w.need += tables.CodeNeed(&tables.NewCode{Issued: []byte(code.Issued), Spec: spec}, hasCards(campaign))
 }
 
 func (w *memoryEstimate) campaignOf(row *wire.VoucherImport) *catalog.Campaign {
@@ -130,7 +131,7 @@ func (w *memoryEstimate) addCustomer(id string, person *wire.Person) {
 	if len(w.customers) < duplicatesMax {
 		w.customers[customer.Source] = struct{}{}
 	}
-	var buf [domain.RequestIdentifiersMax]shard.Name
+	var buf [domain.RequestIdentifiersMax]tables.Name
 	if err := customer.NewCustomer(w.c, customer.Names(buf[:0], w.c, w.e.customers)); err == nil {
 		w.need += shard.CustomerNeed(customer.Create)
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ import (
 // codeTerms holds the comparable terms of a row or code. Fields that a row omits are zero.
 type codeTerms struct {
 	balance, from, until int64
-	limit, perCustomer   int64 // redemption limits, or shard.Unlimited
+	limit, perCustomer   int64 // redemption limits, or tables.Unlimited
 	used                 wire.Opt[int64]
 	discount, schedule   string // encoded
 	campaign             string
@@ -47,18 +47,18 @@ type holder struct {
 const comparedRowsMax = 100_000
 
 // termsOfRow also accepts invalid rows, whose spec may be partially compiled.
-func termsOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) codeTerms {
+func termsOfRow(c *core.Call, row *wire.VoucherImport, spec *tables.Spec) codeTerms {
 	r := &row.Redemption
 	s := codeTerms{from: spec.From, until: spec.Until, limit: r.Quantity.Or(0), perCustomer: r.PerCustomer.Or(0), used: r.RedeemedQuantity,
 		discount: string(spec.Discount), campaign: row.Campaign, disabled: !row.Active.Or(true), holderOnly: row.HolderOnly.Or(false)}
 	if r.Quantity.Null {
-		s.limit = shard.Unlimited
+		s.limit = tables.Unlimited
 	}
 	// checkRowRule reports the error
 	if schedule, err := domain.CompileSchedule(c, &row.Schedule); err == nil {
 		s.schedule = string(schedule)
 	}
-	if (row.Gift != nil || row.LoyaltyCard != nil) && spec.Mask&shard.SpecGift != 0 {
+	if (row.Gift != nil || row.LoyaltyCard != nil) && spec.Mask&tables.SpecGift != 0 {
 		if s.card, s.balance, s.currency = true, spec.Gift, spec.Currency; spec.Opening != nil {
 			s.balance = spec.Opening.Balance
 		}
@@ -67,17 +67,17 @@ func termsOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) codeTer
 }
 
 // termsOfCode returns a code's effective terms.
-func (b *Bulk) termsOfCode(p *catalog.Project, code *shard.CodeView) codeTerms {
+func (b *Bulk) termsOfCode(p *catalog.Project, code *tables.CodeView) codeTerms {
 	v := b.core.Catalog.View()
-	own := func(field shard.SpecMask, value int64) int64 {
+	own := func(field tables.SpecMask, value int64) int64 {
 		if code.Mask&field == 0 {
 			return 0
 		}
 		return value
 	}
-	return codeTerms{from: own(shard.SpecFrom, code.From), until: own(shard.SpecUntil, code.Until), limit: own(shard.SpecLimit, code.Limit),
-		perCustomer: own(shard.SpecPerCustomer, code.PerCustomer), used: wire.Some(code.Used), discount: string(code.Discount),
-		schedule: string(b.vouchers.ScheduleOfCode(v, p, code)), holder: holder{id: code.Holder}, holderOnly: code.Mask&shard.SpecHolderOnly != 0,
+	return codeTerms{from: own(tables.SpecFrom, code.From), until: own(tables.SpecUntil, code.Until), limit: own(tables.SpecLimit, code.Limit),
+		perCustomer: own(tables.SpecPerCustomer, code.PerCustomer), used: wire.Some(code.Used), discount: string(code.Discount),
+		schedule: string(b.vouchers.ScheduleOfCode(v, p, code)), holder: holder{id: code.Holder}, holderOnly: code.Mask&tables.SpecHolderOnly != 0,
 		disabled: code.Disabled, card: code.IsGift, balance: code.Balance, currency: code.Currency}.inherit(v.Campaign(code.Campaign))
 }
 
@@ -86,11 +86,11 @@ func (s codeTerms) inherit(m *catalog.Campaign) codeTerms {
 	if m == nil {
 		m = &catalog.Campaign{Voucher: catalog.VoucherSpec{Quantity: 1}}
 		if s.card {
-			m.Voucher.Quantity = shard.Unlimited
+			m.Voucher.Quantity = tables.Unlimited
 		}
 	}
-	s.from, s.until = cmp.Or(s.from, m.Start, shard.AlwaysFrom), cmp.Or(s.until, m.End, shard.AlwaysUntil)
-	s.limit, s.perCustomer = cmp.Or(s.limit, m.Voucher.Quantity), cmp.Or(s.perCustomer, m.Voucher.PerCustomer, shard.Unlimited)
+	s.from, s.until = cmp.Or(s.from, m.Start, tables.AlwaysFrom), cmp.Or(s.until, m.End, tables.AlwaysUntil)
+	s.limit, s.perCustomer = cmp.Or(s.limit, m.Voucher.Quantity), cmp.Or(s.perCustomer, m.Voucher.PerCustomer, tables.Unlimited)
 	s.discount, s.schedule = cmp.Or(s.discount, string(m.Voucher.Discount)), cmp.Or(s.schedule, string(m.Schedule))
 	s.campaign, s.holderOnly = m.Name, s.holderOnly || m.Voucher.HolderOnly
 	return s
@@ -172,7 +172,7 @@ func mayHave(all []discount.Target, item discount.Target) bool {
 }
 
 // diffConditions returns a difference if no rule of the code matches the row's conditions.
-func (b *Bulk) diffConditions(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport, code *shard.CodeView, id string) []wire.ImportDifference {
+func (b *Bulk) diffConditions(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport, code *tables.CodeView, id string) []wire.ImportDifference {
 	if row.Conditions.Empty() && len(row.ValidationRules) == 0 {
 		return nil
 	}
@@ -207,7 +207,7 @@ func (b *Bulk) ruleOfRow(ctx context.Context, c *core.Call, p *catalog.Project, 
 }
 
 func uses(limit int64) any {
-	if limit == shard.Unlimited {
+	if limit == tables.Unlimited {
 		return none
 	}
 	return limit
@@ -232,7 +232,7 @@ func (b *Bulk) formatterFor(p *catalog.Project, campaign *catalog.Campaign) term
 
 // firstDay omits the time at midnight.
 func (w termsFormatter) firstDay(from int64) string {
-	if from == shard.AlwaysFrom {
+	if from == tables.AlwaysFrom {
 		return none
 	}
 	return strings.TrimSuffix(time.UnixMilli(from).In(w.zone).Format("2006-01-02 15:04"), " 00:00")
@@ -240,7 +240,7 @@ func (w termsFormatter) firstDay(from int64) string {
 
 // lastDay omits the time for expiry in a day's last minute, since many systems use 23:59:59.
 func (w termsFormatter) lastDay(until int64) string {
-	if until == shard.AlwaysUntil {
+	if until == tables.AlwaysUntil {
 		return none
 	}
 	last := time.UnixMilli(until - 1).In(w.zone)

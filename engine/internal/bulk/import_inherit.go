@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,22 +16,22 @@ import (
 // inheritance, so codes follow campaign changes and use less memory.
 
 // dropInherited clears the overrides in sp that equal the campaign's values.
-func dropInherited(campaign *catalog.Campaign, sp *shard.Spec) {
+func dropInherited(campaign *catalog.Campaign, sp *tables.Spec) {
 	all := &campaign.Voucher
-	drop := func(bit shard.SpecMask, same bool) {
+	drop := func(bit tables.SpecMask, same bool) {
 		if same {
 			sp.Mask &^= bit
 		}
 	}
-	drop(shard.SpecFrom, sp.From == campaign.Start)
-	drop(shard.SpecUntil, sp.Until == campaign.End)
-	drop(shard.SpecLimit, sp.Limit == all.Quantity)
-	drop(shard.SpecPerCustomer, sp.PerCustomer == all.PerCustomer)
-	drop(shard.SpecHolderOnly, all.HolderOnly)
-	drop(shard.SpecCategory, string(sp.Category) == campaign.Category)
-	drop(shard.SpecDiscount, bytes.Equal(sp.Discount, all.Discount))
+	drop(tables.SpecFrom, sp.From == campaign.Start)
+	drop(tables.SpecUntil, sp.Until == campaign.End)
+	drop(tables.SpecLimit, sp.Limit == all.Quantity)
+	drop(tables.SpecPerCustomer, sp.PerCustomer == all.PerCustomer)
+	drop(tables.SpecHolderOnly, all.HolderOnly)
+	drop(tables.SpecCategory, string(sp.Category) == campaign.Category)
+	drop(tables.SpecDiscount, bytes.Equal(sp.Discount, all.Discount))
 	currency, err := money.ParseCurrency(all.Currency)
-	drop(shard.SpecGift, err == nil && sp.Mask&shard.SpecOpening == 0 && sp.Gift == all.GiftAmount && sp.Currency == currency.Numeric())
+	drop(tables.SpecGift, err == nil && sp.Mask&tables.SpecOpening == 0 && sp.Gift == all.GiftAmount && sp.Currency == currency.Numeric())
 }
 
 // withoutRule drops a rule that the campaign already has.

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -103,5 +104,5 @@ func (j *jobRunner) chunkCommand(c *core.Call, g *core.ShardGroup, q *shard.Impo
 	if active := j.ActiveJobs(); len(active) > 0 {
 		cmd.OldestActive = uint64(active[0].Ordinal)
 	}
-	return shard.AppendImport(e.core.Command(c, shard.KindImport, slot, core.Identity{Flags: flags}, catalogIndex), &cmd)
+	return shard.AppendImport(e.core.Command(c, journal.KindImport, slot, core.Identity{Flags: flags}, catalogIndex), &cmd)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without this the job of a campaign that is deleted meanwhile asks for its chunk for
@@ -19,7 +20,7 @@ func TestChunkOfDeletedCampaignResolves(t *testing.T) {
 		t.Helper()
 		ref := w.Domain.Resolve(p, text, nil)
 		q := &shard.Import{Project: p.Ordinal, Campaign: 1, Rules: ref.Query.Rules, Job: 99, Chunk: chunk,
-			Codes: []shard.NewCode{{Hash: ref.Query.Hash, Issued: []byte(text)}}}
+			Codes: []tables.NewCode{{Hash: ref.Query.Hash, Issued: []byte(text)}}}
 		r, err := w.Jobs.IssueChunk(context.Background(), 0, q)
 		w.OK(err)
 		if r.Outcome != want || r.Replayed != replayed {

@@ -20,6 +20,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -140,19 +141,19 @@ func (j *jobRunner) Holder(ctx context.Context, project uint32, row *wire.Vouche
 }
 
 // Spec satisfies jobs.Host.
-func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error) {
+func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (tables.Spec, error) {
 	c, p := systemCall(project), j.Project(project)
 	// cheap prefilter for IDs
 	if strings.ContainsFunc(row.Code, func(c rune) bool { return c == '_' || c >= utf8.RuneSelf }) {
 		if code, err := domain.RulesOf(p).Parse(row.Code); err == nil && j.e.domain.IsID(code.Folded) {
-			return shard.Spec{}, domain.ErrCodeIsID(&c)
+			return tables.Spec{}, domain.ErrCodeIsID(&c)
 		}
 	}
 	if err := j.e.checkVerbatimDuplicate(&c, p, row); err != nil {
-		return shard.Spec{}, err
+		return tables.Spec{}, err
 	}
 	if err := j.e.vouchers.ReviewImportRow(&c, row); err != nil {
-		return shard.Spec{}, err
+		return tables.Spec{}, err
 	}
 	spec, err := j.e.vouchers.CompileSpec(&c, p, campaign, row)
 	if err != nil {

@@ -23,8 +23,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -261,14 +263,14 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 }
 
 // fieldsLike returns v's values for the fields set in others. Null means inherited.
-func fieldsLike(others *wire.CodeFields, v *shard.CodeView) (f wire.CodeFields) {
+func fieldsLike(others *wire.CodeFields, v *tables.CodeView) (f wire.CodeFields) {
 	or := func(n, none int64) wire.Opt[int64] {
 		if n == none {
 			return wire.Cleared[int64]()
 		}
 		return wire.Some(n)
 	}
-	date := func(bit shard.SpecMask, at int64) wire.Opt[wire.Time] {
+	date := func(bit tables.SpecMask, at int64) wire.Opt[wire.Time] {
 		if v.Mask&bit == 0 {
 			return wire.Cleared[wire.Time]()
 		}
@@ -278,13 +280,13 @@ func fieldsLike(others *wire.CodeFields, v *shard.CodeView) (f wire.CodeFields) 
 		f.Active = wire.Some(!v.Disabled)
 	}
 	if others.StartDate.Set {
-		f.StartDate = date(shard.SpecFrom, v.From)
+		f.StartDate = date(tables.SpecFrom, v.From)
 	}
 	if others.ExpirationDate.Set {
-		f.ExpirationDate = date(shard.SpecUntil, v.Until)
+		f.ExpirationDate = date(tables.SpecUntil, v.Until)
 	}
 	if others.Redemption.Quantity.Set {
-		f.Redemption.Quantity = or(v.Limit, shard.Unlimited)
+		f.Redemption.Quantity = or(v.Limit, tables.Unlimited)
 	}
 	if others.Redemption.PerCustomer.Set {
 		f.Redemption.PerCustomer = or(v.PerCustomer, 0)
@@ -306,7 +308,7 @@ func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error
 		if err := b.core.Barrier(ctx, &c); err != nil {
 			return err
 		}
-		_, l, err := b.domain.FindToChange(ctx, &c, row.ID, shard.KindUpdate, coupon.Hash{})
+		_, l, err := b.domain.FindToChange(ctx, &c, row.ID, journal.KindUpdate, coupon.Hash{})
 		if err != nil {
 			return err
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/jobs"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -61,7 +61,7 @@ func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 	if err := out.Write([]string{"Code", "PIN"}); err != nil {
 		return core.AsWire(&c, err)
 	}
-	return b.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *shard.CodeView) ([]string, error) {
+	return b.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *tables.CodeView) ([]string, error) {
 		if pin, ok := b.core.Secret.DrawnPIN(by, code.PIN); ok && !code.Deleted {
 			return []string{string(code.Code), pin}, nil
 		}

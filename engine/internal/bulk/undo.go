@@ -15,7 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -90,7 +92,7 @@ func (b *Bulk) writeCreated(to io.Writer, maker *jobs.Maker) (n int64, err error
 	if err := out.Write([]string{"id", "code"}); err != nil {
 		return 0, err
 	}
-	err = b.eachCreated(maker, func(_ *core.ShardGroup, created []shard.CodeView) error {
+	err = b.eachCreated(maker, func(_ *core.ShardGroup, created []tables.CodeView) error {
 		for i := range created {
 			if err := out.Write([]string{b.domain.VoucherID(created[i].Slot, created[i].Ordinal), string(created[i].Code)}); err != nil {
 				return err
@@ -104,9 +106,9 @@ func (b *Bulk) writeCreated(to io.Writer, maker *jobs.Maker) (n int64, err error
 }
 
 // eachCreated visits a job's remaining codes by chunk. The callback must not retain them.
-func (b *Bulk) eachCreated(maker *jobs.Maker, visit func(*core.ShardGroup, []shard.CodeView) error) error {
-	created, lookups := make([]shard.CodeView, 0, coupon.ImportChunkCodesMax), make([]shard.Look, coupon.ImportChunkCodesMax)
-	return b.eachChunk(maker, func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error {
+func (b *Bulk) eachCreated(maker *jobs.Maker, visit func(*core.ShardGroup, []tables.CodeView) error) error {
+	created, lookups := make([]tables.CodeView, 0, coupon.ImportChunkCodesMax), make([]shard.Look, coupon.ImportChunkCodesMax)
+	return b.eachChunk(maker, func(g *core.ShardGroup, project uint32, locations []journal.CodePlace) error {
 		created = created[:0]
 		for i, at := range locations {
 			l := &lookups[i]
@@ -123,18 +125,18 @@ func (b *Bulk) eachCreated(maker *jobs.Maker, visit func(*core.ShardGroup, []sha
 
 // eachChunk visits the locations of a job's codes by chunk, including deleted ones. The callback
 // may retain them.
-func (b *Bulk) eachChunk(maker *jobs.Maker, visit func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error) error {
-	var rec shard.Record
+func (b *Bulk) eachChunk(maker *jobs.Maker, visit func(g *core.ShardGroup, project uint32, locations []journal.CodePlace) error) error {
+	var rec journal.Record
 	for _, g := range b.core.Shards {
 		for _, seq := range g.State.IssuedWithin(func(campaign uint32) bool { return campaign == maker.Campaign || maker.Campaign == 0 && maker.Named }, maker.From, maker.Until) {
 			if ok, err := domain.Record(g, seq, &rec); !ok || err != nil {
 				return errors.Join(err, node.ErrHistory)
 			}
-			by := shard.DetailOf(rec.Details, shard.TagJob)
-			if rec.Kind != shard.KindImport || len(by) != 8 || binary.LittleEndian.Uint64(by) != uint64(maker.Job) {
+			by := journal.DetailOf(rec.Details, journal.TagJob)
+			if rec.Kind != journal.KindImport || len(by) != 8 || binary.LittleEndian.Uint64(by) != uint64(maker.Job) {
 				continue
 			}
-			locations := make([]shard.CodePlace, rec.Uses)
+			locations := make([]journal.CodePlace, rec.Uses)
 			for i := range locations {
 				place, err := g.State.Locate(rec.Ordinal + uint32(i))
 				if err != nil {
@@ -169,7 +171,7 @@ func (b *Bulk) deleteUnused(ctx context.Context, c *core.Call, id string) error 
 	if err := b.core.Barrier(ctx, c); err != nil {
 		return err
 	}
-	r, l, err := b.domain.FindToChange(ctx, c, id, shard.KindDelete, coupon.Hash{})
+	r, l, err := b.domain.FindToChange(ctx, c, id, journal.KindDelete, coupon.Hash{})
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil
 	}
@@ -178,7 +180,7 @@ func (b *Bulk) deleteUnused(ctx context.Context, c *core.Call, id string) error 
 	}
 	key := b.core.Identify(c, core.OpDelete, 0)
 	reply, err := b.domain.ProposeChange(ctx, c, r.Group, nil, func(index uint64) []byte {
-		return shard.AppendDelete(b.core.Command(c, shard.KindDelete, l.View.Slot, key, index),
+		return shard.AppendDelete(b.core.Command(c, journal.KindDelete, l.View.Slot, key, index),
 			&shard.Delete{Ordinal: l.View.Ordinal, Project: l.View.Project, Untouched: true})
 	})
 	if err != nil {

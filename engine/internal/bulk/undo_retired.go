@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -63,7 +64,7 @@ func (l *revivalLimiter) makeRoom(ctx context.Context, g *core.ShardGroup) error
 }
 
 // codesToChange relies on a withdrawn code reading as disabled.
-func codesToChange(state *shard.Shard, q *shard.Withdraw) (codes []shard.CodePlace, err error) {
+func codesToChange(state *shard.Shard, q *shard.Withdraw) (codes []journal.CodePlace, err error) {
 	var look shard.Look
 
 	for _, place := range q.Codes {

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/jobs"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,7 +30,7 @@ type withdrawal struct {
 }
 
 // codeVisitor receives up to coupon.ImportChunkCodesMax codes of one shard and may retain them.
-type codeVisitor func(*core.ShardGroup, []shard.CodePlace) error
+type codeVisitor func(*core.ShardGroup, []journal.CodePlace) error
 
 // withdrawalOf returns nil for non-delete jobs and for those of earlier versions, which do not
 // withdraw codes.
@@ -38,18 +39,18 @@ func (b *Bulk) withdrawalOf(ctx context.Context, job *catalog.Job) (*withdrawal,
 	switch {
 	case opts.Undoes != nil:
 		return &withdrawal{maker: opts.Undoes, each: func(visit codeVisitor) error {
-			return b.eachChunk(opts.Undoes, func(g *core.ShardGroup, _ uint32, codes []shard.CodePlace) error { return visit(g, codes) })
+			return b.eachChunk(opts.Undoes, func(g *core.ShardGroup, _ uint32, codes []journal.CodePlace) error { return visit(g, codes) })
 		}}, nil
 	case !opts.Listed:
 		return nil, nil
 	}
 	// Load the list once: the file may be gone when codes are reinstated.
-	listed := make([][]shard.CodePlace, len(b.core.Shards))
+	listed := make([][]journal.CodePlace, len(b.core.Shards))
 	p := b.core.Catalog.View().Project(job.Project)
 	err := b.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
 		id, ok := b.core.Secret.ParseID(coupon.PrefixVoucher, row.Cells[0])
 		if at := b.domain.RefByID(p, id); ok && at.Known {
-			listed[at.Group.Index] = append(listed[at.Group.Index], shard.CodePlace{Slot: at.Query.Slot, Ordinal: at.Query.Ordinal})
+			listed[at.Group.Index] = append(listed[at.Group.Index], journal.CodePlace{Slot: at.Query.Slot, Ordinal: at.Query.Ordinal})
 		}
 		return nil
 	})
@@ -194,7 +195,7 @@ func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal,
 	var sent sync.WaitGroup
 	limiter := revivalLimiter{bulk: b, inFlight: &sent}
 	slots, failed := make(chan struct{}, withdrawConcurrency), make(chan error, 1)
-	err := out.each(func(g *core.ShardGroup, codes []shard.CodePlace) error {
+	err := out.each(func(g *core.ShardGroup, codes []journal.CodePlace) error {
 		if len(failed) > 0 {
 			return nil
 		}
@@ -227,7 +228,7 @@ const withdrawConcurrency = 8
 
 func (b *Bulk) withdrawCodes(ctx context.Context, c core.Call, g *core.ShardGroup, q *shard.Withdraw) error {
 	reply, err := b.domain.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
-		return shard.AppendWithdraw(b.core.Command(&c, shard.KindWithdraw, core.FirstSlot(g.Index, len(b.core.Shards)), core.Identity{}, index), q)
+		return shard.AppendWithdraw(b.core.Command(&c, journal.KindWithdraw, core.FirstSlot(g.Index, len(b.core.Shards)), core.Identity{}, index), q)
 	})
 	if err == nil && reply.Outcome != coupon.OK {
 		err = core.Declined(&c, reply.Outcome, "")

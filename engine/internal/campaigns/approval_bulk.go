@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ type BulkChange struct {
 const asBefore = `"as_before"`
 
 // Add records a code and its new wire.CodeFields as JSON.
-func (m *BulkChange) Add(code *shard.CodeView, set string) {
+func (m *BulkChange) Add(code *tables.CodeView, set string) {
 	if m.sets == nil {
 		m.sets, m.campaigns = map[string]json.RawMessage{}, map[uint32]bool{}
 	}

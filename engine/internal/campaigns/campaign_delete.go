@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -104,7 +104,7 @@ func (svc *Service) finishCampaignDelete(ctx context.Context, c *core.Call, ordi
 		if err := svc.core.RegisterCampaign(ctx, c, g, campaign); err != nil {
 			return err
 		}
-		if err := svc.redemption.ReleaseReserved(ctx, c, g, campaign.Ordinal, 0, shard.NoCode); err != nil {
+		if err := svc.redemption.ReleaseReserved(ctx, c, g, campaign.Ordinal, 0, journal.NoCode); err != nil {
 			return err
 		}
 		info, _ := g.State.Campaign(campaign.Ordinal)

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +54,7 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 	for _, m := range render.LimitMeasures(w) {
 		switch maximum, ok := m.Most.Get(); {
 		case !ok:
-		case out.Measure != "" && domain.Measures[out.Measure] < shard.MeasureUnits && domain.Measures[m.Name] >= shard.MeasureUnits:
+		case out.Measure != "" && domain.Measures[out.Measure] < journal.MeasureUnits && domain.Measures[m.Name] >= journal.MeasureUnits:
 			// Ignored, as by v1.2.0. Review.Limits reports it.
 		case out.Measure != "":
 			return bad("."+m.Name, "is a second measure; use a separate limit for each")
@@ -75,7 +75,7 @@ func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire
 		return bad("", "must have one of redemptions, discount_amount, gift_amount, order_amount, units, customers and duration_in_months")
 	case out.Measure == wire.MeasureGiftAmount && voucherType != wire.VoucherGift,
 		out.Measure == wire.MeasureDiscountAmount && voucherType != wire.VoucherDiscount,
-		domain.Measures[out.Measure] >= shard.MeasureUnits && voucherType != wire.VoucherDiscount,
+		domain.Measures[out.Measure] >= journal.MeasureUnits && voucherType != wire.VoucherDiscount,
 		out.Measure == wire.MeasureOrderAmount && voucherType == wire.VoucherLoyalty:
 		return bad("."+out.Measure, "does not apply to codes of type "+voucherType)
 	case out.Measure == wire.MeasureCustomers && w.Scope != wire.ScopePerCampaign && w.Scope != wire.ScopePerCode:

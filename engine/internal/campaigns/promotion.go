@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ const (
 	tiersMax = 200
 	// tierLimitsMax leaves capacity for the campaign's limits, which also apply.
 	tierLimitsMax      = 6
-	promotionLimitsMax = shard.TakesMax - len(domain.TierCounters) - tierLimitsMax
+	promotionLimitsMax = journal.TakesMax - len(domain.TierCounters) - tierLimitsMax
 )
 
 func (svc *Service) findPromotion(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,12 +48,12 @@ func (svc *Service) compileReferral(c *core.Call, p *catalog.Project, req *wire.
 
 // IsReferrer reports whether a customer, or a new one with that email address, owns the referral
 // code.
-func (svc *Service) IsReferrer(v *shard.CodeView, customer coupon.ID, email string) bool {
+func (svc *Service) IsReferrer(v *tables.CodeView, customer coupon.ID, email string) bool {
 	if svc.domain.IsSameCustomer(customer, v.Holder) {
 		return true
 	}
 	var known wire.Customer
-	if email == "" && customer != (coupon.ID{}) && customer.Slot < coupon.Slots && svc.domain.ProfileOf(v.Project, customer, new(shard.CustomerView), &known) {
+	if email == "" && customer != (coupon.ID{}) && customer.Slot < coupon.Slots && svc.domain.ProfileOf(v.Project, customer, new(tables.CustomerView), &known) {
 		email = known.Email
 	}
 	return svc.redemption.HasMailbox(svc.core.Catalog.View().Campaign(v.Campaign), v.Holder, email)

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Candidates narrows a search of the archive, which would otherwise probe every segment. It is a
@@ -25,7 +25,7 @@ type ArchiveSearch struct {
 
 // NewestArchived reads the newest record that a search selects. Only the segments that its candidates
 // do not cover are probed.
-func (g *ShardGroup) NewestArchived(search *ArchiveSearch, rec *shard.Record) (bool, error) {
+func (g *ShardGroup) NewestArchived(search *ArchiveSearch, rec *journal.Record) (bool, error) {
 	if err := g.CompleteHistory(); err != nil {
 		return false, err
 	}
@@ -38,7 +38,7 @@ func (g *ShardGroup) NewestArchived(search *ArchiveSearch, rec *shard.Record) (b
 		return false, historyError(err)
 	}
 
-	err = shard.DecodeRecord(b, rec)
+	err = journal.DecodeRecord(b, rec)
 
 	return err == nil, historyError(err)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -34,14 +35,14 @@ func historyError(err error) error {
 }
 
 // Receipt reads the receipt of a key that is not scoped to a code, from memory or the archive.
-func (g *ShardGroup) Receipt(k shard.KeyRef, rec *shard.Record) (found bool, err error) {
+func (g *ShardGroup) Receipt(k shard.KeyRef, rec *journal.Record) (found bool, err error) {
 	switch k.Kind {
-	case shard.KindOrder:
+	case journal.KindOrder:
 		found = g.State.OrderReceipt(k.Slot, k.Anchor, k.Key, rec)
-	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
+	case journal.KindRollback, journal.KindOrderRollback, journal.KindReturn:
 		k.Slot = k.Of.Slot
 		found = g.State.ReversalReceipt(k.Kind, k.Of, k.Key, rec)
-	case shard.KindClaim:
+	case journal.KindClaim:
 		found = g.State.Claimed(k.Slot, k.Key, rec)
 	default:
 		found = g.State.CustomerReceipt(k.Slot, k.Kind, k.Key, rec)
@@ -54,11 +55,11 @@ func (g *ShardGroup) Receipt(k shard.KeyRef, rec *shard.Record) (found bool, err
 
 // ArchivedReceipt reads the receipt of a live key from the archive, and leaves rec unchanged if
 // there is none. Call it after a miss in memory: records move only in that direction.
-func (g *ShardGroup) ArchivedReceipt(k shard.KeyRef, rec *shard.Record) (bool, error) {
+func (g *ShardGroup) ArchivedReceipt(k shard.KeyRef, rec *journal.Record) (bool, error) {
 	if k.Key.IsZero() || !g.State.HasArchivedKeys() {
 		return false, nil
 	}
-	var receipt shard.Record
+	var receipt journal.Record
 	expired := g.History.Before(g.State.Now() - coupon.KeyMemoryMillis)
 	var checkErr error
 	isReceipt := func(b []byte) (endsSearch bool) {
@@ -78,13 +79,13 @@ func (g *ShardGroup) ArchivedReceipt(k shard.KeyRef, rec *shard.Record) (bool, e
 
 // isReleased reports whether the receipt's key was derived from the request body and all of its
 // redemptions were rolled back.
-func (g *ShardGroup) isReleased(receipt *shard.Record) (bool, error) {
-	if receipt.Flags&shard.RecordDerived == 0 {
+func (g *ShardGroup) isReleased(receipt *journal.Record) (bool, error) {
+	if receipt.Flags&journal.RecordDerived == 0 {
 		return false, nil
 	}
 	for _, id := range receipt.Members() {
-		var reversal shard.Record
-		if found, err := g.NewestReversal(shard.KindRollback, id, receipt.Seq, &reversal); !found || reversal.Flags&shard.RecordEnd == 0 {
+		var reversal journal.Record
+		if found, err := g.NewestReversal(journal.KindRollback, id, receipt.Seq, &reversal); !found || reversal.Flags&journal.RecordEnd == 0 {
 			return false, err
 		}
 	}
@@ -92,7 +93,7 @@ func (g *ShardGroup) isReleased(receipt *shard.Record) (bool, error) {
 }
 
 // NewestReversal reads the newest rollback or return of a record whose sequence is at least from.
-func (g *ShardGroup) NewestReversal(kind shard.Kind, redemptionID coupon.ID, from uint64, rec *shard.Record) (bool, error) {
+func (g *ShardGroup) NewestReversal(kind journal.Kind, redemptionID coupon.ID, from uint64, rec *journal.Record) (bool, error) {
 	if g.State.NewestReversal(kind, redemptionID, rec) {
 		return true, nil
 	}
@@ -103,10 +104,10 @@ func (g *ShardGroup) NewestReversal(kind shard.Kind, redemptionID coupon.ID, fro
 	return g.archivedReversal(kind, redemptionID, from, rec)
 }
 
-func (g *ShardGroup) archivedReversal(kind shard.Kind, of coupon.ID, from uint64, rec *shard.Record) (bool, error) {
-	search := ArchiveSearch{Trace: shard.ReversalTrace(kind, of), From: from, Match: func(b []byte) bool {
-		var reversal shard.Record
-		return shard.DecodeRecord(b, &reversal) == nil && reversal.ReversalKind() == kind && reversal.Ref == of
+func (g *ShardGroup) archivedReversal(kind journal.Kind, of coupon.ID, from uint64, rec *journal.Record) (bool, error) {
+	search := ArchiveSearch{Trace: journal.ReversalTrace(kind, of), From: from, Match: func(b []byte) bool {
+		var reversal journal.Record
+		return journal.DecodeRecord(b, &reversal) == nil && reversal.ReversalKind() == kind && reversal.Ref == of
 	}}
 	if g.LocateReversal != nil {
 		search.Candidates = g.LocateReversal(kind, of)
@@ -129,7 +130,7 @@ func (g *ShardGroup) checkKey(cmd []byte) (checked []byte, upTo uint64, err erro
 		return nil, 0, err
 	}
 	upTo = g.History.Durable()
-	var rec shard.Record
+	var rec journal.Record
 	for _, k := range refs {
 		switch found, err := g.ArchivedReceipt(k, &rec); {
 		case err != nil:

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/sys/bloom"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // bloomFilter rejects unknown codes without an index lookup. Like any in-memory decline, that is
@@ -38,12 +38,12 @@ func NewBloomFilter() (*bloomFilter, error) {
 	return &bloomFilter{Filter: f}, nil
 }
 
-// Add satisfies shard.BloomFilter.
+// Add satisfies tables.BloomFilter.
 func (b *bloomFilter) Add(keys ...uint64) { b.Filter.Add(keys...) }
 
 // Excludes reports whether the filter is active and the code is certainly not resident.
 func (b *bloomFilter) Excludes(h coupon.Hash) bool {
-	return b.Guesses.Load() > guessesMax/2 && !b.Filter.Test(shard.BloomKey(h))
+	return b.Guesses.Load() > guessesMax/2 && !b.Filter.Test(tables.BloomKey(h))
 }
 
 // Observe records a hit or miss. It does not write while the score is saturated.

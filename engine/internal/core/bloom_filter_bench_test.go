@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // BenchmarkBloomFilter is a look-up with the filter in front of the map and without
@@ -43,7 +45,7 @@ func compareFilter(b *testing.B, codes uint64) {
 		}
 		run("map", func() { group.State.Look(&query, &l) })
 		run("filter+map", func() {
-			if l.View = (shard.CodeView{}); group.Bloom.Filter.Test(shard.BloomKey(query.Hash)) {
+			if l.View = (tables.CodeView{}); group.Bloom.Filter.Test(tables.BloomKey(query.Hash)) {
 				group.State.Look(&query, &l)
 			}
 		})
@@ -60,8 +62,8 @@ func filledGroup(b *testing.B, codes uint64) *ShardGroup {
 	s := shard.New(shard.Config{Last: coupon.Slots - 1, Epoch: 1, BloomFilter: f})
 	b.Cleanup(s.Close)
 	const now = int64(1_700_000_000_000)
-	h := shard.Header{Kind: shard.KindImport, Epoch: 1, NotAfter: now, CatalogIndex: 1,
-		ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil, FingerprintVersion: 1, Actor: 1}
+	h := shard.Header{Kind: journal.KindImport, Epoch: 1, NotAfter: now, CatalogIndex: 1,
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Actor: 1}
 	q := shard.Import{Project: 1, Rules: coupon.DefaultCodeRules(), Job: 1, Chunk: 1}
 	var cmd []byte
 	replies := make([]shard.Reply, 1)
@@ -69,7 +71,7 @@ func filledGroup(b *testing.B, codes uint64) *ShardGroup {
 		q.Codes = q.Codes[:0]
 		for ; len(q.Codes) < coupon.ImportChunkCodesMax && done < codes; done++ {
 			hash, text := numberedCode(nil, done)
-			q.Codes = append(q.Codes, shard.NewCode{Hash: hash, Issued: text, Spec: shard.Spec{Mask: shard.SpecLimit, Limit: 1}})
+			q.Codes = append(q.Codes, tables.NewCode{Hash: hash, Issued: text, Spec: tables.Spec{Mask: tables.SpecLimit, Limit: 1}})
 		}
 		cmd = shard.AppendImport(shard.AppendHeader(cmd[:0], &h), &q)
 		if err := s.Apply(now, [][]byte{cmd}, replies); err != nil || replies[0].Outcome != coupon.OK {

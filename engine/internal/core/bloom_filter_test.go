@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without this a flood of guesses costs a look into the map each, or every valid code
@@ -30,7 +30,7 @@ func TestBloomFilterActivatesOnMisses(t *testing.T) {
 	f(true, guessesMax/2/guessesPerCode, false)
 	f(true, 10*guessesMax, false)
 	f(false, guessesMax/2+1, true)
-	c.Add(shard.BloomKey(never)) // issued now
+	c.Add(tables.BloomKey(never)) // issued now
 	if c.Excludes(never) {
 		t.Error("a code that was issued is denied")
 	}

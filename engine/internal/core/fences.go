@@ -6,8 +6,10 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +66,7 @@ func (co *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error
 // fence of its creation.
 func (co *Core) raiseShard(ctx context.Context, c *Call, g *ShardGroup, q *shard.Fence) error {
 	for range 2 {
-		cmd := shard.AppendFence(co.Command(c, shard.KindFence, FirstSlot(g.Index, len(co.Shards)), Identity{}, q.Index), q)
+		cmd := shard.AppendFence(co.Command(c, journal.KindFence, FirstSlot(g.Index, len(co.Shards)), Identity{}, q.Index), q)
 		reply, err := co.Propose(ctx, g, cmd)
 		switch {
 		case err != nil:
@@ -118,7 +120,7 @@ func (co *Core) DriveFences(ctx context.Context) {
 
 // RegisterCampaign registers a campaign with a shard, which must precede its first code.
 func (co *Core) RegisterCampaign(ctx context.Context, c *Call, g *ShardGroup, campaign *catalog.Campaign) error {
-	q := shard.Campaign{Ordinal: campaign.Ordinal, Project: campaign.Project, CreatedIndex: campaign.CreatedIndex,
+	q := tables.Campaign{Ordinal: campaign.Ordinal, Project: campaign.Project, CreatedIndex: campaign.CreatedIndex,
 		Limit: campaign.Voucher.Quantity, PerCustomer: campaign.Voucher.PerCustomer,
 		Gift: campaign.Voucher.GiftAmount, IsGift: campaign.Voucher.Type == wire.VoucherGift,
 		Ended: campaign.Deleted != 0, Referral: len(campaign.Referral) > 0}
@@ -127,7 +129,7 @@ func (co *Core) RegisterCampaign(ctx context.Context, c *Call, g *ShardGroup, ca
 	} else if cur, err := money.ParseCurrency(campaign.Voucher.Currency); err == nil {
 		q.Currency = cur.Numeric()
 	}
-	cmd := shard.AppendCampaign(co.Command(c, shard.KindCampaign, co.CampaignSlot(campaign), Identity{}, campaign.CreatedIndex), &q)
+	cmd := shard.AppendCampaign(co.Command(c, journal.KindCampaign, co.CampaignSlot(campaign), Identity{}, campaign.CreatedIndex), &q)
 	reply, err := co.Propose(ctx, g, cmd)
 	if err != nil {
 		return Replication(c, err)

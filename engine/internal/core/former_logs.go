@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -44,7 +45,7 @@ func (co *Core) FormerSlot(of uint64, has func(slot uint16) bool, fallback uint1
 func (co *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, error) {
 	former := k
 	for _, former.Slot = range co.FormerSlots(of) {
-		if found, err := g.Receipt(former, new(shard.Record)); found || err != nil {
+		if found, err := g.Receipt(former, new(journal.Record)); found || err != nil {
 			return former.Slot, err
 		}
 	}
@@ -56,7 +57,7 @@ func (co *Core) HadSeveralLogs() bool {
 	return co.Catalog.View().Cluster().FormerShards > 0
 }
 
-// Sequences maps old record sequences to joined ones; see shard.Joining.
+// Sequences maps old record sequences to joined ones; see tables.Joining.
 type Sequences interface {
 	Seq(log int, seq uint64) uint64
 	After(read []uint64) uint64

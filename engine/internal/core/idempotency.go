@@ -6,8 +6,10 @@ import (
 	"math/rand/v2"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Identity is a change's idempotency key hash and request fingerprint (P3).
@@ -130,31 +132,31 @@ func (co *Core) FingerprintOf(op Operation, parts ...[]byte) uint64 {
 }
 
 // Command starts a shard command: the header, ready for its body.
-func (co *Core) Command(c *Call, kind shard.Kind, slot uint16, id Identity, catalogIndex uint64) []byte {
+func (co *Core) Command(c *Call, kind journal.Kind, slot uint16, id Identity, catalogIndex uint64) []byte {
 	h := co.Header(c, kind, slot, id, catalogIndex)
 	return StartCommand(&h)
 }
 
 // Header returns a command header without a validity interval or basis.
-func (co *Core) Header(c *Call, kind shard.Kind, slot uint16, id Identity, catalogIndex uint64) shard.Header {
+func (co *Core) Header(c *Call, kind journal.Kind, slot uint16, id Identity, catalogIndex uint64) shard.Header {
 	c.Caller.state.HasCommand = true
 
 	flags := id.Flags
-	var at shard.Spot
+	var at journal.Spot
 	switch kind {
-	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
+	case journal.KindRollback, journal.KindOrderRollback, journal.KindReturn:
 		flags |= shard.FlagShown
 		fallthrough
-	case shard.KindSale: // redemptions resolve their location earlier
+	case journal.KindSale: // redemptions resolve their location earlier
 		// Admit rejected invalid stores, and a closed register may still refund
 		at, _ = co.LocationOf(c, co.Catalog.View())
-	case shard.KindCreate, shard.KindImport:
+	case journal.KindCreate, journal.KindImport:
 		flags |= shard.FlagFree
 	}
 	return shard.Header{
 		At: at, Kind: kind, Flags: flags, Slot: slot, Epoch: SlotMapEpoch,
 		NotAfter:     co.notAfterOn(co.ShardOf(slot).State.Now()),
-		CatalogIndex: catalogIndex, ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil,
+		CatalogIndex: catalogIndex, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil,
 		Key: id.Key, FingerprintVersion: id.Version(), Fingerprint: id.Fingerprint,
 		Actor: co.ShardActor(c), Message: co.messageFor(c, kind, slot),
 	}
@@ -188,8 +190,8 @@ func (co *Core) OrderKey(project uint32, source string) coupon.Hash {
 
 // TracesOf returns a record's history index keys. A redemption with an order source ID is also
 // indexed under its OrderKey.
-func (co *Core) TracesOf(b []byte) (t shard.Traces, traces [2]uint64, err error) {
-	t = shard.TracesOf(b)
+func (co *Core) TracesOf(b []byte) (t journal.Traces, traces [2]uint64, err error) {
+	t = journal.TracesOf(b)
 	traces = [2]uint64{t.Receipt, t.Back}
 	if t.Named != 0 {
 		traces[1] = t.Named
@@ -197,12 +199,12 @@ func (co *Core) TracesOf(b []byte) (t shard.Traces, traces [2]uint64, err error)
 	if traces[1] != 0 {
 		return t, traces, nil
 	}
-	var rec shard.Record
-	if err := shard.DecodeRecord(b, &rec); err != nil {
+	var rec journal.Record
+	if err := journal.DecodeRecord(b, &rec); err != nil {
 		return t, traces, errors.Join(archive.ErrDamaged, err)
 	}
 	if source := rec.OrderNumber(); len(source) > 0 {
-		own := shard.ReceiptTrace(shard.KindRedeem, rec.ID.Slot, uint64(rec.Ordinal), co.OrderKey(rec.Project, string(source)))
+		own := journal.ReceiptTrace(journal.KindRedeem, rec.ID.Slot, uint64(rec.Ordinal), co.OrderKey(rec.Project, string(source)))
 		if own != t.Receipt {
 			traces[1] = own
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 const (
@@ -16,14 +16,14 @@ const (
 
 // RecordsOf returns the next records of the given kinds after a sequence, and how far it has read.
 // Unlike the shard's method, it does not skip archived records.
-func (g *ShardGroup) RecordsOf(after uint64, kinds ...shard.Kind) (found []uint64, upTo uint64, err error) {
+func (g *ShardGroup) RecordsOf(after uint64, kinds ...journal.Kind) (found []uint64, upTo uint64, err error) {
 	found, upTo = g.State.RecordsOf(nil, after, kinds...)
 	archived, _ := g.State.Archived()
 	if after >= archived {
 		return found, upTo, nil
 	}
 	found, upTo = found[:0], min(archived, after+scanStep)
-	err = g.scanArchive(after, upTo, func(rec *shard.Record) {
+	err = g.scanArchive(after, upTo, func(rec *journal.Record) {
 		if slices.Contains(kinds, rec.Kind) {
 			found = append(found, rec.Seq)
 		}
@@ -31,13 +31,13 @@ func (g *ShardGroup) RecordsOf(after uint64, kinds ...shard.Kind) (found []uint6
 	return found, upTo, err
 }
 
-func (g *ShardGroup) scanArchive(after, upTo uint64, visit func(*shard.Record)) error {
+func (g *ShardGroup) scanArchive(after, upTo uint64, visit func(*journal.Record)) error {
 	if err := g.CompleteHistory(); err != nil {
 		return err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	return historyError(g.History.Scan(after, upTo, func(b []byte) error {
-		err := shard.DecodeRecord(b, &rec)
+		err := journal.DecodeRecord(b, &rec)
 		if err == nil {
 			visit(&rec)
 		}

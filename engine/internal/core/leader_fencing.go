@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -61,7 +62,7 @@ func (co *Core) fenceAll(ctx context.Context) error {
 		cmds := make([][]byte, len(projects))
 		for i, p := range projects {
 			q := shard.Fence{Scope: shard.FenceProject, Ordinal: p.Ordinal, Index: v.Index()}
-			cmds[i] = shard.AppendFence(co.Command(&Call{}, shard.KindFence, FirstSlot(g.Index, len(co.Shards)), Identity{}, 0), &q)
+			cmds[i] = shard.AppendFence(co.Command(&Call{}, journal.KindFence, FirstSlot(g.Index, len(co.Shards)), Identity{}, 0), &q)
 		}
 		if _, err := co.ProposeAll(ctx, g, cmds, replies); err != nil {
 			return err

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -67,7 +67,7 @@ func (co *Core) RegisterOf(v catalog.View, project uint32, id string) *catalog.D
 
 // LocationOf returns the caller's location. An error forbids redeeming and selling, but the register's
 // location is still returned.
-func (co *Core) LocationOf(c *Call, v catalog.View) (at shard.Spot, err error) {
+func (co *Core) LocationOf(c *Call, v catalog.View) (at journal.Spot, err error) {
 	project := c.Caller.Project
 	if c.Branch == "" && v.CountDocuments(project, catalog.DocumentTill) == 0 || CallerState(&c.Caller).Actor != 0 {
 		return at, nil
@@ -80,7 +80,7 @@ func (co *Core) LocationOf(c *Call, v catalog.View) (at shard.Spot, err error) {
 		if !ok {
 			return at, Missing(c, "branch", content.Branch)
 		}
-		if at = (shard.Spot{Branch: own.Ordinal, Till: register.Ordinal}); content.Closed {
+		if at = (journal.Spot{Branch: own.Ordinal, Till: register.Ordinal}); content.Closed {
 			return at, locationForbidden(c, "This register is closed: "+content.Name)
 		}
 		if c.Branch != "" && branch != own {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +21,7 @@ const (
 
 // UnderPressure reports whether records should be archived regardless of their age. They may fill
 // half of their room; the other half takes new records while the segment is written.
-func (co *Core) UnderPressure(p shard.Pressure) bool {
+func (co *Core) UnderPressure(p tables.Pressure) bool {
 	if co.ArchiveAboveBytes != 0 {
 		return p.Records > co.ArchiveAboveBytes
 	}

@@ -2,6 +2,7 @@ package core
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -12,7 +13,7 @@ type Message struct {
 	Fingerprint uint64 // of the content
 	// For an internal message, ~ is the kind of command that records it, and Answer holds the
 	// record's details.
-	By     shard.Kind
+	By     journal.Kind
 	Answer []byte
 }
 
@@ -34,7 +35,7 @@ func (m *Message) For(e *Core, g *ShardGroup, project uint32) *shard.Message {
 
 // messageFor returns the message to record with a command, or nil. Preparatory commands, such as
 // registering a campaign, get none.
-func (co *Core) messageFor(c *Call, kind shard.Kind, slot uint16) *shard.Message {
+func (co *Core) messageFor(c *Call, kind journal.Kind, slot uint16) *shard.Message {
 	m := c.Caller.state.Message
 	if m == nil || !m.isRecordedBy(kind) {
 		return nil
@@ -42,12 +43,12 @@ func (co *Core) messageFor(c *Call, kind shard.Kind, slot uint16) *shard.Message
 	return m.For(co, co.ShardOf(slot), c.Caller.Project)
 }
 
-func (m *Message) isRecordedBy(kind shard.Kind) bool {
+func (m *Message) isRecordedBy(kind journal.Kind) bool {
 	if m.By != 0 {
 		return kind == m.By
 	}
 	switch kind {
-	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale, shard.KindCustomer:
+	case journal.KindRedeem, journal.KindOrder, journal.KindRollback, journal.KindOrderRollback, journal.KindReturn, journal.KindSale, journal.KindCustomer:
 		return true
 	}
 	return false

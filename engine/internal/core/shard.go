@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
@@ -26,13 +27,13 @@ type ShardGroup struct {
 
 	throttled atomic.Int32 // writes waiting for the archiver
 
-	Writing      sync.Mutex          // held while writing the history
-	HistoryAsked atomic.Uint64       // history sequence requested by the leader
-	CatchUp      func() error        // writes all archived records to the history
-	Show         func(*shard.Record) // see decryptOrRedact
+	Writing      sync.Mutex            // held while writing the history
+	HistoryAsked atomic.Uint64         // history sequence requested by the leader
+	CatchUp      func() error          // writes all archived records to the history
+	Show         func(*journal.Record) // see decryptOrRedact
 
 	// LocateReversal, if set, narrows the search for a record's newest rollback or return.
-	LocateReversal func(kind shard.Kind, of coupon.ID) Candidates
+	LocateReversal func(kind journal.Kind, of coupon.ID) Candidates
 
 	// HistoryFull is set if the last attempt to catch up the history failed for lack of disk space.
 	HistoryFull atomic.Bool

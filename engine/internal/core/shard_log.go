@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -23,7 +24,7 @@ type shardLog struct {
 func (g *ShardGroup) SetLog(log Log[shard.Reply]) { g.Log = &shardLog{log, g} }
 
 // complete returns cmd with its key check and retired codes, and the last record searched for its key.
-func (l *shardLog) complete(cmd []byte, retired []shard.CodePlace) (completed []byte, upTo uint64, err error) {
+func (l *shardLog) complete(cmd []byte, retired []journal.CodePlace) (completed []byte, upTo uint64, err error) {
 	checked, upTo, err := l.g.checkKey(cmd)
 	if err != nil {
 		return nil, 0, err
@@ -78,7 +79,7 @@ func (l *shardLog) ProposeAll(ctx context.Context, cmds [][]byte, replies []shar
 // failure is an unknown outcome: the rejected attempt may have been a retransmission of a command that
 // was applied.
 func (l *shardLog) retry(ctx context.Context, cmd []byte, upTo uint64, r *shard.Reply) (err error) {
-	var retired []shard.CodePlace
+	var retired []journal.CodePlace
 
 	for attempt := 1; r.NeedsRetired || l.g.isCheckOutdated(cmd, upTo, r); attempt++ {
 		if attempt == attemptsMax {

@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,7 +111,7 @@ func (svc *Service) Customer(ctx context.Context, c core.Call, ref string) (*wir
 }
 
 // CurrentCustomer reads a customer by ID or source ID after a read index.
-func (svc *Service) CurrentCustomer(ctx context.Context, c *core.Call, ref, role string) (*shard.CustomerView, error) {
+func (svc *Service) CurrentCustomer(ctx context.Context, c *core.Call, ref, role string) (*tables.CustomerView, error) {
 	if err := svc.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
@@ -118,7 +120,7 @@ func (svc *Service) CurrentCustomer(ctx context.Context, c *core.Call, ref, role
 		return nil, err
 	}
 	p := domain.ProjectOf(c, view)
-	v := new(shard.CustomerView)
+	v := new(tables.CustomerView)
 	if !svc.domain.FindCustomer(p, ref, v) {
 		return nil, core.Missing(c, "customer", ref)
 	}
@@ -127,7 +129,7 @@ func (svc *Service) CurrentCustomer(ctx context.Context, c *core.Call, ref, role
 
 // readCustomer renders a customer. uncounted is the error that prevented a summary.
 func (svc *Service) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAnswer, uncounted, err error) {
-	var v shard.CustomerView
+	var v tables.CustomerView
 	if out, err = svc.readProfile(c, id, &v); err != nil {
 		return nil, nil, err
 	}
@@ -137,10 +139,10 @@ func (svc *Service) readCustomer(c *core.Call, id coupon.ID) (out *wire.Customer
 
 // Profile renders a customer from this node's state, without the summary. It checks no permissions.
 func (svc *Service) Profile(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
-	return svc.readProfile(c, id, new(shard.CustomerView))
+	return svc.readProfile(c, id, new(tables.CustomerView))
 }
 
-func (svc *Service) readProfile(c *core.Call, id coupon.ID, v *shard.CustomerView) (*wire.CustomerAnswer, error) {
+func (svc *Service) readProfile(c *core.Call, id coupon.ID, v *tables.CustomerView) (*wire.CustomerAnswer, error) {
 	if !svc.core.ShardOf(id.Slot).State.Customer(c.Caller.Project, id, v) {
 		return nil, core.Missing(c, "customer", svc.domain.CustomerID(id))
 	}
@@ -163,7 +165,7 @@ func (svc *Service) changedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerA
 	if !core.IsKey(err, wire.KeyNotFound) {
 		return out, err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	switch ok, unread := domain.Event(svc.core.ShardOf(id.Slot), id, &rec); {
 	case unread != nil:
 		return nil, domain.HistoryError(c, unread)
@@ -252,7 +254,7 @@ func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string)
 	name := svc.domain.CustomerName(domain.ProjectOf(c, svc.core.Catalog.View()), ref)
 	id := svc.identifyCustomerChange(c, core.OpErase, name)
 	g := svc.core.ShardOf(name.Slot())
-	if customer, done, err := svc.replayCustomerChange(c, name, shard.KindForget, id); done {
+	if customer, done, err := svc.replayCustomerChange(c, name, journal.KindForget, id); done {
 		if err != nil {
 			return noID, err
 		}
@@ -267,7 +269,7 @@ func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string)
 	}
 	defer svc.node.EraseSoon() // even if the outcome is unknown
 	svc.domain.Hooks.Mail.DropMailsTo(c.Caller.Project, customer)
-	cmd := svc.core.Command(c, shard.KindForget, name.Slot(), id, svc.core.Catalog.View().Index())
+	cmd := svc.core.Command(c, journal.KindForget, name.Slot(), id, svc.core.Catalog.View().Index())
 	reply, err := svc.core.Propose(ctx, g, shard.AppendForget(cmd, &shard.Forget{Project: c.Caller.Project, ID: customer}))
 	if err != nil {
 		return noID, core.Replication(c, err)

@@ -7,7 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,7 +47,7 @@ func (ch *customerChange) group() *core.ShardGroup { return ch.e.core.ShardOf(ch
 // not_found error.
 func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 	for range core.EditAttemptsMax {
-		if id, done, err := ch.e.replayCustomerChange(ch.c, ch.name, shard.KindCustomer, ch.id); done {
+		if id, done, err := ch.e.replayCustomerChange(ch.c, ch.name, journal.KindCustomer, ch.id); done {
 			return id, err
 		}
 		match, err := ch.resolveIdentity()
@@ -71,15 +73,15 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 }
 
 // replayCustomerChange returns the result stored under the idempotency key, or a key conflict.
-func (svc *Service) replayCustomerChange(c *core.Call, name domain.CustomerName, kind shard.Kind, id core.Identity) (of coupon.ID, done bool, err error) {
-	var rec shard.Record
+func (svc *Service) replayCustomerChange(c *core.Call, name domain.CustomerName, kind journal.Kind, id core.Identity) (of coupon.ID, done bool, err error) {
+	var rec journal.Record
 	if found, err := svc.core.ShardOf(name.Slot()).Receipt(shard.KeyRef{Kind: kind, Slot: name.Slot(), Key: id.Key}, &rec); !found {
 		return coupon.ID{}, err != nil, domain.WireError(c, err)
 	}
 	if rec.FPVersion == coupon.FingerprintVersion && rec.Fingerprint != id.Fingerprint {
 		return coupon.ID{}, true, core.Declined(c, coupon.KeyConflict, "")
 	}
-	if rec.Flags&shard.RecordCreated != 0 {
+	if rec.Flags&journal.RecordCreated != 0 {
 		return rec.ID, true, nil
 	}
 	return rec.Customer, true, nil
@@ -94,10 +96,10 @@ func (ch *customerChange) resolveIdentity() (match domain.IdentityMatch, err err
 			return match, core.Missing(ch.c, "customer", ch.e.domain.CustomerID(ch.name.ID))
 		}
 	}
-	var names []shard.Name
+	var names []tables.Name
 	switch {
 	case ch.synthetic:
-		names = []shard.Name{{Hash: ch.name.Source}}
+		names = []tables.Name{{Hash: ch.name.Source}}
 	case ch.requested != nil:
 		names = ch.e.domain.RequestIdentifiers(nil, domain.ProjectOf(ch.c, ch.e.core.Catalog.View()), ch.requested)
 	}
@@ -117,7 +119,7 @@ func (ch *customerChange) compose(match *domain.IdentityMatch) (q *shard.Custome
 		}
 		return r.Create, 0, err
 	}
-	var v shard.CustomerView
+	var v tables.CustomerView
 	var now wire.Customer
 	if !ch.group().State.Customer(ch.c.Caller.Project, match.ID, &v) {
 		return nil, 0, core.Missing(ch.c, "customer", ch.e.domain.CustomerID(match.ID)) // erased concurrently
@@ -147,7 +149,7 @@ func (ch *customerChange) propose(ctx context.Context, q *shard.Customer, basis 
 	if err := e.core.CheckWritable(ch.c); err != nil {
 		return shard.Reply{}, err
 	}
-	h := e.core.Header(ch.c, shard.KindCustomer, ch.name.Slot(), ch.id, e.core.Catalog.View().Index())
+	h := e.core.Header(ch.c, journal.KindCustomer, ch.name.Slot(), ch.id, e.core.Catalog.View().Index())
 	if basis != 0 {
 		h.BasisMask, h.BasisVersion = 1, basis
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
@@ -52,7 +53,7 @@ const earlierOrdersMax = 365_000
 
 func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, customerID coupon.ID, req *wire.EarlierOrders) error {
 	p, g := domain.ProjectOf(c, svc.core.Catalog.View()), svc.core.ShardOf(customerID.Slot)
-	seen, name := g.State.LastSeq(), shard.NameOfEarlierOrders(customerID)
+	seen, name := g.State.LastSeq(), journal.NameOfEarlierOrders(customerID)
 	if err := svc.AwaitViews(ctx); err != nil {
 		return domain.ViewError(c, err)
 	}
@@ -61,19 +62,19 @@ func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, customer
 		return domain.ViewError(c, err)
 	}
 	q := shard.Sale{Project: p.Ordinal, Customer: customerID, Currency: new(orderlines.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
-		Details: shard.AppendDetail(nil, shard.TagOrderName, name)}
+		Details: journal.AppendDetail(nil, journal.TagOrderName, name)}
 	if found.Sale != (views.Ref{}) {
-		var previous shard.Record
+		var previous journal.Record
 		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, &previous); !ok {
 			return domain.HistoryError(c, err)
 		}
 		q.Order = previous.OrderID()
-		q.Details = shard.AppendDetail(shard.AppendBefore(nil, previous.Counted()), shard.TagOrderName, name)
+		q.Details = journal.AppendDetail(journal.AppendBefore(nil, previous.Counted()), journal.TagOrderName, name)
 	}
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err
 	}
-	h := svc.core.Header(c, shard.KindSale, customerID.Slot, core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}, svc.core.Catalog.View().Index())
+	h := svc.core.Header(c, journal.KindSale, customerID.Slot, core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}, svc.core.Catalog.View().Index())
 	h.Seen = seen
 	reply, err := svc.domain.ProposeOnce(ctx, c, g, shard.AppendSale(core.StartCommand(&h), &q))
 	switch {

@@ -9,8 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,7 +54,7 @@ func (svc *Service) Customers(ctx context.Context, c core.Call, q queries.Custom
 	if segment == nil && q.StartingAfter == 0 {
 		by = svc.customersByText(&c, p, lq.From, lq.Until)
 	}
-	out, err := lists.ListWithExactMatches(svc.lists, &c, &lq, q.Page, lists.CustomerShape(), w, by, func(_ *core.ShardGroup, rec *shard.Record) (*wire.CustomerAnswer, error) {
+	out, err := lists.ListWithExactMatches(svc.lists, &c, &lq, q.Page, lists.CustomerShape(), w, by, func(_ *core.ShardGroup, rec *journal.Record) (*wire.CustomerAnswer, error) {
 		if segment != nil && !svc.isInSegment(v, p, segment, rec.ID) {
 			return nil, nil
 		}
@@ -83,7 +84,7 @@ func (svc *Service) listOneCustomer(c *core.Call, p *catalog.Project, ref, email
 	out := lists.EmptyList[wire.CustomerAnswer](wire.ListCustomers)
 	id := coupon.ID{}
 	if ref != "" {
-		var v shard.CustomerView
+		var v tables.CustomerView
 		if svc.domain.FindCustomer(p, ref, &v) {
 			id = v.ID
 		}

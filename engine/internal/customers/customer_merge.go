@@ -7,7 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,20 +40,20 @@ func (svc *Service) MergeCustomers(ctx context.Context, c core.Call, ref string,
 
 // addMerges adds new identifiers and merged customers to q. Those beyond the shard's limits are
 // skipped, so that a redemption does not fail. An explicit merge returns an error instead.
-func (ch *customerChange) addMerges(q *shard.Customer, match *domain.IdentityMatch, v *shard.CustomerView, now *wire.Customer) error {
-	if v.Names+len(match.Names()) <= shard.NamesMax {
+func (ch *customerChange) addMerges(q *shard.Customer, match *domain.IdentityMatch, v *tables.CustomerView, now *wire.Customer) error {
+	if v.Names+len(match.Names()) <= tables.NamesMax {
 		q.Names = match.Names()
 	}
 	for _, n := range q.Names {
-		if n.Kind == shard.NameSource && now.SourceID == "" {
+		if n.Kind == tables.NameSource && now.SourceID == "" {
 			now.SourceID = ch.requested.SourceID
 		}
 	}
 	state := ch.group().State
 	persons := len(state.Persons(v.ID))
-	var other shard.CustomerView
+	var other tables.CustomerView
 	for _, guest := range match.Guests {
-		if persons += len(state.Persons(guest)); persons > shard.PersonsMax {
+		if persons += len(state.Persons(guest)); persons > tables.PersonsMax {
 			return nil
 		}
 		if !state.Customer(q.Project, guest, &other) || other.ID != guest {
@@ -71,8 +73,8 @@ func (ch *customerChange) addMerges(q *shard.Customer, match *domain.IdentityMat
 		return core.MissingRef(ch.c, "customer", "", "from")
 	case other.ID == v.ID:
 		return nil // already merged
-	case persons+len(state.Persons(other.ID)) > shard.PersonsMax:
-		return core.Field(ch.c, wire.KeyInvalidCustomer, "from", fmt.Sprintf("would exceed the limit of %d IDs per customer", shard.PersonsMax))
+	case persons+len(state.Persons(other.ID)) > tables.PersonsMax:
+		return core.Field(ch.c, wire.KeyInvalidCustomer, "from", fmt.Sprintf("would exceed the limit of %d IDs per customer", tables.PersonsMax))
 	}
 	q.Accounts = true
 	return ch.mergeCustomer(q, &other, now)
@@ -82,14 +84,14 @@ func (ch *customerChange) addMerges(q *shard.Customer, match *domain.IdentityMat
 const profileBytesMax = domain.EncryptedBytesMax - wire.IDBytesMax - 64
 
 // mergeCustomer merges another customer into q and fills in missing profile fields.
-func (ch *customerChange) mergeCustomer(q *shard.Customer, v *shard.CustomerView, now *wire.Customer) error {
+func (ch *customerChange) mergeCustomer(q *shard.Customer, v *tables.CustomerView, now *wire.Customer) error {
 	var other wire.Customer
 	keys, err := domain.DecryptProfileAndKeys(v, &other)
 	if err != nil {
 		return core.AsWire(ch.c, err)
 	}
 	keys = slices.Concat(ch.former, keys, domain.MergedKeys{v.DataKey})
-	requested, room := *now, profileBytesMax-len(keys)*shard.DataKeyBytes
+	requested, room := *now, profileBytesMax-len(keys)*tables.DataKeyBytes
 	*now = other
 	MergeProfile(now, &requested)
 	if requested.SourceID != "" {
@@ -101,7 +103,7 @@ func (ch *customerChange) mergeCustomer(q *shard.Customer, v *shard.CustomerView
 	if len(now.AppendProfile(nil)) > room && !q.Accounts {
 		return nil // leave the guest unmerged; an explicit merge fails later
 	}
-	q.Merged = append(q.Merged, shard.Merged{ID: v.ID, Version: v.Version})
+	q.Merged = append(q.Merged, journal.Merged{ID: v.ID, Version: v.Version})
 	ch.former = keys
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -78,7 +79,7 @@ func (svc *Service) IdentifyCustomer(c *core.Call, p *catalog.Project, requested
 	case requested.SourceID != "" && requested.Email == "" && requested.Phone == "":
 		return svc.CustomerBySource(p, requested), nil
 	case requested.SourceID != "" || requested.HasProfile():
-		var buf [domain.RequestIdentifiersMax]shard.Name
+		var buf [domain.RequestIdentifiersMax]tables.Name
 		if names := svc.domain.RequestIdentifiers(buf[:0], p, requested); len(names) > 0 {
 			return svc.customerByNames(requested, names), nil
 		}
@@ -148,17 +149,17 @@ func (svc *Service) customerByID(c *core.Call, p *catalog.Project, requested *wi
 		r.Missing = core.MissingRef(c, "customer", requested.ID, "customer.id")
 	}
 	if requested.HasProfile() {
-		var buf [domain.RequestIdentifiersMax]shard.Name
+		var buf [domain.RequestIdentifiersMax]tables.Name
 		r.Requested, r.Guests = requested, svc.domain.ResolveIdentity(id, svc.domain.RequestIdentifiers(buf[:0], p, requested)).Guests
 	}
 	return r
 }
 
 // customerByNames resolves a request that has an email address or phone number.
-func (svc *Service) customerByNames(requested *wire.Customer, names []shard.Name) CustomerRef {
+func (svc *Service) customerByNames(requested *wire.Customer, names []tables.Name) CustomerRef {
 	first := names[0]
 	r := CustomerRef{Source: first.Hash, name: domain.CustomerName{Source: first.Hash}, Group: svc.core.ShardOf(first.Hash.Slot()), Requested: requested}
-	if first.Kind != shard.NameSource {
+	if first.Kind != tables.NameSource {
 		r.Profile = svc.profileMark(requested) // the email hash depends on settings, but the fingerprint must not
 	}
 	r.Group.State.PrefetchNames(names)
@@ -211,7 +212,7 @@ func (svc *Service) AttachNewCustomer(c *core.Call, r *CustomerRef, code *core.S
 
 	*match, r.unmatched = r.unmatched, domain.IdentityMatch{}
 	if len(match.Names()) == 0 || r.Group.State.LastSeq() != r.unmatchedSeq {
-		var buf [domain.RequestIdentifiersMax]shard.Name
+		var buf [domain.RequestIdentifiersMax]tables.Name
 		*match = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
 	}
 
@@ -239,9 +240,9 @@ func (svc *Service) SaveCustomer(ctx context.Context, c *core.Call, r *CustomerR
 }
 
 // Names appends the identifiers that this request gives the customer.
-func (r *CustomerRef) Names(names []shard.Name, c *core.Call, e *Service) []shard.Name {
+func (r *CustomerRef) Names(names []tables.Name, c *core.Call, e *Service) []tables.Name {
 	if r.Anonymous {
-		return append(names, shard.Name{Hash: r.Source})
+		return append(names, tables.Name{Hash: r.Source})
 	}
 	return e.domain.RequestIdentifiers(names, domain.ProjectOf(c, e.core.Catalog.View()), r.Requested)
 }
@@ -253,7 +254,7 @@ func (svc *Service) adoptIfUnchanged(c *core.Call, r *CustomerRef, match *domain
 		return false
 	}
 
-	var stored shard.CustomerView
+	var stored tables.CustomerView
 	if !r.Shard(svc).State.Customer(c.Caller.Project, r.ID, &stored) || !domain.HasProfile(&stored, r.Requested) {
 		return false
 	}
@@ -284,13 +285,13 @@ func (svc *Service) recordCustomer(ctx context.Context, c *core.Call, r *Custome
 // NewCustomer prepares a creation and encrypts the profile with a new key. Unless it has only a
 // source ID, it conflicts with a concurrent creation instead of being dropped. names[0] must be
 // r.Source.
-func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
+func (r *CustomerRef) NewCustomer(c *core.Call, names []tables.Name) error {
 	create := r.Spare
 	if create == nil {
 		create = new(shard.Customer)
 	}
-	*create = shard.Customer{Project: c.Caller.Project, Source: r.Source, Minted: names[0].Kind != shard.NameSource,
-		Email: names[0].Kind == shard.NameEmail, Nameless: r.Anonymous,
+	*create = shard.Customer{Project: c.Caller.Project, Source: r.Source, Minted: names[0].Kind != tables.NameSource,
+		Email: names[0].Kind == tables.NameEmail, Nameless: r.Anonymous,
 		Fresh: r.Requested.HasProfile(), Names: append(create.Names[:0], names[1:]...), Profile: create.Profile}
 	rand.Read(create.DataKey[:]) // never fails
 	requested := r.Requested
@@ -308,7 +309,7 @@ func (r *CustomerRef) NewCustomer(c *core.Call, names []shard.Name) error {
 }
 
 // encryptedProfile is EncryptProfile with a size check.
-func encryptedProfile(c *core.Call, buf []byte, key *[shard.DataKeyBytes]byte, requested *wire.Customer, former domain.MergedKeys) ([]byte, error) {
+func encryptedProfile(c *core.Call, buf []byte, key *[tables.DataKeyBytes]byte, requested *wire.Customer, former domain.MergedKeys) ([]byte, error) {
 	encrypted, err := domain.EncryptProfile(buf, key, requested, former)
 	if err != nil {
 		return nil, core.AsWire(c, err)

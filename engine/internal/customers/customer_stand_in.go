@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,14 +30,14 @@ func (svc *Service) OrderKeys(ctx context.Context, timeline views.ListQuery) (ke
 	}
 
 	for _, ref := range page.Refs {
-		var rec shard.Record
+		var rec journal.Record
 		if found, err := readRequest(svc.core.Shards[ref.Shard], ref.Seq, &rec); !found {
 			return nil, info, domain.HistoryError(new(core.Call), err)
 		}
 
-		if number := string(shard.DetailOf(rec.Details, shard.TagOrderSource)); !wire.Unnamed(number) {
+		if number := string(journal.DetailOf(rec.Details, journal.TagOrderSource)); !wire.Unnamed(number) {
 			keys = append(keys, svc.core.OrderKey(rec.Project, number))
-		} else if isRedemption := rec.Kind == shard.KindRedeem || rec.Kind == shard.KindOrder; isRedemption && !rec.Key.IsZero() {
+		} else if isRedemption := rec.Kind == journal.KindRedeem || rec.Kind == journal.KindOrder; isRedemption && !rec.Key.IsZero() {
 			keys = append(keys, rec.Key)
 		}
 	}
@@ -45,9 +46,9 @@ func (svc *Service) OrderKeys(ctx context.Context, timeline views.ListQuery) (ke
 }
 
 // readRequest reads a record, or the parent of a child redemption, which has the key of their request.
-func readRequest(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
+func readRequest(g *core.ShardGroup, seq uint64, rec *journal.Record) (bool, error) {
 	found, err := domain.Record(g, seq, rec)
-	if isChild := found && rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0; isChild {
+	if isChild := found && rec.Kind == journal.KindRedeem && rec.Flags&journal.RecordChild != 0; isChild {
 		return domain.Event(g, rec.Ref, rec)
 	}
 

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,7 +90,7 @@ func (svc *Service) sumPoints(c *core.Call, persons []coupon.ID, out *wire.Custo
 }
 
 // addProgram adds a card to its program's totals. The first card with a tier sets the tier.
-func (svc *Service) addProgram(c *core.Call, v catalog.View, card *shard.CodeView, programs map[string]wire.ProgramPoints) error {
+func (svc *Service) addProgram(c *core.Call, v catalog.View, card *tables.CodeView, programs map[string]wire.ProgramPoints) error {
 	program := v.Campaign(card.Campaign)
 	if program == nil {
 		return nil

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +52,7 @@ func (svc *Service) CreateSegment(ctx context.Context, c core.Call, req *wire.Se
 
 func (svc *Service) resolveCustomers(c *core.Call, refs []string) (list domain.Members, err error) {
 	p := domain.ProjectOf(c, svc.core.Catalog.View())
-	var v shard.CustomerView
+	var v tables.CustomerView
 	for i, ref := range refs {
 		if !svc.domain.FindCustomer(p, ref, &v) {
 			return nil, core.MissingRef(c, "customer", ref, "customers["+strconv.Itoa(i)+"]")
@@ -106,7 +106,7 @@ func (svc *Service) CustomerSegments(ctx context.Context, c core.Call, ref strin
 
 // isInSegment tests a customer by ID. An erased customer is in no segment.
 func (svc *Service) isInSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, id coupon.ID) bool {
-	var customer shard.CustomerView
+	var customer tables.CustomerView
 	if !svc.core.ShardOf(id.Slot).State.Customer(p.Ordinal, id, &customer) {
 		return false
 	}

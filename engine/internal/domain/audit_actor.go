@@ -10,12 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func actorOf(rec *shard.Record) uint32 {
-	if by := shard.DetailOf(rec.Details, shard.TagActor); rec.Actor == 0 && len(by) == 4 {
+func actorOf(rec *journal.Record) uint32 {
+	if by := journal.DetailOf(rec.Details, journal.TagActor); rec.Actor == 0 && len(by) == 4 {
 		return binary.LittleEndian.Uint32(by)
 	}
 	return rec.Actor
@@ -54,7 +54,7 @@ func (svc *Service) RenderActor(c *core.Call, v catalog.View, actor uint32) *wir
 
 // RenderRecordActor is RenderActor for a record. Team members also see the display name behind a manual
 // balance adjustment.
-func (svc *Service) RenderRecordActor(c *core.Call, v catalog.View, rec *shard.Record) *wire.Actor {
+func (svc *Service) RenderRecordActor(c *core.Call, v catalog.View, rec *journal.Record) *wire.Actor {
 	out := svc.RenderActor(c, v, actorOf(rec))
 	if out == nil || c.Caller.Staff == 0 || !IsManualAdjustment(rec) {
 		return out
@@ -68,8 +68,8 @@ func (svc *Service) RenderRecordActor(c *core.Call, v catalog.View, rec *shard.R
 	return out
 }
 
-func IsManualAdjustment(rec *shard.Record) bool {
-	return rec.Kind == shard.KindBalance && actorOf(rec)&catalog.ActorStaff != 0
+func IsManualAdjustment(rec *journal.Record) bool {
+	return rec.Kind == journal.KindBalance && actorOf(rec)&catalog.ActorStaff != 0
 }
 
 // formerMember is retained when a team member is deleted, so that their changes stay attributed.
@@ -139,7 +139,7 @@ const (
 
 // AppendActor adds the caller to a record's details.
 func (svc *Service) AppendActor(details []byte, c *core.Call) []byte {
-	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, svc.core.Actor(c)))
+	return journal.AppendDetail(details, journal.TagActor, binary.LittleEndian.AppendUint32(nil, svc.core.Actor(c)))
 }
 
 func (svc *Service) LogAuditDeferred(err error) {

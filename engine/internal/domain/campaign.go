@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,7 +53,7 @@ func IsShared(c *catalog.Campaign) bool {
 }
 
 // LocationIDs returns the store and register IDs of a location; "" means none.
-func LocationIDs(v catalog.View, at shard.Spot) (store, register string) {
+func LocationIDs(v catalog.View, at journal.Spot) (store, register string) {
 	if at.Branch == 0 {
 		return "", ""
 	}

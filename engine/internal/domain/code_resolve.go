@@ -8,8 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -123,7 +125,7 @@ func (r *CodeRef) Prefetch() {
 // issued. An error wraps shard.ErrUndecided.
 func (r *CodeRef) Lookup(l *shard.Look) error {
 	if !r.Known || r.err != nil || r.isExcluded() {
-		l.View, l.HasReceipt = shard.CodeView{}, false
+		l.View, l.HasReceipt = tables.CodeView{}, false
 
 		if !r.Known && r.Hypothetical != nil {
 			r.simulate(l)
@@ -139,7 +141,7 @@ func (r *CodeRef) Lookup(l *shard.Look) error {
 	r.Group.Bloom.Observe(l.View.Found)
 
 	if l.View.Found && l.View.Project != r.Query.Project {
-		l.View, l.HasReceipt = shard.CodeView{}, false // an ID may belong to another project
+		l.View, l.HasReceipt = tables.CodeView{}, false // an ID may belong to another project
 	}
 
 	return nil
@@ -164,7 +166,7 @@ func (svc *Service) LogOmitted(err error) {
 }
 
 // LookupAt reads the code at a place, with the points that have expired by now.
-func (svc *Service) LookupAt(project uint32, place shard.CodePlace, l *shard.Look) error {
+func (svc *Service) LookupAt(project uint32, place journal.CodePlace, l *shard.Look) error {
 	q := shard.Query{Project: project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal, Clock: svc.core.Clock.UnixMilli()}
 	return svc.core.ShardOf(place.Slot).State.Lookup(&q, l)
 }
@@ -195,7 +197,7 @@ func (r *CodeRef) AddArchivedReceipt(l *shard.Look) error {
 		return nil
 	}
 	k := shard.KeyRef{Kind: q.Kind, Slot: l.View.Slot, Key: q.Key, Anchor: uint64(l.View.Ordinal)}
-	if q.Kind == shard.KindCreate {
+	if q.Kind == journal.KindCreate {
 		k.Anchor, k.Code = 0, q
 	}
 	found, err := r.Group.ArchivedReceipt(k, &l.Receipt)
@@ -206,8 +208,8 @@ func (r *CodeRef) AddArchivedReceipt(l *shard.Look) error {
 // simulate fills l with a hypothetical new code of the campaign.
 func (r *CodeRef) simulate(l *shard.Look) {
 	l.Now = r.Group.State.Now()
-	l.View = shard.CodeView{Found: true, Project: r.Hypothetical.Project, Campaign: r.Hypothetical.Ordinal, Ordinal: shard.NoCode, Limit: 1,
-		From: shard.AlwaysFrom, Until: shard.AlwaysUntil, Holder: r.Query.Customer}
+	l.View = tables.CodeView{Found: true, Project: r.Hypothetical.Project, Campaign: r.Hypothetical.Ordinal, Ordinal: journal.NoCode, Limit: 1,
+		From: tables.AlwaysFrom, Until: tables.AlwaysUntil, Holder: r.Query.Customer}
 	if terms := &r.Hypothetical.Voucher; terms.Type == wire.VoucherGift {
 		currency, _ := money.ParseCurrency(terms.Currency) // validated with the campaign
 		l.View.IsGift, l.View.Balance, l.View.Currency = true, terms.GiftAmount, currency.Numeric()

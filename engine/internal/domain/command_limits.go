@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +21,7 @@ const EncryptedBytesMax = 8 << 10
 const CommandBytesMax = 1 << 20
 
 // CheckSpec checks the sizes of a code's fields.
-func CheckSpec(c *core.Call, sp *shard.Spec) error {
+func CheckSpec(c *core.Call, sp *tables.Spec) error {
 	for _, f := range [...]struct {
 		name  string
 		value []byte
@@ -39,10 +39,10 @@ func CheckSpec(c *core.Call, sp *shard.Spec) error {
 	return nil
 }
 
-// CheckLimits validates redemption limits. limit is at least 1 or shard.Unlimited; a perCustomer of
+// CheckLimits validates redemption limits. limit is at least 1 or tables.Unlimited; a perCustomer of
 // 0 means none.
 func CheckLimits(c *core.Call, key, path string, limit, perCustomer int64) error {
-	if limit != shard.Unlimited && (limit < 1 || limit > money.IntMax) {
+	if limit != tables.Unlimited && (limit < 1 || limit > money.IntMax) {
 		return core.Field(c, key, path+"redemption.quantity", "must be at least 1, or null for no limit")
 	}
 	if perCustomer < 0 || perCustomer > money.IntMax {

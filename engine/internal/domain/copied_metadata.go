@@ -4,22 +4,22 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A record can copy the lines and metadata of an order whose customer is not its own, for example when
 // a redemption sends only the order's number. Their strings are then encrypted with the key of that
-// customer, the owner, and stored in shard.TagCopiedTexts after the owner's ID. If the record has a
-// customer too, that field is part of shard.TagTexts, so either erasure removes it (ADR 0018).
+// customer, the owner, and stored in journal.TagCopiedTexts after the owner's ID. If the record has a
+// customer too, that field is part of journal.TagTexts, so either erasure removes it (ADR 0018).
 
 const ownerBytes = 2 + 8 // slot and sequence
 
-func isCopiedTexts(tag shard.Tag) bool { return tag == shard.TagCopiedTexts }
+func isCopiedTexts(tag journal.Tag) bool { return tag == journal.TagCopiedTexts }
 
 // EncryptCopied encrypts the strings of the order in details with the key of their owner, or removes
 // them if the owner was erased. It precedes Encrypt.
 func (t *MetadataCipher) EncryptCopied(owner coupon.ID, details []byte, maximum int) []byte {
-	isOrderMetadata := func(tag shard.Tag) bool { return tag == shard.TagOrderMetadata }
+	isOrderMetadata := func(tag journal.Tag) bool { return tag == journal.TagOrderMetadata }
 
 	stored, original := t.splitLines(t.splitMetadata(details, isOrderMetadata))
 	if len(original) == 0 {
@@ -30,7 +30,7 @@ func (t *MetadataCipher) EncryptCopied(owner coupon.ID, details []byte, maximum 
 		field := binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, owner.Slot), owner.Seq)
 
 		encrypted, err := encryptMetadata(original, &view.DataKey)
-		if stored = shard.AppendDetail(stored, shard.TagCopiedTexts, append(field, encrypted...)); err != nil || len(stored) > maximum {
+		if stored = journal.AppendDetail(stored, journal.TagCopiedTexts, append(field, encrypted...)); err != nil || len(stored) > maximum {
 			return details
 		}
 	}
@@ -40,24 +40,24 @@ func (t *MetadataCipher) EncryptCopied(owner coupon.ID, details []byte, maximum 
 	return stored
 }
 
-// moveCopied moves shard.TagCopiedTexts from stored to the fields that will be encrypted.
+// moveCopied moves journal.TagCopiedTexts from stored to the fields that will be encrypted.
 func moveCopied(stored, original []byte) (_, _ []byte) {
-	copied := shard.DetailOf(stored, shard.TagCopiedTexts)
+	copied := journal.DetailOf(stored, journal.TagCopiedTexts)
 	if copied == nil {
 		return stored, original
 	}
 
-	stored = shard.ChangeDetails(stored, isCopiedTexts, func(shard.Tag, []byte) []byte { return nil })
+	stored = journal.ChangeDetails(stored, isCopiedTexts, func(journal.Tag, []byte) []byte { return nil })
 
-	return stored, shard.AppendDetail(original, shard.TagCopiedTexts, copied)
+	return stored, journal.AppendDetail(original, journal.TagCopiedTexts, copied)
 }
 
 // copiedTexts returns the owner and ciphertext of the strings that a decrypted record has copied. The
 // owner is zero if it has none.
-func copiedTexts(rec *shard.Record) (owner coupon.ID, encrypted []byte) {
-	field := shard.DetailOf(rec.Decrypted, shard.TagCopiedTexts)
+func copiedTexts(rec *journal.Record) (owner coupon.ID, encrypted []byte) {
+	field := journal.DetailOf(rec.Decrypted, journal.TagCopiedTexts)
 	if field == nil {
-		field = shard.DetailOf(rec.Details, shard.TagCopiedTexts)
+		field = journal.DetailOf(rec.Details, journal.TagCopiedTexts)
 	}
 
 	if len(field) < ownerBytes {
@@ -68,14 +68,14 @@ func copiedTexts(rec *shard.Record) (owner coupon.ID, encrypted []byte) {
 }
 
 // OwnerOfCopies returns the customer whose strings a decrypted record has copied, or zero.
-func OwnerOfCopies(rec *shard.Record) coupon.ID {
+func OwnerOfCopies(rec *journal.Record) coupon.ID {
 	owner, _ := copiedTexts(rec)
 
 	return owner
 }
 
 // decryptCopied restores the copied strings of a record, unless their owner was erased.
-func (svc *Service) decryptCopied(rec *shard.Record) {
+func (svc *Service) decryptCopied(rec *journal.Record) {
 	id, encrypted := copiedTexts(rec)
 	if encrypted == nil {
 		return

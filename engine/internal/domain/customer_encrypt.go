@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/crypto/chacha20poly1305"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,12 +32,12 @@ import (
 const mergedKeysMark = 1 << 14
 
 // MergedKeys are the data keys of merged customers.
-type MergedKeys [][shard.DataKeyBytes]byte
+type MergedKeys [][tables.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
 
 // EncryptProfile encrypts a profile, reusing the memory of buf.
-func EncryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
+func EncryptProfile(buf []byte, key *[tables.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
 	aead, err := profileCipher(true, key)
 	if err != nil {
 		return nil, err
@@ -56,14 +56,14 @@ func appendPlainProfile(dst []byte, c *wire.Customer, former MergedKeys) []byte 
 }
 
 // HasProfile reports whether the stored profile is readable and has exactly the fields of c.
-func HasProfile(v *shard.CustomerView, c *wire.Customer) bool {
+func HasProfile(v *tables.CustomerView, c *wire.Customer) bool {
 	stored, err := openProfile(v)
 
 	return err == nil && bytes.Equal(stored, appendPlainProfile(make([]byte, 0, len(stored)), c, nil))
 }
 
 // profileCipher prefers ChaCha20, which has no key schedule to compute and allocate per customer.
-func profileCipher(useChaCha bool, key *[shard.DataKeyBytes]byte) (cipher.AEAD, error) {
+func profileCipher(useChaCha bool, key *[tables.DataKeyBytes]byte) (cipher.AEAD, error) {
 	if !useChaCha {
 		return newGCM(key)
 	}
@@ -71,7 +71,7 @@ func profileCipher(useChaCha bool, key *[shard.DataKeyBytes]byte) (cipher.AEAD, 
 }
 
 // openProfile returns the plaintext of a profile of any format.
-func openProfile(v *shard.CustomerView) ([]byte, error) {
+func openProfile(v *tables.CustomerView) ([]byte, error) {
 	for _, useChaCha := range [...]bool{true, false} {
 		aead, err := profileCipher(useChaCha, &v.DataKey)
 		if err != nil {
@@ -97,7 +97,7 @@ type DecryptedProfile struct {
 }
 
 // OrDecrypt returns the stored profile, decrypting it only if it differs from p.
-func (p DecryptedProfile) OrDecrypt(v *shard.CustomerView) (*wire.Customer, error) {
+func (p DecryptedProfile) OrDecrypt(v *tables.CustomerView) (*wire.Customer, error) {
 	if p.Committed || p.Customer != nil && bytes.Equal(p.Ciphertext, v.Profile) {
 		return p.Customer, nil
 	}
@@ -106,13 +106,13 @@ func (p DecryptedProfile) OrDecrypt(v *shard.CustomerView) (*wire.Customer, erro
 }
 
 // DecryptProfile reverses EncryptProfile. c owns its strings.
-func DecryptProfile(v *shard.CustomerView, c *wire.Customer) error {
+func DecryptProfile(v *tables.CustomerView, c *wire.Customer) error {
 	_, err := DecryptProfileAndKeys(v, c)
 	return err
 }
 
 // DecryptProfileAndKeys is DecryptProfile that also returns the keys of merged customers.
-func DecryptProfileAndKeys(v *shard.CustomerView, c *wire.Customer) (former MergedKeys, err error) {
+func DecryptProfileAndKeys(v *tables.CustomerView, c *wire.Customer) (former MergedKeys, err error) {
 	plain, err := openProfile(v)
 	if err != nil {
 		return nil, err
@@ -149,16 +149,16 @@ func readMergedKeys(plain []byte) (former MergedKeys, rest []byte, err error) {
 	}
 	plain = plain[k:]
 	n, k := binary.Uvarint(plain)
-	if k <= 0 || n > shard.PersonsMax || int(n)*shard.DataKeyBytes > len(plain)-k {
+	if k <= 0 || n > tables.PersonsMax || int(n)*tables.DataKeyBytes > len(plain)-k {
 		return nil, nil, errProfile
 	}
-	for plain = plain[k:]; n > 0; n, plain = n-1, plain[shard.DataKeyBytes:] {
-		former = append(former, [shard.DataKeyBytes]byte(plain))
+	for plain = plain[k:]; n > 0; n, plain = n-1, plain[tables.DataKeyBytes:] {
+		former = append(former, [tables.DataKeyBytes]byte(plain))
 	}
 	return former, plain, nil
 }
 
-func newGCM(key *[shard.DataKeyBytes]byte) (cipher.AEAD, error) {
+func newGCM(key *[tables.DataKeyBytes]byte) (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key[:])
 	if err != nil {
 		return nil, err

@@ -4,14 +4,14 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestProfileCiphers(t *testing.T) {
 	t.Parallel()
 
-	v := shard.CustomerView{DataKey: [shard.DataKeyBytes]byte{1, 2, 3}}
+	v := tables.CustomerView{DataKey: [tables.DataKeyBytes]byte{1, 2, 3}}
 	customer := &wire.Customer{SourceID: "c1", Email: "c1@shop.example"}
 
 	current, err := EncryptProfile(nil, &v.DataKey, customer, nil)

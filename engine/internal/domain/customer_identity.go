@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,15 +32,15 @@ const (
 )
 
 // RequestIdentifiers appends a request's customer identifiers other than the ID, strongest first.
-func (svc *Service) RequestIdentifiers(names []shard.Name, p *catalog.Project, requested *wire.Customer) []shard.Name {
+func (svc *Service) RequestIdentifiers(names []tables.Name, p *catalog.Project, requested *wire.Customer) []tables.Name {
 	if requested.ID == "" && requested.SourceID != "" {
-		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(requested.SourceID)), Kind: shard.NameSource})
+		names = append(names, tables.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(requested.SourceID)), Kind: tables.NameSource})
 	}
 	if mail := coupon.EmailName(requested.Email, p.EmailIdentity == EmailMailbox); mail != "" {
-		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainEmail, []byte(mail)), Kind: shard.NameEmail})
+		names = append(names, tables.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainEmail, []byte(mail)), Kind: tables.NameEmail})
 	}
 	if phone := coupon.PhoneName(requested.Phone); phone != "" {
-		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainPhone, []byte(phone))})
+		names = append(names, tables.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainPhone, []byte(phone))})
 	}
 	return names
 }
@@ -53,16 +53,16 @@ type IdentityMatch struct {
 	ID     coupon.ID   // zero for a new customer
 	Guests []coupon.ID // to merge into the customer
 
-	unclaimed [RequestIdentifiersMax]shard.Name // see names
+	unclaimed [RequestIdentifiersMax]tables.Name // see names
 	count     int
 }
 
 // Names returns the request's names that belong to no customer yet.
-func (p *IdentityMatch) Names() []shard.Name { return p.unclaimed[:p.count] }
+func (p *IdentityMatch) Names() []tables.Name { return p.unclaimed[:p.count] }
 
 // ResolveIdentity applies the rules above to names. id may be zero. It writes nothing; the shard
 // rejects a result that has become stale.
-func (svc *Service) ResolveIdentity(id coupon.ID, names []shard.Name) IdentityMatch {
+func (svc *Service) ResolveIdentity(id coupon.ID, names []tables.Name) IdentityMatch {
 	var match IdentityMatch
 	guest, email := false, false // properties of the match so far
 	if id != (coupon.ID{}) {
@@ -70,17 +70,17 @@ func (svc *Service) ResolveIdentity(id coupon.ID, names []shard.Name) IdentityMa
 		match.ID, email = state.Lead(id), state.Known(id).Email
 	}
 	// An ID or source ID rules out other accounts.
-	settled := id != (coupon.ID{}) || len(names) > 0 && names[0].Kind == shard.NameSource
+	settled := id != (coupon.ID{}) || len(names) > 0 && names[0].Kind == tables.NameSource
 	for _, n := range names {
 		k := svc.core.ShardOf(n.Hash.Slot()).State.Named(n.Hash)
-		email = email || n.Kind == shard.NameEmail
+		email = email || n.Kind == tables.NameEmail
 		switch {
 		case k.ID == (coupon.ID{}):
 			match.unclaimed[match.count] = n
 			match.count++
 		case k.ID == match.ID || slices.Contains(match.Guests, k.ID):
-		case n.Kind == shard.NamePhone && k.Email && email: // a shared phone
-		case n.Kind == shard.NameSource, k.Guest && match.ID == (coupon.ID{}):
+		case n.Kind == tables.NamePhone && k.Email && email: // a shared phone
+		case n.Kind == tables.NameSource, k.Guest && match.ID == (coupon.ID{}):
 			match.ID, guest, email = k.ID, k.Guest, email || k.Email
 		case k.Guest:
 			match.Guests = append(match.Guests, k.ID)

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +65,7 @@ func (svc *Service) CustomerID(id coupon.ID) string {
 
 // FindCustomer looks up a customer by ID or source ID. A requested ID is preserved in v even after
 // a merge, because lists are indexed by it.
-func (svc *Service) FindCustomer(p *catalog.Project, ref string, v *shard.CustomerView) bool {
+func (svc *Service) FindCustomer(p *catalog.Project, ref string, v *tables.CustomerView) bool {
 	name := svc.CustomerName(p, ref)
 	state := svc.core.ShardOf(name.Slot()).State
 	id, ok := name.Find(state, p.Ordinal)

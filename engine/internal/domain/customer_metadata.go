@@ -8,7 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ import (
 // true}. Other strings are encrypted with the customer's key, so erasure covers the log, snapshots,
 // history and backups (ADR 0018).
 //
-// shard.TagTexts holds a 12-byte nonce, then the ciphertext of the original metadata encoded as
+// journal.TagTexts holds a 12-byte nonce, then the ciphertext of the original metadata encoded as
 // detail fields. For order lines, the field is a JSON array of each line's metadata. Reading a record
 // leaves its lines as stored: render.ReadLines adds that array when it decodes them.
 //
@@ -36,7 +37,7 @@ type MetadataCipher struct {
 	E       *Service
 	V       catalog.View
 	Project uint32
-	Kind    shard.Kind
+	Kind    journal.Kind
 
 	// Lines are the decoded order lines of the details to encrypt. Details that have lines require them.
 	Lines []wire.OrderItem
@@ -44,24 +45,24 @@ type MetadataCipher struct {
 	hasCopies bool // EncryptCopied has added its field
 }
 
-func isMetadata(tag shard.Tag) bool {
-	return tag == shard.TagMetadata || tag == shard.TagOrderMetadata
+func isMetadata(tag journal.Tag) bool {
+	return tag == journal.TagMetadata || tag == journal.TagOrderMetadata
 }
 
-func isMetadataOrLines(tag shard.Tag) bool { return isMetadata(tag) || tag == shard.TagItems }
+func isMetadataOrLines(tag journal.Tag) bool { return isMetadata(tag) || tag == journal.TagItems }
 
 func (t *MetadataCipher) schema(object string) *discount.Schema {
 	return t.E.schemaOf(t.V, t.Project, object)
 }
 
 // redact returns a field without its free-form strings.
-func (t *MetadataCipher) redact(tag shard.Tag, requested []byte) []byte {
+func (t *MetadataCipher) redact(tag journal.Tag, requested []byte) []byte {
 	switch {
-	case tag == shard.TagOrderMetadata:
+	case tag == journal.TagOrderMetadata:
 		return t.schema(SchemaOrder).WithoutTexts(requested, t.schema)
-	case tag == shard.TagMetadata && (t.Kind == shard.KindRedeem || t.Kind == shard.KindOrder):
+	case tag == journal.TagMetadata && (t.Kind == journal.KindRedeem || t.Kind == journal.KindOrder):
 		return t.schema(SchemaRedemption).WithoutTexts(requested, t.schema)
-	case tag == shard.TagMetadata:
+	case tag == journal.TagMetadata:
 		return (*discount.Schema)(nil).WithoutTexts(requested, t.schema)
 	}
 	return t.redactLines(requested)
@@ -84,13 +85,13 @@ func HasStrings(metadata wire.Raw) bool {
 }
 
 // mayHaveStrings is HasStrings for a record field. It keeps the common case cheap.
-func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
+func mayHaveStrings(tag journal.Tag, v []byte, isPacked bool) bool {
 	switch tag {
-	case shard.TagTexts, shard.TagTracking:
+	case journal.TagTexts, journal.TagTracking:
 		return true
-	case shard.TagMetadata, shard.TagOrderMetadata:
+	case journal.TagMetadata, journal.TagOrderMetadata:
 		return isPacked || HasStrings(v)
-	case shard.TagItems:
+	case journal.TagItems:
 		// The search stops at each occurrence of its first byte, and quotes are frequent.
 		return isPacked || bytes.Contains(v, []byte(`metadata":`))
 	}
@@ -102,13 +103,13 @@ func OrderHasStrings(o *wire.Order) bool {
 }
 
 // Cipher returns the cipher for a kind of record.
-func (svc *Service) Cipher(kind shard.Kind, project uint32) *MetadataCipher {
+func (svc *Service) Cipher(kind journal.Kind, project uint32) *MetadataCipher {
 	return &MetadataCipher{E: svc, V: svc.core.Catalog.View(), Project: project, Kind: kind}
 }
 
 // EncryptMetadata encrypts the metadata strings in details with a customer's key. If the result would
 // exceed the size limit, they stay in plaintext.
-func (svc *Service) EncryptMetadata(kind shard.Kind, project uint32, customer coupon.ID, details []byte, maximum int) []byte {
+func (svc *Service) EncryptMetadata(kind journal.Kind, project uint32, customer coupon.ID, details []byte, maximum int) []byte {
 	return svc.Cipher(kind, project).EncryptFor(customer, details, maximum)
 }
 
@@ -124,19 +125,19 @@ func (t *MetadataCipher) EncryptFor(customer coupon.ID, details []byte, maximum 
 	return t.Encrypt(details, &owner.DataKey, maximum)
 }
 
-func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, maximum int) []byte {
+func (t *MetadataCipher) Encrypt(details []byte, key *[tables.DataKeyBytes]byte, maximum int) []byte {
 	stored, original := t.split(details)
 	if len(original) == 0 {
 		return details
 	}
 	encrypted, err := encryptMetadata(original, key)
-	if stored = shard.AppendDetail(stored, shard.TagTexts, encrypted); err != nil || len(stored) > maximum {
+	if stored = journal.AppendDetail(stored, journal.TagTexts, encrypted); err != nil || len(stored) > maximum {
 		return details
 	}
 	return stored
 }
 
-func encryptMetadata(plain []byte, key *[shard.DataKeyBytes]byte) ([]byte, error) {
+func encryptMetadata(plain []byte, key *[tables.DataKeyBytes]byte) ([]byte, error) {
 	gcm, err := newGCM(key)
 	if err != nil {
 		return nil, err
@@ -157,15 +158,15 @@ func (t *MetadataCipher) split(details []byte) (stored, original []byte) {
 }
 
 // splitMetadata is split for the selected metadata fields.
-func (t *MetadataCipher) splitMetadata(details []byte, selects func(shard.Tag) bool) (stored, original []byte) {
-	if !shard.HasField(details, shard.TagMetadata) && !shard.HasField(details, shard.TagOrderMetadata) {
+func (t *MetadataCipher) splitMetadata(details []byte, selects func(journal.Tag) bool) (stored, original []byte) {
+	if !journal.HasField(details, journal.TagMetadata) && !journal.HasField(details, journal.TagOrderMetadata) {
 		return details, nil
 	}
 
-	stored = shard.ChangeDetails(details, selects, func(tag shard.Tag, requested []byte) []byte {
+	stored = journal.ChangeDetails(details, selects, func(tag journal.Tag, requested []byte) []byte {
 		left := t.redact(tag, requested)
 		if !bytes.Equal(left, requested) {
-			original = shard.AppendLong(original, tag, requested)
+			original = journal.AppendLong(original, tag, requested)
 		}
 
 		return left
@@ -175,7 +176,7 @@ func (t *MetadataCipher) splitMetadata(details []byte, selects func(shard.Tag) b
 }
 
 // decryptFor decrypts the strings of a record, falling back to the keys of merged customers.
-func decryptFor(owner *shard.CustomerView, encrypted []byte) ([]byte, error) {
+func decryptFor(owner *tables.CustomerView, encrypted []byte) ([]byte, error) {
 	original, err := decryptMetadata(encrypted, &owner.DataKey)
 	if err == nil {
 		return original, nil
@@ -193,17 +194,17 @@ func decryptFor(owner *shard.CustomerView, encrypted []byte) ([]byte, error) {
 
 // withMetadata restores the metadata of the order and of the record itself.
 func withMetadata(details, decrypted []byte) []byte {
-	wasEncrypted := func(tag shard.Tag) bool { return isMetadata(tag) && shard.HasField(decrypted, tag) }
-	if !wasEncrypted(shard.TagMetadata) && !wasEncrypted(shard.TagOrderMetadata) {
+	wasEncrypted := func(tag journal.Tag) bool { return isMetadata(tag) && journal.HasField(decrypted, tag) }
+	if !wasEncrypted(journal.TagMetadata) && !wasEncrypted(journal.TagOrderMetadata) {
 		return details
 	}
 
-	return shard.ChangeDetails(details, wasEncrypted, func(tag shard.Tag, _ []byte) []byte {
-		return shard.DetailOf(decrypted, tag)
+	return journal.ChangeDetails(details, wasEncrypted, func(tag journal.Tag, _ []byte) []byte {
+		return journal.DetailOf(decrypted, tag)
 	})
 }
 
-func decryptMetadata(encrypted []byte, key *[shard.DataKeyBytes]byte) ([]byte, error) {
+func decryptMetadata(encrypted []byte, key *[tables.DataKeyBytes]byte) ([]byte, error) {
 	gcm, err := newGCM(key)
 	if err != nil {
 		return nil, err
@@ -219,39 +220,39 @@ func decryptMetadata(encrypted []byte, key *[shard.DataKeyBytes]byte) ([]byte, e
 }
 
 // ownerOf returns a record's customer, following merges, or false if they were erased.
-func (svc *Service) ownerOf(project uint32, id coupon.ID) (v shard.CustomerView, exists bool) {
+func (svc *Service) ownerOf(project uint32, id coupon.ID) (v tables.CustomerView, exists bool) {
 	exists = svc.core.ShardOf(id.Slot).State.Customer(project, id, &v)
 	return v, exists
 }
 
 // decryptOrRedact decrypts a record's metadata strings, or removes them if the customer was erased.
-func (svc *Service) decryptOrRedact(rec *shard.Record) {
+func (svc *Service) decryptOrRedact(rec *journal.Record) {
 	svc.decryptOwn(rec)
 
-	if shard.HasField(rec.Details, shard.TagCopiedTexts) || shard.HasField(rec.Decrypted, shard.TagCopiedTexts) {
+	if journal.HasField(rec.Details, journal.TagCopiedTexts) || journal.HasField(rec.Decrypted, journal.TagCopiedTexts) {
 		svc.decryptCopied(rec)
 	}
 }
 
 // withoutPersonalData returns the details of an erased customer's record. Shops commonly send an email
 // address as the tracking ID. A publication has its own source ID in that field.
-func (svc *Service) withoutPersonalData(rec *shard.Record) []byte {
-	details := shard.ChangeDetails(rec.Details, isMetadataOrLines, svc.Cipher(rec.Kind, rec.Project).redact)
-	if rec.Kind == shard.KindPublish {
+func (svc *Service) withoutPersonalData(rec *journal.Record) []byte {
+	details := journal.ChangeDetails(rec.Details, isMetadataOrLines, svc.Cipher(rec.Kind, rec.Project).redact)
+	if rec.Kind == journal.KindPublish {
 		return details
 	}
 
-	isTracking := func(tag shard.Tag) bool { return tag == shard.TagTracking }
+	isTracking := func(tag journal.Tag) bool { return tag == journal.TagTracking }
 
-	return shard.ChangeDetails(details, isTracking, func(shard.Tag, []byte) []byte { return nil })
+	return journal.ChangeDetails(details, isTracking, func(journal.Tag, []byte) []byte { return nil })
 }
 
 // decryptOwn is decryptOrRedact for the key of the record's own customer.
-func (svc *Service) decryptOwn(rec *shard.Record) {
-	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveStrings) {
+func (svc *Service) decryptOwn(rec *journal.Record) {
+	if rec.Customer == (coupon.ID{}) || !journal.AnyField(rec.Details, mayHaveStrings) {
 		return
 	}
-	encrypted := shard.DetailOf(rec.Details, shard.TagTexts)
+	encrypted := journal.DetailOf(rec.Details, journal.TagTexts)
 	if encrypted == nil {
 		if _, exists := svc.core.ShardOf(rec.Customer.Slot).State.CustomerProject(rec.Customer); exists {
 			return

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -65,7 +65,7 @@ type codeDiscount struct {
 }
 
 // Of returns a code's own discount, or else its campaign's.
-func (d *discountCache) Of(c *catalog.Campaign, v *shard.CodeView) (*discount.Discount, bool) {
+func (d *discountCache) Of(c *catalog.Campaign, v *tables.CodeView) (*discount.Discount, bool) {
 	if len(v.Discount) > 0 {
 		return d.decode(v.Discount)
 	}

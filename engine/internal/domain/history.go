@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/internal/storage/retiredindex"
 	"github.com/scrip-engine/scrip/internal/storage/views"
@@ -31,16 +32,16 @@ func (svc *Service) OpenHistory(g *core.ShardGroup) error {
 	}
 	g.CatchUp = func() error { return svc.node.CatchUpHistory(svc.core.Running, g) }
 	g.Show = svc.decryptOrRedact
-	g.LocateReversal = func(kind shard.Kind, of coupon.ID) core.Candidates { return svc.reversalCandidates(g, kind, of) }
+	g.LocateReversal = func(kind journal.Kind, of coupon.ID) core.Candidates { return svc.reversalCandidates(g, kind, of) }
 	return nil
 }
 
 // SeqOfRecord satisfies archive.Config.
 func SeqOfRecord(b []byte) uint64 {
-	if !shard.IsRecord(b) {
+	if !journal.IsRecord(b) {
 		return 0
 	}
-	return shard.TracesOf(b).Seq
+	return journal.TracesOf(b).Seq
 }
 
 // CheckHistory verifies that the history belongs to the loaded journal and that no archived record
@@ -66,21 +67,21 @@ func CheckHistory(g *core.ShardGroup) error {
 	return nil
 }
 
-func decodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
+func decodeArchived(b []byte, err error, rec *journal.Record) (bool, error) {
 	switch {
 	case errors.Is(err, archive.ErrNotFound):
 		return false, nil
 	case err != nil:
 		return false, fmt.Errorf("%w: %w", node.ErrHistory, err)
 	}
-	if err := shard.DecodeRecord(b, rec); err != nil {
+	if err := journal.DecodeRecord(b, rec); err != nil {
 		return false, fmt.Errorf("%w: %w", node.ErrHistory, err)
 	}
 	return true, nil
 }
 
 // Record reads a record by sequence number and completes it. It returns false if there is none.
-func Record(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
+func Record(g *core.ShardGroup, seq uint64, rec *journal.Record) (bool, error) {
 	if found, err := StoredRecord(g, seq, rec); !found {
 		return false, err
 	}
@@ -91,7 +92,7 @@ func Record(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
 }
 
 // Event is like Record, but looks up a public ID.
-func Event(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
+func Event(g *core.ShardGroup, id coupon.ID, rec *journal.Record) (bool, error) {
 	if found, err := storedEvent(g, id, rec); !found {
 		return false, err
 	}
@@ -102,7 +103,7 @@ func Event(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
 }
 
 // Complete decrypts or redacts a stored record, and adds the lines to which it refers.
-func Complete(g *core.ShardGroup, rec *shard.Record) error {
+func Complete(g *core.ShardGroup, rec *journal.Record) error {
 	g.Show(rec)
 
 	id, refers := rec.LinesOf()
@@ -110,7 +111,7 @@ func Complete(g *core.ShardGroup, rec *shard.Record) error {
 		return nil
 	}
 
-	var holder shard.Record
+	var holder journal.Record
 	if found, err := storedEvent(g, id, &holder); !found {
 		return errors.Join(fmt.Errorf("%w: the lines of record %d", node.ErrHistory, rec.Seq), err)
 	}
@@ -121,7 +122,7 @@ func Complete(g *core.ShardGroup, rec *shard.Record) error {
 	return nil
 }
 
-func StoredRecord(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
+func StoredRecord(g *core.ShardGroup, seq uint64, rec *journal.Record) (bool, error) {
 	if g.State.Record(seq, rec) {
 		return true, nil
 	}
@@ -136,14 +137,14 @@ func StoredRecord(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, erro
 	return decodeArchived(b, err, rec)
 }
 
-func storedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
+func storedEvent(g *core.ShardGroup, id coupon.ID, rec *journal.Record) (bool, error) {
 	if g.State.Event(id, rec) {
 		return true, nil
 	}
 	return ArchivedEvent(g, id, rec)
 }
 
-func ArchivedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
+func ArchivedEvent(g *core.ShardGroup, id coupon.ID, rec *journal.Record) (bool, error) {
 	if !g.State.IsArchived(id) {
 		return false, nil
 	}
@@ -157,12 +158,12 @@ func ArchivedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, e
 }
 
 // NewestRollback reads the latest rollback of red. If red is in memory, so are its rollbacks.
-func NewestRollback(g *core.ShardGroup, red, rec *shard.Record) (bool, error) {
-	return NewestReversal(g, shard.KindRollback, red, rec)
+func NewestRollback(g *core.ShardGroup, red, rec *journal.Record) (bool, error) {
+	return NewestReversal(g, journal.KindRollback, red, rec)
 }
 
 // NewestReversal generalizes NewestRollback to returns (KindReturn).
-func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
+func NewestReversal(g *core.ShardGroup, kind journal.Kind, red, rec *journal.Record) (bool, error) {
 	ok, err := StoredReversal(g, kind, red, rec)
 	if ok {
 		shown := *rec // so that rec stays on the stack: most redemptions have no reversal
@@ -172,14 +173,14 @@ func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record)
 	return ok, err
 }
 
-func StoredReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
+func StoredReversal(g *core.ShardGroup, kind journal.Kind, red, rec *journal.Record) (bool, error) {
 	return g.NewestReversal(kind, red.ID, red.Seq, rec)
 }
 
 // ReplayChunk completes the reply to a replayed chunk. For an archived record, the shard returns
 // only its position.
 func ReplayChunk(g *core.ShardGroup, r *shard.Reply) error {
-	var rec shard.Record
+	var rec journal.Record
 	ok, err := Record(g, r.Seq, &rec)
 	if !ok {
 		return errors.Join(node.ErrHistory, err)
@@ -210,23 +211,23 @@ var (
 )
 
 // Record implements views.Source. An unreadable record halts the view.
-func (w *WholeJournal) Record(seq uint64, rec *shard.Record) bool {
+func (w *WholeJournal) Record(seq uint64, rec *journal.Record) bool {
 	return w.logError(StoredRecord(w.Group, seq, rec)) // views store no metadata, so skip decryption
 }
 
 // Event satisfies views.Source.
-func (w *WholeJournal) Event(id coupon.ID, rec *shard.Record) bool {
+func (w *WholeJournal) Event(id coupon.ID, rec *journal.Record) bool {
 	return w.logError(storedEvent(w.Group, id, rec))
 }
 
 // ReadBatch implements retiredindex.Journal.
 func (w *WholeJournal) ReadBatch(seq uint64) ([]byte, error) {
-	var rec shard.Record
+	var rec journal.Record
 	if found, err := StoredRecord(w.Group, seq, &rec); !found {
 		return nil, errors.Join(fmt.Errorf("%w: record %d", node.ErrHistory, seq), err)
 	}
 
-	return shard.DetailOf(rec.Details, shard.TagRetired), nil
+	return journal.DetailOf(rec.Details, journal.TagRetired), nil
 }
 
 func (w *WholeJournal) logError(found bool, err error) bool {

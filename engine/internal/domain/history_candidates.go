@@ -3,15 +3,15 @@ package domain
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // The views locate an order's records, so that finding them does not probe every segment of the
 // archive. They only narrow the search, which covers whatever they lack (docs/adr/0086).
 
 // reversalCandidates locates the newest rollback or return of a record.
-func (svc *Service) reversalCandidates(g *core.ShardGroup, kind shard.Kind, of coupon.ID) core.Candidates {
+func (svc *Service) reversalCandidates(g *core.ShardGroup, kind journal.Kind, of coupon.ID) core.Candidates {
 	opened := svc.Follow.Load()
 	if opened == nil {
 		return core.Candidates{}

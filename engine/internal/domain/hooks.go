@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +33,7 @@ type guessDetector interface {
 type teamControls interface {
 	// GiveGoodwill charges amount to a team member's daily goodwill allowance. The returned function
 	// refunds it.
-	GiveGoodwill(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, reason string, id core.Identity) (back func(), err error)
+	GiveGoodwill(ctx context.Context, c *core.Call, card *tables.CodeView, amount int64, reason string, id core.Identity) (back func(), err error)
 	// Deciders counts the team members with the right to approve in a project.
 	Deciders(project uint32) int
 	// MatchApprovedUpload reports whether a call resubmits an approved file.
@@ -81,7 +81,7 @@ func (noFeatures) JobBegun(context.Context, *core.Call, string)             {}
 func (noFeatures) DropMailsTo(uint32, coupon.ID)                            {}
 func (noFeatures) WakeJobs()                                                {}
 
-func (noFeatures) GiveGoodwill(context.Context, *core.Call, *shard.CodeView, int64, string, core.Identity) (func(), error) {
+func (noFeatures) GiveGoodwill(context.Context, *core.Call, *tables.CodeView, int64, string, core.Identity) (func(), error) {
 	return func() {}, nil
 }
 

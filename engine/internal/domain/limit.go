@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,10 +22,10 @@ var Scopes = map[string]shard.Scope{
 	wire.ScopePerBranch: shard.ScopeIdentifier, // the shard treats a store as an identifier
 }
 
-var Measures = map[string]shard.Measure{
-	wire.MeasureRedemptions: shard.MeasureUses, wire.MeasureDiscountAmount: shard.MeasureDiscount,
-	wire.MeasureGiftAmount: shard.MeasureCredits, wire.MeasureOrderAmount: shard.MeasureOrder,
-	wire.MeasureUnits: shard.MeasureUnits, wire.MeasureCustomers: shard.MeasureCustomers, wire.MeasureMonths: shard.MeasureDuration,
+var Measures = map[string]journal.Measure{
+	wire.MeasureRedemptions: journal.MeasureUses, wire.MeasureDiscountAmount: journal.MeasureDiscount,
+	wire.MeasureGiftAmount: journal.MeasureCredits, wire.MeasureOrderAmount: journal.MeasureOrder,
+	wire.MeasureUnits: journal.MeasureUnits, wire.MeasureCustomers: journal.MeasureCustomers, wire.MeasureMonths: journal.MeasureDuration,
 }
 
 // IsAmount reports whether a limit's measure is money.
@@ -33,7 +35,7 @@ func IsAmount(measure string) bool {
 
 // UsageFor describes how a redemption of the code consumes l. subject is the identifier value, if
 // any.
-func (svc *Service) UsageFor(l *offerterms.Limit, v *shard.CodeView, subject string) shard.Take {
+func (svc *Service) UsageFor(l *offerterms.Limit, v *tables.CodeView, subject string) shard.Take {
 	return shard.Take{Meter: svc.counterKey(l, v, subject), Measure: Measures[l.Measure], Scope: Scopes[l.Scope],
 		ByCustomer: l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign,
 		Limit:      l.Ceiling(), Until: l.Within.Until}
@@ -41,8 +43,8 @@ func (svc *Service) UsageFor(l *offerterms.Limit, v *shard.CodeView, subject str
 
 // counterKey returns the key of a limit's counter. Zero selects the campaign's lifetime counters,
 // which include usage from before the limit, but only uses, discounts and card payments.
-func (svc *Service) counterKey(l *offerterms.Limit, v *shard.CodeView, subject string) coupon.Hash {
-	if l.Scope == wire.ScopePerCampaign && l.Period == "" && Measures[l.Measure] <= shard.MeasureCredits {
+func (svc *Service) counterKey(l *offerterms.Limit, v *tables.CodeView, subject string) coupon.Hash {
+	if l.Scope == wire.ScopePerCampaign && l.Period == "" && Measures[l.Measure] <= journal.MeasureCredits {
 		return coupon.Hash{}
 	}
 	var stack [128]byte

@@ -3,7 +3,7 @@ package domain
 import (
 	"bytes"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,21 +39,21 @@ func (svc *Service) EncodeLines(items []wire.OrderItem) (field []byte, size int)
 	defer svc.releaseLineBuffers(b)
 
 	b.lines = wire.AppendItems(b.lines[:0], items)
-	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.lines)
+	b.field = journal.AppendLong(b.field[:0], journal.TagItems, b.lines)
 
 	return bytes.Clone(b.field), len(b.lines)
 }
 
 // WithCompressedLines returns details whose lines are compressed if that is worthwhile.
 func WithCompressedLines(details []byte) []byte {
-	isUncompressed := func(tag shard.Tag, _ []byte, isPacked bool) bool { return tag == shard.TagItems && !isPacked }
-	if !shard.AnyField(details, isUncompressed) {
+	isUncompressed := func(tag journal.Tag, _ []byte, isPacked bool) bool { return tag == journal.TagItems && !isPacked }
+	if !journal.AnyField(details, isUncompressed) {
 		return details
 	}
 
-	isLines := func(tag shard.Tag) bool { return tag == shard.TagItems }
+	isLines := func(tag journal.Tag) bool { return tag == journal.TagItems }
 
-	return shard.ChangeDetails(details, isLines, func(_ shard.Tag, lines []byte) []byte { return lines })
+	return journal.ChangeDetails(details, isLines, func(_ journal.Tag, lines []byte) []byte { return lines })
 }
 
 // splitLines removes the free-form strings from the lines in details. If there are any, it appends the array of
@@ -71,11 +71,11 @@ func (t *MetadataCipher) splitLines(details, original []byte) (stored, toEncrypt
 		return WithCompressedLines(details), original
 	}
 
-	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.lines)
-	stored = shard.WithField(details, b.field)
+	b.field = journal.AppendLong(b.field[:0], journal.TagItems, b.lines)
+	stored = journal.WithField(details, b.field)
 
 	b.metadata = appendLineMetadata(b.metadata[:0], t.Lines)
-	b.field = shard.AppendLong(b.field[:0], shard.TagItems, b.metadata)
+	b.field = journal.AppendLong(b.field[:0], journal.TagItems, b.metadata)
 
 	return stored, append(original, b.field...)
 }

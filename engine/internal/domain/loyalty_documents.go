@@ -7,13 +7,13 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // RenderEarningSource adds the originating order and earning rule to a ledger entry.
-func (svc *Service) RenderEarningSource(rec *shard.Record, entry *shard.Earned, out *wire.Transaction) {
+func (svc *Service) RenderEarningSource(rec *journal.Record, entry *journal.Earned, out *wire.Transaction) {
 	out.Details.Balance.OperationType = "AUTOMATIC"
 	switch points := rec.Currency == money.Points.Numeric(); {
 	case points && rec.Gift > 0:
@@ -22,8 +22,8 @@ func (svc *Service) RenderEarningSource(rec *shard.Record, entry *shard.Earned, 
 		out.Type = wire.PointsRemoval
 	}
 	// absent for a custom event
-	if order := shard.DetailOf(rec.Details, shard.TagOrderID); order != nil {
-		out.Details.Order = &wire.OrderRef{ID: string(order), SourceID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagOrderSource))}
+	if order := journal.DetailOf(rec.Details, journal.TagOrderID); order != nil {
+		out.Details.Order = &wire.OrderRef{ID: string(order), SourceID: wire.Nullable(journal.DetailOf(rec.Details, journal.TagOrderSource))}
 	}
 	if rule := svc.core.Catalog.View().Document(entry.Rule); rule != nil {
 		out.Details.EarningRule = &wire.IDRef{ID: rule.ID}

@@ -8,9 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -72,7 +73,7 @@ func (svc *Service) LoyaltyTiersOf(v catalog.View, program uint32) (tiers []*Loy
 }
 
 // LoyaltyTiersAt returns the tiers that a card's program had at cause, or has now if cause is nil.
-func (svc *Service) LoyaltyTiersAt(v catalog.View, card *shard.CodeView, cause *shard.Record) ([]*LoyaltyTier, error) {
+func (svc *Service) LoyaltyTiersAt(v catalog.View, card *tables.CodeView, cause *journal.Record) ([]*LoyaltyTier, error) {
 	if cause == nil {
 		return svc.LoyaltyTiersOf(v, card.Campaign), nil
 	}
@@ -98,14 +99,14 @@ func (svc *Service) tiersAmong(v catalog.View, documents []*catalog.Document, pr
 
 // TierOfCard returns a card's current tier, or its tier just before cause. The latter requires
 // up-to-date views.
-func (svc *Service) TierOfCard(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
+func (svc *Service) TierOfCard(c *core.Call, v catalog.View, card *tables.CodeView, cause *journal.Record) (*LoyaltyTier, error) {
 	ladder, err := svc.LadderOf(c, v, card, cause)
 	return ladder.After(0), err
 }
 
 // CurrentTier is TierOfCard for a price. If the tier depends on the card's ledger, it waits until
 // the views have all of it.
-func (svc *Service) CurrentTier(ctx context.Context, c *core.Call, v catalog.View, card *shard.CodeView) (*LoyaltyTier, error) {
+func (svc *Service) CurrentTier(ctx context.Context, c *core.Call, v catalog.View, card *tables.CodeView) (*LoyaltyTier, error) {
 	program := v.Campaign(card.Campaign)
 
 	if program != nil && svc.tierClockOf(v, program) != nil {
@@ -166,7 +167,7 @@ func (l *Ladder) PriceAhead(v catalog.View, assignment *catalog.Document, price,
 }
 
 // LadderOf returns a card's current position, or its position just before cause.
-func (svc *Service) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*Ladder, error) {
+func (svc *Service) LadderOf(c *core.Call, v catalog.View, card *tables.CodeView, cause *journal.Record) (*Ladder, error) {
 	program := v.Campaign(card.Campaign)
 	if program == nil {
 		return nil, nil
@@ -196,7 +197,7 @@ func (svc *Service) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView,
 // tierHistory holds the ledger totals that determine a card's tier at a given time.
 type tierHistory struct {
 	clock    *tierClock
-	cause    *shard.Record
+	cause    *journal.Record
 	at       int64
 	balance  int64
 	retained []int64         // earlier balances whose tiers have not expired
@@ -216,7 +217,7 @@ func (s *tierHistory) points() (counts int64, retained []int64) {
 }
 
 // loadTierHistory scans the ledger backward as far as it affects the tier.
-func (svc *Service) loadTierHistory(c *core.Call, card *shard.CodeView, s *tierHistory) error {
+func (svc *Service) loadTierHistory(c *core.Call, card *tables.CodeView, s *tierHistory) error {
 	page, err := svc.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project, Descending: true, Limit: LedgerScanMax,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
 	if err != nil {
@@ -224,11 +225,11 @@ func (svc *Service) loadTierHistory(c *core.Call, card *shard.CodeView, s *tierH
 	}
 	s.sums = map[int64]int64{}
 	for i, ref := range page.Refs {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return HistoryError(c, err)
 		}
-		if rec.Kind == shard.KindImport || rec.Kind == shard.KindCreate { // the initial balance counts from the start
+		if rec.Kind == journal.KindImport || rec.Kind == journal.KindCreate { // the initial balance counts from the start
 			break
 		}
 		if i == 0 && s.cause != nil { // the card may be ahead of the views
@@ -249,12 +250,12 @@ func (svc *Service) loadTierHistory(c *core.Call, card *shard.CodeView, s *tierH
 
 // isLater reports whether entry belongs to cause or follows it. Points of an earlier order do not,
 // even if they were written later.
-func (svc *Service) isLater(entry, cause *shard.Record) (bool, error) {
+func (svc *Service) isLater(entry, cause *journal.Record) (bool, error) {
 	if cause == nil {
 		return false, nil
 	}
 	if earned, ok := entry.Earned(); ok && ledger.MomentOf(cause).IsBefore(entry) {
-		var by shard.Record
+		var by journal.Record
 		if ok, err := Event(svc.core.ShardOf(earned.Cause.Slot), earned.Cause, &by); !ok {
 			return true, err
 		}
@@ -264,7 +265,7 @@ func (svc *Service) isLater(entry, cause *shard.Record) (bool, error) {
 }
 
 // add accumulates an entry and reports whether older ones may matter.
-func (s *tierHistory) add(rec *shard.Record) bool {
+func (s *tierHistory) add(rec *journal.Record) bool {
 	_, debt := rec.Debt()
 	switch entry, earned := rec.Earned(); {
 	case s.clock == nil:
@@ -275,7 +276,7 @@ func (s *tierHistory) add(rec *shard.Record) bool {
 	case s.clock.months == 0:
 		s.retained = append(s.retained, max(rec.Balance-debt, 0), rec.Balance-CreditsOf(rec))
 	case earned && entry.Rule == 0: // a charge for a reward is spending
-	case rec.Kind == shard.KindPending, rec.Kind == shard.KindBalance && !rec.IsTransfer() && (earned || rec.Gift > 0):
+	case rec.Kind == journal.KindPending, rec.Kind == journal.KindBalance && !rec.IsTransfer() && (earned || rec.Gift > 0):
 		s.sums[s.clock.periodOf(min(rec.Stamp, s.at))] += NetCredit(rec)
 	}
 	return true

@@ -6,12 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // FindMessage reads the record of a processed queue message of any age, from memory or else the
 // history.
-func (svc *Service) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (bool, error) {
+func (svc *Service) FindMessage(c *core.Call, m *core.Message, rec *journal.Record) (bool, error) {
 	for _, slot := range svc.slotsOf(m) {
 		g := svc.core.ShardOf(slot)
 		if g.State.Message(slot, m.Key, rec) {
@@ -25,8 +26,8 @@ func (svc *Service) FindMessage(c *core.Call, m *core.Message, rec *shard.Record
 			return false, HistoryError(c, err)
 		}
 		b, err := past.Newest(nil, shard.MessageTrace(slot, m.Key), 0, func(b []byte) bool {
-			var record shard.Record
-			return shard.DecodeRecord(b, &record) == nil && record.Kind == shard.KindMessage && record.Key == m.Key
+			var record journal.Record
+			return journal.DecodeRecord(b, &record) == nil && record.Kind == journal.KindMessage && record.Key == m.Key
 		})
 		if found, err := decodeArchived(b, err, rec); found || err != nil {
 			return found, WireError(c, err)
@@ -46,7 +47,7 @@ func (svc *Service) slotsOf(m *core.Message) []uint16 {
 
 // RecordMessage stores a message's result, unless the change that it caused already did.
 func (svc *Service) RecordMessage(ctx context.Context, c *core.Call, m *core.Message, response []byte) error {
-	var rec shard.Record
+	var rec journal.Record
 	for _, slot := range svc.slotsOf(m) {
 		if svc.core.ShardOf(slot).State.Message(slot, m.Key, &rec) {
 			return nil
@@ -58,7 +59,7 @@ func (svc *Service) RecordMessage(ctx context.Context, c *core.Call, m *core.Mes
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err
 	}
-	h := svc.core.Header(core.WithoutMessage(c), shard.KindMessage, requested.Slot, core.Identity{}, svc.core.Catalog.View().Index())
+	h := svc.core.Header(core.WithoutMessage(c), journal.KindMessage, requested.Slot, core.Identity{}, svc.core.Catalog.View().Index())
 	reply, err := svc.core.Propose(ctx, g, shard.AppendAnswered(nil, &h, requested))
 	switch {
 	case err != nil:

@@ -8,8 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,14 +35,14 @@ func (svc *Service) DebtsAfter(ctx context.Context, g *core.ShardGroup, project 
 }
 
 // NetBalance returns the balance and debt of a record's card once its command is complete.
-func NetBalance(rec *shard.Record) (balance, debt int64) {
+func NetBalance(rec *journal.Record) (balance, debt int64) {
 	_, debt = rec.Debt()
 	repaid := min(rec.Balance, debt)
 	return rec.Balance - repaid - rec.EndedAtOnce(), debt - repaid
 }
 
 // RenderDebt returns the debt fields of a ledger entry or event. Both are absent without debt.
-func RenderDebt(rec *shard.Record) (debt, change wire.Opt[int64]) {
+func RenderDebt(rec *journal.Record) (debt, change wire.Opt[int64]) {
 	if by, total := rec.Debt(); by != 0 || total != 0 {
 		return wire.Some(total), wire.Some(by)
 	}
@@ -48,25 +50,25 @@ func RenderDebt(rec *shard.Record) (debt, change wire.Opt[int64]) {
 }
 
 // IsRepayment reports whether a ledger entry settled debt from a credit.
-func IsRepayment(rec *shard.Record) bool {
+func IsRepayment(rec *journal.Record) bool {
 	change, _ := rec.Debt()
 	return change < 0
 }
 
 // NetCredit returns how a balance change affected the card's balance minus its debt.
-func NetCredit(rec *shard.Record) int64 {
+func NetCredit(rec *journal.Record) int64 {
 	change, _ := rec.Debt()
 	return rec.Gift - change
 }
 
 // RepayFrom settles a card's debt from another card of the same holder and campaign. It is
 // idempotent.
-func (svc *Service) RepayFrom(ctx context.Context, c *core.Call, debtor, from *shard.CodeView) error {
-	return svc.Transfer(ctx, c, debtor, &PooledPoints{From: []shard.CodePlace{{Slot: from.Slot, Ordinal: from.Ordinal}}})
+func (svc *Service) RepayFrom(ctx context.Context, c *core.Call, debtor, from *tables.CodeView) error {
+	return svc.Transfer(ctx, c, debtor, &PooledPoints{From: []journal.CodePlace{{Slot: from.Slot, Ordinal: from.Ordinal}}})
 }
 
 // EachRecordOf calls yield with the records of a code that match q, until it returns false.
-func (svc *Service) EachRecordOf(code *shard.CodeView, q views.ListQuery, yield func(*shard.Record) bool) error {
+func (svc *Service) EachRecordOf(code *tables.CodeView, q views.ListQuery, yield func(*journal.Record) bool) error {
 	q.Project, q.Limit = code.Project, coupon.ListLimitMax
 	q.Code = &views.Place{Slot: code.Slot, Ordinal: code.Ordinal}
 	for {
@@ -75,7 +77,7 @@ func (svc *Service) EachRecordOf(code *shard.CodeView, q views.ListQuery, yield 
 			return err
 		}
 		for _, ref := range page.Refs {
-			rec := new(shard.Record)
+			rec := new(journal.Record)
 			if ok, err := Record(svc.core.Shards[ref.Shard], ref.Seq, rec); !ok {
 				return errors.Join(node.ErrHistory, err)
 			}
@@ -96,16 +98,16 @@ func (svc *Service) EachRecordOf(code *shard.CodeView, q views.ListQuery, yield 
 
 // PooledPoints lists the cards that a code draws points from.
 type PooledPoints struct {
-	From []shard.CodePlace
+	From []journal.CodePlace
 	Free int64 // required available balance; see shard.Transfer
 }
 
-func (svc *Service) Transfer(ctx context.Context, c *core.Call, card *shard.CodeView, lent *PooledPoints) error {
+func (svc *Service) Transfer(ctx context.Context, c *core.Call, card *tables.CodeView, lent *PooledPoints) error {
 	q := shard.Transfer{Project: card.Project, Ordinal: card.Ordinal, Free: lent.Free}
 	for _, from := range lent.From {
 		q.FromSlot, q.FromOrdinal = from.Slot, from.Ordinal
 		reply, err := svc.ProposeChange(ctx, c, svc.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
-			return shard.AppendTransfer(svc.core.Command(c, shard.KindTransfer, card.Slot, core.Identity{}, index), &q)
+			return shard.AppendTransfer(svc.core.Command(c, journal.KindTransfer, card.Slot, core.Identity{}, index), &q)
 		})
 		switch {
 		case err != nil:

@@ -7,7 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -137,13 +139,13 @@ func (svc *Service) AddedPointsExpiry(c *core.Call, card *shard.Look, req *wire.
 }
 
 // ExpiryOf returns the expiration of a ledger entry's points, or 0 for never.
-func ExpiryOf(rec *shard.Record) (until int64) {
-	shard.EachLot(rec, func(end, _ int64) { until = end })
+func ExpiryOf(rec *journal.Record) (until int64) {
+	journal.EachLot(rec, func(end, _ int64) { until = end })
 	return until
 }
 
 // ZoneOfCode returns the time zone of a code's dates.
-func (svc *Service) ZoneOfCode(v catalog.View, code *shard.CodeView) *time.Location {
+func (svc *Service) ZoneOfCode(v catalog.View, code *tables.CodeView) *time.Location {
 	campaign := v.Campaign(code.Campaign)
 	if campaign == nil {
 		campaign = new(catalog.Campaign)

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -94,7 +95,7 @@ func (svc *Service) RefByText(p *catalog.Project, text []byte) CodeRef {
 }
 
 // TierID returns the ID of rec's tier, which is the text of its code.
-func (svc *Service) TierID(g *core.ShardGroup, rec *shard.Record) string {
+func (svc *Service) TierID(g *core.ShardGroup, rec *journal.Record) string {
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
 	return string(l.View.Code)

@@ -2,22 +2,22 @@ package domain
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // RecordScanner reads many records into the same memory, without decrypting them. The zero value is ready
 // to use.
 type RecordScanner struct {
 	encoded []byte
-	record  shard.Record
+	record  journal.Record
 }
 
 // Read is StoredRecord. The record is valid until the next call.
-func (s *RecordScanner) Read(g *core.ShardGroup, seq uint64) (rec *shard.Record, found bool, err error) {
+func (s *RecordScanner) Read(g *core.ShardGroup, seq uint64) (rec *journal.Record, found bool, err error) {
 	s.encoded = g.State.AppendEncoded(s.encoded[:0], seq)
 
 	if isInMemory := len(s.encoded) > 0; isInMemory {
-		err = shard.DecodeRecord(s.encoded, &s.record)
+		err = journal.DecodeRecord(s.encoded, &s.record)
 		return &s.record, err == nil, err
 	}
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 const languagesMax = 10
@@ -57,7 +57,7 @@ func WireError(c *core.Call, err error) error {
 	return core.AsWire(c, err)
 }
 
-func SameRequest(c *core.Call, rec *shard.Record, fingerprint uint64) error {
+func SameRequest(c *core.Call, rec *journal.Record, fingerprint uint64) error {
 	if rec.FPVersion == coupon.FingerprintVersion && rec.Fingerprint != fingerprint {
 		return core.Declined(c, coupon.KeyConflict, "")
 	}

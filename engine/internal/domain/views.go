@@ -4,9 +4,10 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Views forwards to a views.Views, and keeps its type out of the engine's packages. Each package whose
@@ -46,7 +47,7 @@ func (v *Views) Codes(q views.CodeQuery) (page views.CodePage, err error) {
 }
 
 //go:noinline
-func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*shard.CodeView) bool) (found []views.CodeRef, err error) {
+func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*tables.CodeView) bool) (found []views.CodeRef, err error) {
 	return unwrap(v).CodesEnding(project, end, limit, wanted)
 }
 
@@ -121,7 +122,7 @@ func (v *Views) locateRedemptions(shardAt int, project uint32, name []byte) (vie
 }
 
 //go:noinline
-func (v *Views) locateReversal(shardAt int, kind shard.Kind, of coupon.ID) (views.Located, error) {
+func (v *Views) locateReversal(shardAt int, kind journal.Kind, of coupon.ID) (views.Located, error) {
 	return unwrap(v).LocateReversal(shardAt, kind, of)
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -33,13 +34,13 @@ func (w *WholeJournal) ScanArchive(seq uint64, visit func(encoded []byte) bool) 
 }
 
 // ReadEvent is Event for views that must distinguish an absent record from an unreadable one.
-func (w *WholeJournal) ReadEvent(id coupon.ID, rec *shard.Record) (bool, error) {
+func (w *WholeJournal) ReadEvent(id coupon.ID, rec *journal.Record) (bool, error) {
 	return storedEvent(w.Group, id, rec)
 }
 
 // SeqOf lets the views locate a record that may be remote. The record must exist.
 func (w *WholeJournal) SeqOf(id coupon.ID) (seq uint64, ok bool) {
-	var rec shard.Record
+	var rec journal.Record
 	if w.Shard.Event(id, &rec) {
 		return rec.Seq, true
 	}
@@ -58,8 +59,8 @@ func (w *WholeJournal) RemoteReads() uint64 { return w.Group.History.RemoteReads
 // Untracked returns the record from which stalled views can serve checkouts.
 func (w *WholeJournal) Untracked() uint64 { return w.Group.Untracked }
 
-var OriginNames = [...]string{shard.OriginSold: wire.OriginSold, shard.OriginGiven: wire.OriginGiven,
-	shard.OriginGoodwill: wire.OriginGoodwill, shard.OriginBrought: wire.OriginBrought}
+var OriginNames = [...]string{journal.OriginSold: wire.OriginSold, journal.OriginGiven: wire.OriginGiven,
+	journal.OriginGoodwill: wire.OriginGoodwill, journal.OriginBrought: wire.OriginBrought}
 
 // AwaitViewsUntil waits until the reports have a shard's records up to until or, if that is 0 or in the
 // future, all acknowledged ones. It returns the time before which they are complete and final.
@@ -91,7 +92,7 @@ func (svc *Service) Tick(ctx context.Context, c *core.Call, g *core.ShardGroup) 
 	q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
 
 	own := *c // a no-op does not count as the call's command
-	cmd := shard.AppendFence(svc.core.Command(&own, shard.KindFence, core.FirstSlot(g.Index, len(svc.core.Shards)), core.Identity{}, 0), &q)
+	cmd := shard.AppendFence(svc.core.Command(&own, journal.KindFence, core.FirstSlot(g.Index, len(svc.core.Shards)), core.Identity{}, 0), &q)
 	if _, err := svc.core.Propose(ctx, g, cmd); err != nil {
 		return core.Replication(c, err)
 	}

@@ -7,9 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +22,7 @@ func (svc *Service) FindCode(ctx context.Context, c *core.Call, ref string) (Cod
 
 // FindToChange is FindCode for a keyed change. It also returns a deleted code that has the key's
 // receipt (P3).
-func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, kind shard.Kind, key coupon.Hash) (CodeRef, *shard.Look, error) {
+func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, kind journal.Kind, key coupon.Hash) (CodeRef, *shard.Look, error) {
 	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return CodeRef{}, nil, err
@@ -57,7 +59,7 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 }
 
 // catchUp waits until the catalog has everything that the code refers to.
-func (svc *Service) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView) error {
+func (svc *Service) catchUp(ctx context.Context, c *core.Call, v *tables.CodeView) error {
 	if need := max(v.CampaignCreatedIndex, v.Fence); need > svc.core.Catalog.View().Index() && !c.Stale {
 		if err := svc.core.CatLog.WaitApplied(ctx, need); err != nil {
 			return core.Replication(c, err)
@@ -67,7 +69,7 @@ func (svc *Service) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView
 }
 
 // IsDeleted reports whether the code or its campaign was deleted.
-func (svc *Service) IsDeleted(v *shard.CodeView) bool {
+func (svc *Service) IsDeleted(v *tables.CodeView) bool {
 	if v.Deleted {
 		return true
 	}
@@ -142,7 +144,7 @@ func VoucherKind(campaign *catalog.Campaign, w *wire.VoucherCreate) string {
 func LimitOf(r *wire.RedemptionLimit) (limit int64, set bool) {
 	switch {
 	case r.Quantity.Null:
-		return shard.Unlimited, true
+		return tables.Unlimited, true
 	case r.Quantity.Set:
 		return r.Quantity.Value, true
 	}
@@ -150,15 +152,15 @@ func LimitOf(r *wire.RedemptionLimit) (limit int64, set bool) {
 }
 
 // CreditsOf returns the signed balance change of a ledger entry.
-func CreditsOf(rec *shard.Record) int64 {
-	if rec.Kind == shard.KindRedeem {
+func CreditsOf(rec *journal.Record) int64 {
+	if rec.Kind == journal.KindRedeem {
 		return -rec.Gift
 	}
 	return rec.Gift
 }
 
 // Credits renders the money or points that rec moved.
-func Credits(rec *shard.Record) (*wire.GiftTaken, *wire.LoyaltyCard) {
+func Credits(rec *journal.Record) (*wire.GiftTaken, *wire.LoyaltyCard) {
 	if rec.Currency == money.Points.Numeric() {
 		return nil, &wire.LoyaltyCard{Points: wire.Some(rec.Gift)}
 	}
@@ -166,11 +168,11 @@ func Credits(rec *shard.Record) (*wire.GiftTaken, *wire.LoyaltyCard) {
 }
 
 // IsPINLocked reports whether a card is locked out after wrong PINs.
-func (svc *Service) IsPINLocked(v *shard.CodeView) bool {
+func (svc *Service) IsPINLocked(v *tables.CodeView) bool {
 	return v.PINWait != 0 && v.PINWait > max(svc.core.Clock.UnixMilli(), svc.core.ShardOf(v.Slot).State.Now())
 }
 
 // LookupRef reads a code that the views list.
 func (svc *Service) LookupRef(p *catalog.Project, ref views.CodeRef, l *shard.Look) error {
-	return svc.LookupAt(p.Ordinal, shard.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}, l)
+	return svc.LookupAt(p.Ordinal, journal.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}, l)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -44,27 +45,27 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 		return nil, err
 	}
 	q := shard.Happening{Project: c.Caller.Project, Customer: customer.ID,
-		Details: shard.AppendDetail(shard.AppendDetail(nil, shard.TagMetadata, req.Metadata), shard.TagEvent, []byte(req.Event))}
+		Details: journal.AppendDetail(journal.AppendDetail(nil, journal.TagMetadata, req.Metadata), journal.TagEvent, []byte(req.Event))}
 	by, err := e.loyalty.ReferredBy(ctx, &c, req, customer.ID)
 	if err != nil {
 		return nil, err
 	}
 	if by != nil {
-		q.Details = shard.AppendReferred(q.Details, by)
+		q.Details = journal.AppendReferred(q.Details, by)
 	}
 	card, err := e.loyalty.CardNamed(ctx, &c, req, customer.ID)
 	if err != nil {
 		return nil, err
 	}
 	if card != nil {
-		q.Details = shard.AppendCard(q.Details, *card)
+		q.Details = journal.AppendCard(q.Details, *card)
 	}
 	if domain.HasStrings(req.Metadata) {
-		q.Details = e.domain.EncryptMetadata(shard.KindHappening, q.Project, q.Customer, q.Details, coupon.TailBytesMax)
+		q.Details = e.domain.EncryptMetadata(journal.KindHappening, q.Project, q.Customer, q.Details, coupon.TailBytesMax)
 	}
 	slot := orderstate.SlotOfKey(id)
 	reply, err := e.domain.ProposeChange(ctx, &c, e.core.ShardOf(slot), nil, func(index uint64) []byte {
-		return shard.AppendHappening(e.core.Command(&c, shard.KindHappening, slot, id, index), &q)
+		return shard.AppendHappening(e.core.Command(&c, journal.KindHappening, slot, id, index), &q)
 	})
 	if err != nil {
 		return nil, err

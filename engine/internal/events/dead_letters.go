@@ -19,7 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/queues"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -71,7 +71,7 @@ func (e *Events) storeDeadLetter(ctx context.Context, c *core.Call, source *cata
 	dedupKey := cmp.Or(m.dedupKey, contentKey(body.Subject, m.body))
 	known := e.core.MessageOf(source.Project, source.ID+dedupKey, m.content)
 	key := fmt.Sprintf("%016x%016x%016x", known.Key.Hi, known.Key.Lo, known.Fingerprint)
-	if found, err := e.domain.FindMessage(c, e.dropTombstone(source.Project, key), new(shard.Record)); found || err != nil {
+	if found, err := e.domain.FindMessage(c, e.dropTombstone(source.Project, key), new(journal.Record)); found || err != nil {
 		return messageDuplicate, err
 	}
 	if err := e.checkDeadLetterCapacity(source); err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -58,8 +58,8 @@ type accessService interface {
 // loyaltyService links custom events to loyalty programs.
 type loyaltyService interface {
 	// ReferredBy and CardNamed resolve a custom event's referral and loyalty card.
-	ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.Referred, error)
-	CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.CodePlace, error)
+	ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*journal.Referred, error)
+	CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*journal.CodePlace, error)
 }
 
 // New returns the event service. A nil sender disables webhooks.

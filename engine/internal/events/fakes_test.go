@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,10 +31,10 @@ func (f *fakeAccess) ActsAs(project uint32, key string) (core.Caller, bool) {
 // noLoyalty has no referrals or cards.
 type noLoyalty struct{}
 
-func (noLoyalty) ReferredBy(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*shard.Referred, error) {
+func (noLoyalty) ReferredBy(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*journal.Referred, error) {
 	return nil, nil
 }
 
-func (noLoyalty) CardNamed(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*shard.CodePlace, error) {
+func (noLoyalty) CardNamed(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*journal.CodePlace, error) {
 	return nil, nil
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // lagGauges report how far deliveries are behind. They are zero except on the leader.
@@ -103,7 +103,7 @@ func (e *Events) lagAt(project uint32, cursor string) (time.Duration, error) {
 		oldest = min(oldest, records[0].Stamp)
 	}
 	for i, g := range e.core.Shards {
-		var rec shard.Record
+		var rec journal.Record
 		ok, err := domain.Record(g, at[i+1].Seq+1, &rec)
 		if err != nil {
 			return 0, err

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/dryrun"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/queues"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -146,7 +146,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 		return messageDead, errors.New(m.invalid), nil
 	}
 	c, known := core.Call{Caller: caller}, e.core.MessageOf(caller.Project, m.dedupKey, m.content)
-	var rec shard.Record
+	var rec journal.Record
 	switch found, err := e.domain.FindMessage(&c, known, &rec); {
 	case err != nil:
 		return "", nil, err
@@ -199,9 +199,9 @@ func (m *inMessage) declineDetails(rejection *wire.Error) (details []byte) {
 	}
 	_ = json.Unmarshal(m.command.Body, &input) // the order is optional
 	if id := input.Order.SourceID; len(id) <= coupon.SourceIDBytesMax {
-		details = shard.AppendDetail(details, shard.TagOrderSource, []byte(id))
+		details = journal.AppendDetail(details, journal.TagOrderSource, []byte(id))
 	}
-	details = shard.AppendDetail(details, shard.TagReason, []byte(rejection.Key))
-	details = shard.AppendDetail(details, shard.TagMessage, []byte(m.id))
-	return shard.AppendDetail(details, shard.TagCommand, []byte(m.command.Type))
+	details = journal.AppendDetail(details, journal.TagReason, []byte(rejection.Key))
+	details = journal.AppendDetail(details, journal.TagMessage, []byte(m.id))
+	return journal.AppendDetail(details, journal.TagCommand, []byte(m.command.Type))
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/delivery/queues"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,7 +89,7 @@ func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []stri
 			continue
 		}
 		alias := e.core.MessageOf(c.Caller.Project, dedupByPosition+stream+place[len(own):], m.content)
-		var rec shard.Record
+		var rec journal.Record
 		found, err := e.domain.FindMessage(c, alias, &rec)
 		if err != nil || found && rec.Fingerprint == alias.Fingerprint {
 			return found, err

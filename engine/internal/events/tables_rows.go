@@ -13,8 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/queues"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -76,7 +78,7 @@ const (
 
 // columnTime converts Unix milliseconds to a column value. Unset and unbounded times become zero.
 func columnTime(ms int64) time.Time {
-	if ms == 0 || ms == shard.AlwaysFrom || ms == shard.AlwaysUntil {
+	if ms == 0 || ms == tables.AlwaysFrom || ms == tables.AlwaysUntil {
 		return time.Time{}
 	}
 	return time.UnixMilli(min(max(ms, momentMin), momentMax)).UTC()
@@ -99,8 +101,8 @@ func (r *rowReader) campaign(ordinal uint32) {
 }
 
 // codes adds the code rows and returns the cards among them.
-func (r *rowReader) codes(t *touched) (map[shard.CodePlace]*shard.CodeView, error) {
-	cards := map[shard.CodePlace]*shard.CodeView{}
+func (r *rowReader) codes(t *touched) (map[journal.CodePlace]*tables.CodeView, error) {
+	cards := map[journal.CodePlace]*tables.CodeView{}
 	for place := range t.codes {
 		var l shard.Look
 		if err := r.e.domain.LookupAt(r.p.Ordinal, place, &l); err != nil {
@@ -118,10 +120,10 @@ func (r *rowReader) codes(t *touched) (map[shard.CodePlace]*shard.CodeView, erro
 		if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
 			row.CustomerID = r.e.domain.CustomerID(code.Holder)
 		}
-		if code.Mask&shard.SpecFrom != 0 {
+		if code.Mask&tables.SpecFrom != 0 {
 			row.StartsAt = columnTime(code.From)
 		}
-		if code.Mask&shard.SpecUntil != 0 {
+		if code.Mask&tables.SpecUntil != 0 {
 			row.EndsAt = columnTime(code.Until)
 		}
 		if len(code.Metadata) > 0 {
@@ -162,7 +164,7 @@ func (r *rowReader) order(id coupon.ID) error {
 	return nil
 }
 
-func (r *rowReader) redemption(red *shard.Record) error {
+func (r *rowReader) redemption(red *journal.Record) error {
 	about, err := r.e.reports.EventData(r.v, r.p, r.e.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return err
@@ -171,18 +173,18 @@ func (r *rowReader) redemption(red *shard.Record) error {
 		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: columnTime(domain.HappenedAt(red))}
 	taken := red.Applied
 	switch {
-	case red.Flags&shard.RecordIsGift == 0:
+	case red.Flags&journal.RecordIsGift == 0:
 		row.DiscountAmount = red.Applied
 	case red.Currency == money.Points.Numeric():
 		row.Points, taken, row.Currency, row.DiscountAmount = red.Gift, red.Gift, "", red.Applied
 	default:
 		row.GiftAmount, taken = red.Gift, red.Gift
 	}
-	var rollback shard.Record
+	var rollback journal.Record
 	found, err := domain.NewestRollback(r.e.core.ShardOf(red.ID.Slot), red, &rollback)
 	if found {
 		row.GivenBack = red.CreditsFor(rollback.Applied)
-		if row.RolledBack = rollback.Flags&shard.RecordEnd != 0; row.RolledBack {
+		if row.RolledBack = rollback.Flags&journal.RecordEnd != 0; row.RolledBack {
 			row.GivenBack = taken
 		}
 	}
@@ -191,7 +193,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 }
 
 // entry adds a record's ledger row.
-func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.CodeView) error {
+func (r *rowReader) entry(m *ledgerRecord, cards map[journal.CodePlace]*tables.CodeView) error {
 	tx, ok := wire.Transaction{}, false
 	if m.issued == nil {
 		tx, ok = r.e.vouchers.TransactionOf(m.g, m.rec)
@@ -210,7 +212,7 @@ func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.Code
 	if tx.Details.Redemption != nil {
 		row.RedemptionID = tx.Details.Redemption.ID
 	}
-	if m.rec.Kind != shard.KindImport && m.rec.Currency != money.Points.Numeric() {
+	if m.rec.Kind != journal.KindImport && m.rec.Currency != money.Points.Numeric() {
 		row.Currency = money.Currency(m.rec.Currency).String()
 	} else if m.issued != nil && !cards[*m.issued].InPoints() {
 		row.Currency = money.Currency(cards[*m.issued].Currency).String()

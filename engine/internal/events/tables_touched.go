@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // touched is the set of objects affected by a range of records.
@@ -17,21 +17,21 @@ type touched struct {
 	until int64 // time of the newest record
 
 	campaigns   map[uint32]bool
-	codes       map[shard.CodePlace]bool
+	codes       map[journal.CodePlace]bool
 	customers   map[coupon.ID]bool
 	merged      map[coupon.ID]coupon.ID // to the surviving customer
 	erased      map[coupon.ID]bool
 	orders      map[coupon.ID]bool // by record ID
-	redemptions map[coupon.ID]*shard.Record
+	redemptions map[coupon.ID]*journal.Record
 	moved       []ledgerRecord
 }
 
 // ledgerRecord is a record that changed a card's balance.
 type ledgerRecord struct {
 	g   *core.ShardGroup
-	rec *shard.Record
+	rec *journal.Record
 	// issued identifies the card within an import record.
-	issued *shard.CodePlace
+	issued *journal.CodePlace
 }
 
 func (t *touched) rows() int {
@@ -41,8 +41,8 @@ func (t *touched) rows() int {
 // touchedAfter scans the journals after a cursor and returns the affected objects and the next
 // cursor.
 func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touched, reports.EventCursor, error) {
-	t := &touched{campaigns: map[uint32]bool{}, codes: map[shard.CodePlace]bool{}, customers: map[coupon.ID]bool{}, merged: map[coupon.ID]coupon.ID{},
-		erased: map[coupon.ID]bool{}, orders: map[coupon.ID]bool{}, redemptions: map[coupon.ID]*shard.Record{}}
+	t := &touched{campaigns: map[uint32]bool{}, codes: map[journal.CodePlace]bool{}, customers: map[coupon.ID]bool{}, merged: map[coupon.ID]coupon.ID{},
+		erased: map[coupon.ID]bool{}, orders: map[coupon.ID]bool{}, redemptions: map[coupon.ID]*journal.Record{}}
 	at := append(reports.EventCursor(nil), from...)
 	v := e.core.Catalog.View()
 	records, _ := v.JournalAfter(at[0].Seq, tableRows)
@@ -54,7 +54,7 @@ func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touche
 	for scanned := 0; t.rows() < tableRows && scanned < eventScanMax; {
 		read := 0
 		for i, g := range e.core.Shards {
-			rec := new(shard.Record)
+			rec := new(journal.Record)
 			ok, err := domain.StoredRecord(g, at[i+1].Seq+1, rec) // no row has the metadata of these records
 			if err != nil {
 				return nil, nil, err
@@ -86,69 +86,69 @@ func (t *touched) catalog(v catalog.View, r *catalog.Record) {
 }
 
 // touch adds the objects affected by rec to t.
-func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error {
+func (e *Events) touch(t *touched, g *core.ShardGroup, rec *journal.Record) error {
 	t.until = max(t.until, rec.Stamp)
 	if rec.Campaign != 0 {
 		t.campaigns[rec.Campaign] = true
 	}
-	place := shard.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}
+	place := journal.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}
 	switch rec.Kind {
-	case shard.KindRedeem:
+	case journal.KindRedeem:
 		t.redemptions[rec.ID], t.orders[rec.OrderID()] = rec, true
-	case shard.KindOrder:
+	case journal.KindOrder:
 		t.orders[rec.ID] = true
 		return nil
-	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
-		red := new(shard.Record)
+	case journal.KindRollback, journal.KindOrderRollback, journal.KindReturn:
+		red := new(journal.Record)
 		if ok, err := domain.Event(g, rec.Ref, red); !ok {
 			return err
 		}
-		if t.orders[red.OrderID()] = true; red.Kind != shard.KindRedeem || rec.Kind != shard.KindRollback {
+		if t.orders[red.OrderID()] = true; red.Kind != journal.KindRedeem || rec.Kind != journal.KindRollback {
 			return nil
 		}
 		t.redemptions[red.ID] = red
-	case shard.KindSale:
+	case journal.KindSale:
 		t.orders[rec.OrderID()] = true
 		return nil
-	case shard.KindCustomer:
+	case journal.KindCustomer:
 		t.customer(rec)
 		return nil
-	case shard.KindForget:
+	case journal.KindForget:
 		t.erased[rec.Customer] = true
 		return nil
-	case shard.KindPublish:
-		for _, code := range shard.Published(nil, rec) {
+	case journal.KindPublish:
+		for _, code := range journal.Published(nil, rec) {
 			t.codes[code] = true
 		}
 		return nil
-	case shard.KindImport:
+	case journal.KindImport:
 		return t.imported(g, rec)
-	case shard.KindCreate, shard.KindEnable, shard.KindUpdate, shard.KindDelete, shard.KindBalance, shard.KindExpire, shard.KindPending:
+	case journal.KindCreate, journal.KindEnable, journal.KindUpdate, journal.KindDelete, journal.KindBalance, journal.KindExpire, journal.KindPending:
 	default:
 		return nil
 	}
-	if shard.HasField(rec.Details, shard.TagTier) || offerterms.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
+	if journal.HasField(rec.Details, journal.TagTier) || offerterms.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
 		return nil // promotion tiers are not codes
 	}
 	t.codes[place] = true
-	if rec.Flags&shard.RecordIsGift != 0 || rec.Kind == shard.KindBalance || rec.Kind == shard.KindExpire {
+	if rec.Flags&journal.RecordIsGift != 0 || rec.Kind == journal.KindBalance || rec.Kind == journal.KindExpire {
 		t.moved = append(t.moved, ledgerRecord{g: g, rec: rec})
 	}
 	return nil
 }
 
-func (t *touched) customer(rec *shard.Record) {
+func (t *touched) customer(rec *journal.Record) {
 	customer := rec.Customer
-	if rec.Flags&shard.RecordCreated != 0 {
+	if rec.Flags&journal.RecordCreated != 0 {
 		customer = rec.ID
 	}
 	t.customers[customer] = true
-	for _, id := range shard.MergedInto(nil, rec) {
+	for _, id := range journal.MergedInto(nil, rec) {
 		t.merged[id] = customer
 	}
 }
 
-func (t *touched) imported(g *core.ShardGroup, rec *shard.Record) error {
+func (t *touched) imported(g *core.ShardGroup, rec *journal.Record) error {
 	for i := range uint32(rec.Uses) {
 		place, err := g.State.Locate(rec.Ordinal + i)
 		if err != nil {

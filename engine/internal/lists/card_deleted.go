@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A deleted gift card remains in past liability reports, so team members who can read those can
@@ -38,7 +39,7 @@ func (svc *Service) DeletedCard(c *core.Call, id string) (domain.CodeRef, *shard
 	return r, l, nil
 }
 
-func (svc *Service) CanReadDeleted(c *core.Call, v *shard.CodeView) bool {
+func (svc *Service) CanReadDeleted(c *core.Call, v *tables.CodeView) bool {
 	if c.Caller.Staff == 0 || !c.Caller.May(staff.Liability, staff.Read) {
 		return false
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -63,7 +63,7 @@ func (s *selection[T]) isExactMatch(object []byte) bool {
 
 // CustomerByText finds a customer by ID, email or phone, and returns which matched.
 func (svc *Service) CustomerByText(p *catalog.Project, text string) (id coupon.ID, by string) {
-	var v shard.CustomerView
+	var v tables.CustomerView
 	if svc.domain.FindCustomer(p, text, &v) {
 		return v.ID, wire.FoundBySourceID
 	}

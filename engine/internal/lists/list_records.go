@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,7 +16,7 @@ import (
 // ListOfCode lists a code's records and returns the code. The read is linearizable, so the list has
 // no AsOf.
 func ListOfCode[T any](ctx context.Context, e *Service, c *core.Call, code string, kind views.ListKind, p queries.Page, s *Shape,
-	show func(*core.ShardGroup, *shard.Record) (*T, error),
+	show func(*core.ShardGroup, *journal.Record) (*T, error),
 ) (*wire.List[T], *shard.Look, error) {
 	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
 		return nil, nil, err
@@ -56,12 +57,12 @@ func EmptyList[T any](ref string) *wire.List[T] { return &wire.List[T]{DataRef: 
 
 // ListRecords reads a page from the views and renders each record, skipping nil results. w holds
 // the page's filters.
-func ListRecords[T any](e *Service, c *core.Call, q *views.ListQuery, p queries.Page, s *Shape, w *ListFilter, show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
+func ListRecords[T any](e *Service, c *core.Call, q *views.ListQuery, p queries.Page, s *Shape, w *ListFilter, show func(*core.ShardGroup, *journal.Record) (*T, error)) (*wire.List[T], error) {
 	return ListWithExactMatches(e, c, q, p, s, w, nil, show)
 }
 
 // ListWithExactMatches is ListRecords with exact matches first.
-func ListWithExactMatches[T any](e *Service, c *core.Call, q *views.ListQuery, p queries.Page, s *Shape, w *ListFilter, by ByText[T], show func(*core.ShardGroup, *shard.Record) (*T, error)) (*wire.List[T], error) {
+func ListWithExactMatches[T any](e *Service, c *core.Call, q *views.ListQuery, p queries.Page, s *Shape, w *ListFilter, by ByText[T], show func(*core.ShardGroup, *journal.Record) (*T, error)) (*wire.List[T], error) {
 	read := func() (found []Entry[T], info views.PageInfo, err error) {
 		page, err := e.domain.Views.List(*q)
 		if err != nil {
@@ -69,7 +70,7 @@ func ListWithExactMatches[T any](e *Service, c *core.Call, q *views.ListQuery, p
 		}
 		for i, ref := range page.Refs {
 			g := e.core.Shards[ref.Shard]
-			var rec shard.Record
+			var rec journal.Record
 			if ok, err := domain.Record(g, ref.Seq, &rec); !ok {
 				return nil, info, domain.HistoryError(c, err)
 			}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // abandonedEffects logs and counts the effects that a consumer gives up.
@@ -28,7 +28,7 @@ func (a abandonedEffects) add(message string, attributes ...any) {
 
 // skip abandons an effect of rec if err is permanent, so that other effects and records proceed. It returns
 // any other error.
-func (a abandonedEffects) skip(err error, message string, rec *shard.Record) error {
+func (a abandonedEffects) skip(err error, message string, rec *journal.Record) error {
 	if !domain.IsPermanentError(err) {
 		return err
 	}

@@ -8,8 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,13 +20,13 @@ import (
 
 // claim is what a reversal has yet to remove from a card, or a used discount code that it revokes.
 type claim struct {
-	card    shard.CodePlace
+	card    journal.CodePlace
 	amount  int64
 	expired int64 // of amount, what cannot become debt
 }
 
-func claimOn(card *shard.CodeView, amount int64) claim {
-	return claim{card: shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}, amount: amount}
+func claimOn(card *tables.CodeView, amount int64) claim {
+	return claim{card: journal.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}, amount: amount}
 }
 
 // Debts lists the spent points and rewards that a journal record reverses.
@@ -34,7 +35,7 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 		return nil, err
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return nil, err
 	}
@@ -61,8 +62,8 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 
 // debtsOf returns the debts that remain after the claims, and the versions of the cards it read.
 func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (debts []wire.Debt, versions []uint32, err error) {
-	owed := map[shard.CodePlace]int64{}
-	var locations []shard.CodePlace
+	owed := map[journal.CodePlace]int64{}
+	var locations []journal.CodePlace
 	for _, item := range claims {
 		if _, listed := owed[item.card]; !listed {
 			locations = append(locations, item.card)
@@ -94,7 +95,7 @@ func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (d
 }
 
 // claimsAfter returns the claims of the order or redemption that a record changed.
-func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (claims []claim, err error) {
+func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *journal.Record) (claims []claim, err error) {
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
@@ -108,14 +109,14 @@ func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardG
 		if claims, err = ly.claimsOnEarnings(ctx, c, o, rec); err != nil {
 			return nil, err
 		}
-	case rec.Kind == shard.KindRollback, rec.Kind == shard.KindOrderRollback:
+	case rec.Kind == journal.KindRollback, rec.Kind == journal.KindOrderRollback:
 		red, err := ly.record(rec.Ref)
 		if err != nil {
 			return nil, err
 		}
 		redeemed.Redemptions = []orderstate.RedeemedOn{{Group: g, Rec: *red}}
 	}
-	err = redeemed.EachCode(func(red *shard.Record, _ int64, live bool) error {
+	err = redeemed.EachCode(func(red *journal.Record, _ int64, live bool) error {
 		if live && (o == nil || o.isActive()) {
 			return nil
 		}
@@ -127,7 +128,7 @@ func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardG
 }
 
 // claimsOnEarnings returns the claims on the points and credits that an order earned.
-func (ly *Loyalty) claimsOnEarnings(ctx context.Context, c *core.Call, o *earningOrder, rec *shard.Record) (claims []claim, err error) {
+func (ly *Loyalty) claimsOnEarnings(ctx context.Context, c *core.Call, o *earningOrder, rec *journal.Record) (claims []claim, err error) {
 	triggers, err := ly.triggersOf(c, o, rec)
 	if err != nil {
 		return nil, err
@@ -149,7 +150,7 @@ func (ly *Loyalty) claimsOnEarnings(ctx context.Context, c *core.Call, o *earnin
 }
 
 // pendingReversal returns what the workers have yet to remove from a card's balance for one rule.
-func (ly *Loyalty) pendingReversal(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, triggers []earnTrigger, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pendingReversal(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, triggers []earnTrigger, rec *journal.Record) (int64, error) {
 	if rule := by.newest.Rule; isReferral(rule) {
 		if active, err := ly.referralsOn(o, rule&^referralBit); len(active) == 0 || err != nil {
 			return min(by.newest.Stands, by.sum), err
@@ -167,7 +168,7 @@ func (ly *Loyalty) pendingReversal(ctx context.Context, c *core.Call, o *earning
 }
 
 // claimsOnRewards returns the claims on what a reversed redemption bought or earned.
-func (ly *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *shard.Record, hasOrder bool) (claims []claim, err error) {
+func (ly *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *journal.Record, hasOrder bool) (claims []claim, err error) {
 	add := func(ch *charge, err error) error {
 		if err == nil && ch != nil && ch.due > 0 {
 			claims = append(claims, claimOn(ch.card, ch.due-ch.charged))

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -57,7 +57,7 @@ func (w *world) eventsOf(kind string) (all []wire.EventData) {
 	w.Helper()
 	g := w.Core.Shards[0]
 	for seq := range g.State.LastSeq() {
-		var rec shard.Record
+		var rec journal.Record
 		_, err := domain.Record(g, seq+1, &rec)
 		w.OK(err)
 		if event, ok := w.EventOf(g, &rec); ok && event.Type == kind {

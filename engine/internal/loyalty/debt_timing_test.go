@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -77,7 +78,7 @@ func (w *world) cancelWithoutRollbacks(order string) {
 	w.OK(err)
 	sale.GivesBack = true
 
-	header := w.Core.Header(&w.Call, shard.KindSale, w.OrderState.SlotOfOrder(project, write, stored), write.ID, view.Index())
+	header := w.Core.Header(&w.Call, journal.KindSale, w.OrderState.SlotOfOrder(project, write, stored), write.ID, view.Index())
 	header.Seen = seen
 
 	w.commit(shard.AppendSale(core.StartCommand(&header), sale))

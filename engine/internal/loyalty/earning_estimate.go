@@ -7,8 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,8 +25,8 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 		return nil, err
 	}
 	v := ly.core.Catalog.View()
-	now := &shard.Record{Project: program.Project, CatalogIndex: v.Index(), Stamp: max(ly.core.Clock.UnixMilli(), v.Time())}
-	var card *shard.CodeView
+	now := &journal.Record{Project: program.Project, CatalogIndex: v.Index(), Stamp: max(ly.core.Clock.UnixMilli(), v.Time())}
+	var card *tables.CodeView
 	if o.customer != (coupon.ID{}) {
 		if card, err = ly.memberOf(program.Project, o.customer, program, now.Stamp); err != nil {
 			return nil, domain.ViewError(&c, err)

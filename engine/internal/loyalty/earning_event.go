@@ -11,8 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +46,7 @@ func checkEarnedFor(event string, w *wire.EarnedPoints) (field, reason string) {
 
 // settleEvent credits the points of an event's rules. Events from public keys earn nothing,
 // since anyone can repeat them.
-func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Record, rules []*earningRule) error {
+func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *journal.Record, rules []*earningRule) error {
 	v := ly.core.Catalog.View()
 	if key := v.Key(rec.Actor); key != nil && key.Class == catalog.ClientKey {
 		return nil
@@ -66,7 +68,7 @@ func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Rec
 }
 
 // cardOfEvent returns the card named by an event, or else the customer's card in the program.
-func (ly *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*shard.CodeView, error) {
+func (ly *Loyalty) cardOfEvent(rec *journal.Record, program *catalog.Campaign) (*tables.CodeView, error) {
 	named, ok := rec.Card()
 	if !ok {
 		return ly.memberOf(rec.Project, ly.domain.CanonicalCustomerID(rec.Customer), program, rec.Stamp)
@@ -79,7 +81,7 @@ func (ly *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*s
 	return &l.View, nil
 }
 
-func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, r *earningRule, card *shard.CodeView, rec *shard.Record) error {
+func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, r *earningRule, card *tables.CodeView, rec *journal.Record) error {
 	program, d := r.program, r.document
 	points, err := ly.pointsOfEvent(ctx, c, r, rec)
 	if err == nil && points > 0 && card == nil {
@@ -91,16 +93,16 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, r *earningRule
 	if err != nil || points == 0 || card == nil {
 		return err
 	}
-	entry := shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Stands: points}
+	entry := journal.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Stands: points}
 	if has, err := ly.hasEarned(card, rec, d.Ordinal); has || err != nil {
 		return err
 	}
 	key := binary.LittleEndian.AppendUint32([]byte(ly.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)), d.Ordinal)
 	id := core.Identity{Key: ly.core.KeyHash(rec.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
 	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: ly.domain.EarnedPointsExpiry(program, r.EarningContent, rec.Stamp),
-		Details: shard.AppendEarned(shard.AppendDetail(nil, shard.TagReason, shard.DetailOf(rec.Details, shard.TagEvent)), &entry)}
+		Details: journal.AppendEarned(journal.AppendDetail(nil, journal.TagReason, journal.DetailOf(rec.Details, journal.TagEvent)), &entry)}
 	reply, err := ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
-		return shard.AppendBalance(ly.core.Command(c, shard.KindBalance, card.Slot, id, index), &q)
+		return shard.AppendBalance(ly.core.Command(c, journal.KindBalance, card.Slot, id, index), &q)
 	})
 	if err == nil && reply.Outcome != coupon.OK && reply.Outcome != coupon.NotFound {
 		err = core.Declined(c, reply.Outcome, "")
@@ -109,8 +111,8 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, r *earningRule
 }
 
 // pointsOfEvent returns 0 if the validation rule fails or is unreadable.
-func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *earningRule, rec *shard.Record) (int64, error) {
-	metadata := domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata))
+func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *earningRule, rec *journal.Record) (int64, error) {
+	metadata := domain.MetadataOr(journal.DetailOf(rec.Details, journal.TagMetadata))
 	if r.Rule != "" {
 		sample := &reports.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: ly.domain.CustomerID(rec.Customer)}}}
 		if isMet, err := ly.meetsCondition(ctx, c, r, sample); !isMet {
@@ -133,7 +135,7 @@ func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *earningRu
 
 // CardNamed returns the loyalty card that an event names, or nil. Public keys may name only the
 // customer's own cards.
-func (ly *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.CodePlace, error) {
+func (ly *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*journal.CodePlace, error) {
 	if req.Loyalty == nil || req.Loyalty.Code == "" {
 		return nil, nil
 	}
@@ -149,5 +151,5 @@ func (ly *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.Custom
 	case !l.View.InPoints():
 		return nil, core.Field(c, wire.KeyInvalidPayload, "loyalty.code", "is not a loyalty card")
 	}
-	return &shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, nil
+	return &journal.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, nil
 }

@@ -13,8 +13,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +30,7 @@ func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 
 // earn credits the points of every rule that applied to the purchase. then is the order as of basis; see
 // purchaseAsOf.
-func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, basis *shard.Record, t earnTrigger) error {
+func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, basis *journal.Record, t earnTrigger) error {
 	rules, err := ly.rulesAt(t.purchase, "")
 	if err != nil {
 		return err
@@ -46,7 +47,7 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 
 		card, points, err := ly.pointsOfMember(ctx, c, r, o, then, t, cards)
 		if err == nil && points > 0 {
-			err = ly.creditOrder(ctx, c, o, r, card, t.rec, basis, &shard.Earned{Rule: d.Ordinal, Cause: t.rec.ID, First: points, Of: then.amount})
+			err = ly.creditOrder(ctx, c, o, r, card, t.rec, basis, &journal.Earned{Rule: d.Ordinal, Cause: t.rec.ID, First: points, Of: then.amount})
 		}
 
 		if err := ly.abandonedEarnings.skip(err, "failed to credit points", t.rec); err != nil {
@@ -58,11 +59,11 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 }
 
 // programCards holds a customer's card in each program that was searched, or nil if they have none.
-type programCards map[uint32]*shard.CodeView
+type programCards map[uint32]*tables.CodeView
 
 // pointsOfMember returns the card that a rule credits, and the points after its tier. It enrolls the
 // customer if the program does that, and otherwise returns no points without a card.
-func (ly *Loyalty) pointsOfMember(ctx context.Context, c *core.Call, r *earningRule, o, then *earningOrder, t earnTrigger, cards programCards) (card *shard.CodeView, points int64, err error) {
+func (ly *Loyalty) pointsOfMember(ctx context.Context, c *core.Call, r *earningRule, o, then *earningOrder, t earnTrigger, cards programCards) (card *tables.CodeView, points int64, err error) {
 	card, isKnown := cards[r.program.Ordinal]
 	if !isKnown {
 		if card, err = ly.memberOf(t.rec.Project, o.customer, r.program, t.purchase.Stamp); err != nil {
@@ -93,7 +94,7 @@ func (ly *Loyalty) pointsOfMember(ctx context.Context, c *core.Call, r *earningR
 }
 
 // creditOrder writes an order's first entry under a rule, with the points that it still retains.
-func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrder, r *earningRule, card *shard.CodeView, cause, basis *shard.Record, entry *shard.Earned) (err error) {
+func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrder, r *earningRule, card *tables.CodeView, cause, basis *journal.Record, entry *journal.Earned) (err error) {
 	entry.Stands = o.due(entry)
 	if o.reevaluates(entry) {
 		if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, r, entry, basis); err != nil {
@@ -118,7 +119,7 @@ func (ly *Loyalty) creditOrder(ctx context.Context, c *core.Call, o *earningOrde
 
 // recordLostPoints writes an entry without points for an order that lost them before the worker reached
 // it, so that a later record can restore them.
-func (ly *Loyalty) recordLostPoints(ctx context.Context, c *core.Call, o *earningOrder, card *shard.CodeView, entry *shard.Earned) error {
+func (ly *Loyalty) recordLostPoints(ctx context.Context, c *core.Call, o *earningOrder, card *tables.CodeView, entry *journal.Earned) error {
 	if isFinal := o.returned >= entry.Of; isFinal {
 		return nil
 	}
@@ -162,7 +163,7 @@ func (o *earningOrder) earnedBy(rule uint32) *ruleEarnings {
 }
 
 // pointsOfOrder returns 0 if the validation rule fails or is unreadable.
-func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *earningRule, o *earningOrder, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *earningRule, o *earningOrder, rec *journal.Record) (int64, error) {
 	if err := o.loadLinesFor(r.EarningContent); err != nil {
 		return 0, err
 	}
@@ -192,7 +193,7 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *earningRu
 }
 
 // rateBase returns the quantity that a rate applies to. Foreign-currency amounts count as zero.
-func (ly *Loyalty) rateBase(r *domain.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
+func (ly *Loyalty) rateBase(r *domain.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *journal.Record) (n int64) {
 	kind := r.Loyalty.CalculationType
 	if home := ly.core.Catalog.View().Project(rec.Project).Currency; o.goods.Currency != "" && o.goods.Currency != home &&
 		kind != wire.EarnByOrderMetadata && kind != wire.EarnByItemsQuantity {
@@ -235,7 +236,7 @@ func metadataInt(metadata wire.Raw, name string) int64 {
 
 // rateCoversItem reports whether a line is of the products that a rate names. Lines
 // that are not goods count only if the rate names their product or SKU.
-func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, rec *shard.Record) bool {
+func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, rec *journal.Record) bool {
 	targets := targetsOf(rate)
 	it := ly.redemption.ItemAt(rec.Project, item, rec.Stamp)
 	eligible := ly.redemption.IsMerchandise(rec.Project, item)

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A record earns by the programs and rules of its catalog index, however late or often it is settled.
@@ -30,7 +30,7 @@ type earningRule struct {
 func (r *earningRule) isExact() bool { return r.document.Version <= r.index }
 
 // awaitCatalog waits until this node has the catalog that another node evaluated a record on.
-func (ly *Loyalty) awaitCatalog(ctx context.Context, rec *shard.Record) error {
+func (ly *Loyalty) awaitCatalog(ctx context.Context, rec *journal.Record) error {
 	if rec.CatalogIndex <= ly.core.Catalog.View().Index() {
 		return nil
 	}
@@ -41,14 +41,14 @@ func (ly *Loyalty) awaitCatalog(ctx context.Context, rec *shard.Record) error {
 }
 
 // rulesAt returns the rules that were in force at rec for a custom event, or for orders if event is "".
-func (ly *Loyalty) rulesAt(rec *shard.Record, event string) ([]*earningRule, error) {
+func (ly *Loyalty) rulesAt(rec *journal.Record, event string) ([]*earningRule, error) {
 	rules, err := ly.versionsAt(rec)
 
 	return slices.DeleteFunc(rules, func(r *earningRule) bool { return r.Event != event || !ly.isInForce(r, rec.Stamp) }), err
 }
 
 // ruleAt returns a rule as of rec, in force or not, or nil if it did not exist.
-func (ly *Loyalty) ruleAt(ordinal uint32, rec *shard.Record) (*earningRule, error) {
+func (ly *Loyalty) ruleAt(ordinal uint32, rec *journal.Record) (*earningRule, error) {
 	rules, err := ly.versionsAt(rec)
 
 	for _, r := range rules {
@@ -62,7 +62,7 @@ func (ly *Loyalty) ruleAt(ordinal uint32, rec *shard.Record) (*earningRule, erro
 
 // versionsAt returns the project's rules as of rec. It omits unreadable ones and those of deleted programs,
 // whose cards are gone.
-func (ly *Loyalty) versionsAt(rec *shard.Record) (rules []*earningRule, err error) {
+func (ly *Loyalty) versionsAt(rec *journal.Record) (rules []*earningRule, err error) {
 	v := ly.core.Catalog.View()
 
 	documents, err := v.ProgramDocumentsAt(rec.Project, catalog.DocumentEarningRule, rec.CatalogIndex)

@@ -13,12 +13,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order's earnings are the ledger entries that reference it (shard.Earned). For each order
+// An order's earnings are the ledger entries that reference it (journal.Earned). For each order
 // record, the worker computes the points due and writes the difference as one entry per rule, keyed
 // by the record. Replays therefore change nothing, and a reversal never exceeds the points earned.
 
@@ -38,13 +40,13 @@ type earningOrder struct {
 	// seen is the per-shard sequence up to which earned was read. wrote holds this settlement's
 	// later writes, by card.
 	seen  []uint64
-	wrote map[shard.CodePlace]uint64
+	wrote map[journal.CodePlace]uint64
 }
 
 // ruleEarnings holds an order's earnings under one rule.
 type ruleEarnings struct {
-	card   shard.CodeView
-	newest shard.Earned
+	card   tables.CodeView
+	newest journal.Earned
 	sum    int64 // of the entries, minus the debt they created
 	causes []coupon.ID
 	since  int64 // when the first entry was made
@@ -52,7 +54,7 @@ type ruleEarnings struct {
 	from   int64 // activation time of new points; 0 means immediately
 	// pending holds the order's part of the entry that is still pending. ruleEarnings.hadPending is set if
 	// there ever was one.
-	pending    shard.Pending
+	pending    tables.Pending
 	hadPending bool
 	shares     []pendingShare // of the entries whose end the order's ledger does not show
 	// recalculated means that newest.First and newest.Of were recalculated but not yet written.
@@ -69,7 +71,7 @@ type ruleEarnings struct {
 // settleOrder reconciles the ledgers with an order after one of its records. The initial points
 // come from its last trigger and the retained share from its current state, so the result is
 // independent of which intermediate states were seen.
-func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, stored *shard.Record) error {
+func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, stored *journal.Record) error {
 	unlock, err := ly.lockOrder(stored)
 	if err != nil {
 		return err
@@ -90,7 +92,7 @@ func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardG
 	})
 }
 
-func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
+func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *journal.Record) error {
 	o, err := ly.readEarning(ctx, c, g, rec)
 	if o == nil || err != nil || o.IsPast() {
 		return err
@@ -129,7 +131,7 @@ func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGr
 	switch {
 	case !o.isActive():
 		return ly.settleReferrers(ctx, c, o)
-	case at >= 0 || rec.Kind == shard.KindSale:
+	case at >= 0 || rec.Kind == journal.KindSale:
 		return ly.restoreReferrals(ctx, c, o, rec)
 	default:
 		return nil
@@ -142,16 +144,16 @@ func (by *ruleEarnings) hasSettled(id coupon.ID) bool {
 }
 
 // readEarning loads a record's order. It returns nil if there is no order or no customer.
-func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (*earningOrder, error) {
+func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *journal.Record) (*earningOrder, error) {
 	first := orderstate.RedeemedOn{Group: g, Rec: *rec}
-	for first.Rec.Kind == shard.KindRollback || first.Rec.Kind == shard.KindOrderRollback || first.Rec.Kind == shard.KindReturn ||
-		first.Rec.Kind == shard.KindRedeem && first.Rec.Flags&shard.RecordChild != 0 {
+	for first.Rec.Kind == journal.KindRollback || first.Rec.Kind == journal.KindOrderRollback || first.Rec.Kind == journal.KindReturn ||
+		first.Rec.Kind == journal.KindRedeem && first.Rec.Flags&journal.RecordChild != 0 {
 		ref := first.Rec.Ref
 		if ok, err := domain.Event(g, ref, &first.Rec); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
 	}
-	if first.Rec.Kind != shard.KindSale && !shard.HasField(first.Rec.Details, shard.TagOrderStatus) {
+	if first.Rec.Kind != journal.KindSale && !journal.HasField(first.Rec.Details, journal.TagOrderStatus) {
 		return nil, nil // redeemed without an order
 	}
 	o := &earningOrder{ShopOrder: &orderstate.ShopOrder{Name: first.Rec.OrderName()}}
@@ -251,7 +253,7 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		return err
 	}
 	for _, ref := range found.Earned {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return domain.HistoryError((&core.Call{}), err)
 		}
@@ -272,7 +274,7 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		if entry.First != by.newest.First || entry.Of != by.newest.Of {
 			by.evaluatedAt = entry.Cause
 		}
-		by.canceled = string(shard.DetailOf(rec.Details, shard.TagReason)) == reasonCanceled
+		by.canceled = string(journal.DetailOf(rec.Details, journal.TagReason)) == reasonCanceled
 		by.credited = by.credited || entry.Stands > 0
 		by.indebted = by.indebted || domain.NetCredit(&rec) != rec.Gift
 		by.writtenAt = ledger.MomentOf(&rec)
@@ -283,7 +285,7 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 
 // due returns the share of its initial points that an order retains, rounded in the customer's
 // favor.
-func (o *earningOrder) due(first *shard.Earned) int64 {
+func (o *earningOrder) due(first *journal.Earned) int64 {
 	if !o.counts {
 		return 0
 	}
@@ -292,7 +294,7 @@ func (o *earningOrder) due(first *shard.Earned) int64 {
 }
 
 // adjust deducts or restores points to match the order.
-func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) error {
+func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *journal.Record) error {
 	points, entry, err := ly.adjustment(ctx, c, o, by, cause)
 	if entry == nil || err != nil {
 		return err
@@ -313,7 +315,7 @@ func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by
 }
 
 // adjustment returns the ledger entry that brings an order's points up to date, or nil if they are.
-func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (points int64, entry *shard.Earned, err error) {
+func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *journal.Record) (points int64, entry *journal.Earned, err error) {
 	isNewReturn, err := ly.isNewReturn(by, cause)
 	if err != nil {
 		return 0, nil, err
@@ -321,7 +323,7 @@ func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder
 
 	due, err := ly.pointsDue(ctx, c, o, by, isNewReturn)
 	last := &by.newest
-	entry = &shard.Earned{Rule: last.Rule, Cause: cause.ID, First: last.First, Of: last.Of, Stands: due}
+	entry = &journal.Earned{Rule: last.Rule, Cause: cause.ID, First: last.First, Of: last.Of, Stands: due}
 	switch {
 	case err != nil:
 		return 0, nil, err
@@ -352,13 +354,13 @@ func (ly *Loyalty) deductedManually(by *ruleEarnings, points int64) (bool, error
 	}
 	free := 0
 	for _, ref := range page.Refs {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return false, domain.HistoryError((&core.Call{}), err)
 		}
 		entry, earned := rec.Earned()
 		switch {
-		case rec.Kind != shard.KindBalance || rec.IsTransfer() || domain.IsRepayment(&rec):
+		case rec.Kind != journal.KindBalance || rec.IsTransfer() || domain.IsRepayment(&rec):
 		case earned && entry.ByHand == points:
 			free--
 		case !earned && rec.Gift == -points:
@@ -373,7 +375,7 @@ func (ly *Loyalty) deductedManually(by *ruleEarnings, points int64) (bool, error
 const joinGraceMillis = 1000
 
 // memberOf returns the customer's card in a program at the given time, preferring an enabled one.
-func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog.Campaign, at int64) (card *shard.CodeView, err error) {
+func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog.Campaign, at int64) (card *tables.CodeView, err error) {
 	for _, person := range ly.core.ShardOf(customer.Slot).State.Persons(customer) {
 		page, err := ly.domain.Views.Codes(views.CodeQuery{Project: project, Campaign: program.Ordinal, Holder: person, Limit: domain.LedgerScanMax})
 		if err != nil {
@@ -403,7 +405,7 @@ func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog
 }
 
 // isAssignedAfter reports whether a card that existed at a time was first published later.
-func (ly *Loyalty) isAssignedAfter(card *shard.CodeView, at int64) (isLater bool, err error) {
+func (ly *Loyalty) isAssignedAfter(card *tables.CodeView, at int64) (isLater bool, err error) {
 	if card.Updated <= at {
 		return false, nil
 	}

@@ -6,8 +6,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // pointsAtTrigger evaluates a rule by which o has earned before for then, the order as of t. A change,
@@ -37,7 +38,7 @@ func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, o, then *e
 // These may not reproduce the points, because collections, customers and versions before format 8 are not
 // retained. The points are then scaled: if 200 were recorded and the order now yields 100, an
 // order that yields 150 gets 300.
-func (ly *Loyalty) pointsAtEarnedRate(ctx context.Context, c *core.Call, o, then *earningOrder, by *ruleEarnings, rec *shard.Record) (points int64, ok bool, err error) {
+func (ly *Loyalty) pointsAtEarnedRate(ctx context.Context, c *core.Call, o, then *earningOrder, by *ruleEarnings, rec *journal.Record) (points int64, ok bool, err error) {
 	terms, err := ly.termsOf(c, o, by)
 	if err != nil || terms.rule == nil {
 		return 0, false, err
@@ -67,15 +68,15 @@ func (ly *Loyalty) pointsAtEarnedRate(ctx context.Context, c *core.Call, o, then
 	return rescale(by.newest.First, after, before), true, nil
 }
 
-func (ly *Loyalty) cardOf(by *ruleEarnings) *shard.CodeView {
+func (ly *Loyalty) cardOf(by *ruleEarnings) *tables.CodeView {
 	return ly.cardAt(by.card.Project, by.card.Slot, by.card.Ordinal)
 }
 
 // earnedTerms is what an order's points under one rule were evaluated by.
 type earnedTerms struct {
-	basis    *shard.Record // see basisOf
-	purchase *shard.Record // determines the rule's version and the tier
-	rule     *earningRule  // nil if no version is left
+	basis    *journal.Record // see basisOf
+	purchase *journal.Record // determines the rule's version and the tier
+	rule     *earningRule    // nil if no version is left
 }
 
 // termsOf finds the last trigger up to by.evaluatedAt that was a new purchase under the rule. An order that
@@ -117,7 +118,7 @@ func (ly *Loyalty) termsOf(c *core.Call, o *earningOrder, by *ruleEarnings) (ter
 // isNewPurchase reports whether applyTriggers evaluates a rule anew at t, instead of keeping the rate of the
 // previous trigger.
 func (ly *Loyalty) isNewPurchase(c *core.Call, o *earningOrder, rule uint32, previous, t earnTrigger) (bool, error) {
-	if orderstate.IsChange(t.rec) || t.rec.Kind != shard.KindSale && !t.placed {
+	if orderstate.IsChange(t.rec) || t.rec.Kind != journal.KindSale && !t.placed {
 		return false, nil
 	}
 
@@ -142,7 +143,7 @@ func (ly *Loyalty) isNewPurchase(c *core.Call, o *earningOrder, rule uint32, pre
 }
 
 // pointsAsOf returns the order as of rec and the points that a rule gives for it.
-func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *earningRule, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
+func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *earningRule, o *earningOrder, rec *journal.Record) (*earningOrder, int64, error) {
 	then, err := ly.orderAsOf(c, o, rec)
 	if err != nil {
 		return nil, 0, err

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // isEmptied reports whether all goods of an order were returned.
@@ -27,7 +27,7 @@ func (ly *Loyalty) isEmptied(c *core.Call, o *earningOrder) (bool, error) {
 	}
 
 	before := *o.ShopOrder
-	if first := slices.IndexFunc(returns, func(r *shard.Record) bool { return !o.state.IsChangedSince(ledger.MomentOf(r)) }); first >= 0 {
+	if first := slices.IndexFunc(returns, func(r *journal.Record) bool { return !o.state.IsChangedSince(ledger.MomentOf(r)) }); first >= 0 {
 		if before.Sale, err = ly.orderState.WriteAsOf(c, o.ShopOrder, ledger.MomentOf(returns[first])); err != nil {
 			return false, err
 		}

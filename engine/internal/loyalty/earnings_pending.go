@@ -10,12 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
-// An order's pending points have their own entry on the card. Beyond shard.PendingMax entries, they join
+// An order's pending points have their own entry on the card. Beyond tables.PendingMax entries, they join
 // an existing one. A shared entry belongs to no order, so its activation and manual changes appear only
 // in the card's ledger. Each order's ledger has what that order added and removed.
 
@@ -29,7 +31,7 @@ type pendingShare struct {
 	since  int64 // when the order joined the entry
 }
 
-func isShared(entry *shard.Pending) bool { return shard.HasField(entry.Details, shard.TagShared) }
+func isShared(entry *tables.Pending) bool { return journal.HasField(entry.Details, journal.TagShared) }
 
 // validityOf returns the activation and expiration of the points that a rule gives at a time. 0 means
 // immediately and never.
@@ -43,7 +45,7 @@ func (ly *Loyalty) validityOf(r *earningRule, at int64) (from, until int64) {
 }
 
 // restartValidity dates the points that cause restores. Without a rule, they neither wait nor expire.
-func (ly *Loyalty) restartValidity(c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) error {
+func (ly *Loyalty) restartValidity(c *core.Call, o *earningOrder, by *ruleEarnings, cause *journal.Record) error {
 	terms, err := ly.termsOf(c, o, by)
 	if err != nil {
 		return err
@@ -58,11 +60,11 @@ func (ly *Loyalty) restartValidity(c *core.Call, o *earningOrder, by *ruleEarnin
 }
 
 // trackPending updates the order's shares from one of its ledger entries.
-func (by *ruleEarnings) trackPending(rec *shard.Record) {
+func (by *ruleEarnings) trackPending(rec *journal.Record) {
 	entry := cmp.Or(rec.Ref, rec.ID)
 	at := slices.IndexFunc(by.shares, func(s pendingShare) bool { return s.entry == entry })
 
-	if rec.Kind != shard.KindPending {
+	if rec.Kind != journal.KindPending {
 		if isActivation := at >= 0; isActivation {
 			by.shares, by.until = slices.Delete(by.shares, at, at+1), domain.ExpiryOf(rec)
 		}
@@ -75,7 +77,7 @@ func (by *ruleEarnings) trackPending(rec *shard.Record) {
 	}
 	by.hadPending = true
 
-	if shard.HasField(rec.Details, shard.TagShared) {
+	if journal.HasField(rec.Details, journal.TagShared) {
 		by.shares[at].points += rec.Applied
 	} else {
 		by.shares[at].points = rec.Order
@@ -103,8 +105,8 @@ func (ly *Loyalty) resolvePending(ctx context.Context, by *ruleEarnings) error {
 		case err != nil:
 			return err
 		case end == nil: // due, but not recorded yet, so a write conflicts until it is
-			by.pending = shard.Pending{ID: share.entry, Amount: share.points}
-		case end.Kind == shard.KindBalance:
+			by.pending = tables.Pending{ID: share.entry, Amount: share.points}
+		case end.Kind == journal.KindBalance:
 			by.sum, by.until = by.sum+min(share.points, end.Gift), domain.ExpiryOf(end)
 		}
 	}
@@ -113,13 +115,13 @@ func (ly *Loyalty) resolvePending(ctx context.Context, by *ruleEarnings) error {
 }
 
 // endOfPending returns the record that activated or emptied the entry of a share, or nil.
-func (ly *Loyalty) endOfPending(ctx context.Context, card *shard.CodeView, share pendingShare) (end *shard.Record, err error) {
+func (ly *Loyalty) endOfPending(ctx context.Context, card *tables.CodeView, share pendingShare) (end *journal.Record, err error) {
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
 
-	err = ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Timeline, From: share.since}, func(rec *shard.Record) bool {
-		isEnd := rec.Kind == shard.KindBalance || rec.Kind == shard.KindPending && rec.Order == 0
+	err = ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Timeline, From: share.since}, func(rec *journal.Record) bool {
+		isEnd := rec.Kind == journal.KindBalance || rec.Kind == journal.KindPending && rec.Order == 0
 		if isEnd && rec.Ref == share.entry {
 			end = rec
 		}
@@ -132,7 +134,7 @@ func (ly *Loyalty) endOfPending(ctx context.Context, card *shard.CodeView, share
 
 // writePending creates or adjusts an order's pending points. It returns errPendingFull if there is no
 // entry for them.
-func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, points int64, entry *shard.Earned, id core.Identity) error {
+func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, points int64, entry *journal.Earned, id core.Identity) error {
 	q := shard.ChangePending{Ordinal: by.card.Ordinal, Project: by.card.Project, ID: by.pending.ID, Amount: points, Details: ly.detailsOfEarned(o, 1, entry)}
 
 	isNew := q.ID == coupon.ID{}
@@ -165,14 +167,14 @@ func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrd
 }
 
 func appendShared(details []byte) []byte {
-	return shard.AppendDetail(details, shard.TagShared, []byte{1})
+	return journal.AppendDetail(details, journal.TagShared, []byte{1})
 }
 
 func (ly *Loyalty) proposeEarnedPending(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, id core.Identity, q *shard.ChangePending) (coupon.Outcome, error) {
 	g := ly.core.ShardOf(by.card.Slot)
 
 	reply, err := ly.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-		return shard.AppendChangePending(ly.commandSeen(c, shard.KindPending, by.card.Slot, id, index, o.seenOn(g, &by.card)), q)
+		return shard.AppendChangePending(ly.commandSeen(c, journal.KindPending, by.card.Slot, id, index, o.seenOn(g, &by.card)), q)
 	})
 	if err == nil && reply.Outcome == coupon.OK {
 		o.recordWrite(&by.card, reply.Seq)
@@ -183,11 +185,11 @@ func (ly *Loyalty) proposeEarnedPending(ctx context.Context, c *core.Call, o *ea
 
 // entryToShare returns the entry of a full card that activates closest to by.from.
 func (ly *Loyalty) entryToShare(by *ruleEarnings, points int64) (coupon.ID, error) {
-	distance := func(entry *shard.Pending) int64 { return max(entry.From-by.from, by.from-entry.From) }
+	distance := func(entry *tables.Pending) int64 { return max(entry.From-by.from, by.from-entry.From) }
 
-	var closest *shard.Pending
+	var closest *tables.Pending
 
-	ly.cardOf(by).EachPending(func(entry shard.Pending) {
+	ly.cardOf(by).EachPending(func(entry tables.Pending) {
 		hasRoom := entry.Amount+points <= money.AmountMax
 		if hasRoom && (closest == nil || distance(&entry) <= distance(closest)) {
 			closest = &entry

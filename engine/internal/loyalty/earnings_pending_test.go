@@ -10,11 +10,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/api/queries"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// fullCard has an entry of 10 pending points for each of shard.PendingMax orders. The latest is of the
+// fullCard has an entry of 10 pending points for each of tables.PendingMax orders. The latest is of the
 // order "owner". The orders "second" and "third", of 20 and 40 points, are paid two days later.
 type fullCard struct {
 	*world
@@ -22,14 +22,14 @@ type fullCard struct {
 	run  earningsRun
 }
 
-const pointsOfOthers = 10 * (shard.PendingMax - 1)
+const pointsOfOthers = 10 * (tables.PendingMax - 1)
 
 func newFullCard(w *world) *fullCard {
 	k := &fullCard{world: w}
 	k.code = w.club(`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}},
 		"pending_points":{"period_type":"DAY","period_value":14},"expiration_rules":{"period_type":"MONTH","period_value":1}}]`)
 
-	for i := range shard.PendingMax - 1 {
+	for i := range tables.PendingMax - 1 {
 		w.sell(fmt.Sprint("o-", i), `,"status":"PAID","amount":1000`)
 	}
 
@@ -56,7 +56,7 @@ func (k *fullCard) want(pending, balance int64) {
 func (k *fullCard) sharedEntry() wire.PendingPoints {
 	k.Helper()
 
-	list, err := k.loyalty.PendingPoints(k.Context(), k.Call, "club", k.code, queries.Page{Limit: shard.PendingMax})
+	list, err := k.loyalty.PendingPoints(k.Context(), k.Call, "club", k.code, queries.Page{Limit: tables.PendingMax})
 	k.OK(err)
 
 	return list.Data[len(list.Data)-1]

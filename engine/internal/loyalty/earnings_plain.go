@@ -8,13 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // settlePlain settles a stored record of a plain order, and reports whether it could. Such an order is
 // built once for its request, and not for its payment unless a further rule may apply.
-func (ly *Loyalty) settlePlain(ctx context.Context, c *core.Call, g *core.ShardGroup, stored *shard.Record) (settled bool, err error) {
+func (ly *Loyalty) settlePlain(ctx context.Context, c *core.Call, g *core.ShardGroup, stored *journal.Record) (settled bool, err error) {
 	seen, _ := ly.domain.Views.Watermark(g.Index) // before the earnings are read
 
 	found, err := ly.domain.Views.Order(stored.Project, stored.OrderName())
@@ -83,7 +83,7 @@ func (ly *Loyalty) isReferralProgram(ordinal uint32) bool {
 }
 
 // mayEarnMore reports whether a rule that has not credited the order is open to its customer at a trigger.
-func (ly *Loyalty) mayEarnMore(o *plainOrder, trigger *shard.Record) (bool, error) {
+func (ly *Loyalty) mayEarnMore(o *plainOrder, trigger *journal.Record) (bool, error) {
 	if trigger.Customer == (coupon.ID{}) {
 		return false, nil
 	}
@@ -112,7 +112,7 @@ func (ly *Loyalty) mayEarnMore(o *plainOrder, trigger *shard.Record) (bool, erro
 
 // earnForRequest credits the stored request of a plain order that had no earnings up to seen. It ignores
 // the payment, like a worker that runs before it (L1).
-func (ly *Loyalty) earnForRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *shard.Record, seen uint64) error {
+func (ly *Loyalty) earnForRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *journal.Record, seen uint64) error {
 	records := &orderstate.ShopOrder{Name: request.OrderName(), ID: request.ID, Redemptions: []orderstate.RedeemedOn{{Group: g, Rec: *request}}}
 	o := &earningOrder{ShopOrder: records, seen: []uint64{seen}}
 

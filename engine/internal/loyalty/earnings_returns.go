@@ -7,12 +7,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // reevaluates reports whether the order's returns re-evaluate an earning rule.
-func (o *earningOrder) reevaluates(entry *shard.Earned) bool {
+func (o *earningOrder) reevaluates(entry *journal.Earned) bool {
 	hasReturns := o.returned > 0 || o.state.ReturnedCost() > 0 // a free unit has no value, but may be refunded
 
 	return hasReturns && o.due(entry) > 0
@@ -20,7 +20,7 @@ func (o *earningOrder) reevaluates(entry *shard.Earned) bool {
 
 // leavesToLaterReturn reports whether a return after rec will adjust the order's points. If a replay of rec
 // deducted them first, the return would add a second, empty entry.
-func (o *earningOrder) leavesToLaterReturn(by *ruleEarnings, rec *shard.Record) bool {
+func (o *earningOrder) leavesToLaterReturn(by *ruleEarnings, rec *journal.Record) bool {
 	isLater := func(r *ledger.Return) bool { return ledger.MomentOf(rec).Compare(r.At) < 0 }
 
 	return o.counts && !by.canceled && slices.ContainsFunc(o.state.Returns, isLater)
@@ -28,8 +28,8 @@ func (o *earningOrder) leavesToLaterReturn(by *ruleEarnings, rec *shard.Record) 
 
 // isNewReturn reports whether rec is a return that no entry for a later record includes. Unlike
 // hasSettled, it reads those records, because IDs order only the records of one slot.
-func (ly *Loyalty) isNewReturn(by *ruleEarnings, rec *shard.Record) (bool, error) {
-	if rec.Kind != shard.KindReturn {
+func (ly *Loyalty) isNewReturn(by *ruleEarnings, rec *journal.Record) (bool, error) {
+	if rec.Kind != journal.KindReturn {
 		return false, nil
 	}
 
@@ -68,7 +68,7 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 
 // pointsAfterReturns returns the points that an order with returns retains. If the shop has also lowered
 // its amount by more than the returns, that caps them in proportion.
-func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, rule *earningRule, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, rule *earningRule, entry *journal.Earned, basis *journal.Record) (points int64, exact bool, err error) {
 	if o.amount == entry.Of {
 		return ly.pointsOfKeptGoods(ctx, c, o, rule, entry, basis)
 	}
@@ -95,7 +95,7 @@ func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earn
 // pointsOfKeptGoods evaluates a rule for the goods that the customer keeps. It scales the points earned at
 // basis by the ratio of the rule's results with and without the returns, which preserves the tier
 // of the purchase. exact is false if the original evaluation cannot be reproduced. rule may be nil.
-func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earningOrder, rule *earningRule, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earningOrder, rule *earningRule, entry *journal.Earned, basis *journal.Record) (points int64, exact bool, err error) {
 	if rule == nil {
 		return o.due(entry), false, nil
 	}
@@ -120,7 +120,7 @@ func (ly *Loyalty) pointsOfKeptGoods(ctx context.Context, c *core.Call, o *earni
 
 // earningTotal returns the order's total without the codes and cards of requests made after it
 // earned, which do not lower its points.
-func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Record) (int64, error) {
+func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *journal.Record) (int64, error) {
 	triggers, err := ly.triggersOf(c, o, basis)
 	if err != nil {
 		return 0, err

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -117,7 +117,7 @@ func TestReplayedPaymentLeavesAReturnItsOnlyEntry(t *testing.T) {
 		"items":[{"product_id":"pot","price":9000,"quantity":1},{"product_id":"mug","price":1000,"quantity":1}]}`)
 	w.PutOrder(`{"source_id":"o","status":"PAID"}`)
 
-	g, payment := w.Core.Shards[0], new(shard.Record)
+	g, payment := w.Core.Shards[0], new(journal.Record)
 	if !g.State.Record(g.State.LastSeq(), payment) {
 		t.Fatal("the payment has no record")
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // An order is placed again when all its redemptions were rolled back and a new one uses its source
@@ -17,27 +17,27 @@ import (
 // earnTrigger is a record that makes an order earn: a redemption, or a payment (the first, after
 // cancellation, or for changed items). Redemptions after the order is settled are not triggers.
 type earnTrigger struct {
-	rec *shard.Record
+	rec *journal.Record
 	// placed is set if rec placed the order, initially or again.
 	placed bool
 	// reopens is set if rec pays an order that was canceled, or whose redemptions were rolled back.
 	reopens bool
 	// purchase determines the rules and tier: rec, or for a change the purchase that it amends.
-	purchase *shard.Record
+	purchase *journal.Record
 }
 
 // triggersOf returns the triggers since the order was last placed. They depend only on its records,
 // which include rec.
-func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) (triggers []earnTrigger, err error) {
+func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *journal.Record) (triggers []earnTrigger, err error) {
 	sales, err := ly.orderState.Writes(c, o.ShopOrder)
 	if err != nil {
 		return nil, err
 	}
-	if rec.Kind == shard.KindSale && !slices.ContainsFunc(sales, func(s *shard.Record) bool { return s.ID == rec.ID }) {
+	if rec.Kind == journal.KindSale && !slices.ContainsFunc(sales, func(s *journal.Record) bool { return s.ID == rec.ID }) {
 		sales = append(slices.Clone(sales), rec) // beyond the read limit
-		slices.SortFunc(sales, func(a, b *shard.Record) int { return ledger.MomentOf(a).Compare(ledger.MomentOf(b)) })
+		slices.SortFunc(sales, func(a, b *journal.Record) int { return ledger.MomentOf(a).Compare(ledger.MomentOf(b)) })
 	}
-	var purchase *shard.Record
+	var purchase *journal.Record
 	add := func(t earnTrigger) {
 		if purchase == nil || !orderstate.IsChange(t.rec) {
 			purchase = t.rec
@@ -45,7 +45,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 		t.purchase = purchase
 		triggers = append(triggers, t)
 	}
-	settled := slices.IndexFunc(sales, func(s *shard.Record) bool { return s.Counted().Settled })
+	settled := slices.IndexFunc(sales, func(s *journal.Record) bool { return s.Counted().Settled })
 	for i := range o.Redemptions {
 		rec := &o.Redemptions[i].Rec
 		if settled >= 0 && ledger.MomentOf(sales[settled]).IsBefore(rec) {
@@ -71,7 +71,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 
 // applyTriggers recalculates earnings if the order was since placed again, or paid with a different
 // amount not explained by returns. cause is the last such trigger, or nil.
-func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, triggers []earnTrigger) (cause *shard.Record, err error) {
+func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, triggers []earnTrigger) (cause *journal.Record, err error) {
 	known := 0
 	for i, t := range triggers {
 		if slices.Contains(by.causes, t.rec.ID) {
@@ -79,7 +79,7 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 		}
 	}
 	for _, t := range triggers[known:] {
-		if t.rec.Kind != shard.KindSale && !t.placed {
+		if t.rec.Kind != journal.KindSale && !t.placed {
 			continue
 		}
 		then, err := ly.orderAsOf(c, o, t.rec)
@@ -150,7 +150,7 @@ func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *earningOrder, endedAt led
 }
 
 // orderAsOf returns the order as of rec, with the total that was paid before any returns.
-func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
+func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *journal.Record) (*earningOrder, error) {
 	at := ledger.MomentOf(rec)
 	sale, err := ly.orderState.WriteAsOf(c, o.ShopOrder, at)
 	if err != nil {
@@ -176,7 +176,7 @@ func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (
 // purchaseAsOf returns the order for which the last trigger earns, and the record that describes it. A payment
 // that lowers the amount after a return only restates that return, so the order before it counts, as in
 // applyTriggers.
-func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTrigger) (then *earningOrder, basis *shard.Record, err error) {
+func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTrigger) (then *earningOrder, basis *journal.Record, err error) {
 	last := len(triggers) - 1
 	basis = triggers[last].rec
 
@@ -195,7 +195,7 @@ func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTr
 
 // basisOf returns the record that describes the order for which points were evaluated. It precedes
 // by.evaluatedAt if that only restated a return.
-func (ly *Loyalty) basisOf(c *core.Call, o *earningOrder, by *ruleEarnings) (*shard.Record, error) {
+func (ly *Loyalty) basisOf(c *core.Call, o *earningOrder, by *ruleEarnings) (*journal.Record, error) {
 	trigger, err := ly.record(by.evaluatedAt)
 	if err != nil {
 		return nil, err

@@ -9,9 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -90,9 +90,9 @@ func (ly *Loyalty) earningProjects(v catalog.View) (projects []uint32) {
 }
 
 func (ly *Loyalty) earningsCursor(project uint32) *follower.JournalCursor {
-	kinds := []shard.Kind{
-		shard.KindSale, shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn,
-		shard.KindHappening, shard.KindBalance, shard.KindCustomer,
+	kinds := []journal.Kind{
+		journal.KindSale, journal.KindRedeem, journal.KindOrder, journal.KindRollback, journal.KindOrderRollback, journal.KindReturn,
+		journal.KindHappening, journal.KindBalance, journal.KindCustomer,
 	}
 
 	return &follower.JournalCursor{Core: ly.core, Kinds: kinds, Project: project, Document: catalog.DocumentEarnings, Key: earningsKey}
@@ -100,7 +100,7 @@ func (ly *Loyalty) earningsCursor(project uint32) *follower.JournalCursor {
 
 func (ly *Loyalty) earningsConsumer(project uint32) follower.Consumer {
 	return follower.Consumer{
-		Wants:  func(rec *shard.Record) bool { return rec.Project == project && ly.affectsEarnings(rec) },
+		Wants:  func(rec *journal.Record) bool { return rec.Project == project && ly.affectsEarnings(rec) },
 		Sync:   ly.customers.AwaitViews,
 		Keys:   ly.earningKeys,
 		Handle: ly.settleRecord,
@@ -108,13 +108,13 @@ func (ly *Loyalty) earningsConsumer(project uint32) follower.Consumer {
 }
 
 // affectsEarnings reports whether a stored record can change points, rewards or debts.
-func (ly *Loyalty) affectsEarnings(rec *shard.Record) bool {
+func (ly *Loyalty) affectsEarnings(rec *journal.Record) bool {
 	switch rec.Kind {
-	case shard.KindBalance, shard.KindCustomer: // can repay a debt on a merged customer's other card
+	case journal.KindBalance, journal.KindCustomer: // can repay a debt on a merged customer's other card
 		return len(ly.identities(ly.creditedHolder(rec))) > 1
-	case shard.KindRedeem:
+	case journal.KindRedeem:
 		return movesPoints(rec) || !isChild(rec) && follower.HasOrder(rec)
-	case shard.KindOrder:
+	case journal.KindOrder:
 		_, isOpened := rec.Opened()
 
 		return !isOpened
@@ -124,29 +124,29 @@ func (ly *Loyalty) affectsEarnings(rec *shard.Record) bool {
 }
 
 // isChild reports whether rec is part of a request whose parent record settles the order.
-func isChild(rec *shard.Record) bool {
-	return rec.Kind != shard.KindSale && rec.Flags&shard.RecordChild != 0
+func isChild(rec *journal.Record) bool {
+	return rec.Kind != journal.KindSale && rec.Flags&journal.RecordChild != 0
 }
 
 // movesPoints reports whether rec redeems a loyalty card or refunds to one.
-func movesPoints(rec *shard.Record) bool {
-	isOfCode := rec.Kind == shard.KindRedeem || rec.Kind == shard.KindRollback
+func movesPoints(rec *journal.Record) bool {
+	isOfCode := rec.Kind == journal.KindRedeem || rec.Kind == journal.KindRollback
 
-	return isOfCode && rec.Flags&shard.RecordIsGift != 0 && rec.Currency == money.Points.Numeric()
+	return isOfCode && rec.Flags&journal.RecordIsGift != 0 && rec.Currency == money.Points.Numeric()
 }
 
 // settleRecord applies a stored record to debts, rewards and points. An error is temporary.
-func (ly *Loyalty) settleRecord(ctx context.Context, rec *shard.Record) error {
+func (ly *Loyalty) settleRecord(ctx context.Context, rec *journal.Record) error {
 	if err := ly.awaitCatalog(ctx, rec); err != nil {
 		return err
 	}
 
 	err := ly.settleDebts(ctx, rec)
-	if err != nil || rec.Kind == shard.KindBalance || rec.Kind == shard.KindCustomer {
+	if err != nil || rec.Kind == journal.KindBalance || rec.Kind == journal.KindCustomer {
 		return err
 	}
 
-	if rec.Kind == shard.KindHappening {
+	if rec.Kind == journal.KindHappening {
 		err = ly.settleStoredEvent(ctx, rec)
 	} else {
 		err = ly.settlePurchase(ctx, rec)
@@ -155,8 +155,8 @@ func (ly *Loyalty) settleRecord(ctx context.Context, rec *shard.Record) error {
 	return ly.abandonedEarnings.skip(err, "failed to credit points", rec)
 }
 
-func (ly *Loyalty) settleStoredEvent(ctx context.Context, stored *shard.Record) error {
-	rules, err := ly.rulesAt(stored, string(shard.DetailOf(stored.Details, shard.TagEvent)))
+func (ly *Loyalty) settleStoredEvent(ctx context.Context, stored *journal.Record) error {
+	rules, err := ly.rulesAt(stored, string(journal.DetailOf(stored.Details, journal.TagEvent)))
 	if len(rules) == 0 {
 		return err
 	}
@@ -172,7 +172,7 @@ func (ly *Loyalty) settleStoredEvent(ctx context.Context, stored *shard.Record) 
 }
 
 // settlePurchase settles the reward and the order of a stored record.
-func (ly *Loyalty) settlePurchase(ctx context.Context, stored *shard.Record) error {
+func (ly *Loyalty) settlePurchase(ctx context.Context, stored *journal.Record) error {
 	g := ly.core.ShardOf(stored.ID.Slot)
 
 	err := ly.settleReward(ctx, g, stored)

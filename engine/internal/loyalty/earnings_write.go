@@ -8,7 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,20 +38,20 @@ func (ly *Loyalty) retryOnConflict(ctx context.Context, c *core.Call, settle fun
 }
 
 // seenOn returns the sequence up to which a card's earnings were read.
-func (o *earningOrder) seenOn(g *core.ShardGroup, card *shard.CodeView) uint64 {
-	return max(o.seen[g.Index], o.wrote[shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}])
+func (o *earningOrder) seenOn(g *core.ShardGroup, card *tables.CodeView) uint64 {
+	return max(o.seen[g.Index], o.wrote[journal.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}])
 }
 
-func (o *earningOrder) recordWrite(card *shard.CodeView, seq uint64) {
+func (o *earningOrder) recordWrite(card *tables.CodeView, seq uint64) {
 	if o.wrote == nil {
-		o.wrote = map[shard.CodePlace]uint64{}
+		o.wrote = map[journal.CodePlace]uint64{}
 	}
-	o.wrote[shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}] = seq
+	o.wrote[journal.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}] = seq
 }
 
 // changeEarned writes an earnings entry. A deduction above the balance empties the card and leaves
 // a debt.
-func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, points int64, entry *shard.Earned) error {
+func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, points int64, entry *journal.Earned) error {
 	g := ly.core.ShardOf(by.card.Slot)
 	key := binary.LittleEndian.AppendUint32([]byte(ly.domain.RedemptionID(entry.Cause)), entry.Rule)
 	id := core.Identity{Key: ly.core.KeyHash(by.card.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
@@ -73,7 +75,7 @@ func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrd
 		}
 		q.Details = ly.detailsOfEarned(o, points, entry)
 		reply, err := ly.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-			return shard.AppendBalance(ly.commandSeen(c, shard.KindBalance, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
+			return shard.AppendBalance(ly.commandSeen(c, journal.KindBalance, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
 		})
 		switch {
 		case err != nil:
@@ -94,7 +96,7 @@ func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrd
 
 // freeUpPoints returns a card's deductible points. If they fall short of wanted, it releases the card's
 // reservations and then draws on the holder's other cards.
-func (ly *Loyalty) freeUpPoints(ctx context.Context, c *core.Call, card *shard.CodeView, wanted int64) (int64, error) {
+func (ly *Loyalty) freeUpPoints(ctx context.Context, c *core.Call, card *tables.CodeView, wanted int64) (int64, error) {
 	var l shard.Look
 	look := func() int64 {
 		ly.core.ShardOf(card.Slot).State.Look(&shard.Query{Project: card.Project, ByPlace: true, Slot: card.Slot, Ordinal: card.Ordinal, Clock: ly.core.Clock.UnixMilli()}, &l)
@@ -116,25 +118,25 @@ func (ly *Loyalty) freeUpPoints(ctx context.Context, c *core.Call, card *shard.C
 }
 
 // commandSeen begins a command that rests on what was earned up to a record.
-func (ly *Loyalty) commandSeen(c *core.Call, kind shard.Kind, slot uint16, id core.Identity, index, seen uint64) []byte {
+func (ly *Loyalty) commandSeen(c *core.Call, kind journal.Kind, slot uint16, id core.Identity, index, seen uint64) []byte {
 	h := ly.core.Header(c, kind, slot, id, index)
 	h.Flags, h.Seen = h.Flags|shard.FlagPast, seen
 	return core.StartCommand(&h)
 }
 
-func (ly *Loyalty) detailsOfEarned(o *earningOrder, points int64, entry *shard.Earned) (d []byte) {
+func (ly *Loyalty) detailsOfEarned(o *earningOrder, points int64, entry *journal.Earned) (d []byte) {
 	numbered := o.HasSourceID()
 	if numbered {
-		d = shard.AppendDetail(d, shard.TagOrderSource, o.Name)
+		d = journal.AppendDetail(d, journal.TagOrderSource, o.Name)
 	}
 	if !o.counts {
-		d = shard.AppendDetail(d, shard.TagReason, []byte(reasonCanceled))
+		d = journal.AppendDetail(d, journal.TagReason, []byte(reasonCanceled))
 	} else if points <= 0 {
-		d = shard.AppendDetail(d, shard.TagReason, []byte("a part of the order came back"))
+		d = journal.AppendDetail(d, journal.TagReason, []byte("a part of the order came back"))
 	}
-	d = shard.AppendDetail(d, shard.TagOrderID, []byte(ly.core.Secret.FormatID(coupon.PrefixOrder, o.ID)))
+	d = journal.AppendDetail(d, journal.TagOrderID, []byte(ly.core.Secret.FormatID(coupon.PrefixOrder, o.ID)))
 	if !numbered {
-		d = shard.AppendDetail(d, shard.TagOrderName, o.Name)
+		d = journal.AppendDetail(d, journal.TagOrderName, o.Name)
 	}
-	return shard.AppendEarned(d, entry)
+	return journal.AppendEarned(d, entry)
 }

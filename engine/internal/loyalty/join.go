@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +16,7 @@ const joinChannel = "AUTO_JOIN"
 
 // join idempotently assigns the customer a card. It returns nil if none is available, so that other
 // orders are not blocked.
-func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
+func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*tables.CodeView, error) {
 	c := core.SystemCall(program.Project)
 
 	ctx, err := ly.core.BeginRequest(ctx, &c) // one barrier instead of one for each lookup

@@ -7,8 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // keySet collects the lane keys of a record.
@@ -22,23 +23,23 @@ type keySet struct {
 }
 
 // earningKeys returns the orders, customers and cards that settleRecord may read or change.
-func (ly *Loyalty) earningKeys(rec *shard.Record) ([]follower.Key, error) {
+func (ly *Loyalty) earningKeys(rec *journal.Record) ([]follower.Key, error) {
 	set := keySet{ly: ly, project: rec.Project}
 	set.addCustomer(rec.Customer)
 
 	var err error
 
 	switch rec.Kind {
-	case shard.KindCustomer, shard.KindBalance:
+	case journal.KindCustomer, journal.KindBalance:
 		set.addCustomer(ly.creditedHolder(rec))
-	case shard.KindHappening:
+	case journal.KindHappening:
 		if card, isNamed := rec.Card(); isNamed {
 			set.addCard(card.Slot, card.Ordinal)
 		}
 	default:
 		if movesPoints(rec) {
 			set.addCard(rec.ID.Slot, rec.Ordinal)
-		} else if rec.Kind == shard.KindRollback {
+		} else if rec.Kind == journal.KindRollback {
 			set.addHolder(rec.ID.Slot, rec.Ordinal) // the code may be a revoked reward
 		}
 
@@ -49,7 +50,7 @@ func (ly *Loyalty) earningKeys(rec *shard.Record) ([]follower.Key, error) {
 }
 
 // referralKeys returns the friend, the referrer and the order of a referral or its rollback.
-func (ly *Loyalty) referralKeys(rec *shard.Record) ([]follower.Key, error) {
+func (ly *Loyalty) referralKeys(rec *journal.Record) ([]follower.Key, error) {
 	set := keySet{ly: ly, project: rec.Project}
 	set.addCustomer(rec.Customer)
 
@@ -83,7 +84,7 @@ func (s *keySet) addCard(slot uint16, ordinal uint32) {
 
 // addOrder adds rec's order with its customers and credited cards. Settling uses the order's current
 // state, whose customer can differ from the record's.
-func (s *keySet) addOrder(rec *shard.Record) error {
+func (s *keySet) addOrder(rec *journal.Record) error {
 	head, err := follower.OrderHead(s.ly.core, rec)
 	if err != nil {
 		return err
@@ -112,9 +113,9 @@ func (s *keySet) addOrder(rec *shard.Record) error {
 
 		s.addCustomer(related.Customer)
 
-		if shard.HasField(related.Details, shard.TagEarned) {
+		if journal.HasField(related.Details, journal.TagEarned) {
 			s.addCard(related.ID.Slot, related.Ordinal)
-		} else if related.Kind == shard.KindRedeem && mayToggleRewards(rec) {
+		} else if related.Kind == journal.KindRedeem && mayToggleRewards(rec) {
 			s.addHolder(related.ID.Slot, related.Ordinal)
 		}
 	}
@@ -124,13 +125,13 @@ func (s *keySet) addOrder(rec *shard.Record) error {
 
 // mayToggleRewards reports whether rec can revoke or restore a referrer's reward. Other records omit the
 // referrer, so that a popular code does not put the points of all its orders in one lane.
-func mayToggleRewards(rec *shard.Record) bool {
-	return follower.IsReversal(rec) || rec.Kind == shard.KindSale && (rec.Uses == 0 || rec.Before().Settled)
+func mayToggleRewards(rec *journal.Record) bool {
+	return follower.IsReversal(rec) || rec.Kind == journal.KindSale && (rec.Uses == 0 || rec.Before().Settled)
 }
 
 // lockOrder keeps a cancellation from being settled between the check that a referral's order is valid
 // and its rewards, which would then never be revoked.
-func (ly *Loyalty) lockOrder(rec *shard.Record) (unlock func(), err error) {
+func (ly *Loyalty) lockOrder(rec *journal.Record) (unlock func(), err error) {
 	head, err := follower.OrderHead(ly.core, rec)
 	if err != nil {
 		return nil, err
@@ -141,7 +142,7 @@ func (ly *Loyalty) lockOrder(rec *shard.Record) (unlock func(), err error) {
 
 // lockReferrer serializes revoking, withholding and repaying among the rewards of a reward's holder.
 // reward is nil if none was issued. Do not lock an order while holding this lock.
-func (ly *Loyalty) lockReferrer(reward *shard.CodeView) (unlock func()) {
+func (ly *Loyalty) lockReferrer(reward *tables.CodeView) (unlock func()) {
 	if reward == nil {
 		return func() {}
 	}

@@ -11,13 +11,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // lastRecord returns the newest stored record of a kind.
-func (w *world) lastRecord(kind shard.Kind) *shard.Record {
+func (w *world) lastRecord(kind journal.Kind) *journal.Record {
 	w.Helper()
 
 	found, _, err := w.Core.Shards[0].RecordsOf(0, kind)
@@ -29,11 +29,11 @@ func (w *world) lastRecord(kind shard.Kind) *shard.Record {
 	return rec
 }
 
-func (w *world) paid(customer, order string) *shard.Record {
+func (w *world) paid(customer, order string) *journal.Record {
 	w.Helper()
 	w.PutOrder(fmt.Sprintf(`{"source_id":%q,"customer":{"source_id":%q},"status":"PAID","amount":500}`, order, customer))
 
-	return w.lastRecord(shard.KindSale)
+	return w.lastRecord(journal.KindSale)
 }
 
 func TestRelatedRecordsShareALane(t *testing.T) {
@@ -42,34 +42,34 @@ func TestRelatedRecordsShareALane(t *testing.T) {
 	w.Create(discountCode, tenPercent)
 	w.give(card, 100)
 
-	redeemed := func(code, more string) *shard.Record {
+	redeemed := func(code, more string) *journal.Record {
 		w.Redeem(code, more)
-		return w.lastRecord(shard.KindRedeem)
+		return w.lastRecord(journal.KindRedeem)
 	}
 
 	ann, alias := w.paid("ann", "ann-1"), w.paid("a.smith", "ann-2")
 	_, err := w.Customers.MergeCustomers(t.Context(), w.Call, "ann", &wire.CustomerMerge{From: "a.smith"})
 	w.OK(err)
-	merge := w.lastRecord(shard.KindCustomer)
+	merge := w.lastRecord(journal.KindCustomer)
 
 	guest := redeemed(discountCode, `,"order":{"source_id":"claimed","amount":500}`)
 	w.paid("ann", "claimed")
 
 	bob, cat := redeemed(referral, orderOf("bob", "bob-1")), redeemed(referral, orderOf("cat", "cat-1"))
 	w.cancel("bob-1")
-	canceled := w.lastRecord(shard.KindSale)
+	canceled := w.lastRecord(journal.KindSale)
 
 	earnings, referrals := w.loyalty.earningKeys, w.loyalty.referralKeys
 	w.OK(w.Customers.AwaitViews(t.Context()))
 
 	for name, c := range map[string]struct {
-		keys func(*shard.Record) ([]follower.Key, error)
-		a, b *shard.Record
+		keys func(*journal.Record) ([]follower.Key, error)
+		a, b *journal.Record
 		want bool
 	}{
 		"merged customers":               {earnings, ann, alias, true},
 		"a merge and an order":           {earnings, merge, ann, true},
-		"a credit and its holder":        {earnings, w.lastRecord(shard.KindBalance), alias, true},
+		"a credit and its holder":        {earnings, w.lastRecord(journal.KindBalance), alias, true},
 		"a guest order that was claimed": {earnings, guest, ann, true},
 		"a cancellation and a referrer":  {earnings, canceled, ann, true},
 		"points of two friends":          {earnings, bob, cat, false},
@@ -101,14 +101,14 @@ func TestBacklogReachesATierInOrder(t *testing.T) {
 }
 
 // failOldest runs a round in which the given record fails after a number of later ones have finished.
-func (w *world) failOldest(cursor follower.Cursor, consumer follower.Consumer, oldest *shard.Record, later int32) {
+func (w *world) failOldest(cursor follower.Cursor, consumer follower.Consumer, oldest *journal.Record, later int32) {
 	w.Helper()
 	w.OK(w.Customers.AwaitViews(w.Context()))
 
 	var finished atomic.Int32
 	handle := consumer.Handle
 
-	consumer.Handle = func(ctx context.Context, rec *shard.Record) error {
+	consumer.Handle = func(ctx context.Context, rec *journal.Record) error {
 		if rec.ID == oldest.ID {
 			await.Until(w, "the later records", func() bool { return finished.Load() >= later })
 			return follower.ErrLater
@@ -149,12 +149,12 @@ func checkReplay(w *world, nextLeader func() *world) {
 	w.club(pointForEuro)
 
 	var orders []*referredOrder
-	var records []*shard.Record
+	var records []*journal.Record
 
 	for i := range count {
 		o := w.newReferredOrder(fmt.Sprint("order-", i))
 		o.try("refer")
-		orders, records = append(orders, o), append(records, w.lastRecord(shard.KindRedeem))
+		orders, records = append(orders, o), append(records, w.lastRecord(journal.KindRedeem))
 	}
 
 	project, program := w.Call.Caller.Project, referralPrograms(w.Core.Catalog.View())[0]

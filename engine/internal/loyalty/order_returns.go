@@ -5,11 +5,11 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // returns lists the returns of all the order's redemptions, oldest first.
-func (o *earningOrder) returns() (all []*shard.Record, err error) {
+func (o *earningOrder) returns() (all []*journal.Record, err error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 
@@ -22,7 +22,7 @@ func (o *earningOrder) returns() (all []*shard.Record, err error) {
 		}
 	}
 
-	slices.SortFunc(all, func(a, b *shard.Record) int { return ledger.MomentOf(a).Compare(ledger.MomentOf(b)) })
+	slices.SortFunc(all, func(a, b *journal.Record) int { return ledger.MomentOf(a).Compare(ledger.MomentOf(b)) })
 
 	return all, nil
 }

@@ -13,14 +13,16 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Pending points activate some days after they are earned. They are stored on the card, so
-// activation needs no worker; see shard.Pending.
+// activation needs no worker; see tables.Pending.
 
 const (
 	// pendingDaysMax matches Voucherify.
@@ -42,12 +44,12 @@ func checkPending(w *wire.PendingPeriod) (field, reason string) {
 
 func (ly *Loyalty) proposePending(ctx context.Context, c *core.Call, slot uint16, id core.Identity, q *shard.ChangePending) (shard.Reply, error) {
 	return ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(slot), nil, func(index uint64) []byte {
-		return shard.AppendChangePending(ly.core.Command(c, shard.KindPending, slot, id, index), q)
+		return shard.AppendChangePending(ly.core.Command(c, journal.KindPending, slot, id, index), q)
 	})
 }
 
-func findPending(card *shard.CodeView, id coupon.ID) (found shard.Pending, ok bool) {
-	card.EachPending(func(p shard.Pending) {
+func findPending(card *tables.CodeView, id coupon.ID) (found tables.Pending, ok bool) {
+	card.EachPending(func(p tables.Pending) {
 		if p.ID == id {
 			found, ok = p, true
 		}
@@ -61,7 +63,7 @@ func pendingShape() *lists.Shape {
 
 // PendingPoints lists the pending points of a card, or of the whole program if member is "".
 func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, member string, p queries.Page) (*wire.List[wire.PendingPoints], error) {
-	var cards []*shard.CodeView
+	var cards []*tables.CodeView
 	if member != "" {
 		l, err := ly.vouchers.FindMember(ctx, &c, program, member)
 		if err != nil {
@@ -86,7 +88,7 @@ func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, memb
 		Encode: func(dst []byte, o *wire.PendingPoints) ([]byte, error) { return wire.AppendObject(dst, o) },
 		Read: func(views.Position, int, bool) (found []lists.Entry[wire.PendingPoints], info views.PageInfo, _ error) {
 			for _, card := range cards {
-				card.EachPending(func(p shard.Pending) {
+				card.EachPending(func(p tables.Pending) {
 					var at views.Position
 					binary.BigEndian.PutUint64(at[:], uint64(p.From))
 					binary.BigEndian.PutUint64(at[8:], uint64(p.ID.Slot)<<48|p.ID.Seq)
@@ -104,7 +106,7 @@ func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, memb
 }
 
 // pendingCards reads the cards of a program with pending points.
-func (ly *Loyalty) pendingCards(p *catalog.Project, program *catalog.Campaign) (cards []*shard.CodeView) {
+func (ly *Loyalty) pendingCards(p *catalog.Project, program *catalog.Campaign) (cards []*tables.CodeView) {
 	for _, g := range ly.core.Shards {
 		for _, at := range g.State.PendingCards(program.Ordinal) {
 			var l shard.Look
@@ -115,7 +117,7 @@ func (ly *Loyalty) pendingCards(p *catalog.Project, program *catalog.Campaign) (
 	return cards
 }
 
-func (ly *Loyalty) pendingOf(card *shard.CodeView, p *shard.Pending) wire.PendingPoints {
+func (ly *Loyalty) pendingOf(card *tables.CodeView, p *tables.Pending) wire.PendingPoints {
 	v := ly.core.Catalog.View()
 	out := wire.PendingPoints{ID: ly.core.Secret.FormatID(coupon.PrefixPendingPoints, p.ID), VoucherID: ly.domain.VoucherID(card.Slot, card.Ordinal), Points: p.Amount,
 		ActivatesAt: time.UnixMilli(p.From).In(ly.domain.ZoneOfCode(v, card)).Format(time.DateOnly), ComesAt: wire.Time(p.From), Object: "pending_points"}
@@ -125,11 +127,11 @@ func (ly *Loyalty) pendingOf(card *shard.CodeView, p *shard.Pending) wire.Pendin
 	if card.Holder != (coupon.ID{}) {
 		out.CustomerID = wire.Nullable(ly.domain.CustomerID(card.Holder))
 	}
-	rec := shard.Record{Kind: shard.KindPending, Details: p.Details}
+	rec := journal.Record{Kind: journal.KindPending, Details: p.Details}
 	if entry, ok := rec.Earned(); ok {
 		if !isShared(p) {
-			out.OrderID = wire.Nullable(shard.DetailOf(p.Details, shard.TagOrderID))
-			out.Details.Order = &wire.OrderRef{ID: string(out.OrderID), SourceID: wire.Nullable(shard.DetailOf(p.Details, shard.TagOrderSource))}
+			out.OrderID = wire.Nullable(journal.DetailOf(p.Details, journal.TagOrderID))
+			out.Details.Order = &wire.OrderRef{ID: string(out.OrderID), SourceID: wire.Nullable(journal.DetailOf(p.Details, journal.TagOrderSource))}
 		}
 		if rule := v.Document(entry.Rule); rule != nil {
 			out.Details.EarningRule = &wire.IDRef{ID: rule.ID}
@@ -147,7 +149,7 @@ func (ly *Loyalty) ChangePendingPoints(ctx context.Context, c core.Call, program
 	if !all {
 		act = strconv.FormatInt(points.Value, 10)
 	}
-	return ly.editPending(ctx, &c, program, member, id, act, func(p *shard.Pending, q *shard.ChangePending) {
+	return ly.editPending(ctx, &c, program, member, id, act, func(p *tables.Pending, q *shard.ChangePending) {
 		if q.Amount = points.Value; all {
 			q.Amount = -p.Amount
 		}
@@ -156,10 +158,10 @@ func (ly *Loyalty) ChangePendingPoints(ctx context.Context, c core.Call, program
 
 // ActivatePendingPoints activates pending points immediately.
 func (ly *Loyalty) ActivatePendingPoints(ctx context.Context, c core.Call, program, member, id string) (*wire.PointsChanged, error) {
-	return ly.editPending(ctx, &c, program, member, id, "activate", func(_ *shard.Pending, q *shard.ChangePending) { q.Now = true })
+	return ly.editPending(ctx, &c, program, member, id, "activate", func(_ *tables.Pending, q *shard.ChangePending) { q.Now = true })
 }
 
-func (ly *Loyalty) editPending(ctx context.Context, c *core.Call, program, member, id, act string, edit func(*shard.Pending, *shard.ChangePending)) (*wire.PointsChanged, error) {
+func (ly *Loyalty) editPending(ctx context.Context, c *core.Call, program, member, id, act string, edit func(*tables.Pending, *shard.ChangePending)) (*wire.PointsChanged, error) {
 	if err := ly.core.Admit(ctx, c, core.RoleUser); err != nil {
 		return nil, err
 	}
@@ -200,13 +202,13 @@ func (ly *Loyalty) editPending(ctx context.Context, c *core.Call, program, membe
 
 // renderPending renders the record of an adjustment or activation.
 func (ly *Loyalty) renderPending(c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.PointsChanged, error) {
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(g, reply.Seq, &rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
 	out := &wire.PointsChanged{Points: rec.Applied, Total: rec.Order, Balance: rec.Balance, Type: wire.BalanceLoyalty, Object: "balance", OperationType: "MANUAL",
 		RelatedObject: wire.ObjectRef{Type: "voucher", ID: ly.domain.VoucherID(rec.ID.Slot, rec.Ordinal)}, Replayed: reply.Replayed}
-	if rec.Flags&shard.RecordEnd != 0 {
+	if rec.Flags&journal.RecordEnd != 0 {
 		out.Points = -rec.Applied
 		out.Balance += out.Points
 		out.Total = out.Balance

@@ -8,22 +8,22 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // plainOrder is an order with one request, which was at most paid as it was redeemed. Nothing of it was
 // changed or reversed. Most orders are plain, and their stored fields show it without decoding any lines.
 type plainOrder struct {
-	request   *shard.Record // as stored
-	campaigns []uint32      // of its redemptions
-	rules     []uint32      // under which it has earned
+	request   *journal.Record // as stored
+	campaigns []uint32        // of its redemptions
+	rules     []uint32        // under which it has earned
 }
 
 // readPlainOrder returns the order of a stored request or write, or nil unless it is plain.
-func (ly *Loyalty) readPlainOrder(rec *shard.Record, found views.OrderRecords) (*plainOrder, error) {
+func (ly *Loyalty) readPlainOrder(rec *journal.Record, found views.OrderRecords) (*plainOrder, error) {
 	// The views omit the first request of an order without a source ID.
-	isListed := shard.HasField(rec.Details, shard.TagOrderSource) && len(found.Redemptions) > 0
+	isListed := journal.HasField(rec.Details, journal.TagOrderSource) && len(found.Redemptions) > 0
 	if !isListed {
 		return nil, nil
 	}
@@ -76,7 +76,7 @@ func (ly *Loyalty) readOnlyRequest(redemptions []views.Ref) (*plainOrder, error)
 }
 
 // hasPlainWrites reports whether the latest write, if any, only pays the request, and rec is one of the two.
-func (ly *Loyalty) hasPlainWrites(request, rec *shard.Record, latest views.Ref) (bool, error) {
+func (ly *Loyalty) hasPlainWrites(request, rec *journal.Record, latest views.Ref) (bool, error) {
 	if latest == (views.Ref{}) {
 		return rec.ID == request.ID, nil
 	}
@@ -93,22 +93,22 @@ func (ly *Loyalty) hasPlainWrites(request, rec *shard.Record, latest views.Ref) 
 	return isFirstPayment(sale) && followsRequest && isSamePurchase && isEither, nil
 }
 
-func isFirstPayment(rec *shard.Record) bool {
-	return rec.Kind == shard.KindSale && rec.Uses > 0 && !rec.Before().Settled && !rec.IsPast() && !orderstate.IsChange(rec)
+func isFirstPayment(rec *journal.Record) bool {
+	return rec.Kind == journal.KindSale && rec.Uses > 0 && !rec.Before().Settled && !rec.IsPast() && !orderstate.IsChange(rec)
 }
 
 // hasReversal reports whether a request has a return, or any of its redemptions a rollback.
-func (ly *Loyalty) hasReversal(request *shard.Record) (bool, error) {
+func (ly *Loyalty) hasReversal(request *journal.Record) (bool, error) {
 	g := ly.core.ShardOf(request.ID.Slot)
 
-	var reversal shard.Record
+	var reversal journal.Record
 	for _, member := range request.Members() {
-		if found, err := g.NewestReversal(shard.KindRollback, member, request.Seq, &reversal); found || err != nil {
+		if found, err := g.NewestReversal(journal.KindRollback, member, request.Seq, &reversal); found || err != nil {
 			return found, err
 		}
 	}
 
-	return g.NewestReversal(shard.KindReturn, request.ID, request.Seq, &reversal)
+	return g.NewestReversal(journal.KindReturn, request.ID, request.Seq, &reversal)
 }
 
 // withFullCredits adds the rules of an order's ledger entries. It returns nil unless each entry is the
@@ -135,7 +135,7 @@ func (ly *Loyalty) withFullCredits(o *plainOrder, entries []views.Ref) (*plainOr
 // paysPlainOrder reports whether a record is the payment of a recent plain order, which cannot cause debt.
 // It does not wait for the views to commit.
 func (ly *Loyalty) paysPlainOrder(ctx context.Context, g *core.ShardGroup, seq uint64) (bool, error) {
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.StoredRecord(g, seq, &rec); !ok || !isFirstPayment(&rec) {
 		return false, err
 	}

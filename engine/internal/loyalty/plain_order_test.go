@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // countDecrypted counts the records that are read with their metadata.
@@ -14,7 +14,7 @@ func (w *world) countDecrypted() *atomic.Int32 {
 	count, g := new(atomic.Int32), w.Core.Shards[0]
 	show := g.Show
 
-	g.Show = func(rec *shard.Record) {
+	g.Show = func(rec *journal.Record) {
 		count.Add(1)
 		show(rec)
 	}
@@ -82,7 +82,7 @@ func TestOnlyAnUnchangedOrderIsPlain(t *testing.T) {
 			o.history = append(o.history, action)
 		}
 
-		got, err := w.loyalty.paysPlainOrder(t.Context(), w.Core.Shards[0], w.lastRecord(shard.KindSale).Seq)
+		got, err := w.loyalty.paysPlainOrder(t.Context(), w.Core.Shards[0], w.lastRecord(journal.KindSale).Seq)
 		w.OK(err)
 
 		if got != want {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -45,7 +46,7 @@ func (ly *Loyalty) recordExpiredPoints(ctx context.Context, g *core.ShardGroup) 
 		c, index := new(core.Call), ly.core.Catalog.View().Index()
 		cmds, replies := make([][]byte, len(cards)), make([]shard.Reply, len(cards))
 		for i, p := range cards {
-			cmds[i] = shard.AppendExpire(ly.core.Command(c, shard.KindExpire, p.Slot, core.Identity{}, index), &shard.Expire{Ordinal: p.Ordinal})
+			cmds[i] = shard.AppendExpire(ly.core.Command(c, journal.KindExpire, p.Slot, core.Identity{}, index), &shard.Expire{Ordinal: p.Ordinal})
 		}
 		if _, err := ly.core.ProposeAll(ctx, g, cmds, replies); err != nil {
 			return err

@@ -6,8 +6,9 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ import (
 
 // settleReferrerDebt records or cancels the debt for the reward of red, after the reward was
 // disabled or enabled.
-func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaign string, red *shard.Record, revoked bool) error {
+func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaign string, red *journal.Record, revoked bool) error {
 	reward, err := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
 	switch {
 	case reward == nil:
@@ -60,25 +61,25 @@ func (ly *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, 
 }
 
 // announceOwedReward emits one event for a discount code that was used before it was revoked.
-func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *shard.CodeView) error {
+func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *tables.CodeView) error {
 	m := ly.core.SystemMessage(reward.Project, "reward owed "+ly.domain.VoucherID(reward.Slot, reward.Ordinal))
-	if found, err := ly.domain.FindMessage(c, m, new(shard.Record)); found || err != nil {
+	if found, err := ly.domain.FindMessage(c, m, new(journal.Record)); found || err != nil {
 		return err
 	}
-	return ly.domain.RecordMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
+	return ly.domain.RecordMessage(ctx, c, m, journal.AppendDeed(nil, &journal.Deed{
 		Event: wire.EventRewardOwed, Customer: reward.Holder, Campaign: reward.Campaign,
-		Code: []shard.CodePlace{{Slot: reward.Slot, Ordinal: reward.Ordinal}},
+		Code: []journal.CodePlace{{Slot: reward.Slot, Ordinal: reward.Ordinal}},
 	}))
 }
 
 // withholdRewards keeps as many unused rewards of a code's holder disabled as they owe. mayOweLess
 // is set if the debt may have shrunk.
-func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard.CodeView, mayOweLess bool) error {
+func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *tables.CodeView, mayOweLess bool) error {
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return err
 	}
 	codes, err := ly.codesOf(like.Project, like.Campaign, like.Holder)
-	mayOwe := slices.ContainsFunc(codes, func(code *shard.CodeView) bool { return code.Disabled && code.Used > 0 })
+	mayOwe := slices.ContainsFunc(codes, func(code *tables.CodeView) bool { return code.Disabled && code.Used > 0 })
 	if err != nil || !mayOwe && !mayOweLess {
 		return err
 	}
@@ -99,7 +100,7 @@ func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shar
 }
 
 // classifyRewards sorts the referral rewards among a customer's discount codes.
-func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*shard.CodeView) (owed int, withheld, unused []*shard.CodeView, err error) {
+func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*tables.CodeView) (owed int, withheld, unused []*tables.CodeView, err error) {
 	for _, code := range codes {
 		channel, red, err := ly.originOf(code)
 		reversed, byServer := false, false
@@ -125,17 +126,17 @@ func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*s
 }
 
 // disabledBy reports whether one of the actors last disabled a code.
-func (ly *Loyalty) disabledBy(code *shard.CodeView, actors ...uint32) (found bool, err error) {
-	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *shard.Record) bool {
-		found = rec.Kind == shard.KindEnable && rec.Flags&shard.RecordOff != 0 && slices.Contains(actors, rec.Actor)
-		return rec.Kind != shard.KindEnable
+func (ly *Loyalty) disabledBy(code *tables.CodeView, actors ...uint32) (found bool, err error) {
+	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *journal.Record) bool {
+		found = rec.Kind == journal.KindEnable && rec.Flags&journal.RecordOff != 0 && slices.Contains(actors, rec.Actor)
+		return rec.Kind != journal.KindEnable
 	})
 	return found, err
 }
 
 // isReversed reports whether the redemption of a referral code was rolled back, or its order was
 // cancelled or returned.
-func (ly *Loyalty) isReversed(ctx context.Context, c *core.Call, red *shard.Record) (bool, error) {
+func (ly *Loyalty) isReversed(ctx context.Context, c *core.Call, red *journal.Record) (bool, error) {
 	o, err := ly.readEarning(ctx, c, ly.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return false, err
@@ -145,13 +146,13 @@ func (ly *Loyalty) isReversed(ctx context.Context, c *core.Call, red *shard.Reco
 		return rollback != nil, err
 	}
 	active, err := ly.referralsOn(o, red.Campaign)
-	return !o.isActive() || !slices.ContainsFunc(active, func(item *shard.Record) bool { return item.ID == red.ID }), err
+	return !o.isActive() || !slices.ContainsFunc(active, func(item *journal.Record) bool { return item.ID == red.ID }), err
 }
 
 // referralsOn returns the redemptions by which a program's codes came to an order, except those
 // that were rolled back.
-func (ly *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard.Record, err error) {
-	err = o.EachCode(func(red *shard.Record, _ int64, live bool) error {
+func (ly *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*journal.Record, err error) {
+	err = o.EachCode(func(red *journal.Record, _ int64, live bool) error {
 		if !live || red.Campaign != program {
 			return nil
 		}
@@ -165,7 +166,7 @@ func (ly *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard
 }
 
 // original returns the redemption that red continues after order changes, or red itself.
-func (ly *Loyalty) original(red *shard.Record) (*shard.Record, error) {
+func (ly *Loyalty) original(red *journal.Record) (*journal.Record, error) {
 	id, _, err := orderstate.OriginalRedemption(ly.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return nil, err

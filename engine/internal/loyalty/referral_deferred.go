@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // The earnings worker cannot wait for a disabled reward campaign, because that would delay every order.
@@ -15,7 +15,7 @@ import (
 // Older nodes read only the checkpoint, whose key is the program's ID.
 
 // deferReferral records that a referral's rewards are still due. The caller holds the order's lock.
-func (ly *Loyalty) deferReferral(ctx context.Context, c *core.Call, program *catalog.Campaign, referral *shard.Record) error {
+func (ly *Loyalty) deferReferral(ctx context.Context, c *core.Call, program *catalog.Campaign, referral *journal.Record) error {
 	key := ly.domain.RedemptionID(referral.ID)
 	if _, isDeferred := ly.core.Catalog.View().DocumentByRef(program.Project, catalog.DocumentReferral, key); isDeferred {
 		return nil

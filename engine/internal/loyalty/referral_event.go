@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,7 +15,7 @@ import (
 
 // ReferredBy returns the referral that an event converts, or nil. For public keys an invalid code
 // is ignored, so as not to reveal whether it exists.
-func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.Referred, error) {
+func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*journal.Referred, error) {
 	if req.Referral == nil || req.Referral.Code+req.Referral.ReferrerID == "" {
 		return nil, nil
 	}
@@ -40,7 +41,7 @@ func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custo
 	if campaign == nil || !campaigns.ConvertsOn(domain.ReferralProgramOf(campaign), req.Event) {
 		return nil, nil
 	}
-	return &shard.Referred{Campaign: campaign.Ordinal, Code: shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}}, nil
+	return &journal.Referred{Campaign: campaign.Ordinal, Code: journal.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}}, nil
 }
 
 // referralCode finds an event's referral code, directly or through the referrer.

@@ -15,8 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,7 +43,7 @@ type referee struct {
 }
 
 // findReferral finds a referral code by text or ID. It must belong to program, unless that is "".
-func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*shard.CodeView, error) {
+func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*tables.CodeView, error) {
 	ordinal := uint32(0)
 	if program != "" {
 		found, err := ly.domain.FindCampaign(ctx, c, program, role)
@@ -106,7 +107,7 @@ func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, re
 }
 
 // holdersOf returns a code's holders, oldest first.
-func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []lists.Entry[wire.ReferralHolder], err error) {
+func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *tables.CodeView) (all []lists.Entry[wire.ReferralHolder], err error) {
 	referees, err := ly.refereesOf(ctx, c, code)
 	if err != nil {
 		return nil, err
@@ -129,7 +130,7 @@ func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.Code
 	return all, nil
 }
 
-func (ly *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralHolder {
+func (ly *Loyalty) renderHolder(code *tables.CodeView, r *referee) wire.ReferralHolder {
 	out := wire.ReferralHolder{ID: ly.core.Secret.FormatID(coupon.PrefixHolder, r.id), CreatedAt: wire.Time(r.since), RedeemableID: ly.domain.VoucherID(code.Slot, code.Ordinal),
 		RedeemableObject: "voucher", CustomerID: ly.domain.CustomerID(r.id), HolderRole: wire.HolderReferee, CampaignType: wire.CampaignReferralProgram,
 		VoucherType: wire.VoucherDiscount, Metadata: domain.MetadataOr(r.metadata), Object: "redeemable_holder"}
@@ -140,7 +141,7 @@ func (ly *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralH
 }
 
 // refereesOf returns a code's distinct referees, manually added ones first.
-func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []referee, err error) {
+func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *tables.CodeView) (all []referee, err error) {
 	seen := map[coupon.ID]bool{{}: true, ly.domain.CanonicalCustomerID(code.Holder): true}
 	add := func(r referee) {
 		if r.id = ly.domain.CanonicalCustomerID(r.id); !seen[r.id] {
@@ -168,7 +169,7 @@ func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.Cod
 				return nil, domain.ViewError(c, err)
 			}
 			for _, ref := range page.Refs {
-				var rec shard.Record
+				var rec journal.Record
 				if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 					return nil, domain.HistoryError(c, err)
 				}
@@ -181,7 +182,7 @@ func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.Cod
 }
 
 // refereeDocuments returns the documents of a code's manually added referees.
-func (ly *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Document) {
+func (ly *Loyalty) refereeDocuments(code *tables.CodeView) (all []*catalog.Document) {
 	for _, d := range ly.core.Catalog.View().DocumentsOfCampaign(code.Campaign) {
 		if d.Kind == catalog.DocumentReferee && strings.HasPrefix(d.Key, ly.domain.VoucherID(code.Slot, code.Ordinal)+"/") {
 			all = append(all, d)
@@ -240,7 +241,7 @@ func (ly *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref st
 }
 
 // resolveReferees validates all customers, then creates the missing ones.
-func (ly *Loyalty) resolveReferees(ctx context.Context, c *core.Call, code *shard.CodeView, input []wire.Customer) (ids []coupon.ID, err error) {
+func (ly *Loyalty) resolveReferees(ctx context.Context, c *core.Call, code *tables.CodeView, input []wire.Customer) (ids []coupon.ID, err error) {
 	p := domain.ProjectOf(c, ly.core.Catalog.View())
 	refs := make([]customers.CustomerRef, len(input))
 	for i := range input {

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,7 +22,7 @@ import (
 func (o *earningOrder) isActive() bool { return o.counts && !o.emptied }
 
 // rewardRedemption issues the missing rewards of a referral code's original redemption.
-func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *shard.Record) error {
+func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *journal.Record) error {
 	o, err := ly.readEarning(ctx, c, ly.core.ShardOf(referral.ID.Slot), referral)
 	if err != nil {
 		return err
@@ -38,7 +38,7 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 	program, name := domain.ReferralProgramOf(campaign), ly.domain.RedemptionID(referral.ID)
 
 	if o == nil || o.isActive() {
-		code := shard.CodePlace{Slot: referral.ID.Slot, Ordinal: referral.Ordinal}
+		code := journal.CodePlace{Slot: referral.ID.Slot, Ordinal: referral.Ordinal}
 		if err := ly.rewardReferrer(ctx, c, program, code, name); err != nil {
 			return err
 		}
@@ -53,7 +53,7 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 
 // currentReferral returns the original redemption of the program's code on an order, or nil. An older
 // node accepts several codes, of which the first counts.
-func (ly *Loyalty) currentReferral(o *earningOrder, program uint32) (*shard.Record, error) {
+func (ly *Loyalty) currentReferral(o *earningOrder, program uint32) (*journal.Record, error) {
 	active, err := ly.referralsOn(o, program)
 	if len(active) == 0 || err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (ly *Loyalty) currentReferral(o *earningOrder, program uint32) (*shard.Reco
 	return active[0], nil
 }
 
-func (ly *Loyalty) creditRefereeForOrder(ctx context.Context, c *core.Call, campaign *catalog.Campaign, o *earningOrder, referral *shard.Record) error {
+func (ly *Loyalty) creditRefereeForOrder(ctx context.Context, c *core.Call, campaign *catalog.Campaign, o *earningOrder, referral *journal.Record) error {
 	reward, rule := domain.ReferralProgramOf(campaign).RefereeReward, referralRule(campaign)
 	if reward == nil || o.earnedBy(rule).coversReferral(referral) {
 		return nil
@@ -73,7 +73,7 @@ func (ly *Loyalty) creditRefereeForOrder(ctx context.Context, c *core.Call, camp
 		return err
 	}
 
-	entry := &shard.Earned{Rule: rule, Cause: referral.ID, First: reward.Amount.Value, Of: amount}
+	entry := &journal.Earned{Rule: rule, Cause: referral.ID, First: reward.Amount.Value, Of: amount}
 	entry.Stands = o.due(entry)
 	if entry.Stands == 0 {
 		return nil
@@ -96,13 +96,13 @@ func (ly *Loyalty) creditRefereeForOrder(ctx context.Context, c *core.Call, camp
 
 // coversReferral reports whether the friend's credit was issued for a referral, or remains from an
 // earlier one on the order. by may be nil.
-func (by *ruleEarnings) coversReferral(referral *shard.Record) bool {
+func (by *ruleEarnings) coversReferral(referral *journal.Record) bool {
 	return by != nil && (by.newest.Stands > 0 || slices.Contains(by.causes, referral.ID))
 }
 
 // referredAmount returns the amount for which the friend gets the whole credit: that of the order at
 // its last change, or at the referral if the changed order does not qualify for the code.
-func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *shard.Record) (int64, error) {
+func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *journal.Record) (int64, error) {
 	basis := referral
 
 	qualifies, err := o.stillQualifies(referral)
@@ -122,10 +122,10 @@ func (ly *Loyalty) referredAmount(c *core.Call, o *earningOrder, referral *shard
 }
 
 // stillQualifies reports whether the order's changes have left the referral code its discount, if it had one.
-func (o *earningOrder) stillQualifies(referral *shard.Record) (qualifies bool, err error) {
+func (o *earningOrder) stillQualifies(referral *journal.Record) (qualifies bool, err error) {
 	qualifies = referral.Applied == 0
 
-	err = o.EachCode(func(redemption *shard.Record, _ int64, active bool) error {
+	err = o.EachCode(func(redemption *journal.Record, _ int64, active bool) error {
 		qualifies = qualifies || active && redemption.Campaign == referral.Campaign && redemption.Applied > 0
 		return nil
 	})
@@ -134,7 +134,7 @@ func (o *earningOrder) stillQualifies(referral *shard.Record) (qualifies bool, e
 }
 
 // lastChangeSince returns the last record of the order's changes after since, or since if there are none.
-func (ly *Loyalty) lastChangeSince(c *core.Call, o *earningOrder, since *shard.Record) (*shard.Record, error) {
+func (ly *Loyalty) lastChangeSince(c *core.Call, o *earningOrder, since *journal.Record) (*journal.Record, error) {
 	basis := since
 
 	for i := range o.Redemptions {
@@ -169,11 +169,11 @@ func (ly *Loyalty) refereeCreditDue(c *core.Call, o *earningOrder, by *ruleEarni
 		return 0, err
 	}
 
-	return o.due(&shard.Earned{First: by.newest.First, Of: amount}), nil
+	return o.due(&journal.Earned{First: by.newest.First, Of: amount}), nil
 }
 
 // restoreReferrals restores the rewards of an active order if a trigger may have reopened it.
-func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earningOrder, trigger *shard.Record) error {
+func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earningOrder, trigger *journal.Record) error {
 	writes, err := ly.orderState.Writes(c, o.ShopOrder)
 	if err != nil {
 		return err
@@ -185,7 +185,7 @@ func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earnin
 	}
 
 	// Any payment counts here, because writes omits some records of an order with very many.
-	if reopened || trigger.Kind == shard.KindSale {
+	if reopened || trigger.Kind == journal.KindSale {
 		err = ly.settleReferrers(ctx, c, o)
 	}
 	if err != nil || !reopened {
@@ -197,8 +197,8 @@ func (ly *Loyalty) restoreReferrals(ctx context.Context, c *core.Call, o *earnin
 
 // mayBeReopenedBy reports whether a trigger is a write or change that follows a cancellation, a return
 // or an amount of zero.
-func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record, writes []*shard.Record) (bool, error) {
-	if trigger.Kind != shard.KindSale && !orderstate.IsChange(trigger) {
+func (o *earningOrder) mayBeReopenedBy(trigger *journal.Record, writes []*journal.Record) (bool, error) {
+	if trigger.Kind != journal.KindSale && !orderstate.IsChange(trigger) {
 		return false, nil
 	}
 
@@ -213,13 +213,13 @@ func (o *earningOrder) mayBeReopenedBy(trigger *shard.Record, writes []*shard.Re
 		}
 	}
 
-	return slices.ContainsFunc(reversals, func(rec *shard.Record) bool { return ledger.MomentOf(rec).IsBefore(trigger) }), nil
+	return slices.ContainsFunc(reversals, func(rec *journal.Record) bool { return ledger.MomentOf(rec).IsBefore(trigger) }), nil
 }
 
 // issueSkippedRewards issues the rewards that the referral worker skipped because the order was not
 // active at the time.
 func (ly *Loyalty) issueSkippedRewards(ctx context.Context, c *core.Call, o *earningOrder) error {
-	return o.EachCode(func(redemption *shard.Record, _ int64, active bool) error {
+	return o.EachCode(func(redemption *journal.Record, _ int64, active bool) error {
 		campaign := ly.core.Catalog.View().Campaign(redemption.Campaign)
 		program := domain.ReferralProgramOf(campaign)
 		if !active || program == nil || program.ConversionEventType == wire.EventOfCustomEvent {

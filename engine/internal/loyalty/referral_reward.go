@@ -9,13 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/publications"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // The referrer's reward is a publication whose source ID is the redemption or event, which
-// deduplicates it. The referee gets card credits. With an order these are earnings (shard.Earned)
+// deduplicates it. The referee gets card credits. With an order these are earnings (journal.Earned)
 // and are reversed proportionally, like points.
 
 // referralRule returns the pseudo rule ordinal for referral credits. It matches no catalog
@@ -27,14 +29,14 @@ func isReferral(rule uint32) bool { return rule&referralBit != 0 }
 const referralBit = 1 << 31
 
 // settleReferral issues or revokes the rewards of one referral.
-func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *catalog.Campaign, g *core.ShardGroup, rec *shard.Record) error {
+func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *catalog.Campaign, g *core.ShardGroup, rec *journal.Record) error {
 	program := domain.ReferralProgramOf(campaign)
 	byEvent := program.ConversionEventType == wire.EventOfCustomEvent
 	if by, ok := rec.Replaced(); ok && by.Next != (coupon.ID{}) || rec.GoesOnFrom() != (coupon.ID{}) {
 		return nil // the code carries over to the updated order
 	}
 	switch {
-	case rec.Kind == shard.KindHappening:
+	case rec.Kind == journal.KindHappening:
 		by, _ := rec.Referred()
 		if first, err := ly.isFirstReferral(campaign, rec); !first || err != nil {
 			return err
@@ -46,7 +48,7 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 		return ly.creditReferee(ctx, c, program, rec, name)
 	case byEvent:
 		return nil
-	case rec.Kind == shard.KindRedeem:
+	case rec.Kind == journal.KindRedeem:
 		unlock, err := ly.lockOrder(rec)
 		if err != nil {
 			return err
@@ -54,7 +56,7 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 		defer unlock()
 
 		return ly.rewardAndIndex(ctx, c, campaign, rec)
-	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
+	case rec.Kind == journal.KindRollback && rec.Flags&journal.RecordEnd != 0:
 		return ly.retryOnConflict(ctx, c, func() error { return ly.revokeRewards(ctx, c, campaign, program, g, rec) })
 	}
 	return nil
@@ -62,7 +64,7 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 
 // rewardAndIndex issues a redemption's rewards, and waits until the next holder of the order's lock
 // can read them.
-func (ly *Loyalty) rewardAndIndex(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *shard.Record) error {
+func (ly *Loyalty) rewardAndIndex(ctx context.Context, c *core.Call, campaign *catalog.Campaign, referral *journal.Record) error {
 	err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, referral) })
 
 	return cmp.Or(err, ly.customers.AwaitViews(ctx))
@@ -70,14 +72,14 @@ func (ly *Loyalty) rewardAndIndex(ctx context.Context, c *core.Call, campaign *c
 
 // isFirstReferral reports whether rec is the customer's first referral in the program, across
 // merged IDs.
-func (ly *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record) (bool, error) {
+func (ly *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *journal.Record) (bool, error) {
 	for _, person := range ly.core.ShardOf(rec.Customer.Slot).State.Persons(rec.Customer) {
 		page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Referred, Project: campaign.Project, Campaign: campaign.Ordinal, Customer: person, Limit: 1})
 		if err != nil {
 			return false, err
 		}
 		for _, ref := range page.Refs {
-			var first shard.Record
+			var first journal.Record
 			if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &first); !ok {
 				return false, domain.HistoryError((&core.Call{}), err)
 			}
@@ -90,7 +92,7 @@ func (ly *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record
 }
 
 // rewardReferrer assigns a reward code to the referral code's holder.
-func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wire.ReferralProgram, code shard.CodePlace, name string) error {
+func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wire.ReferralProgram, code journal.CodePlace, name string) error {
 	if program.ReferrerReward == nil {
 		return nil
 	}
@@ -129,7 +131,7 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 const reasonReferral = "referral"
 
 // creditReferee credits the referee once for a referral without an order.
-func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, referral *shard.Record, name string) error {
+func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, referral *journal.Record, name string) error {
 	reward := program.RefereeReward
 	if reward == nil {
 		return nil
@@ -151,7 +153,7 @@ func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wir
 }
 
 // cardOfReferee returns the customer's card in the reward campaign, assigning one if needed.
-func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, customer coupon.ID) (*shard.CodeView, error) {
+func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, customer coupon.ID) (*tables.CodeView, error) {
 	v := ly.core.Catalog.View()
 	p := domain.ProjectOf(c, v)
 	campaign, ok := v.CampaignByRef(p.Ordinal, reward.Parent.ID)
@@ -186,7 +188,7 @@ func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire
 }
 
 // revokeRewards revokes the rewards of a rolled back redemption.
-func (ly *Loyalty) revokeRewards(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
+func (ly *Loyalty) revokeRewards(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *journal.Record) error {
 	if program.ReferrerReward != nil {
 		if err := ly.setReferrerRewardEnabled(ctx, c, program, rec.Ref, false); err != nil {
 			return err
@@ -206,19 +208,19 @@ func (ly *Loyalty) revokeRewards(ctx context.Context, c *core.Call, campaign *ca
 	if by == nil || by.newest.Stands == 0 {
 		return nil
 	}
-	err = o.EachCode(func(red *shard.Record, _ int64, live bool) error {
+	err = o.EachCode(func(red *journal.Record, _ int64, live bool) error {
 		refers = refers || live && red.Campaign == campaign.Ordinal
 		return nil
 	})
 	if refers || err != nil {
 		return err // the order was placed again with a code of the program
 	}
-	ended := shard.Earned{Rule: by.newest.Rule, Cause: rec.ID, Of: by.newest.Of}
+	ended := journal.Earned{Rule: by.newest.Rule, Cause: rec.ID, Of: by.newest.Of}
 	return ly.changeEarned(ctx, c, o, by, -min(by.newest.Stands, by.sum), &ended)
 }
 
 // debitReferee reverses creditReferee.
-func (ly *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, rec *shard.Record) error {
+func (ly *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, rec *journal.Record) error {
 	red, err := ly.record(rec.Ref)
 	if err != nil {
 		return err
@@ -231,7 +233,7 @@ func (ly *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.
 func (ly *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningOrder) error {
 	live := o.isActive()
 	v := ly.core.Catalog.View()
-	return o.EachCode(func(red *shard.Record, _ int64, used bool) error {
+	return o.EachCode(func(red *journal.Record, _ int64, used bool) error {
 		program := domain.ReferralProgramOf(v.Campaign(red.Campaign))
 		if program == nil || program.ReferrerReward == nil {
 			return nil
@@ -274,11 +276,11 @@ func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign,
 		if !ok {
 			continue
 		}
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Event(g, id, &rec); !ok {
 			return domain.HistoryError(c, err)
 		}
-		for _, place := range shard.Published(nil, &rec) {
+		for _, place := range journal.Published(nil, &rec) {
 			code, err := ly.codeAt(rec.Project, place.Slot, place.Ordinal)
 			if err != nil {
 				return err
@@ -292,7 +294,7 @@ func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign,
 }
 
 // setRewardCodeEnabled enables or disables a code. One that the shop disabled stays disabled.
-func (ly *Loyalty) setRewardCodeEnabled(ctx context.Context, c *core.Call, code *shard.CodeView, on bool) error {
+func (ly *Loyalty) setRewardCodeEnabled(ctx context.Context, c *core.Call, code *tables.CodeView, on bool) error {
 	if !code.Found || code.Disabled != on {
 		return nil
 	}

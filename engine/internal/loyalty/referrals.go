@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -76,10 +76,12 @@ func (ly *Loyalty) referralWorker(program *catalog.Campaign) follower.Worker {
 
 func (ly *Loyalty) referralConsumer(program uint32) follower.Consumer {
 	return follower.Consumer{
-		Wants:  func(rec *shard.Record) bool { return !rec.IsPast() }, // historical redemptions are not rewarded
-		Sync:   ly.customers.AwaitViews,
-		Keys:   ly.referralKeys,
-		Handle: func(ctx context.Context, rec *shard.Record) error { return ly.settleStoredReferral(ctx, program, rec) },
+		Wants: func(rec *journal.Record) bool { return !rec.IsPast() }, // historical redemptions are not rewarded
+		Sync:  ly.customers.AwaitViews,
+		Keys:  ly.referralKeys,
+		Handle: func(ctx context.Context, rec *journal.Record) error {
+			return ly.settleStoredReferral(ctx, program, rec)
+		},
 	}
 }
 
@@ -100,7 +102,7 @@ func hasReferralRewards(campaign *catalog.Campaign) bool {
 }
 
 // settleStoredReferral settles a stored record of a program. An error is temporary.
-func (ly *Loyalty) settleStoredReferral(ctx context.Context, program uint32, stored *shard.Record) error {
+func (ly *Loyalty) settleStoredReferral(ctx context.Context, program uint32, stored *journal.Record) error {
 	campaign := ly.activeProgram(program)
 	if campaign == nil {
 		return follower.ErrLater // the worker is about to stop

@@ -8,8 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A worker settles a record again if its checkpoint was lost, which can be days later after an outage
@@ -22,8 +23,8 @@ const recentCreditMillis = coupon.KeyMemoryMillis / 2
 
 // hasEarned reports whether an event was credited under a rule: to card, or to another of the
 // customer's cards in the program.
-func (ly *Loyalty) hasEarned(card *shard.CodeView, event *shard.Record, rule uint32) (bool, error) {
-	cards := []*shard.CodeView{card}
+func (ly *Loyalty) hasEarned(card *tables.CodeView, event *journal.Record, rule uint32) (bool, error) {
+	cards := []*tables.CodeView{card}
 
 	if _, namesCard := event.Card(); !namesCard {
 		var err error
@@ -32,7 +33,7 @@ func (ly *Loyalty) hasEarned(card *shard.CodeView, event *shard.Record, rule uin
 		}
 	}
 
-	return ly.hasCredit(cards, event, func(entry *shard.Record) bool {
+	return ly.hasCredit(cards, event, func(entry *journal.Record) bool {
 		earned, ok := entry.Earned()
 
 		return ok && earned.Cause == event.ID && earned.Rule == rule
@@ -41,7 +42,7 @@ func (ly *Loyalty) hasEarned(card *shard.CodeView, event *shard.Record, rule uin
 
 // hasRefereeCredit reports whether a friend was credited for a referral under a source ID. It searches
 // every campaign, because the program's reward may have been edited since.
-func (ly *Loyalty) hasRefereeCredit(ctx context.Context, referral *shard.Record, source string) (bool, error) {
+func (ly *Loyalty) hasRefereeCredit(ctx context.Context, referral *journal.Record, source string) (bool, error) {
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return false, err
 	}
@@ -51,18 +52,18 @@ func (ly *Loyalty) hasRefereeCredit(ctx context.Context, referral *shard.Record,
 		return false, err
 	}
 
-	return ly.hasCredit(cards, referral, func(entry *shard.Record) bool {
-		isReferralCredit := entry.Kind == shard.KindBalance && string(shard.DetailOf(entry.Details, shard.TagReason)) == reasonReferral
+	return ly.hasCredit(cards, referral, func(entry *journal.Record) bool {
+		isReferralCredit := entry.Kind == journal.KindBalance && string(journal.DetailOf(entry.Details, journal.TagReason)) == reasonReferral
 
-		return isReferralCredit && string(shard.DetailOf(entry.Details, shard.TagSource)) == source
+		return isReferralCredit && string(journal.DetailOf(entry.Details, journal.TagSource)) == source
 	})
 }
 
 // cardsEverHeld is codesOf for cards, including those that were deleted or reassigned.
-func (ly *Loyalty) cardsEverHeld(project, campaign uint32, holder coupon.ID) ([]*shard.CodeView, error) {
+func (ly *Loyalty) cardsEverHeld(project, campaign uint32, holder coupon.ID) ([]*tables.CodeView, error) {
 	codes, err := ly.heldCodes(views.CodeQuery{Project: project, Campaign: campaign, Holder: holder, IncludeFormer: true})
 
-	return slices.DeleteFunc(codes, func(code *shard.CodeView) bool { return !code.IsGift }), err
+	return slices.DeleteFunc(codes, func(code *tables.CodeView) bool { return !code.IsGift }), err
 }
 
 // wasPublished reports whether a reward was published under a source ID. The shard forgets that when the
@@ -74,12 +75,12 @@ func (ly *Loyalty) wasPublished(project uint32, channel, source string) (bool, e
 	}
 
 	for _, ref := range page.Refs {
-		var publication shard.Record
+		var publication journal.Record
 		if found, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &publication); !found {
 			return false, errors.Join(node.ErrHistory, err)
 		}
 
-		if string(shard.DetailOf(publication.Details, shard.TagChannel)) == channel {
+		if string(journal.DetailOf(publication.Details, journal.TagChannel)) == channel {
 			return true, nil
 		}
 	}
@@ -89,14 +90,14 @@ func (ly *Loyalty) wasPublished(project uint32, channel, source string) (bool, e
 
 // hasCredit reports whether any card has a matching ledger entry that follows cause. It leaves the
 // recent part of a long ledger to the keys, so that a backlog on one card takes linear time.
-func (ly *Loyalty) hasCredit(cards []*shard.CodeView, cause *shard.Record, matches func(entry *shard.Record) bool) (bool, error) {
+func (ly *Loyalty) hasCredit(cards []*tables.CodeView, cause *journal.Record, matches func(entry *journal.Record) bool) (bool, error) {
 	recentSince := ly.core.Clock.UnixMilli() - recentCreditMillis
 	sinceCause := views.ListQuery{Kind: views.Transactions, From: cause.Stamp}
 
 	for _, card := range cards {
 		found, scanned := false, 0
 
-		err := ly.domain.EachRecordOf(card, sinceCause, func(entry *shard.Record) bool {
+		err := ly.domain.EachRecordOf(card, sinceCause, func(entry *journal.Record) bool {
 			found = matches(entry)
 			scanned++
 			restHasKeys := scanned >= domain.LedgerScanMax && entry.Stamp >= recentSince

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,16 +25,16 @@ func (w *world) track(event, customer, referralCode string) {
 	if !ok {
 		w.Fatalf("customer %s has no ID", customer)
 	}
-	happening := shard.Happening{Project: w.Call.Caller.Project, Customer: id, Details: shard.AppendDetail(nil, shard.TagEvent, []byte(event))}
+	happening := shard.Happening{Project: w.Call.Caller.Project, Customer: id, Details: journal.AppendDetail(nil, journal.TagEvent, []byte(event))}
 
 	if referralCode != "" {
 		request := bootstraptest.Decode[wire.CustomEvent](w, `{"event":"`+event+`","referral":{"code":"`+referralCode+`"}}`)
 		referred, err := w.loyalty.ReferredBy(w.Context(), &w.Call, request, id)
 		w.OK(err)
-		happening.Details = shard.AppendReferred(happening.Details, referred)
+		happening.Details = journal.AppendReferred(happening.Details, referred)
 	}
 
-	header := w.Core.Header(&w.Call, shard.KindHappening, id.Slot, core.Identity{Key: core.GenerateKey()}, w.Core.Catalog.View().Index())
+	header := w.Core.Header(&w.Call, journal.KindHappening, id.Slot, core.Identity{Key: core.GenerateKey()}, w.Core.Catalog.View().Index())
 	w.commit(shard.AppendHappening(core.StartCommand(&header), &happening))
 }
 

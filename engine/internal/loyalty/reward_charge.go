@@ -6,8 +6,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +17,7 @@ import (
 // shows what was charged so far and only the difference is written, so replaying the journal is
 // safe, and a charge is refunded when its reason goes away.
 type charge struct {
-	card    *shard.CodeView
+	card    *tables.CodeView
 	cause   coupon.ID
 	source  string // the source_id of its ledger entries
 	reason  string
@@ -25,13 +27,13 @@ type charge struct {
 }
 
 // readCharge reads what a card was charged under a source ID since the record that caused it.
-func (ly *Loyalty) readCharge(ctx context.Context, card *shard.CodeView, cause *shard.Record, source, reason string) (*charge, error) {
+func (ly *Loyalty) readCharge(ctx context.Context, card *tables.CodeView, cause *journal.Record, source, reason string) (*charge, error) {
 	ch := &charge{card: card, cause: cause.ID, source: source, reason: reason, seen: ly.core.ShardOf(card.Slot).State.LastSeq()}
 	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
-	return ch, ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *shard.Record) bool {
-		if rec.Kind == shard.KindBalance && string(shard.DetailOf(rec.Details, shard.TagSource)) == source {
+	return ch, ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *journal.Record) bool {
+		if rec.Kind == journal.KindBalance && string(journal.DetailOf(rec.Details, journal.TagSource)) == source {
 			ch.charged -= domain.NetCredit(rec)
 		}
 		return true
@@ -62,13 +64,13 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 	if err != nil || q.Amount == 0 && q.Debt == 0 {
 		return err
 	}
-	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(reason))
-	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(ch.source))
+	q.Details = journal.AppendDetail(q.Details, journal.TagReason, []byte(reason))
+	q.Details = journal.AppendDetail(q.Details, journal.TagSource, []byte(ch.source))
 	// With this tag the shard rejects the entry if another was written since ch.seen.
-	q.Details = shard.AppendEarned(q.Details, &shard.Earned{Cause: ch.cause})
+	q.Details = journal.AppendEarned(q.Details, &journal.Earned{Cause: ch.cause})
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
 	reply, err := ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
-		return shard.AppendBalance(ly.commandSeen(c, shard.KindBalance, card.Slot, id, index, ch.seen), &q)
+		return shard.AppendBalance(ly.commandSeen(c, journal.KindBalance, card.Slot, id, index, ch.seen), &q)
 	})
 	switch outcome := reply.Outcome; {
 	case err != nil, outcome == coupon.OK, outcome == coupon.NotFound:
@@ -80,7 +82,7 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 }
 
 // rewardCode returns the code that was published under a name, or nil.
-func (ly *Loyalty) rewardCode(project uint32, campaign, name string) (*shard.CodeView, error) {
+func (ly *Loyalty) rewardCode(project uint32, campaign, name string) (*tables.CodeView, error) {
 	codes := ly.render.RewardCodes(project, campaign, name)
 	if len(codes) == 0 {
 		return nil, nil
@@ -94,20 +96,20 @@ func (ly *Loyalty) rewardCode(project uint32, campaign, name string) (*shard.Cod
 
 // spentOf returns the initial value of a reward, and how much of it was redeemed or transferred and
 // is missing from the card. A discount code has the value 1.
-func (ly *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err error) {
+func (ly *Loyalty) spentOf(reward *tables.CodeView) (spent, value int64, err error) {
 	if !reward.IsGift {
 		return min(reward.Used, 1), 1, nil
 	}
 	var moved, balance int64
-	err = ly.domain.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *shard.Record) bool {
+	err = ly.domain.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *journal.Record) bool {
 		credit := rec.Gift
 		switch {
-		case rec.Kind == shard.KindCreate, rec.Kind == shard.KindImport, rec.IsPast():
+		case rec.Kind == journal.KindCreate, rec.Kind == journal.KindImport, rec.IsPast():
 			return true
-		case rec.Kind == shard.KindRedeem:
+		case rec.Kind == journal.KindRedeem:
 			credit = -rec.Gift
 			fallthrough
-		case rec.Kind == shard.KindRollback, rec.IsTransfer():
+		case rec.Kind == journal.KindRollback, rec.IsTransfer():
 			spent -= credit
 		}
 		moved, balance = moved+credit, rec.Balance
@@ -118,7 +120,7 @@ func (ly *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err erro
 
 // chargeForPointsReward charges the used share of a reward to the loyalty card that bought it, once
 // that redemption is rolled back.
-func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record) (*charge, error) {
+func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *journal.Record) (*charge, error) {
 	campaign := ly.render.RewardCampaign(ly.core.Catalog.View(), red)
 	if campaign == "" {
 		return nil, nil
@@ -146,7 +148,7 @@ func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record)
 
 // chargeForReferrerCard charges a revoked reward card its whole value if any of it was spent. That
 // empties the card and leaves the spent part as debt.
-func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, reward *shard.CodeView, red *shard.Record, revoked bool) (*charge, error) {
+func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, reward *tables.CodeView, red *journal.Record, revoked bool) (*charge, error) {
 	ch, err := ly.readCharge(ctx, reward, red, ly.domain.VoucherID(reward.Slot, reward.Ordinal), "the referral was reversed")
 	if err != nil || !revoked {
 		return ch, err
@@ -169,7 +171,7 @@ func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, rewa
 
 // chargeForFriendCredit reverses the credit that a friend received for a redemption without an
 // order, once it is rolled back.
-func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.RefereeReward, red *shard.Record) (*charge, error) {
+func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.RefereeReward, red *journal.Record) (*charge, error) {
 	campaign, exists := ly.core.Catalog.View().CampaignByRef(red.Project, reward.Parent.ID)
 	rollback, err := ly.finalRollback(red)
 	if rollback == nil || !exists {
@@ -200,42 +202,42 @@ func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refer
 }
 
 // finalRollback returns the rollback that left nothing of a redemption, or nil.
-func (ly *Loyalty) finalRollback(red *shard.Record) (*shard.Record, error) {
-	rollback := new(shard.Record)
-	if ok, err := domain.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, rollback); !ok || rollback.Flags&shard.RecordEnd == 0 {
+func (ly *Loyalty) finalRollback(red *journal.Record) (*journal.Record, error) {
+	rollback := new(journal.Record)
+	if ok, err := domain.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, rollback); !ok || rollback.Flags&journal.RecordEnd == 0 {
 		return nil, err
 	}
 	return rollback, nil
 }
 
-func (ly *Loyalty) rollbackID(rollback *shard.Record) string {
+func (ly *Loyalty) rollbackID(rollback *journal.Record) string {
 	return ly.core.Secret.FormatID(coupon.PrefixRollback, rollback.ID)
 }
 
 // originOf returns the channel in which a code was published, and the redemption that earned or
 // bought it, if any.
-func (ly *Loyalty) originOf(code *shard.CodeView) (channel string, red *shard.Record, err error) {
+func (ly *Loyalty) originOf(code *tables.CodeView) (channel string, red *journal.Record, err error) {
 	var name string
-	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *shard.Record) bool {
-		channel = string(shard.DetailOf(rec.Details, shard.TagChannel))
-		name = string(shard.DetailOf(rec.Details, shard.TagTracking))
+	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *journal.Record) bool {
+		channel = string(journal.DetailOf(rec.Details, journal.TagChannel))
+		name = string(journal.DetailOf(rec.Details, journal.TagTracking))
 		return false
 	})
 	id, ok := ly.core.Secret.ParseID(coupon.PrefixRedemption, name)
 	if err != nil || !ok {
 		return channel, nil, err
 	}
-	red = new(shard.Record)
+	red = new(journal.Record)
 	// Clients can publish under any name, so it may not be a redemption of this project.
-	if ok, err := domain.Event(ly.core.ShardOf(id.Slot), id, red); !ok || red.Kind != shard.KindRedeem || red.Project != code.Project {
+	if ok, err := domain.Event(ly.core.ShardOf(id.Slot), id, red); !ok || red.Kind != journal.KindRedeem || red.Project != code.Project {
 		return channel, nil, err
 	}
 	return channel, red, nil
 }
 
 // settleRefundedReward lowers the debt for a revoked reward after a use of it was rolled back.
-func (ly *Loyalty) settleRefundedReward(ctx context.Context, rec *shard.Record) error {
-	if rec.Kind != shard.KindRollback {
+func (ly *Loyalty) settleRefundedReward(ctx context.Context, rec *journal.Record) error {
+	if rec.Kind != journal.KindRollback {
 		return nil
 	}
 	code, err := ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal)

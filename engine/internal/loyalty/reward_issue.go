@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/publications"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,7 +35,7 @@ func (ly *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, membe
 		return redemption, nil
 	}
 	g := ly.core.ShardOf(id.Slot)
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Event(g, id, &rec); !ok {
 		return nil, domain.HistoryError(&c, err)
 	}
@@ -51,21 +52,21 @@ func (ly *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, membe
 }
 
 // settleReward issues the reward bought by a redemption, or revokes it after a rollback.
-func (ly *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *shard.Record) error {
+func (ly *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *journal.Record) error {
 	if !movesPoints(rec) {
 		return nil
 	}
 	switch rec.Kind {
-	case shard.KindRedeem:
+	case journal.KindRedeem:
 		if issued, err := ly.wasPublished(rec.Project, rewardChannel, ly.domain.RedemptionID(rec.ID)); issued || err != nil {
 			return err
 		}
 		if err := ly.issueReward(ctx, g, rec); !isCodeUnavailable(err) {
 			return err
 		}
-	case shard.KindRollback:
-		var red shard.Record
-		if rec.Flags&shard.RecordEnd == 0 {
+	case journal.KindRollback:
+		var red journal.Record
+		if rec.Flags&journal.RecordEnd == 0 {
 			return nil
 		}
 		if ok, err := domain.Event(g, rec.Ref, &red); !ok {
@@ -89,7 +90,7 @@ func isCodeUnavailable(err error) bool {
 }
 
 // issueReward publishes the purchased code, or refunds the points if none is available.
-func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *shard.Record) error {
+func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *journal.Record) error {
 	campaign := ly.render.RewardCampaign(ly.core.Catalog.View(), red)
 	if campaign == "" {
 		return nil
@@ -100,8 +101,8 @@ func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *sha
 	if len(ly.render.RewardCodes(red.Project, campaign, id)) > 0 {
 		return nil
 	}
-	var rollback shard.Record
-	if ok, err := domain.NewestRollback(g, red, &rollback); err != nil || ok && rollback.Flags&shard.RecordEnd != 0 {
+	var rollback journal.Record
+	if ok, err := domain.NewestRollback(g, red, &rollback); err != nil || ok && rollback.Flags&journal.RecordEnd != 0 {
 		return err // already refunded
 	}
 	c := core.SystemCall(red.Project)

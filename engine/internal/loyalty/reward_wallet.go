@@ -10,12 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // WalletProgram returns a member's tier and currently available rewards for the customer portal.
-func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error) {
+func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *tables.CodeView) (*wire.WalletProgram, error) {
 	has, err := ly.redemption.PooledPoints(ctx, c, card)
 	if err != nil {
 		return nil, err

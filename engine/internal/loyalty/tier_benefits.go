@@ -8,18 +8,19 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // tierOf returns a card's tier now, or just before cause, reflecting all acknowledged writes. A nil
 // card has none.
-func (ly *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*domain.LoyaltyTier, error) {
+func (ly *Loyalty) tierOf(ctx context.Context, c *core.Call, card *tables.CodeView, cause *journal.Record) (*domain.LoyaltyTier, error) {
 	ladder, err := ly.ladderOf(ctx, c, card, cause)
 	return ladder.After(0), err
 }
 
-func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*domain.Ladder, error) {
+func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *tables.CodeView, cause *journal.Record) (*domain.Ladder, error) {
 	if card == nil {
 		return nil, nil
 	}
@@ -34,7 +35,7 @@ func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeV
 }
 
 // applyTier applies the card's tier to a rule's points.
-func (ly *Loyalty) applyTier(ctx context.Context, c *core.Call, card *shard.CodeView, rule *catalog.Document, cause *shard.Record, points int64) (int64, error) {
+func (ly *Loyalty) applyTier(ctx context.Context, c *core.Call, card *tables.CodeView, rule *catalog.Document, cause *journal.Record, points int64) (int64, error) {
 	if points == 0 {
 		return 0, nil
 	}

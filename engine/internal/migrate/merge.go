@@ -17,6 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // mergeSpare is the disk space that a merge leaves free.
@@ -40,7 +41,7 @@ type merger struct {
 	dir     *Directory
 	catalog catalog.View
 	logs    []*core.ShardGroup
-	joining *shard.Joining
+	joining *tables.Joining
 }
 
 // totals are what a merge must not change.

@@ -6,12 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // sequences implements core.Sequences.
 type sequences struct {
-	*shard.Joining
+	*tables.Joining
 	merger *merger
 }
 

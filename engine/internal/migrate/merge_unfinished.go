@@ -10,8 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Unfinished work stays in the catalog, and the leader handles it on the merged log as it does after a
@@ -66,8 +68,8 @@ func (m *merger) applyPendingFences() error {
 func applyFence(g *core.ShardGroup, slot uint16, fence *shard.Fence) error {
 	now := g.State.Now()
 	header := shard.Header{
-		Kind: shard.KindFence, Slot: slot, Epoch: core.SlotMapEpoch, CatalogIndex: fence.Index,
-		NotAfter: now + coupon.CommandMillisMax, ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil,
+		Kind: journal.KindFence, Slot: slot, Epoch: core.SlotMapEpoch, CatalogIndex: fence.Index,
+		NotAfter: now + coupon.CommandMillisMax, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil,
 	}
 
 	replies := make([]shard.Reply, 1)

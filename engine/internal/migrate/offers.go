@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -90,7 +91,7 @@ func (s *codeSample) String() string {
 func findOlderCodes(state *shard.Shard, v catalog.View) map[uint32]olderCodes {
 	found := map[uint32]olderCodes{}
 
-	state.EachResidentCode(func(code *shard.CodeView) {
+	state.EachResidentCode(func(code *tables.CodeView) {
 		evaluation := discount.StoredEvaluation(code.Discount)
 		if evaluation == wire.Evaluation3 || !isUsable(code, v) {
 			return
@@ -107,8 +108,8 @@ func findOlderCodes(state *shard.Shard, v catalog.View) map[uint32]olderCodes {
 }
 
 // isUsable includes a disabled code, which can be enabled again.
-func isUsable(code *shard.CodeView, v catalog.View) bool {
-	hasUses := code.Limit == shard.Unlimited || code.Used < code.Limit
+func isUsable(code *tables.CodeView, v catalog.View) bool {
+	hasUses := code.Limit == tables.Unlimited || code.Used < code.Limit
 	hasCampaignEnded := code.Campaign != 0 && !v.IsLive(v.Campaign(code.Campaign))
 
 	return hasUses && !code.Deleted && code.Until > v.Time() && !hasCampaignEnded

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -148,7 +149,7 @@ func (n *Node) archiveSteps(ctx context.Context, g *core.ShardGroup, upTo uint64
 }
 
 func (n *Node) proposeArchive(ctx context.Context, g *core.ShardGroup, q *shard.Archive) error {
-	cmd := shard.AppendArchive(n.Command(&core.Call{}, shard.KindArchive, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), q)
+	cmd := shard.AppendArchive(n.Command(&core.Call{}, journal.KindArchive, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), q)
 	reply, err := n.Propose(ctx, g, cmd)
 	switch {
 	case err != nil:

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Under memory pressure the leader archives records of any age (docs/adr/0033).
@@ -47,7 +48,7 @@ func wake(c chan<- struct{}) {
 }
 
 // holdsTooMuch reports whether archived records that cannot be freed yet have reached their limit.
-func holdsTooMuch(p shard.Pressure) bool { return p.Unfreed > p.Budget/2 }
+func holdsTooMuch(p tables.Pressure) bool { return p.Unfreed > p.Budget/2 }
 
 // relievePressure archives where memory is short, and reports whether pressure persists.
 func (n *Node) relievePressure(ctx context.Context) (persists bool) {

@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // startupRepairPauseMax limits the backoff of a starting node whose peers lack a segment or are down.
@@ -30,7 +30,7 @@ func storedArchive(fsys vfs.FS, dataDir string, g *core.ShardGroup) (archive.Dir
 	d := archive.Directory{FS: fsys, Dir: archiveDir(fsys, dataDir, g)}
 
 	err := raftstore.ReadNewestSnapshot(fsys, fsys.PathJoin(dataDir, ReplicaDir), FirstShardGroup+uint32(g.Index), func(state io.Reader) (err error) {
-		d.Archived, d.Digest, err = shard.SnapshotArchived(state)
+		d.Archived, d.Digest, err = tables.SnapshotArchived(state)
 
 		return err
 	})

@@ -5,14 +5,14 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/storage/pace"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Archiving starts when the records take half of their room in memory, and writes wait for it from three
 // quarters on. While the node is busy it uses most of that margin, instead of a whole core (docs/adr/0093).
 
 // pacedBytesMax returns the size of the records in memory by which archiving must have finished.
-func pacedBytesMax(p shard.Pressure) int64 { return p.Room / 16 * 11 }
+func pacedBytesMax(p tables.Pressure) int64 { return p.Room / 16 * 11 }
 
 // recordsShare is the part of a segment's work that its records take. Its indexes take the rest.
 const recordsShare = 0.6
@@ -31,7 +31,7 @@ func newSegmentSchedule(g *core.ShardGroup, last uint64) *segmentSchedule {
 }
 
 // isAhead reports whether a larger part of the work is done than of the margin is used.
-func (s *segmentSchedule) isAhead(p shard.Pressure) bool {
+func (s *segmentSchedule) isAhead(p tables.Pressure) bool {
 	margin := pacedBytesMax(p) - s.startBytes
 	if margin <= 0 {
 		return false

@@ -3,7 +3,7 @@ package node
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 func TestSegmentRestsOnlyAheadOfSchedule(t *testing.T) {
@@ -26,7 +26,7 @@ func TestSegmentRestsOnlyAheadOfSchedule(t *testing.T) {
 	} {
 		schedule := segmentSchedule{first: 100, last: 200, current: tc.current, startBytes: tc.startBytes}
 
-		if got := schedule.isAhead(shard.Pressure{Room: room, Records: tc.bytes}); got != tc.want {
+		if got := schedule.isAhead(tables.Pressure{Room: room, Records: tc.bytes}); got != tc.want {
 			t.Errorf("%s: ahead = %t, want %t", name, got, tc.want)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -215,7 +216,7 @@ func (n *Node) EraseTraces(ctx context.Context, g *core.ShardGroup) error {
 	return n.renewSnapshots(ctx, g.Log, uint16(g.Index), func() error {
 		c := core.Call{}
 		q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
-		cmd := shard.AppendFence(n.Command(&c, shard.KindFence, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q)
+		cmd := shard.AppendFence(n.Command(&c, journal.KindFence, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q)
 		_, err := n.Propose(ctx, g, cmd)
 		return err
 	})

@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/encoding/crc32c"
 	"github.com/scrip-engine/scrip/internal/storage/diskspace"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // The erasure list holds the opaque ID of every erased customer, and no personal data. Backups
@@ -68,7 +68,7 @@ func appendErasureHeader(dst []byte, tag coupon.Hash) []byte {
 	return le.AppendUint64(le.AppendUint64(dst, tag.Hi), tag.Lo)
 }
 
-func appendErasure(dst []byte, f shard.Forgotten, before int) []byte {
+func appendErasure(dst []byte, f tables.Forgotten, before int) []byte {
 	le := binary.LittleEndian
 	at := len(dst)
 	dst = le.AppendUint32(le.AppendUint64(dst, f.ID.Seq), uint32(f.ID.Slot)|uint32(before)<<16)
@@ -77,7 +77,7 @@ func appendErasure(dst []byte, f shard.Forgotten, before int) []byte {
 }
 
 // EncodeErasures encodes a complete file.
-func EncodeErasures(tag coupon.Hash, list []shard.Forgotten) []byte {
+func EncodeErasures(tag coupon.Hash, list []tables.Forgotten) []byte {
 	b := appendErasureHeader(make([]byte, 0, erasureHeaderBytes+len(list)*erasureBytes), tag)
 	for _, f := range list {
 		b = appendErasure(b, f, 0)
@@ -87,7 +87,7 @@ func EncodeErasures(tag coupon.Hash, list []shard.Forgotten) []byte {
 
 // decodeErasures decodes a file. An invalid tail is an unacknowledged append, torn by a crash or a
 // concurrent copy; it is dropped and torn is set. Earlier damage is an error.
-func decodeErasures(b []byte, tag coupon.Hash) (list []shard.Forgotten, torn bool, err error) {
+func decodeErasures(b []byte, tag coupon.Hash) (list []tables.Forgotten, torn bool, err error) {
 	le := binary.LittleEndian
 	if len(b) < erasureHeaderBytes || string(b[:4]) != erasuresMagic || le.Uint16(b[6:]) != 0 ||
 		le.Uint16(b[4:]) != erasuresVersion && le.Uint16(b[4:]) != erasuresFirst {
@@ -101,7 +101,7 @@ func decodeErasures(b []byte, tag coupon.Hash) (list []shard.Forgotten, torn boo
 		return nil, false, fmt.Errorf("%w: %d", errErasuresFull, len(b)/erasureBytes)
 	}
 	torn = len(b)%erasureBytes != 0
-	list = make([]shard.Forgotten, 0, len(b)/erasureBytes)
+	list = make([]tables.Forgotten, 0, len(b)/erasureBytes)
 	for i := 0; len(b) >= erasureBytes; i, b = i+1, b[erasureBytes:] {
 		f, before, ok := decodeErasure(b)
 		switch {
@@ -118,28 +118,28 @@ func decodeErasures(b []byte, tag coupon.Hash) (list []shard.Forgotten, torn boo
 	return list, torn, nil
 }
 
-func decodeErasure(b []byte) (f shard.Forgotten, before int, ok bool) {
+func decodeErasure(b []byte) (f tables.Forgotten, before int, ok bool) {
 	le := binary.LittleEndian
-	f = shard.Forgotten{ID: coupon.ID{Slot: le.Uint16(b[8:]), Seq: le.Uint64(b)}, Stamp: int64(le.Uint64(b[12:]))}
+	f = tables.Forgotten{ID: coupon.ID{Slot: le.Uint16(b[8:]), Seq: le.Uint64(b)}, Stamp: int64(le.Uint64(b[12:]))}
 	const body = erasureBytes - 4
 	ok = crc32c.Sum(b[:body]) == le.Uint32(b[body:])
 	return f, int(le.Uint16(b[10:])), ok && (isErasure(f) || f.ID.Slot >= revokedSecretSlot)
 }
 
 // mergeErasures returns the union of the lists in time order.
-func mergeErasures(lists ...[]shard.Forgotten) []shard.Forgotten {
+func mergeErasures(lists ...[]tables.Forgotten) []tables.Forgotten {
 	all := slices.Concat(lists...)
-	slices.SortFunc(all, func(a, b shard.Forgotten) int {
+	slices.SortFunc(all, func(a, b tables.Forgotten) int {
 		return cmp.Or(cmp.Compare(a.ID.Slot, b.ID.Slot), cmp.Compare(a.ID.Seq, b.ID.Seq), cmp.Compare(a.Stamp, b.Stamp))
 	})
-	all = slices.CompactFunc(all, func(a, b shard.Forgotten) bool { return a.ID == b.ID })
-	slices.SortStableFunc(all, func(a, b shard.Forgotten) int { return cmp.Compare(a.Stamp, b.Stamp) })
+	all = slices.CompactFunc(all, func(a, b tables.Forgotten) bool { return a.ID == b.ID })
+	slices.SortStableFunc(all, func(a, b tables.Forgotten) int { return cmp.Compare(a.Stamp, b.Stamp) })
 	return all
 }
 
 // ReadErasures reads a list, treating a missing file as empty. It also sets torn for a missing file or an
 // older format, which must be written before appending.
-func ReadErasures(fsys vfs.FS, path string, tag coupon.Hash) (list []shard.Forgotten, torn bool, err error) {
+func ReadErasures(fsys vfs.FS, path string, tag coupon.Hash) (list []tables.Forgotten, torn bool, err error) {
 	b, err := durable.ReadFile(fsys, path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, true, nil
@@ -245,7 +245,7 @@ func (l *erasureList) Usage() (used, limit int64) {
 func (l *erasureList) HasCapacity() (bool, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.count <= erasuresMax-shard.PersonsMax, l.err
+	return l.count <= erasuresMax-tables.PersonsMax, l.err
 }
 
 // copyTo writes the current list to dir and returns its number of customers.

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,9 +22,9 @@ const (
 )
 
 // isErasure reports whether an entry of the list is a customer.
-func isErasure(f shard.Forgotten) bool { return f.ID.Slot < coupon.Slots }
+func isErasure(f tables.Forgotten) bool { return f.ID.Slot < coupon.Slots }
 
-func countErasures(list []shard.Forgotten) (customers int) {
+func countErasures(list []tables.Forgotten) (customers int) {
 	for _, f := range list {
 		if isErasure(f) {
 			customers++
@@ -46,12 +46,12 @@ func (n *Node) revokedKeyID(k *catalog.Key) coupon.ID {
 }
 
 // revocationsOf returns the erasure list entries for k.
-func (n *Node) revocationsOf(k *catalog.Key) (list []shard.Forgotten) {
+func (n *Node) revocationsOf(k *catalog.Key) (list []tables.Forgotten) {
 	if k.Revoked != 0 {
-		list = append(list, shard.Forgotten{ID: n.revokedKeyID(k), Stamp: k.Revoked})
+		list = append(list, tables.Forgotten{ID: n.revokedKeyID(k), Stamp: k.Revoked})
 	}
 	if k.Ended != (catalog.Digest256{}) {
-		list = append(list, shard.Forgotten{ID: revokedSecretID(&k.Ended), Stamp: k.Updated})
+		list = append(list, tables.Forgotten{ID: revokedSecretID(&k.Ended), Stamp: k.Updated})
 	}
 	return list
 }
@@ -65,13 +65,13 @@ func (n *Node) RecordRevocations(c *core.Call, key uint32) error {
 	return nil
 }
 
-func (n *Node) allRevocations() (list []shard.Forgotten) {
+func (n *Node) allRevocations() (list []tables.Forgotten) {
 	n.eachKey(func(k *catalog.Key) { list = append(list, n.revocationsOf(k)...) })
 	return list
 }
 
 // has reports whether the file contains all of the shards' erasures and the given revocations.
-func (l *erasureList) has(shards []*core.ShardGroup, ended []shard.Forgotten) bool {
+func (l *erasureList) has(shards []*core.ShardGroup, ended []tables.Forgotten) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for i, g := range shards {
@@ -79,11 +79,11 @@ func (l *erasureList) has(shards []*core.ShardGroup, ended []shard.Forgotten) bo
 			return false
 		}
 	}
-	return !slices.ContainsFunc(ended, func(f shard.Forgotten) bool { return !l.revoked[f.ID] })
+	return !slices.ContainsFunc(ended, func(f tables.Forgotten) bool { return !l.revoked[f.ID] })
 }
 
 // addRevocations durably appends new revocations.
-func (l *erasureList) addRevocations(list []shard.Forgotten) error {
+func (l *erasureList) addRevocations(list []tables.Forgotten) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.err != nil {
@@ -107,7 +107,7 @@ func (l *erasureList) addRevocations(list []shard.Forgotten) error {
 }
 
 // keysToRevoke returns the listed revocations that the catalog lacks.
-func (n *Node) keysToRevoke(listed []shard.Forgotten) (pending []*catalog.RevokeKey) {
+func (n *Node) keysToRevoke(listed []tables.Forgotten) (pending []*catalog.RevokeKey) {
 	ended := map[coupon.ID]bool{}
 	for _, f := range listed {
 		if !isErasure(f) {

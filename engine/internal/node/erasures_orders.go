@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // After a restore, a shop resends its checkouts with their customers' data. The erasure list therefore
@@ -52,29 +52,29 @@ type erasedOrders struct {
 
 	// A pass continues where the last one ran out of time.
 	after views.Position
-	found []shard.Forgotten
+	found []tables.Forgotten
 }
 
 func erasedOrderID(order coupon.Hash) coupon.ID {
 	return coupon.ID{Slot: RevokedKeySlot, Seq: order.Hi | erasedOrderBit}
 }
 
-func isErasedOrder(f shard.Forgotten) bool {
+func isErasedOrder(f tables.Forgotten) bool {
 	return f.ID.Slot == RevokedKeySlot && f.ID.Seq&erasedOrderBit != 0
 }
 
 // withoutOldOrders drops expired orders from a list in time order. The last entry serves as the clock.
-func withoutOldOrders(list []shard.Forgotten) []shard.Forgotten {
+func withoutOldOrders(list []tables.Forgotten) []tables.Forgotten {
 	if len(list) == 0 {
 		return list
 	}
 
 	oldest := list[len(list)-1].Stamp - erasedOrderAge.Milliseconds()
 
-	return slices.DeleteFunc(list, func(f shard.Forgotten) bool { return isErasedOrder(f) && f.Stamp < oldest })
+	return slices.DeleteFunc(list, func(f tables.Forgotten) bool { return isErasedOrder(f) && f.Stamp < oldest })
 }
 
-func (n *Node) loadErasedOrders(list []shard.Forgotten, finder orderFinder) (*erasedOrders, error) {
+func (n *Node) loadErasedOrders(list []tables.Forgotten, finder orderFinder) (*erasedOrders, error) {
 	err := n.wasRestored()
 	if err != nil && !errors.Is(err, errNotRestored) {
 		return nil, err
@@ -149,7 +149,7 @@ func (n *Node) listErasedOrders(ctx context.Context) error {
 }
 
 // listOrdersOf appends all orders of a customer at once, so that a restart can tell whether they are listed.
-func (n *Node) listOrdersOf(ctx context.Context, project uint32, erased shard.Forgotten) error {
+func (n *Node) listOrdersOf(ctx context.Context, project uint32, erased tables.Forgotten) error {
 	orders := n.Erasures.orders
 	timeline := views.ListQuery{
 		Kind: views.Timeline, Project: project, Customer: erased.ID,
@@ -173,7 +173,7 @@ func (n *Node) listOrdersOf(ctx context.Context, project uint32, erased shard.Fo
 		}
 
 		for _, key := range keys {
-			orders.found = append(orders.found, shard.Forgotten{ID: erasedOrderID(key), Stamp: erased.Stamp})
+			orders.found = append(orders.found, tables.Forgotten{ID: erasedOrderID(key), Stamp: erased.Stamp})
 		}
 
 		orders.after, hasMore = page.Next, page.More

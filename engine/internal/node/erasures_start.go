@@ -14,8 +14,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/opsapi"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // OpenErasures reconciles the erasure list with the shards before serving. It reapplies listed
@@ -57,8 +59,8 @@ func (n *Node) OpenErasures(ctx context.Context, finder orderFinder) error {
 }
 
 // allErasures merges the list with the journals' erasures and stores per-shard counts in seen.
-func (n *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.Forgotten, error) {
-	var known []shard.Forgotten
+func (n *Node) allErasures(listed []tables.Forgotten, seen []uint32) ([]tables.Forgotten, error) {
+	var known []tables.Forgotten
 	for i, g := range n.Shards {
 		for n := g.State.ForgottenCount(); seen[i] < n; seen[i]++ {
 			f, ok := g.State.Forgotten(seen[i])
@@ -80,7 +82,7 @@ const EraseBatch = 500
 
 // reapplyErasures reapplies listed erasures and revocations. It runs even in recovery mode, so that a
 // restore neither exposes erased data nor accepts revoked keys.
-func (n *Node) reapplyErasures(ctx context.Context, listed []shard.Forgotten) error {
+func (n *Node) reapplyErasures(ctx context.Context, listed []tables.Forgotten) error {
 	pending := make([][]shard.Forget, len(n.Shards))
 	count := 0
 	for _, f := range listed {
@@ -121,7 +123,7 @@ func (n *Node) reapplyErasures(ctx context.Context, listed []shard.Forgotten) er
 func (n *Node) EraseAll(ctx context.Context, g *core.ShardGroup, q []shard.Forget) error {
 	cmds := make([][]byte, len(q))
 	for i := range q {
-		cmds[i] = shard.AppendForget(n.Command(&core.Call{}, shard.KindForget, q[i].ID.Slot, core.Identity{}, n.Catalog.View().Index()), &q[i])
+		cmds[i] = shard.AppendForget(n.Command(&core.Call{}, journal.KindForget, q[i].ID.Slot, core.Identity{}, n.Catalog.View().Index()), &q[i])
 	}
 	replies := make([]shard.Reply, len(q))
 	if _, err := n.ProposeAll(ctx, g, cmds, replies); err != nil {
@@ -165,7 +167,7 @@ func restoreErasures(fsys vfs.FS, backup, dir string, secret []byte, given []str
 
 // givenErasures reads an operator-supplied list. A missing list is an error, except in a directory
 // that never had an erasure.
-func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten, error) {
+func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]tables.Forgotten, error) {
 	info, err := fsys.Stat(path)
 	if err == nil && info.IsDir() {
 		dir := path

@@ -7,13 +7,13 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Whatever is read as a list is written back as it was.
 func FuzzErasures(f *testing.F) {
 	tag := coupon.Hash{Hi: 1, Lo: 2}
-	whole := EncodeErasures(tag, []shard.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 1<<40 | 4}, Stamp: 5}, {ID: coupon.ID{Seq: 6}, Stamp: -7}})
+	whole := EncodeErasures(tag, []tables.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 1<<40 | 4}, Stamp: 5}, {ID: coupon.ID{Seq: 6}, Stamp: -7}})
 	for _, n := range []int{0, erasureHeaderBytes, erasureHeaderBytes + erasureBytes, len(whole) - 1, len(whole)} {
 		f.Add(whole[:n])
 	}
@@ -40,7 +40,7 @@ func TestTornAppendsWithHoles(t *testing.T) {
 		if i >= 100 {
 			before = i - 100
 		}
-		b = appendErasure(b, shard.Forgotten{ID: coupon.ID{Slot: 1, Seq: uint64(i + 1)}, Stamp: int64(i)}, before)
+		b = appendErasure(b, tables.Forgotten{ID: coupon.ID{Slot: 1, Seq: uint64(i + 1)}, Stamp: int64(i)}, before)
 	}
 	torn := bytes.Clone(b)
 	clear(torn[erasureHeaderBytes+100*erasureBytes : 4096])
@@ -57,7 +57,7 @@ func TestTornAppendsWithHoles(t *testing.T) {
 // for what it is not: it would forget nobody, or strangers.
 func TestDamagedListsAreRejected(t *testing.T) {
 	tag := coupon.Hash{Hi: 1, Lo: 2}
-	list := []shard.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 1<<40 | 4}, Stamp: 5}, {ID: coupon.ID{Slot: coupon.Slots - 1, Seq: 6}, Stamp: 7}, {ID: coupon.ID{Slot: 0, Seq: 8}, Stamp: 9}}
+	list := []tables.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 1<<40 | 4}, Stamp: 5}, {ID: coupon.ID{Slot: coupon.Slots - 1, Seq: 6}, Stamp: 7}, {ID: coupon.ID{Slot: 0, Seq: 8}, Stamp: 9}}
 	whole := EncodeErasures(tag, list)
 	if got, torn, err := decodeErasures(whole, tag); err != nil || torn || !slices.Equal(got, list) {
 		t.Fatalf("%v %v %v", got, torn, err)

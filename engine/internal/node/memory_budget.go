@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +31,7 @@ func (n *Node) ProposeSettings(ctx context.Context, restored bool) error {
 			return fmt.Errorf("settings of the catalog: %w", err)
 		}
 	}
-	if limit := shard.BudgetBytesMax * int64(len(n.Shards)); n.Settings.MemoryBudgetBytes > limit {
+	if limit := tables.BudgetBytesMax * int64(len(n.Shards)); n.Settings.MemoryBudgetBytes > limit {
 		return fmt.Errorf("a memory budget of %d GiB exceeds the maximum of %d GiB", n.Settings.MemoryBudgetBytes>>30, limit>>30)
 	}
 	for _, g := range n.Shards {
@@ -43,7 +45,7 @@ func (n *Node) ProposeSettings(ctx context.Context, restored bool) error {
 		if q == (shard.Settings{}) || !leads(g, n) {
 			continue
 		}
-		cmd := shard.AppendSettings(n.Command(&core.Call{}, shard.KindSettings, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q)
+		cmd := shard.AppendSettings(n.Command(&core.Call{}, journal.KindSettings, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q)
 		reply, err := n.Propose(ctx, g, cmd)
 		if err == nil && reply.Outcome != coupon.OK {
 			err = &core.OutcomeError{Outcome: reply.Outcome}
@@ -100,8 +102,8 @@ func (n *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 		return core.Field(c, wire.KeyInvalidQueryParams, "bytes", "applies only to clusters: restart this server with a different --memory-budget")
 	}
 	shards := int64(len(n.Shards))
-	if bytes < memoryBudgetMin || bytes > shard.BudgetBytesMax*shards {
-		return core.Field(c, wire.KeyInvalidQueryParams, "bytes", fmt.Sprintf("must be from %d MiB to %d MiB", memoryBudgetMin>>20, shard.BudgetBytesMax*shards>>20))
+	if bytes < memoryBudgetMin || bytes > tables.BudgetBytesMax*shards {
+		return core.Field(c, wire.KeyInvalidQueryParams, "bytes", fmt.Sprintf("must be from %d MiB to %d MiB", memoryBudgetMin>>20, tables.BudgetBytesMax*shards>>20))
 	}
 	for _, node := range n.Host.Nodes() {
 		shortfall, err := n.Host.Ask(ctx, node, core.RPCMemory, binary.LittleEndian.AppendUint64(nil, uint64(bytes)))
@@ -114,7 +116,7 @@ func (n *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 	}
 	for _, g := range n.Shards {
 		q := shard.Settings{Budget: bytes / shards}
-		reply, err := n.Propose(ctx, g, shard.AppendSettings(n.Command(c, shard.KindSettings, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q))
+		reply, err := n.Propose(ctx, g, shard.AppendSettings(n.Command(c, journal.KindSettings, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q))
 		if err == nil && reply.Outcome != coupon.OK {
 			err = &core.OutcomeError{Outcome: reply.Outcome}
 		}

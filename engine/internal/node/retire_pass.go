@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -41,7 +42,7 @@ func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
 
 	for slot := range uint16(coupon.Slots) {
 		for ordinals := range slices.Chunk(state.FindDead(slot, isSelected).Ordinals, entryCodesMax) {
-			cmd := shard.AppendRetire(p.header(shard.KindRetire, slot), &shard.Retire{Ordinals: ordinals})
+			cmd := shard.AppendRetire(p.header(journal.KindRetire, slot), &shard.Retire{Ordinals: ordinals})
 			if err := p.add(ctx, cmd, len(ordinals)); err != nil {
 				return err
 			}
@@ -59,7 +60,7 @@ func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
 	}
 
 	for _, page := range state.SparseCreationPages() {
-		header := p.header(shard.KindTrimCreations, uint16(page%coupon.Slots))
+		header := p.header(journal.KindTrimCreations, uint16(page%coupon.Slots))
 		if err := p.add(ctx, shard.AppendTrimCreations(header, &shard.TrimCreations{Page: page}), 0); err != nil {
 			return err
 		}
@@ -68,7 +69,7 @@ func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
 	return p.flush(ctx)
 }
 
-func (p *retirePass) header(kind shard.Kind, slot uint16) []byte {
+func (p *retirePass) header(kind journal.Kind, slot uint16) []byte {
 	return p.node.Command(&core.Call{}, kind, slot, core.Identity{}, 0)
 }
 

@@ -10,12 +10,12 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // returnedCards totals the gift cards that returning units would cancel.
-func (r *ItemReturn) returnedCards(units []int64) (back shard.CardsBack, err error) {
+func (r *ItemReturn) returnedCards(units []int64) (back journal.CardsBack, err error) {
 	if r.order == nil {
 		return back, nil
 	}
@@ -55,7 +55,7 @@ func (r *ItemReturn) checkCardsCancellable(units []int64) error {
 			n.CancelReturned(&sold, i, sold.Order.Items[i].Quantity)
 		}
 	}
-	if refundsCards && slices.ContainsFunc(n.Cards, func(card shard.SoldCard) bool { return !card.Ended }) {
+	if refundsCards && slices.ContainsFunc(n.Cards, func(card journal.SoldCard) bool { return !card.Ended }) {
 		return core.Declined(r.Call, coupon.OrderRules, "The order's gift cards were added or repriced after redemption. "+
 			"First recalculate its codes with POST /v1/orders/{id}/changes")
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -109,7 +110,7 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 		}
 	}
 	orderstate.MarkCreatedPaid(c, sale)
-	h := svc.core.Header(c, shard.KindSale, slot, ch.ID, svc.core.Catalog.View().Index())
+	h := svc.core.Header(c, journal.KindSale, slot, ch.ID, svc.core.Catalog.View().Index())
 	h.Flags |= shard.FlagOrderGuard
 	h.Seen = seen
 	if sale.Currency != new(orderlines.Cart).ProjectCurrency(p).Numeric() {
@@ -138,14 +139,14 @@ func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderst
 
 // FinishOrderWrite releases what the write freed and renders the order as it left it, also on a retry.
 func (svc *Service) FinishOrderWrite(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
-	rec := new(shard.Record)
+	rec := new(journal.Record)
 	if ok, err := domain.Record(g, reply.Seq, rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
 
 	// The guard proves that no redemption on this shard came between the read and the write.
 	isCurrent := !reply.Replayed
-	freesNothing := !rec.IsCancelled() && !shard.HasField(rec.Details, shard.TagCards)
+	freesNothing := !rec.IsCancelled() && !journal.HasField(rec.Details, journal.TagCards)
 
 	if !isCurrent || !freesNothing {
 		return svc.finishFromViews(ctx, c, p, g, rec, was)
@@ -173,7 +174,7 @@ func (svc *Service) FinishOrderWrite(ctx context.Context, c *core.Call, p *catal
 }
 
 // finishFromViews is FinishOrderWrite for an order that must be read again.
-func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
+func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *journal.Record, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
 	o, err := svc.orderState.FindOrder(ctx, c, p, svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 	if err != nil {
 		return nil, err
@@ -205,7 +206,7 @@ func (svc *Service) finishFromViews(ctx context.Context, c *core.Call, p *catalo
 }
 
 // renderWrite makes rec the latest write of o, and renders the response to it.
-func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.ShardGroup, o *orderstate.ShopOrder, rec *shard.Record) (*wire.OrderCalculated, error) {
+func (svc *Service) renderWrite(ctx context.Context, c *core.Call, g *core.ShardGroup, o *orderstate.ShopOrder, rec *journal.Record) (*wire.OrderCalculated, error) {
 	o.Name, o.ID, o.Sale = rec.OrderName(), rec.OrderID(), rec
 
 	out, err := svc.orderState.RenderOrder(o)

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -122,9 +123,9 @@ func (svc *Service) FindPendingRollbacks(ctx context.Context, index int, after, 
 		after = g.RecentStart()
 	}
 	for after < upTo && ctx.Err() == nil {
-		found, next, err := g.RecordsOf(after, shard.KindSale)
+		found, next, err := g.RecordsOf(after, journal.KindSale)
 		for i := 0; i < len(found) && err == nil; i++ {
-			var rec shard.Record
+			var rec journal.Record
 			if _, err = domain.StoredRecord(g, found[i], &rec); err == nil && rec.GivesBack() {
 				svc.GiveBacks.begin(cancelledOrder{index, found[i]})
 			}
@@ -139,7 +140,7 @@ func (svc *Service) FindPendingRollbacks(ctx context.Context, index int, after, 
 }
 
 // FinishCancellation completes the rollbacks that an order record requests, if any. sale may be nil.
-func (svc *Service) FinishCancellation(ctx context.Context, sale *shard.Record) error {
+func (svc *Service) FinishCancellation(ctx context.Context, sale *journal.Record) error {
 	if sale == nil || !sale.GivesBack() {
 		return nil
 	}
@@ -149,7 +150,7 @@ func (svc *Service) FinishCancellation(ctx context.Context, sale *shard.Record) 
 
 // rollBackOrder rolls back the active redemptions that precede a cancellation.
 func (svc *Service) rollBackOrder(ctx context.Context, at cancelledOrder) error {
-	var sale shard.Record
+	var sale journal.Record
 	if ok, err := domain.Record(svc.core.Shards[at.shard], at.seq, &sale); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
@@ -191,8 +192,8 @@ func (svc *Service) rollBackRequest(ctx context.Context, c *core.Call, r *orders
 
 	request := &orderstate.ShopOrder{Redemptions: []orderstate.RedeemedOn{*r}}
 
-	return request.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
-		if isPayment := red.Flags&shard.RecordIsGift != 0; !isActive || !isPayment {
+	return request.EachCode(func(red *journal.Record, _ int64, isActive bool) error {
+		if isPayment := red.Flags&journal.RecordIsGift != 0; !isActive || !isPayment {
 			return nil
 		}
 
@@ -201,9 +202,9 @@ func (svc *Service) rollBackRequest(ctx context.Context, c *core.Call, r *orders
 }
 
 // rollBackFor rolls back one redemption or parent of a cancelled order.
-func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, g *core.ShardGroup, red *shard.Record) error {
+func (svc *Service) rollBackFor(ctx context.Context, c *core.Call, g *core.ShardGroup, red *journal.Record) error {
 	q := shard.Rollback{Redemption: red.ID, Project: red.Project, Amount: shard.RollbackAll,
-		Details: shard.AppendDetail(nil, shard.TagReason, []byte("order cancelled"))}
+		Details: journal.AppendDetail(nil, journal.TagReason, []byte("order cancelled"))}
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
 	resolve := func() (coupon.ID, error) { return red.ID, nil } // a cancelled order cannot change
 	reply, err := onCurrentRedemption(ctx, c, g, resolve, func(_ coupon.ID, seen uint64) (*shard.Reply, error) {

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -19,7 +20,7 @@ func (svc *Service) stateRefundOfCancellation(ctx context.Context, c *core.Call,
 		return nil
 	}
 
-	if shard.HasField(sale.Details, shard.TagKeepsCodes) {
+	if journal.HasField(sale.Details, journal.TagKeepsCodes) {
 		if err := svc.orderState.RequireUndoneSales(ctx, c); err != nil {
 			return err
 		}
@@ -44,7 +45,7 @@ func (svc *Service) cancellationNotice(c *core.Call, o *orderstate.ShopOrder) (s
 
 	project, isPastWindow := domain.ProjectOf(c, svc.core.Catalog.View()), false
 
-	err = o.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
+	err = o.EachCode(func(red *journal.Record, _ int64, isActive bool) error {
 		isPastWindow = isPastWindow || isActive && svc.orderState.IsPastWindow(project, domain.HappenedAt(red))
 
 		return nil

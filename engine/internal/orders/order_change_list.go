@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -77,14 +77,14 @@ func salesOf(o *orderstate.ShopOrder) (all []orderstate.RedeemedOn, replaced map
 }
 
 // renderChangeEntry renders the change that replaced was, or nil if rec is not a change.
-func (svc *Service) renderChangeEntry(rec *shard.Record, was *orderstate.RedeemedOn) (*wire.OrderChanged, error) {
+func (svc *Service) renderChangeEntry(rec *journal.Record, was *orderstate.RedeemedOn) (*wire.OrderChanged, error) {
 	due, ok := orderstate.DuesOf(rec)
 	if !ok {
 		return nil, nil
 	}
 	items, err := render.StoredItems(rec)
 	out := &wire.OrderChanged{Date: wire.Time(rec.Stamp), RedemptionID: svc.domain.PublicID(rec), DifferenceDue: due.Difference, CreditsDue: due.Credits,
-		Reason: string(shard.DetailOf(rec.Details, shard.TagReason)), Items: render.WithoutDiscounts(items), Object: "order_change"}
+		Reason: string(journal.DetailOf(rec.Details, journal.TagReason)), Items: render.WithoutDiscounts(items), Object: "order_change"}
 	if err != nil || was == nil {
 		return out, err
 	}
@@ -92,9 +92,9 @@ func (svc *Service) renderChangeEntry(rec *shard.Record, was *orderstate.Redeeme
 	if err != nil || sale == nil {
 		return out, err
 	}
-	var back shard.Record
+	var back journal.Record
 	var done orderstate.ReturnTotals
-	found, err := domain.NewestReversal(was.Group, shard.KindReturn, &was.Rec, &back)
+	found, err := domain.NewestReversal(was.Group, journal.KindReturn, &was.Rec, &back)
 	if found {
 		done, err = orderstate.DecodeReturn(&back)
 	}
@@ -104,8 +104,8 @@ func (svc *Service) renderChangeEntry(rec *shard.Record, was *orderstate.Redeeme
 
 // renderReturnEntries renders a redemption's returns, newest first.
 func (svc *Service) renderReturnEntries(c *core.Call, on *orderstate.RedeemedOn) (out []wire.OrderChanged, err error) {
-	var rec shard.Record
-	found, err := domain.NewestReversal(on.Group, shard.KindReturn, &on.Rec, &rec)
+	var rec journal.Record
+	found, err := domain.NewestReversal(on.Group, journal.KindReturn, &on.Rec, &rec)
 	for found && err == nil {
 		sale, err := orderstate.SaleOfReturn(on.Group, &rec)
 		if err != nil || sale == nil {
@@ -158,14 +158,14 @@ func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderI
 }
 
 // replacementOf returns the change that replaced a redemption, or nil.
-func replacementOf(on *orderstate.RedeemedOn) (*shard.Record, error) {
+func replacementOf(on *orderstate.RedeemedOn) (*journal.Record, error) {
 	g := on.Group
 	was, err := orderstate.SaleOf(g, on.Rec.ID, on.Rec.Project)
 	if err != nil || was == nil {
 		return nil, err
 	}
 	for _, member := range was.Members() {
-		var back, change shard.Record
+		var back, change journal.Record
 		if _, err := domain.NewestRollback(g, &member, &back); err != nil {
 			return nil, err
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderchange"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,9 +40,9 @@ func (svc *Service) readWrite(c *core.Call, p *catalog.Project, g *core.ShardGro
 		return meaning, nil
 	}
 
-	key := shard.KeyRef{Kind: shard.KindSale, Slot: svc.orderState.SlotOfOrder(p, write, order), Key: write.ID.Key}
+	key := shard.KeyRef{Kind: journal.KindSale, Slot: svc.orderState.SlotOfOrder(p, write, order), Key: write.ID.Key}
 
-	isRetry, err := g.Receipt(key, new(shard.Record))
+	isRetry, err := g.Receipt(key, new(journal.Record))
 	if err != nil {
 		return meaning, domain.HistoryError(c, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -76,7 +77,7 @@ func (svc *Service) proposeReversal(ctx context.Context, c *core.Call, g *core.S
 
 // reversal is an encoded rollback or return command and the inputs of its header.
 type reversal struct {
-	kind       shard.Kind
+	kind       journal.Kind
 	flags      uint16
 	id         core.Identity
 	redemption coupon.ID
@@ -87,7 +88,7 @@ type reversal struct {
 
 // refunded returns the redemptions that the command refunds.
 func (r *reversal) refunded() []coupon.ID {
-	if r.kind == shard.KindRollback {
+	if r.kind == journal.KindRollback {
 		return []coupon.ID{r.redemption}
 	}
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,11 +16,11 @@ func (w *world) copiesOfLines() (copies int) {
 	g := w.Core.Shards[0]
 
 	for seq := range g.State.LastSeq() {
-		var rec shard.Record
+		var rec journal.Record
 		_, err := domain.StoredRecord(g, seq+1, &rec)
 		w.OK(err)
 
-		if shard.HasField(rec.Details, shard.TagItems) {
+		if journal.HasField(rec.Details, journal.TagItems) {
 			copies++
 		}
 	}

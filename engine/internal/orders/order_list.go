@@ -9,8 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,19 +29,19 @@ func (svc *Service) Orders(ctx context.Context, c core.Call, q queries.OrderQuer
 	lq := views.ListQuery{Kind: views.Orders, Project: p.Ordinal, OrderStatus: q.Status}
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
 	if q.Customer != "" {
-		var cv shard.CustomerView
+		var cv tables.CustomerView
 		if !svc.domain.FindCustomer(p, q.Customer, &cv) {
 			return lists.EmptyList[wire.OrderCalculated](wire.ListOrders), nil
 		}
 		lq.Customer = cv.ID
 	}
-	return lists.ListRecords(svc.lists, &c, &lq, q.Page, s, w, func(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
+	return lists.ListRecords(svc.lists, &c, &lq, q.Page, s, w, func(g *core.ShardGroup, rec *journal.Record) (*wire.OrderCalculated, error) {
 		return svc.listedOrder(&c, p, g, rec)
 	})
 }
 
 // listedOrder renders an order from its list record.
-func (svc *Service) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
+func (svc *Service) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *journal.Record) (*wire.OrderCalculated, error) {
 	o := &orderstate.ShopOrder{Name: rec.OrderName()}
 	first := orderstate.RedeemedOn{Group: g}
 	if ok, err := domain.Event(g, rec.OrderID(), &first.Rec); !ok {

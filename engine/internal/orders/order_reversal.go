@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,14 +19,14 @@ import (
 // namedRequest is a redemption request on the order that a return or rollback names.
 type namedRequest struct {
 	*orderstate.OrderRequest
-	receipt *shard.Record // its return or rollback under the call's key, or nil
+	receipt *journal.Record // its return or rollback under the call's key, or nil
 }
 
 func (r namedRequest) hasReceipt() bool { return r.receipt != nil }
 
 // ReturnFromOrder is Return for an order's ID or source ID.
 func (svc *Service) ReturnFromOrder(ctx context.Context, c core.Call, ref string, req *wire.ReturnRequest) (*wire.Return, error) {
-	order, requests, err := svc.findRequests(ctx, &c, ref, core.OpReturn, shard.KindReturn)
+	order, requests, err := svc.findRequests(ctx, &c, ref, core.OpReturn, journal.KindReturn)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (svc *Service) ReturnFromOrder(ctx context.Context, c core.Call, ref string
 	}
 
 	if !slices.ContainsFunc(requests, namedRequest.IsActive) {
-		if _, requests, err = svc.findRequests(ctx, &c, ref, core.OpReturn, shard.KindReturn); err != nil {
+		if _, requests, err = svc.findRequests(ctx, &c, ref, core.OpReturn, journal.KindReturn); err != nil {
 			return nil, err
 		}
 	}
@@ -126,7 +126,7 @@ func (svc *Service) RollBackOrder(ctx context.Context, c core.Call, ref string, 
 // requestsToRollBack returns an order and the requests that its rollback covers. A paid order without an
 // active one gets its sale first.
 func (svc *Service) requestsToRollBack(ctx context.Context, c *core.Call, ref string) (*orderstate.ShopOrder, []namedRequest, error) {
-	order, requests, err := svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
+	order, requests, err := svc.findRequests(ctx, c, ref, core.OpRollback, journal.KindRollback, journal.KindOrderRollback)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -144,7 +144,7 @@ func (svc *Service) requestsToRollBack(ctx context.Context, c *core.Call, ref st
 		return nil, nil, err
 	}
 
-	order, requests, err = svc.findRequests(ctx, c, ref, core.OpRollback, shard.KindRollback, shard.KindOrderRollback)
+	order, requests, err = svc.findRequests(ctx, c, ref, core.OpRollback, journal.KindRollback, journal.KindOrderRollback)
 
 	return order, toRollBack(requests), err
 }
@@ -171,7 +171,7 @@ func toRollBack(requests []namedRequest) []namedRequest {
 }
 
 // findRequests returns an order and its redemption requests, oldest first, with their receipts of the given kinds.
-func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, op core.Operation, kinds ...shard.Kind) (*orderstate.ShopOrder, []namedRequest, error) {
+func (svc *Service) findRequests(ctx context.Context, c *core.Call, ref string, op core.Operation, kinds ...journal.Kind) (*orderstate.ShopOrder, []namedRequest, error) {
 	if err := svc.core.AdmitOrderWrite(ctx, c); err != nil {
 		return nil, nil, err
 	}

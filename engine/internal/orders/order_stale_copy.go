@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +20,7 @@ func (svc *Service) guardOrder(c *core.Call, p *catalog.Project, was *orderstate
 	if !req.CreatedAt.Set || was.Sale == nil || was.Sale.ID == was.ID {
 		return nil
 	}
-	var first shard.Record
+	var first journal.Record
 	if ok, err := domain.Event(svc.core.ShardOf(was.ID.Slot), was.ID, &first); !ok {
 		return domain.HistoryError(c, err)
 	}
@@ -27,8 +28,8 @@ func (svc *Service) guardOrder(c *core.Call, p *catalog.Project, was *orderstate
 		return nil // imports send created_at with every write
 	}
 
-	written := &shard.Record{
-		Kind: shard.KindSale, Project: sale.Project, Customer: sale.Customer,
+	written := &journal.Record{
+		Kind: journal.KindSale, Project: sale.Project, Customer: sale.Customer,
 		Order: sale.Amount, Discount: sale.Discount, Currency: sale.Currency, Details: sale.Details,
 	}
 	if err := domain.Complete(svc.core.ShardOf(was.ID.Slot), written); err != nil {
@@ -53,7 +54,7 @@ func (svc *Service) orderSince(c *core.Call, p *catalog.Project, o *orderstate.S
 	if err != nil || !all {
 		return nil, false, err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	found := false
 	for i := len(refs) - 1; i >= 0 && !found; i-- {
 		if ok, err := domain.Record(svc.core.Shards[refs[i].Shard], refs[i].Seq, &rec); !ok {

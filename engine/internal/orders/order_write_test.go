@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -228,8 +229,8 @@ func TestOrderWriteThatChangesOnlyLineStrings(t *testing.T) {
 	}
 
 	order := w.find("o")
-	for _, rec := range []*shard.Record{order.Sale, &order.Redemptions[0].Rec} {
-		if lines := string(shard.DetailOf(rec.Details, shard.TagItems)); lines == "" || strings.Contains(lines, "For ") {
+	for _, rec := range []*journal.Record{order.Sale, &order.Redemptions[0].Rec} {
+		if lines := string(journal.DetailOf(rec.Details, journal.TagItems)); lines == "" || strings.Contains(lines, "For ") {
 			t.Errorf("stored lines = %q, want lines without strings", lines)
 		}
 	}

@@ -6,12 +6,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // UnspendableNotice explains why a card's balance cannot currently be spent, or returns "".
-func (svc *Service) UnspendableNotice(v *shard.CodeView) string {
+func (svc *Service) UnspendableNotice(v *tables.CodeView) string {
 	var reasons, remedies []string
 	addIf := func(is bool, against, remedy string) {
 		if is {
@@ -21,9 +23,9 @@ func (svc *Service) UnspendableNotice(v *shard.CodeView) string {
 	now := svc.core.Clock.UnixMilli()
 	addIf(v.Disabled, "it is disabled", "it is enabled")
 	addIf(v.Until <= now, "it expired at "+coupon.FormatInstant(v.Until), "its expiration date is extended")
-	addIf(v.Limit != shard.Unlimited && v.Used >= v.Limit, "it was redeemed "+domain.FormatTimes(v.Used)+" and can be redeemed only "+domain.FormatTimes(v.Limit), "its limit is raised")
+	addIf(v.Limit != tables.Unlimited && v.Used >= v.Limit, "it was redeemed "+domain.FormatTimes(v.Used)+" and can be redeemed only "+domain.FormatTimes(v.Limit), "its limit is raised")
 	m := svc.core.Catalog.View().Campaign(v.Campaign)
-	forHolder := v.Mask&shard.SpecHolderOnly != 0 || m != nil && m.Voucher.HolderOnly
+	forHolder := v.Mask&tables.SpecHolderOnly != 0 || m != nil && m.Voucher.HolderOnly
 	addIf(forHolder && v.Holder == (coupon.ID{}), "it is restricted to its owner but has none", "it is assigned to a customer")
 	if m != nil {
 		addIf(!m.Active, "its campaign is disabled", "the campaign is enabled")
@@ -37,7 +39,7 @@ func (svc *Service) UnspendableNotice(v *shard.CodeView) string {
 
 // describeRefund describes the card that a rollback or return credited. replacement is nil unless it was
 // a deleted gift card.
-func (svc *Service) describeRefund(g *core.ShardGroup, rec *shard.Record) (notice string, replacement *wire.ReplacementCard) {
+func (svc *Service) describeRefund(g *core.ShardGroup, rec *journal.Record) (notice string, replacement *wire.ReplacementCard) {
 	if rec.Gift == 0 {
 		return "", nil
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -118,7 +119,7 @@ func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, se
 	if reply.Outcome != coupon.OK {
 		return nil, rollbackError(c, reply.Outcome, id, true)
 	}
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(g, reply.Seq, &rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
@@ -209,7 +210,7 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err != nil {
 		return r.replayOr(err)
 	}
-	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q), children: q.Children}
+	cmd := reversal{kind: journal.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q), children: q.Children}
 	if r.Sold.IsJoined {
 		cmd.flags = shard.FlagWhole
 	}
@@ -224,7 +225,7 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 // replayOr replays the key's receipt, if any, in place of an error that the first attempt may have
 // caused (P3).
 func (r *ItemReturn) replayOr(rejection error) (shard.Reply, error) {
-	rec, err := reversalReceipt(r.Group, shard.KindReturn, r.Sold.Parent.ID, r.id.Key)
+	rec, err := reversalReceipt(r.Group, journal.KindReturn, r.Sold.Parent.ID, r.id.Key)
 	if err != nil {
 		return shard.Reply{}, domain.HistoryError(r.Call, err)
 	}
@@ -305,8 +306,8 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
-	q.Details = shard.AppendSpent(q.Details, spent)
+	q.Details = journal.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
+	q.Details = journal.AppendSpent(q.Details, spent)
 	q.Details = r.withheld.Append(r.appendPayment(q.Details, moved.Released()))
 	q.Details = r.appendRefund(q.Details, cash)
 	if policy == discount.Recompute && len(q.Details) > recomputedBytesMax {
@@ -321,14 +322,14 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 
 // requestDetails encodes the request's tracking ID, metadata and reason.
 func (r *ItemReturn) requestDetails() (details []byte, err error) {
-	details = shard.AppendDetail(details, shard.TagTracking, []byte(r.Req.TrackingID))
-	details = shard.AppendDetail(details, shard.TagMetadata, r.Req.Metadata)
-	details = shard.AppendDetail(details, shard.TagReason, []byte(r.Req.Reason))
+	details = journal.AppendDetail(details, journal.TagTracking, []byte(r.Req.TrackingID))
+	details = journal.AppendDetail(details, journal.TagMetadata, r.Req.Metadata)
+	details = journal.AppendDetail(details, journal.TagReason, []byte(r.Req.Reason))
 	if len(details) > coupon.TailBytesMax {
 		return nil, core.Field(r.Call, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
 	}
 	if domain.HasStrings(r.Req.Metadata) {
-		details = r.Service.domain.EncryptMetadata(shard.KindReturn, r.Call.Caller.Project, r.Sold.Parent.Customer, details, coupon.TailBytesMax)
+		details = r.Service.domain.EncryptMetadata(journal.KindReturn, r.Call.Caller.Project, r.Sold.Parent.Customer, details, coupon.TailBytesMax)
 	}
 
 	return details, nil
@@ -336,8 +337,8 @@ func (r *ItemReturn) requestDetails() (details []byte, err error) {
 
 // attachArchived adds the child rollbacks, with any archived records that the shard needs.
 func (r *ItemReturn) attachArchived(q *shard.Reversal, amounts []int64) error {
-	if r.Sold.Parent.Kind == shard.KindOrder && r.Group.State.IsArchived(q.Parent) {
-		q.Archived = shard.AppendArchived(nil, r.Sold.Parent)
+	if r.Sold.Parent.Kind == journal.KindOrder && r.Group.State.IsArchived(q.Parent) {
+		q.Archived = journal.AppendArchived(nil, r.Sold.Parent)
 	}
 	for i := range r.Sold.Children {
 		one := shard.Rollback{Redemption: r.Sold.Children[i].ID, Project: q.Project, Amount: amounts[i]}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,8 +25,8 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 	if err := r.loadJoinedSale(ctx); err != nil {
 		return nil, err
 	}
-	var receipt shard.Record
-	switch found, err := g.Receipt(shard.KeyRef{Kind: shard.KindReturn, Of: r.Sold.Parent.ID, Key: r.id.Key}, &receipt); {
+	var receipt journal.Record
+	switch found, err := g.Receipt(shard.KeyRef{Kind: journal.KindReturn, Of: r.Sold.Parent.ID, Key: r.id.Key}, &receipt); {
 	case err != nil:
 		return nil, domain.HistoryError(c, err)
 	case found:
@@ -40,7 +41,7 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 			return nil, err
 		}
 
-		header := r.Service.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
+		header := r.Service.core.Command(c, journal.KindReturn, q.Parent.Slot, r.id, 0)
 		if err := r.Service.core.CheckCommand(c, shard.Since(header)); err != nil {
 			return nil, err
 		}
@@ -62,11 +63,11 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 }
 
 // replay renders the return that is stored under the request's idempotency key.
-func (r *ItemReturn) replay(stored *shard.Record) (*wire.Return, error) {
+func (r *ItemReturn) replay(stored *journal.Record) (*wire.Return, error) {
 	if err := domain.SameRequest(r.Call, stored, r.id.Fingerprint); err != nil {
 		return nil, err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(r.Group, stored.Seq, &rec); !ok {
 		return nil, domain.HistoryError(r.Call, err)
 	}
@@ -84,7 +85,7 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 	if err != nil {
 		return nil, 0, err
 	}
-	whole := shard.Record{Kind: shard.KindReturn, Stamp: now, Project: q.Project, Customer: parent.Customer, Ref: parent.ID, Details: q.Details}
+	whole := journal.Record{Kind: journal.KindReturn, Stamp: now, Project: q.Project, Customer: parent.Customer, Ref: parent.ID, Details: q.Details}
 	totals, back, err := ReadReturn(r.Group, &whole)
 	if err != nil {
 		return nil, 0, err
@@ -133,9 +134,9 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 
 // simulatedRollback returns one code's simulated rollback record, without an ID. left is the
 // refundable amount before it.
-func simulatedRollback(red *shard.Record, amount, left int64) *shard.Record {
-	rec := &shard.Record{Kind: shard.KindRollback, ID: coupon.ID{Slot: red.ID.Slot}, Ref: red.ID, Project: red.Project, Campaign: red.Campaign, Ordinal: red.Ordinal,
-		Flags: red.Flags & shard.RecordIsGift, Currency: red.Currency}
+func simulatedRollback(red *journal.Record, amount, left int64) *journal.Record {
+	rec := &journal.Record{Kind: journal.KindRollback, ID: coupon.ID{Slot: red.ID.Slot}, Ref: red.ID, Project: red.Project, Campaign: red.Campaign, Ordinal: red.Ordinal,
+		Flags: red.Flags & journal.RecordIsGift, Currency: red.Currency}
 	if rec.Flags != 0 {
 		refunded := render.DeductionOf(red) - left
 		rec.Gift = red.CreditsFor(refunded+amount) - red.CreditsFor(refunded)

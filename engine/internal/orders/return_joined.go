@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -65,9 +65,9 @@ func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
 
 // emptySelections returns the empty selections that the return covers. While one is active, items can
 // be returned even if every code is rolled back.
-func (r *ItemReturn) emptySelections() (selections []*shard.Record) {
+func (r *ItemReturn) emptySelections() (selections []*journal.Record) {
 	if !r.Sold.IsJoined && r.Sold.Parent.IsEmptySelection() {
-		return []*shard.Record{r.Sold.Parent}
+		return []*journal.Record{r.Sold.Parent}
 	}
 
 	for _, s := range r.joined {
@@ -105,14 +105,14 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 	if r.pending != nil {
 		return r.pending.Order, nil
 	}
-	number, p := shard.DetailOf(r.named.Parent.Details, shard.TagOrderSource), domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
+	number, p := journal.DetailOf(r.named.Parent.Details, journal.TagOrderSource), domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
 	if len(number) == 0 { // no other request can redeem on it
 		single, err := orderstate.ReadOrderRequest(r.Group, r.named)
 		if err != nil {
 			return nil, domain.HistoryError(r.Call, err)
 		}
 		needsOrder := r.Req.Amount.Set || r.Req.OrderVersion != "" || single.LastReturn != nil
-		if !needsOrder && !single.IsReversed() && !shard.HasField(single.Parent.Details, shard.TagKeepsSale) {
+		if !needsOrder && !single.IsReversed() && !journal.HasField(single.Parent.Details, journal.TagKeepsSale) {
 			return nil, nil
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // withholdOverLimit adjusts a refund for the order's over-limit amounts, and sets r.withheld.
@@ -21,7 +21,7 @@ func (r *ItemReturn) withholdOverLimit(sale *discount.Sale, refund *discount.Ref
 		return err
 	}
 
-	hasOverLimit := r.order.HasOverLimit() || shard.HasField(r.Sold.Parent.Details, shard.TagOverLimit) || r.payout.AllGoodwill != nil
+	hasOverLimit := r.order.HasOverLimit() || journal.HasField(r.Sold.Parent.Details, journal.TagOverLimit) || r.payout.AllGoodwill != nil
 	if r.order == nil || !hasOverLimit {
 		return nil
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func (r *ItemReturn) hasRecordedPayment() bool { return r.payment != nil && !r.payment.Inferred }
@@ -51,7 +51,7 @@ func (r *ItemReturn) loadPayment(order []byte, requests []*orderstate.OrderReque
 // orderToRefund returns the sold order, or nil. A sale without discounts stores no allocation, and needs
 // none to be refunded by unit, which makes the refunds of cash and cards add up to the item's price.
 func (r *ItemReturn) orderToRefund() *discount.Order {
-	hasDiscount := slices.ContainsFunc(r.Sold.Children, func(red shard.Record) bool { return red.IsDiscount() })
+	hasDiscount := slices.ContainsFunc(r.Sold.Children, func(red journal.Record) bool { return red.IsDiscount() })
 	if !r.Sold.HasOrder || hasDiscount || !r.hasRecordedPayment() {
 		return r.Sold.OrderOrNil()
 	}
@@ -99,7 +99,7 @@ func (r *ItemReturn) checkNotCancelled(ctx context.Context) (err error) {
 }
 
 // refundableAfter returns the cash that later returns can refund, given the price of the kept items.
-func refundableAfter(rec *shard.Record, price int64) (int64, error) {
+func refundableAfter(rec *journal.Record, price int64) (int64, error) {
 	payment, err := orderstate.DecodePayment(rec)
 	if payment == nil {
 		return price, err

@@ -12,8 +12,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,7 +60,7 @@ func (r *ItemReturn) appendRefund(details []byte, cash int64) []byte {
 		details = r.payout.Append(details)
 	}
 
-	return shard.AppendRefund(details, r.Sold.Parent.OrderName(), cash)
+	return journal.AppendRefund(details, r.Sold.Parent.OrderName(), cash)
 }
 
 // preparePayout must precede the commit of a return. Call the returned function if that certainly fails.
@@ -100,7 +101,7 @@ func (r *ItemReturn) chargeAllowance(ctx context.Context) (undo func(), err erro
 		return nil, domain.HistoryError(c, err)
 	}
 
-	return svc.domain.Hooks.Team.GiveGoodwill(ctx, c, &shard.CodeView{Currency: currency.Numeric()}, granted, r.Req.Reason, r.id)
+	return svc.domain.Hooks.Team.GiveGoodwill(ctx, c, &tables.CodeView{Currency: currency.Numeric()}, granted, r.Req.Reason, r.id)
 }
 
 // mayPayOut rejects goodwill and store credit from a team member whose role grants neither.
@@ -114,7 +115,7 @@ func mayPayOut(c *core.Call, req *wire.ReturnRequest) error {
 }
 
 // issueStoreCredit adds the card of a stored return to its response.
-func (r *ItemReturn) issueStoreCredit(ctx context.Context, rec *shard.Record, out *wire.Return) error {
+func (r *ItemReturn) issueStoreCredit(ctx context.Context, rec *journal.Record, out *wire.Return) error {
 	if out.StoreCredit == nil {
 		return nil
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -98,7 +98,7 @@ func (svc *Service) returnAfterRollback(ctx context.Context, c *core.Call, named
 }
 
 // currentRequest returns the request that a redemption belongs to after order changes, or nil without an order.
-func currentRequest(g *core.ShardGroup, id coupon.ID, project uint32) (*shard.Record, error) {
+func currentRequest(g *core.ShardGroup, id coupon.ID, project uint32) (*journal.Record, error) {
 	current, err := orderstate.CurrentSale(g, id)
 	if err != nil {
 		return nil, err

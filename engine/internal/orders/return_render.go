@@ -8,12 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // loadReturn renders a return from its record, the previous return and the order.
-func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Return, error) {
+func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *journal.Record) (*wire.Return, error) {
 	s, err := orderstate.SaleOfReturn(g, rec)
 	if err != nil || s == nil {
 		return nil, domain.HistoryError(c, err)
@@ -26,8 +26,8 @@ func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Reco
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	for _, id := range shard.Children(nil, rec) {
-		var child shard.Record
+	for _, id := range journal.Children(nil, rec) {
+		var child journal.Record
 		if ok, err := domain.Event(g, id, &child); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
@@ -41,7 +41,7 @@ func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Reco
 }
 
 // renderReturn renders a return without its per-code refunds.
-func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *orderstate.ReturnTotals, back *discount.Refund) (*wire.Return, error) {
+func (svc *Service) renderReturn(s *render.StoredOrder, rec *journal.Record, r *orderstate.ReturnTotals, back *discount.Refund) (*wire.Return, error) {
 	res, err := s.Replay()
 	if err != nil {
 		return nil, err
@@ -55,9 +55,9 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 		Redemption: svc.domain.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.Head.Currency,
 		Amount: back.Total(), RefundAmount: wire.Some(back.Total()), RefundableAmount: max(refundable-r.Withheld.Remaining, 0),
 		Items: []wire.ReturnedItem{}, Redemptions: []wire.ReturnedUse{},
-		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
-		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
-		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
+		Reason:     wire.Nullable(journal.DetailOf(rec.Details, journal.TagReason)),
+		TrackingID: wire.Nullable(journal.DetailOf(rec.Details, journal.TagTracking)),
+		Metadata:   domain.MetadataOr(journal.DetailOf(rec.Details, journal.TagMetadata)),
 	}
 	out.Fee, out.RefundAmount.Value = r.Payout.Fee, out.Amount-r.Payout.Fee-r.Payout.StoreCredit
 	if r.Payout.StoreCredit > 0 {
@@ -82,14 +82,14 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *or
 	return out, nil
 }
 
-func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) (out wire.ReturnedUse, err error) {
+func (svc *Service) returnedUse(g *core.ShardGroup, rec *journal.Record) (out wire.ReturnedUse, err error) {
 	out = wire.ReturnedUse{Redemption: svc.domain.RedemptionID(rec.Ref), Rollback: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
 	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
 		out.TierID = svc.domain.TierID(g, rec)
 	} else {
 		out.VoucherID, out.Code, err = svc.render.VoucherOf(g, rec)
 	}
-	if rec.Flags&shard.RecordIsGift != 0 {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		out.Gift, out.LoyaltyCard = domain.Credits(rec)
 		out.Notice, out.Replacement = svc.describeRefund(g, rec)
 	}
@@ -101,7 +101,7 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) (out wire
 
 // ReadReturn decodes a return's cumulative totals and its own refund: the difference from the
 // previous one, less what it withheld, or else its goodwill.
-func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotals, back discount.Refund, err error) {
+func ReadReturn(g *core.ShardGroup, rec *journal.Record) (r orderstate.ReturnTotals, back discount.Refund, err error) {
 	if r, err = orderstate.DecodeReturn(rec); err != nil {
 		return r, back, err
 	}
@@ -109,7 +109,7 @@ func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotal
 	var last orderstate.ReturnTotals
 
 	if r.Before != 0 {
-		var earlier shard.Record
+		var earlier journal.Record
 		if ok, err := domain.Record(g, r.Before, &earlier); !ok {
 			return r, back, err
 		}

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -34,6 +35,6 @@ func (r *ItemReturn) retainUnits(q *shard.Reversal, sale *discount.Sale, back *d
 		if sale.Steps[i].Discount != nil {
 			units = sale.RetainedUnits(i, units, back)
 		}
-		q.Children[i].Details = shard.AppendUnits(q.Children[i].Details, units)
+		q.Children[i].Details = journal.AppendUnits(q.Children[i].Details, units)
 	}
 }

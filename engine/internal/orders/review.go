@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +52,7 @@ func (v *Review) Limits(path string, limits []wire.CampaignLimit) {
 		older := false
 		for _, m := range render.LimitMeasures(&limits[i]) {
 			switch _, set := m.Most.Get(); {
-			case set && domain.Measures[m.Name] < shard.MeasureUnits:
+			case set && domain.Measures[m.Name] < journal.MeasureUnits:
 				older = true
 			case set && older:
 				v.Defect(wire.KeyNotSupported, fmt.Sprintf("%slimits[%d].%s", path, i, m.Name), "has no effect next to another measure: use a separate limit for each")

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -64,7 +65,7 @@ func (svc *Service) rollBackByID(ctx context.Context, c core.Call, id string, re
 }
 
 // rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
-func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shard.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []journal.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	if req.Amount.Set {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: partially roll back one of the order's redemptions")
 	}
@@ -161,13 +162,13 @@ func (svc *Service) replayBeforeChange(ctx context.Context, c *core.Call, g *cor
 
 // prepareRollback reads the redemption, validates the request against it and completes the details
 // of q. The record of an unknown redemption is empty.
-func (svc *Service) prepareRollback(c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
-	rec := new(shard.Record)
+func (svc *Service) prepareRollback(c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*journal.Record, error) {
+	rec := new(journal.Record)
 	_, err := domain.Event(g, q.Redemption, rec)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
 	}
-	if rec.Flags&shard.RecordIsGift != 0 && rec.Project == c.Caller.Project {
+	if rec.Flags&journal.RecordIsGift != 0 && rec.Project == c.Caller.Project {
 		if err := domain.CheckCurrency(c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
 			return nil, err
 		}
@@ -180,19 +181,19 @@ func (svc *Service) prepareRollback(c *core.Call, g *core.ShardGroup, q *shard.R
 	}
 	q.Details = slices.Clone(q.Details) // the next attempt starts from the original
 	if domain.HasStrings(req.Metadata) {
-		q.Details = svc.domain.EncryptMetadata(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
+		q.Details = svc.domain.EncryptMetadata(journal.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
 	}
 	if ids, n := rec.Former(); n > 0 {
-		q.Details = shard.AppendFormer(q.Details, ids[0])
+		q.Details = journal.AppendFormer(q.Details, ids[0])
 	}
 	return rec, nil
 }
 
 // isIndivisibleReward reports whether a redemption bought a code that a partial refund would leave
 // valid.
-func (svc *Service) isIndivisibleReward(red *shard.Record) bool {
+func (svc *Service) isIndivisibleReward(red *journal.Record) bool {
 	v := svc.core.Catalog.View()
-	return shard.HasField(red.Details, shard.TagReward) && svc.render.RewardCampaign(v, red) != ""
+	return journal.HasField(red.Details, journal.TagReward) && svc.render.RewardCampaign(v, red) != ""
 }
 
 func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) error {
@@ -202,9 +203,9 @@ func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) er
 		}
 		q.Amount = amount
 	}
-	q.Details = shard.AppendDetail(q.Details, shard.TagTracking, []byte(req.TrackingID))
-	q.Details = shard.AppendDetail(q.Details, shard.TagMetadata, req.Metadata)
-	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
+	q.Details = journal.AppendDetail(q.Details, journal.TagTracking, []byte(req.TrackingID))
+	q.Details = journal.AppendDetail(q.Details, journal.TagMetadata, req.Metadata)
+	q.Details = journal.AppendDetail(q.Details, journal.TagReason, []byte(req.Reason))
 	if len(q.Details) > coupon.TailBytesMax {
 		return core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
 	}
@@ -212,14 +213,14 @@ func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) er
 }
 
 // proposeRollback proposes the rollback q of rec, which is one redemption or the parent of several.
-func (svc *Service) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, rec *shard.Record, q *shard.Rollback, seen uint64) (shard.Reply, error) {
-	if rec.Kind == shard.KindOrder {
+func (svc *Service) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, rec *journal.Record, q *shard.Rollback, seen uint64) (shard.Reply, error) {
+	if rec.Kind == journal.KindOrder {
 		return svc.proposeOrderRollback(ctx, c, g, id, rec, q, seen)
 	}
 	if err := orderstate.AttachArchived(g, q); err != nil {
 		return shard.Reply{}, domain.HistoryError(c, err)
 	}
-	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
+	return svc.proposeReversal(ctx, c, g, reversal{kind: journal.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
 }
 
 // rollbackError returns the error for a declined rollback or return.
@@ -240,14 +241,14 @@ func rollbackError(c *core.Call, o coupon.Outcome, id string, isReturn bool) *wi
 	return e
 }
 
-func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Rollback, error) {
+func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *journal.Record) (*wire.Rollback, error) {
 	v := svc.core.Catalog.View()
 	out := &wire.Rollback{
 		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "redemption_rollback", Date: wire.Time(rec.Stamp),
 		Redemption: svc.domain.ReversedID(rec),
-		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
-		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
-		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
+		Reason:     wire.Nullable(journal.DetailOf(rec.Details, journal.TagReason)),
+		TrackingID: wire.Nullable(journal.DetailOf(rec.Details, journal.TagTracking)),
+		Metadata:   domain.MetadataOr(journal.DetailOf(rec.Details, journal.TagMetadata)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: svc.render.Channel(c, v, rec.Actor),
 
@@ -257,7 +258,7 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 		return nil, err
 	}
 	out.BranchID, out.TillID = domain.LocationIDs(v, rec.Spot())
-	if rec.Kind == shard.KindOrderRollback {
+	if rec.Kind == journal.KindOrderRollback {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.Redemption
 	} else if out.PromotionTier = svc.render.TierAsOf(nil, v, g, rec); out.PromotionTier != nil {
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
@@ -269,7 +270,7 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 		}
 		out.Voucher = voucher
 	}
-	var red shard.Record
+	var red journal.Record
 	switch ok, err := domain.Event(g, rec.Ref, &red); {
 	case err != nil:
 		return nil, domain.HistoryError(c, err)
@@ -279,18 +280,18 @@ func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.
 			return nil, core.AsWire(c, err)
 		}
 		out.Order = order
-		if rec.Kind == shard.KindRollback && rec.Flags&(shard.RecordIsGift|shard.RecordEnd) == shard.RecordEnd && rec.Discount != red.Applied {
+		if rec.Kind == journal.KindRollback && rec.Flags&(journal.RecordIsGift|journal.RecordEnd) == journal.RecordEnd && rec.Discount != red.Applied {
 			out.RestDiscount = wire.Some(rec.Discount)
 		}
 	}
-	if rec.Flags&shard.RecordIsGift != 0 {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		out.Amount = wire.Some(rec.Gift)
 		out.Gift, out.LoyaltyCard = domain.Credits(rec)
 		out.Notice, out.Replacement = svc.describeRefund(g, rec)
 		if ended := rec.EndedAtOnce(); ended > 0 {
 			out.LoyaltyCard.ExpiredPoints = wire.Some(ended)
 		}
-	} else if rec.Flags&shard.RecordEnd == 0 { // a return
+	} else if rec.Flags&journal.RecordEnd == 0 { // a return
 		out.Amount = wire.Some(rec.Discount)
 	}
 	if rec.Customer != (coupon.ID{}) {
@@ -318,7 +319,7 @@ func (svc *Service) Redemption(ctx context.Context, c core.Call, id string) (*wi
 		if err != nil {
 			return nil, err
 		}
-		var rec shard.Record
+		var rec journal.Record
 		ok, err = domain.Event(g, at, &rec)
 		if err != nil {
 			return nil, domain.HistoryError(&c, err)
@@ -331,15 +332,15 @@ func (svc *Service) Redemption(ctx context.Context, c core.Call, id string) (*wi
 }
 
 // RenderEntry renders a record of a list: a redemption or a rollback.
-func (svc *Service) RenderEntry(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.RedemptionEntry, error) {
+func (svc *Service) RenderEntry(c *core.Call, g *core.ShardGroup, rec *journal.Record) (*wire.RedemptionEntry, error) {
 	switch rec.Kind {
-	case shard.KindRollback, shard.KindOrderRollback:
+	case journal.KindRollback, journal.KindOrderRollback:
 		b, err := svc.renderRollback(c, g, rec)
 		return &wire.RedemptionEntry{Rollback: b}, err
-	case shard.KindReturn:
+	case journal.KindReturn:
 		r, err := svc.loadReturn(c, g, rec)
 		return &wire.RedemptionEntry{Return: r}, err
-	case shard.KindOrder:
+	case journal.KindOrder:
 		s, err := render.ReadStoredOrder(nil, g, rec)
 		if err != nil {
 			return nil, domain.HistoryError(c, err)

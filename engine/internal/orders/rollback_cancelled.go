@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -55,7 +56,7 @@ func (svc *Service) afterCancellation(ctx context.Context, c *core.Call, red cou
 }
 
 // cancellationOf returns a redemption's order and the cancellation that rolls it back, or nil.
-func (svc *Service) cancellationOf(ctx context.Context, c *core.Call, g *core.ShardGroup, red coupon.ID) (*orderstate.ShopOrder, *shard.Record, error) {
+func (svc *Service) cancellationOf(ctx context.Context, c *core.Call, g *core.ShardGroup, red coupon.ID) (*orderstate.ShopOrder, *journal.Record, error) {
 	request, err := currentRequest(g, red, c.Caller.Project)
 	if request == nil || err != nil {
 		return nil, nil, domain.WireError(c, err)
@@ -76,7 +77,7 @@ func (svc *Service) cancellationOf(ctx context.Context, c *core.Call, g *core.Sh
 }
 
 // finalRollback returns the rollback that ended a redemption or parent, or nil if an order change did.
-func (svc *Service) finalRollback(g *core.ShardGroup, order *orderstate.ShopOrder, red coupon.ID) (*shard.Record, error) {
+func (svc *Service) finalRollback(g *core.ShardGroup, order *orderstate.ShopOrder, red coupon.ID) (*journal.Record, error) {
 	current, err := orderstate.CurrentRedemption(g, red)
 	if err != nil {
 		return nil, err
@@ -91,7 +92,7 @@ func (svc *Service) finalRollback(g *core.ShardGroup, order *orderstate.ShopOrde
 		return svc.orderState.EndOf(&l.Requests[i])
 	}
 
-	var child, rollback shard.Record
+	var child, rollback journal.Record
 	if found, err := domain.Event(g, current, &child); !found {
 		return nil, err
 	}
@@ -105,7 +106,7 @@ func (svc *Service) finalRollback(g *core.ShardGroup, order *orderstate.ShopOrde
 }
 
 // nameCancellation adds a cancellation's refund to a response and its top-level rollback.
-func nameCancellation(out *wire.RollbacksResponse, cancellation *shard.Record) {
+func nameCancellation(out *wire.RollbacksResponse, cancellation *journal.Record) {
 	out.RefundAmount.Set, out.CancellationRefundAmount = true, orderstate.RefundOf(cancellation)
 
 	top := out.Parent

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,22 +18,22 @@ import (
 
 // receiptBeforeChange searches the chain of replaced redemptions from id for the receipt of a rollback
 // or return. It returns nil if there is none.
-func receiptBeforeChange(g *core.ShardGroup, id coupon.ID, key coupon.Hash, isReturn bool) (*shard.Record, error) {
+func receiptBeforeChange(g *core.ShardGroup, id coupon.ID, key coupon.Hash, isReturn bool) (*journal.Record, error) {
 	for range orderstate.ReplacementsMax {
 		next, err := orderstate.NextReplacement(g, id, isReturn)
 		if err != nil || next == (coupon.ID{}) {
 			return nil, err
 		}
-		rec := new(shard.Record)
+		rec := new(journal.Record)
 		if !isReturn {
-			for _, kind := range [...]shard.Kind{shard.KindRollback, shard.KindOrderRollback} {
+			for _, kind := range [...]journal.Kind{journal.KindRollback, journal.KindOrderRollback} {
 				if receipt, err := reversalReceipt(g, kind, id, key); receipt != nil || err != nil {
 					return receipt, err
 				}
 			}
 		} else if ok, err := domain.Event(g, id, rec); !ok {
 			return nil, err
-		} else if receipt, err := reversalReceipt(g, shard.KindReturn, orderstate.ParentID(rec), key); receipt != nil || err != nil {
+		} else if receipt, err := reversalReceipt(g, journal.KindReturn, orderstate.ParentID(rec), key); receipt != nil || err != nil {
 			return receipt, err
 		}
 		id = next
@@ -41,8 +42,8 @@ func receiptBeforeChange(g *core.ShardGroup, id coupon.ID, key coupon.Hash, isRe
 }
 
 // reversalReceipt returns the rollback or return that was made under a key, or nil.
-func reversalReceipt(g *core.ShardGroup, kind shard.Kind, of coupon.ID, key coupon.Hash) (*shard.Record, error) {
-	rec := new(shard.Record)
+func reversalReceipt(g *core.ShardGroup, kind journal.Kind, of coupon.ID, key coupon.Hash) (*journal.Record, error) {
+	rec := new(journal.Record)
 	if found, err := g.Receipt(shard.KeyRef{Kind: kind, Of: of, Key: key}, rec); !found {
 		return nil, err
 	}
@@ -51,7 +52,7 @@ func reversalReceipt(g *core.ShardGroup, kind shard.Kind, of coupon.ID, key coup
 
 // receiptBeforeChange finds a return's receipt from before an order change. It may be attached to any
 // request on the order.
-func (r *ItemReturn) receiptBeforeChange(ctx context.Context, named coupon.ID) (*shard.Record, error) {
+func (r *ItemReturn) receiptBeforeChange(ctx context.Context, named coupon.ID) (*journal.Record, error) {
 	if r.Call.Key == "" {
 		return nil, nil
 	}
@@ -77,7 +78,7 @@ func (r *ItemReturn) receiptBeforeChange(ctx context.Context, named coupon.ID) (
 		return nil, err
 	}
 	for i := range o.Redemptions {
-		if rec, err := reversalReceipt(r.Group, shard.KindReturn, o.Redemptions[i].Rec.ID, r.id.Key); rec != nil || err != nil {
+		if rec, err := reversalReceipt(r.Group, journal.KindReturn, o.Redemptions[i].Rec.ID, r.id.Key); rec != nil || err != nil {
 			return rec, domain.WireError(r.Call, err)
 		}
 	}
@@ -86,8 +87,8 @@ func (r *ItemReturn) receiptBeforeChange(ctx context.Context, named coupon.ID) (
 
 // pointsBefore returns the point redemptions of the requests that change replaced. A full rollback
 // of the change includes them.
-func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record) (spent []coupon.ID, err error) {
-	if change.Kind != shard.KindOrder || !orderstate.IsChange(change) || change.Project != c.Caller.Project {
+func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.ShardGroup, change *journal.Record) (spent []coupon.ID, err error) {
+	if change.Kind != journal.KindOrder || !orderstate.IsChange(change) || change.Project != c.Caller.Project {
 		return nil, nil
 	}
 	if err := svc.customers.AwaitViews(ctx); err != nil {
@@ -97,8 +98,8 @@ func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.Shar
 	if err := svc.orderState.ReadRecords(c, domain.ProjectOf(c, svc.core.Catalog.View()), o, &orderstate.RedeemedOn{Group: g, Rec: *change}); err != nil {
 		return nil, err
 	}
-	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
-		isOfEarlierRequest := red.Flags&shard.RecordChild != 0 && red.Ref != change.ID
+	err = o.EachCode(func(red *journal.Record, _ int64, _ bool) error {
+		isOfEarlierRequest := red.Flags&journal.RecordChild != 0 && red.Ref != change.ID
 		if red.Currency != money.Points.Numeric() || !isOfEarlierRequest {
 			return nil
 		}
@@ -113,7 +114,7 @@ func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.Shar
 
 // rollbackPoints rolls back those points. A retry replays finished rollbacks and completes the
 // rest.
-func (svc *Service) rollbackPoints(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record, req *wire.RollbackRequest) (back []wire.Rollback, err error) {
+func (svc *Service) rollbackPoints(ctx context.Context, c *core.Call, g *core.ShardGroup, change *journal.Record, req *wire.RollbackRequest) (back []wire.Rollback, err error) {
 	if req.Amount.Set {
 		return nil, nil
 	}

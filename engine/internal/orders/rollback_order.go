@@ -7,12 +7,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // proposeOrderRollback atomically rolls back the remaining children of a stacked redemption.
-func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, requested *shard.Rollback, seen uint64) (shard.Reply, error) {
+func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *journal.Record, requested *shard.Rollback, seen uint64) (shard.Reply, error) {
 	if requested.Amount != shard.RollbackAll {
 		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher's redemption: use its ID instead of the parent's")
 	}
@@ -21,7 +22,7 @@ func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *c
 	}
 	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: requested.Details}
 	if g.State.IsArchived(order.ID) {
-		q.Archived = shard.AppendArchived(nil, order)
+		q.Archived = journal.AppendArchived(nil, order)
 	}
 	if order.IsEmptySelection() {
 		named, err := orderstate.NameEmptySelection(g, order)
@@ -30,19 +31,19 @@ func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *c
 		}
 		q.Empty = []shard.Rollback{named}
 	}
-	for _, child := range shard.Children(nil, order) {
+	for _, child := range journal.Children(nil, order) {
 		childRollback := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
 		if err := orderstate.AttachArchived(g, &childRollback); err != nil {
 			return shard.Reply{}, domain.HistoryError(c, err)
 		}
 		q.Children = append(q.Children, childRollback)
 	}
-	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q), children: q.Children})
+	return svc.proposeReversal(ctx, c, g, reversal{kind: journal.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q), children: q.Children})
 }
 
 // renderRollbacks renders a single rollback, or a parent with its children.
 func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(g, reply.Seq, &rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
@@ -56,14 +57,14 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 	whole.Replayed = reply.Replayed
 	whole.Debts = svc.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order, RefundAmount: whole.RefundAmount, SpentCardAmount: whole.SpentCardAmount}
-	if rec.Kind == shard.KindRollback {
+	if rec.Kind == journal.KindRollback {
 		out.Rollbacks = append(out.Rollbacks, *whole)
 		return out, nil
 	}
 	out.Parent = whole
 	var stacked []string
-	for _, id := range shard.Children(nil, &rec) {
-		var child shard.Record
+	for _, id := range journal.Children(nil, &rec) {
+		var child journal.Record
 		if ok, err := domain.Event(g, id, &child); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
@@ -76,7 +77,7 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 		stacked = append(stacked, childRollback.ID)
 	}
 	if whole.Order != nil {
-		var order shard.Record
+		var order journal.Record
 		if ok, err := domain.Event(g, rec.Ref, &order); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
@@ -87,15 +88,15 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 }
 
 // InheritReason shows team members the parent's reason on a child rollback.
-func InheritReason(c *core.Call, g *core.ShardGroup, rec *shard.Record, reason *wire.Nullable) error {
+func InheritReason(c *core.Call, g *core.ShardGroup, rec *journal.Record, reason *wire.Nullable) error {
 	if c.Caller.Staff == 0 || *reason != "" {
 		return nil
 	}
-	var whole shard.Record
+	var whole journal.Record
 	if found, err := orderstate.ReversalOf(g, rec, &whole); err != nil {
 		return domain.HistoryError(c, err)
 	} else if found {
-		*reason = wire.Nullable(shard.DetailOf(whole.Details, shard.TagReason))
+		*reason = wire.Nullable(journal.DetailOf(whole.Details, journal.TagReason))
 	}
 	return nil
 }

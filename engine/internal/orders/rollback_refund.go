@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,15 +21,15 @@ const (
 )
 
 // stateRefund adds the cash refund to the rollback q of rec. For a code, it also marks the order as still sold.
-func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record, q *shard.Rollback, meant reach) error {
-	hasOrder := rec.Project == c.Caller.Project && (rec.Kind == shard.KindOrder || rec.Kind == shard.KindRedeem && rec.Order > 0)
+func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *journal.Record, q *shard.Rollback, meant reach) error {
+	hasOrder := rec.Project == c.Caller.Project && (rec.Kind == journal.KindOrder || rec.Kind == journal.KindRedeem && rec.Order > 0)
 	if !hasOrder {
 		return nil
 	}
 
-	isPart := rec.Flags&shard.RecordChild != 0 || q.Amount != shard.RollbackAll
-	if rec.Kind == shard.KindRedeem && (meant == ofCode || isPart) {
-		q.Details = shard.AppendDetail(shard.AppendRefund(q.Details, rec.OrderName(), 0), shard.TagKeepsSale, []byte{1})
+	isPart := rec.Flags&journal.RecordChild != 0 || q.Amount != shard.RollbackAll
+	if rec.Kind == journal.KindRedeem && (meant == ofCode || isPart) {
+		q.Details = journal.AppendDetail(journal.AppendRefund(q.Details, rec.OrderName(), 0), journal.TagKeepsSale, []byte{1})
 
 		return nil
 	}
@@ -57,8 +58,8 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 }
 
 // cancelUndoneCards cancels the gift cards that a stored rollback takes back, and sets its final refund.
-func (svc *Service) cancelUndoneCards(ctx context.Context, c *core.Call, rollback *shard.Record, out *wire.Rollback) error {
-	if !shard.HasField(rollback.Details, shard.TagCardsBack) {
+func (svc *Service) cancelUndoneCards(ctx context.Context, c *core.Call, rollback *journal.Record, out *wire.Rollback) error {
+	if !journal.HasField(rollback.Details, journal.TagCardsBack) {
 		return nil
 	}
 
@@ -76,7 +77,7 @@ func (svc *Service) cancelUndoneCards(ctx context.Context, c *core.Call, rollbac
 }
 
 // orderOfRequest reads the order that a request belongs to.
-func (svc *Service) orderOfRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *shard.Record) (*orderstate.ShopOrder, error) {
+func (svc *Service) orderOfRequest(ctx context.Context, c *core.Call, g *core.ShardGroup, request *journal.Record) (*orderstate.ShopOrder, error) {
 	if err := svc.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(c, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -124,9 +125,9 @@ func TestRefundIsEvaluatedAgainAfterAConcurrentOne(t *testing.T) {
 		id, _ := w.Core.Secret.ParseID(coupon.PrefixRedemption, redemption.ID)
 		g := w.Core.ShardOf(id.Slot)
 
-		header := w.Core.Header(&w.Call, shard.KindRollback, id.Slot, w.Core.Identify(&w.Call, core.OpRollback, 0), w.Core.Catalog.View().Index())
+		header := w.Core.Header(&w.Call, journal.KindRollback, id.Slot, w.Core.Identify(&w.Call, core.OpRollback, 0), w.Core.Catalog.View().Index())
 		header.Seen = g.State.LastSeq()
-		rollback := shard.Rollback{Redemption: id, Project: w.Call.Caller.Project, Amount: shard.RollbackAll, Details: shard.AppendRefund(nil, []byte(order), 9000)}
+		rollback := shard.Rollback{Redemption: id, Project: w.Call.Caller.Project, Amount: shard.RollbackAll, Details: journal.AppendRefund(nil, []byte(order), 9000)}
 
 		other(order)
 

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -234,7 +235,7 @@ func discountInOrderCurrency(cart *Cart, p *Verdict, d *discount.Discount) (*dis
 	}
 	p.Converted, p.Use.Foreign = one != d, cart.IsForeign()
 	for i := range p.Usages {
-		if p.Use.Foreign && p.Usages[i].Measure == shard.MeasureDiscount && p.Limits[i].Most != CountOnly {
+		if p.Use.Foreign && p.Usages[i].Measure == journal.MeasureDiscount && p.Limits[i].Most != CountOnly {
 			return nil, false
 		}
 	}

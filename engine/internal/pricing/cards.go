@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // applyGiftCard pays from a gift card's unreserved balance. The shard decides whether that suffices.
@@ -124,7 +124,7 @@ func balanceDueFrom(cart *Cart, card *Verdict, applied []*Verdict) int64 {
 }
 
 // DuplicatePayment returns the earlier payment that the request would duplicate, or nil.
-func (r *Result) DuplicatePayment() *shard.Record {
+func (r *Result) DuplicatePayment() *journal.Record {
 	if len(r.Input.Earlier.Cards) == 0 {
 		return nil
 	}
@@ -147,8 +147,8 @@ func (r *Result) DuplicatePayment() *shard.Record {
 }
 
 // ComparableAmount returns the order amount as a record of the given kind would store it.
-func (c *Cart) ComparableAmount(as *shard.Record) int64 {
-	if as.Flags&shard.RecordChild != 0 {
+func (c *Cart) ComparableAmount(as *journal.Record) int64 {
+	if as.Flags&journal.RecordChild != 0 {
 		return c.Stack.Result().InitialAmount
 	}
 	return c.Stack.Result().Amount
@@ -170,7 +170,7 @@ func (p *Offer) IsForeignCard(project *catalog.Project) bool {
 // mismatchesBudgetCurrency reports whether such a card is subject to a budget.
 func mismatchesBudgetCurrency(in *Input, p *Verdict) bool {
 	for i := range p.Usages {
-		if p.Usages[i].Measure == shard.MeasureCredits && p.Limits[i].Most != CountOnly {
+		if p.Usages[i].Measure == journal.MeasureCredits && p.Limits[i].Most != CountOnly {
 			return p.IsForeignCard(in.Project)
 		}
 	}

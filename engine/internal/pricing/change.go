@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/internal/discount/units"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,14 +43,14 @@ type Change struct {
 // OrderRequest is an earlier request on a changed order.
 type OrderRequest struct {
 	Items    []discount.Item
-	Children []shard.Record
+	Children []journal.Record
 	Steps    []discount.Step // parallel to Children
 
 	IsActive, IsChange bool
 }
 
 func (s *OrderRequest) IndexOf(redemption coupon.ID) int {
-	return slices.IndexFunc(s.Children, func(rec shard.Record) bool { return rec.ID == redemption })
+	return slices.IndexFunc(s.Children, func(rec journal.Record) bool { return rec.ID == redemption })
 }
 
 // isAsSold reports whether c, which may be nil, is priced on the terms of its sale. Only such a change selects

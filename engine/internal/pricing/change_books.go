@@ -9,15 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // redemptionGrant is what one redemption gives an order.
 type redemptionGrant struct {
 	owed.Grant
-	rec *shard.Record
+	rec *journal.Record
 }
 
 // grantsOf returns the discounts of the order, now or before one of its changes.
@@ -30,7 +30,7 @@ func (c *Change) grantsOf(held *HeldOrder) (grants []redemptionGrant) {
 	for _, request := range c.History {
 		for i := range request.Children {
 			rec := &request.Children[i]
-			if share, isActive := shares[rec.ID]; isActive && rec.Flags&shard.RecordIsGift == 0 {
+			if share, isActive := shares[rec.ID]; isActive && rec.Flags&journal.RecordIsGift == 0 {
 				grants = append(grants, redemptionGrant{held.grantOf(share), rec})
 			}
 		}

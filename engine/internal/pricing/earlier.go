@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Codes sent in separate requests discount an order as if they were stacked in one. The steps of
@@ -42,7 +42,7 @@ type Earlier struct {
 type PaidByCard struct {
 	Index int // in Input.Offers
 	Sum   int64
-	First shard.Record
+	First journal.Record
 }
 
 // PriorStep is the step of a code in an earlier request.

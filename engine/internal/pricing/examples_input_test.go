@@ -15,7 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -74,8 +76,8 @@ func (o exampleOffer) load(t *testing.T, ordinal uint32) *Offer {
 	offer := &Offer{Exists: true, IsPromotion: o.Sale+o.Promotion != "", Requested: &wire.Redeemable{ID: name}, Facts: shard.AllowAll()}
 	offer.Campaign = &catalog.Campaign{ID: name, Ordinal: ordinal, Automatic: offer.IsPromotion, Sale: o.Sale != "", Exclusive: o.Exclusive}
 	offer.Facts.Now, offer.Facts.Needs = exampleTime, true
-	offer.Look = &shard.Look{View: shard.CodeView{
-		Found: true, Ordinal: ordinal, Campaign: ordinal, Limit: shard.Unlimited, From: shard.AlwaysFrom, Until: shard.AlwaysUntil,
+	offer.Look = &shard.Look{View: tables.CodeView{
+		Found: true, Ordinal: ordinal, Campaign: ordinal, Limit: tables.Unlimited, From: tables.AlwaysFrom, Until: tables.AlwaysUntil,
 	}}
 
 	if card := &offer.Look.View; o.Card != "" {
@@ -105,11 +107,11 @@ func (o exampleOffer) addConditions(t *testing.T, offer *Offer) {
 	}
 
 	if o.Budget != "" {
-		addLimit(offer, shard.MeasureDiscount, parseAmount(t, o.Budget))
+		addLimit(offer, journal.MeasureDiscount, parseAmount(t, o.Budget))
 	}
 
 	if o.Units != 0 {
-		addLimit(offer, shard.MeasureUnits, o.Units)
+		addLimit(offer, journal.MeasureUnits, o.Units)
 	}
 
 	if o.From == "" {
@@ -126,7 +128,7 @@ func (o exampleOffer) addConditions(t *testing.T, offer *Offer) {
 	offer.Rules = []Rule{{Rules: rules}}
 }
 
-func addLimit(offer *Offer, measure shard.Measure, left int64) {
+func addLimit(offer *Offer, measure journal.Measure, left int64) {
 	meter := coupon.Hash{Hi: uint64(offer.Campaign.Ordinal), Lo: uint64(measure)}
 
 	offer.Limits = append(offer.Limits, &offerterms.Limit{Limit: &catalog.Limit{Most: left}})

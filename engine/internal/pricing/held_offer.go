@@ -6,13 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // HeldOffer is a redemption of a changed order, or an alternative of its sale.
 type HeldOffer struct {
-	Record      shard.Record
+	Record      journal.Record
 	First       coupon.ID          // the code's original redemption on this order
 	Since       int64              // time of first
 	Terms       *saleterms.Offer   // nil unless they were recorded
@@ -45,7 +45,7 @@ type Peak struct {
 	OnLines int64 // without the cost of added units
 }
 
-func (w *HeldOffer) IsCard() bool { return w.Record.Flags&shard.RecordIsGift != 0 }
+func (w *HeldOffer) IsCard() bool { return w.Record.Flags&journal.RecordIsGift != 0 }
 
 func (w *HeldOffer) InPoints() bool { return w.Record.Currency == money.Points.Numeric() }
 
@@ -55,7 +55,7 @@ func (w *HeldOffer) IsOf(slot uint16, ordinal uint32) bool {
 
 // Covers reports whether a redemption is of the same code, or of a tier that can take its place. The tiers of
 // an automatic campaign replace each other, but those of a sale apply side by side.
-func (w *HeldOffer) Covers(rec *shard.Record) bool {
+func (w *HeldOffer) Covers(rec *journal.Record) bool {
 	isReplaceable := w.Automatic && !w.Discount.IsSale()
 
 	return w.IsOf(rec.ID.Slot, rec.Ordinal) || isReplaceable && w.Record.Campaign == rec.Campaign

@@ -6,8 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/units"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // After a change, several item promotions can share a line: an ended one has the units of the sale,
@@ -200,7 +200,7 @@ func (c *cartChange) joinedLate(p *Verdict) bool {
 		return false // it was an alternative of the sale
 	}
 
-	isSameOffer := func(rec shard.Record) bool { return p.Held.Covers(&rec) }
+	isSameOffer := func(rec journal.Record) bool { return p.Held.Covers(&rec) }
 
 	return !slices.ContainsFunc(c.History, func(sale *OrderRequest) bool {
 		return !sale.IsChange && slices.ContainsFunc(sale.Children, isSameOffer)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -82,7 +83,7 @@ func (h heldPricer) retainedLimits(p *Verdict) (limits limitState) {
 	hasHadAmount := p.Use.Applied+p.Use.Gift <= max(p.Held.Remaining, p.Held.Peak.Total)
 
 	for i, take := range p.Usages {
-		if countsUse := take.Measure == shard.MeasureUses || Enrolls(take.Measure); countsUse && p.hasCountedUse() {
+		if countsUse := take.Measure == journal.MeasureUses || Enrolls(take.Measure); countsUse && p.hasCountedUse() {
 			continue
 		}
 
@@ -108,8 +109,8 @@ func (h heldPricer) retainedLimits(p *Verdict) (limits limitState) {
 
 // needsRoom reports whether a limit must have room for the change, which raises what it counts. The shop has
 // already charged for a written order, so its amount only counts.
-func (h heldPricer) needsRoom(p *Verdict, measure shard.Measure) bool {
-	if measure != shard.MeasureOrder {
+func (h heldPricer) needsRoom(p *Verdict, measure journal.Measure) bool {
+	if measure != journal.MeasureOrder {
 		return !p.takesNoMore()
 	}
 

@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/sys/metermap"
 	"github.com/scrip-engine/scrip/shard"
@@ -41,10 +42,10 @@ func (u *limiter) count(p *Verdict, takes []shard.Take) {
 const CountOnly = money.AmountMax
 
 // budgetLeft returns the most that the code's limits let it discount.
-func (p *Verdict) budgetLeft() int64 { return p.left(shard.MeasureDiscount) }
+func (p *Verdict) budgetLeft() int64 { return p.left(journal.MeasureDiscount) }
 
 // left returns what the code's tightest limit of a measure has room for.
-func (p *Verdict) left(measure shard.Measure) int64 {
+func (p *Verdict) left(measure journal.Measure) int64 {
 	left := int64(money.AmountMax)
 
 	for i, usage := range p.Usages {
@@ -59,7 +60,9 @@ func (p *Verdict) left(measure shard.Measure) int64 {
 // escapesBudget reports whether a discount's budget could not count it, because its cost depends on an
 // order that the request lacks.
 func escapesBudget(cart *Cart, p *Verdict) bool {
-	isBudget := func(usage shard.Take) bool { return usage.Measure == shard.MeasureDiscount && usage.Limit != CountOnly }
+	isBudget := func(usage shard.Take) bool {
+		return usage.Measure == journal.MeasureDiscount && usage.Limit != CountOnly
+	}
 
 	return !cart.HasOrder && p.Discount != nil && p.Use.Applied == 0 && slices.ContainsFunc(p.Usages, isBudget)
 }
@@ -72,7 +75,7 @@ func escapesBudget(cart *Cart, p *Verdict) bool {
 // feed a rule.
 func (p *Verdict) countsOrder(enforcedOnly bool) bool {
 	for i := range p.Usages {
-		if p.Usages[i].Measure == shard.MeasureOrder && (!enforcedOnly || p.Limits[i].Most != CountOnly) {
+		if p.Usages[i].Measure == journal.MeasureOrder && (!enforcedOnly || p.Limits[i].Most != CountOnly) {
 			return true
 		}
 	}
@@ -127,15 +130,17 @@ func AssumeMinCost(cart *Cart, p *Verdict, use *shard.Part) {
 func countOrderOnce(p *Verdict, applied []*Verdict) {
 	for i := range p.Usages {
 		t := &p.Usages[i]
-		t.Again = (t.Measure == shard.MeasureOrder || t.Measure == shard.MeasureCustomers) &&
+		t.Again = (t.Measure == journal.MeasureOrder || t.Measure == journal.MeasureCustomers) &&
 			slices.ContainsFunc(applied, func(before *Verdict) bool { return t.IsAmong(before.Usages) })
 	}
 }
 
 // Enrolls reports whether only a customer's first redemption changes a counter of m.
-func Enrolls(m shard.Measure) bool { return m == shard.MeasureCustomers || m == shard.MeasureDuration }
+func Enrolls(m journal.Measure) bool {
+	return m == journal.MeasureCustomers || m == journal.MeasureDuration
+}
 
-func IsDurationLimit(t shard.Take) bool { return t.Measure == shard.MeasureDuration }
+func IsDurationLimit(t shard.Take) bool { return t.Measure == journal.MeasureDuration }
 
 // IsRenewal reports whether the customer's months have begun.
 func (p *Offer) IsRenewal() bool {
@@ -151,7 +156,7 @@ func (p *Offer) IsRenewal() bool {
 // durationEnded reports whether the customer's months are over.
 func durationEnded(p *Verdict) bool {
 	for i, t := range p.Usages {
-		if first := p.Counters[i].Used; t.Measure == shard.MeasureDuration && first != 0 && p.Facts.Now >= first+t.Limit {
+		if first := p.Counters[i].Used; t.Measure == journal.MeasureDuration && first != 0 && p.Facts.Now >= first+t.Limit {
 			return true
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -22,7 +23,7 @@ type UnitGrant struct {
 	Blocked bool // partial, and other sessions have reserved some of the missing units
 }
 
-func IsUnitLimit(t shard.Take) bool { return t.Measure == shard.MeasureUnits }
+func IsUnitLimit(t shard.Take) bool { return t.Measure == journal.MeasureUnits }
 
 // unitsLeft returns the units that the code may discount, with and without other sessions' reservations.
 func (u *limiter) unitsLeft(p *Verdict) (free, unused int64) {

@@ -52,7 +52,7 @@ func applyLoyaltyCard(cart *Cart, p *Verdict) coupon.Outcome {
 }
 
 // A COIN reward converts points to a discount, and one record stores both amounts
-// (shard.Record.PaysWithPoints). Returns and order changes refund points at the ratio of the two.
+// (journal.Record.PaysWithPoints). Returns and order changes refund points at the ratio of the two.
 
 // PaysWithPoints reports whether the reward has an exchange rate, or had one before an order change.
 func (p *Offer) PaysWithPoints() bool {

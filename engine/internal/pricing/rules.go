@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -256,11 +257,11 @@ func ruleCapacity(cart *Cart, p *Verdict, rule *Rule) (room []discount.RuleRoom)
 			room = append(room, discount.RuleRoom{Nobody: cart.in.Customer == (coupon.ID{})})
 			continue
 		}
-		if p.Use.Foreign && p.Usages[at].Measure == shard.MeasureDiscount {
+		if p.Use.Foreign && p.Usages[at].Measure == journal.MeasureDiscount {
 			room = append(room, discount.RuleRoom{Unpriced: coupon.CurrencyMismatch})
 			continue
 		}
-		if p.Usages[at].Measure == shard.MeasureOrder && cart.checkPriced() != coupon.OK {
+		if p.Usages[at].Measure == journal.MeasureOrder && cart.checkPriced() != coupon.OK {
 			room = append(room, discount.RuleRoom{Unpriced: cart.checkPriced()})
 			continue
 		}

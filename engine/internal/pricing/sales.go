@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -143,7 +143,7 @@ func (r *Result) SalePrices() []wire.Price {
 		}
 	}
 
-	covers := func(sale int, price int64) bool { return price <= eligible[sale].left(shard.MeasureOrder) }
+	covers := func(sale int, price int64) bool { return price <= eligible[sale].left(journal.MeasureOrder) }
 
 	return selection.SalePrices(&r.Cart.Stack, offers, covers, &r.memory.work)
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -83,7 +84,7 @@ func accountsOf(r *Result) (all []*account) {
 }
 
 // accountOf returns the account of a redemption, or nil.
-func accountOf(all []*account, rec *shard.Record) (found *account) {
+func accountOf(all []*account, rec *journal.Record) (found *account) {
 	for _, a := range all {
 		switch own := cmp.Or(a.retained, a.picked).Held; {
 		case own.IsOf(rec.ID.Slot, rec.Ordinal):

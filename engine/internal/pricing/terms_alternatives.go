@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -115,7 +116,7 @@ func (t termsRecorder) recordAlternative(r *saleterms.Record, p *Verdict) {
 	}
 
 	if slices.ContainsFunc(p.Usages, IsUnitLimit) {
-		ref.Units = p.left(shard.MeasureUnits)
+		ref.Units = p.left(journal.MeasureUnits)
 	}
 
 	r.Offers = append(r.Offers, ref)

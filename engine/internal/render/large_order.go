@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,8 +20,8 @@ type largeOrder struct {
 }
 
 // OrderOfEntry is OrderFor, except that it omits the lines for the children of a large parent.
-func (svc *Service) OrderOfEntry(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []byte, error) {
-	if rec.Flags&shard.RecordChild == 0 {
+func (svc *Service) OrderOfEntry(g *core.ShardGroup, rec *journal.Record) (*wire.OrderCalculated, []byte, error) {
+	if rec.Flags&journal.RecordChild == 0 {
 		return OrderFor(nil, g, rec)
 	}
 
@@ -30,7 +30,7 @@ func (svc *Service) OrderOfEntry(g *core.ShardGroup, rec *shard.Record) (*wire.O
 		return nil, nil, err
 	}
 
-	children := shard.Children(nil, parent)
+	children := journal.Children(nil, parent)
 	if len(children) <= coupon.RedeemablesMax {
 		return orderAfterChild(nil, g, parent, rec.ID)
 	}
@@ -50,7 +50,7 @@ func (svc *Service) OrderOfEntry(g *core.ShardGroup, rec *shard.Record) (*wire.O
 }
 
 // stepsOfLargeOrder caches the last result, because siblings are rendered one after another.
-func (svc *Service) stepsOfLargeOrder(g *core.ShardGroup, parent *shard.Record) (OrderSteps, error) {
+func (svc *Service) stepsOfLargeOrder(g *core.ShardGroup, parent *journal.Record) (OrderSteps, error) {
 	if last := svc.lastLargeOrder.Load(); last != nil && last.parent == parent.ID {
 		return last.steps, nil
 	}

@@ -8,13 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // RewardCampaign returns the ID of the reward's campaign at the time of the redemption, or "".
-func (svc *Service) RewardCampaign(v catalog.View, red *shard.Record) string {
-	if b := shard.DetailOf(red.Details, shard.TagReward); len(b) == 8 {
+func (svc *Service) RewardCampaign(v catalog.View, red *journal.Record) string {
+	if b := journal.DetailOf(red.Details, journal.TagReward); len(b) == 8 {
 		if c := v.Campaign(binary.LittleEndian.Uint32(b[4:])); c != nil {
 			return c.ID
 		}
@@ -28,8 +29,8 @@ func (svc *Service) RewardCampaign(v catalog.View, red *shard.Record) string {
 }
 
 // RewardFor returns a redemption's reward, or nil if it was deleted.
-func RewardFor(v catalog.View, red *shard.Record) (assignment, reward *catalog.Document) {
-	b := shard.DetailOf(red.Details, shard.TagReward)
+func RewardFor(v catalog.View, red *journal.Record) (assignment, reward *catalog.Document) {
+	b := journal.DetailOf(red.Details, journal.TagReward)
 	if len(b) < 4 {
 		return nil, nil
 	}
@@ -40,7 +41,7 @@ func RewardFor(v catalog.View, red *shard.Record) (assignment, reward *catalog.D
 }
 
 // RewardOf renders a redemption's reward, with its code if issued.
-func (svc *Service) RewardOf(v catalog.View, red *shard.Record) *wire.Raw {
+func (svc *Service) RewardOf(v catalog.View, red *journal.Record) *wire.Raw {
 	assignment, reward := RewardFor(v, red)
 	if reward == nil {
 		return nil
@@ -74,13 +75,13 @@ func (svc *Service) PublicationSource(g *core.ShardGroup, p *catalog.Project, ca
 }
 
 // RewardCodes returns the codes issued for a redemption.
-func (svc *Service) RewardCodes(project uint32, campaign, redemption string) []shard.CodePlace {
+func (svc *Service) RewardCodes(project uint32, campaign, redemption string) []journal.CodePlace {
 	p := svc.core.Catalog.View().Project(project)
 	for _, g := range svc.core.Shards { // names are per shard
-		var rec shard.Record
+		var rec journal.Record
 		if id, ok := g.State.PublicationNamed(svc.PublicationSource(g, p, campaign, redemption)); ok {
 			if ok, err := domain.Event(g, id, &rec); ok && err == nil {
-				return shard.Published(nil, &rec)
+				return journal.Published(nil, &rec)
 			}
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +29,7 @@ func (m *OrderMemory) Reset() bool {
 }
 
 // ReadLines decodes the lines of a record from domain.Record.
-func (m *OrderMemory) ReadLines(rec *shard.Record) (*Lines, error) {
+func (m *OrderMemory) ReadLines(rec *journal.Record) (*Lines, error) {
 	if m == nil || len(m.decoded) > 0 {
 		m = new(OrderMemory)
 	}

@@ -6,7 +6,7 @@ import "encoding/binary"
 // which needs format 7, take two.
 const narrowPlacesMax = 256
 
-// EncodePlaces appends the value of shard.TagPlaces for the indexes of the children in response order.
+// EncodePlaces appends the value of journal.TagPlaces for the indexes of the children in response order.
 func EncodePlaces(places []byte, order []uint16) []byte {
 	for _, child := range order {
 		if len(order) <= narrowPlacesMax {

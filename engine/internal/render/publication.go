@@ -3,15 +3,17 @@ package render
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // EventPublished adds a publication's codes to its event.
-func (svc *Service) EventPublished(rec *shard.Record, d *wire.EventData) error {
+func (svc *Service) EventPublished(rec *journal.Record, d *wire.EventData) error {
 	d.PublicationID = svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID)
-	for _, place := range shard.Published(nil, rec) {
+	for _, place := range journal.Published(nil, rec) {
 		single := *rec
 		single.ID.Slot, single.Ordinal = place.Slot, place.Ordinal
 		id, code, err := svc.VoucherOf(svc.core.ShardOf(place.Slot), &single)
@@ -30,7 +32,7 @@ func (svc *Service) EventPublished(rec *shard.Record, d *wire.EventData) error {
 
 // CountPublications sets a code's publication count. If the views are unavailable, it omits the
 // summary instead of reporting zero.
-func (svc *Service) CountPublications(code *shard.CodeView, out *wire.Voucher) {
+func (svc *Service) CountPublications(code *tables.CodeView, out *wire.Voucher) {
 	page, err := svc.domain.Views.List(views.ListQuery{Kind: views.Publications, Project: code.Project,
 		Code: &views.Place{Slot: code.Slot, Ordinal: code.Ordinal}, Limit: 1})
 	if err != nil {
@@ -42,7 +44,7 @@ func (svc *Service) CountPublications(code *shard.CodeView, out *wire.Voucher) {
 
 // VoucherOf returns the ID and text of rec's code. A purged code has only an ID, as does one that
 // returns an error.
-func (svc *Service) VoucherOf(g *core.ShardGroup, rec *shard.Record) (id, code string, err error) {
+func (svc *Service) VoucherOf(g *core.ShardGroup, rec *journal.Record) (id, code string, err error) {
 	var l shard.Look
 	err = g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
 

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,13 +20,13 @@ import (
 // result.
 
 // Redemption renders the redemption of a record.
-func (svc *Service) Redemption(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Redemption, error) {
+func (svc *Service) Redemption(c *core.Call, g *core.ShardGroup, rec *journal.Record) (*wire.Redemption, error) {
 	out := new(wire.Redemption)
 	return out, svc.RedemptionInto(out, c, g, rec, new(shard.Look))
 }
 
 // RedemptionInto renders into out. look is scratch space.
-func (svc *Service) RedemptionInto(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, look *shard.Look) error {
+func (svc *Service) RedemptionInto(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *journal.Record, look *shard.Look) error {
 	order, details, err := svc.OrderOfEntry(g, rec)
 	if err != nil {
 		return core.AsWire(c, err)
@@ -34,12 +35,12 @@ func (svc *Service) RedemptionInto(out *wire.Redemption, c *core.Call, g *core.S
 }
 
 // Full renders a redemption from its record, request details and order.
-func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, details []byte, order *wire.OrderCalculated, look *shard.Look) error {
+func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *journal.Record, details []byte, order *wire.OrderCalculated, look *shard.Look) error {
 	v := svc.core.Catalog.View()
 	*out = wire.Redemption{
 		ID: svc.IDAndOrder(b, rec, order), Object: "redemption", Date: wire.Time(domain.HappenedAt(rec)), Past: rec.IsPast(),
-		TrackingID: wire.Nullable(b.String(shard.DetailOf(details, shard.TagTracking))),
-		Metadata:   b.metadata(shard.DetailOf(details, shard.TagMetadata)),
+		TrackingID: wire.Nullable(b.String(journal.DetailOf(details, journal.TagTracking))),
+		Metadata:   b.metadata(journal.DetailOf(details, journal.TagMetadata)),
 		Parent:     wire.Nullable(b.repeatedID(svc, roleParent, rec.Ref)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: svc.Channel(c, v, rec.Actor),
@@ -57,7 +58,7 @@ func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.
 			order.CustomerID = out.CustomerID
 		}
 	}
-	if rec.Kind == shard.KindOrder {
+	if rec.Kind == journal.KindOrder {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.ID
 		return nil
 	}
@@ -73,14 +74,14 @@ func (svc *Service) Full(b *Buffer, out *wire.Redemption, c *core.Call, g *core.
 	if out.Voucher != nil {
 		out.RelatedObjectID = out.Voucher.ID
 	}
-	if out.LoyaltyCard != nil && shard.HasField(rec.Details, shard.TagReward) {
+	if out.LoyaltyCard != nil && journal.HasField(rec.Details, journal.TagReward) {
 		out.Reward = svc.RewardOf(v, rec)
 	}
 	return nil
 }
 
 // IDAndOrder returns the public ID of a redemption, and sets its order's unless the caller gave one.
-func (svc *Service) IDAndOrder(b *Buffer, rec *shard.Record, order *wire.OrderCalculated) string {
+func (svc *Service) IDAndOrder(b *Buffer, rec *journal.Record, order *wire.OrderCalculated) string {
 	if order != nil && order.ID == "" && rec.ID.Seq != 0 {
 		order.ID = b.repeatedID(svc, roleOrder, rec.OrderID())
 	}
@@ -89,29 +90,29 @@ func (svc *Service) IDAndOrder(b *Buffer, rec *shard.Record, order *wire.OrderCa
 
 // FillAmount sets the amount charged to a card. A discount has none, because it appears in the
 // order and receipts would print it.
-func FillAmount(out *wire.Redemption, rec *shard.Record) {
-	if rec.Flags&shard.RecordIsGift != 0 {
+func FillAmount(out *wire.Redemption, rec *journal.Record) {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		out.Amount = wire.Some(rec.Gift)
 		out.Gift, out.LoyaltyCard = domain.Credits(rec)
 	}
 }
 
 // RollbackStatus adds the effect of later rollbacks.
-func (svc *Service) RollbackStatus(g *core.ShardGroup, rec *shard.Record, out *wire.Redemption) error {
+func (svc *Service) RollbackStatus(g *core.ShardGroup, rec *journal.Record, out *wire.Redemption) error {
 	if rec.ID.Seq == 0 {
 		return nil // a dry run
 	}
-	var back shard.Record
-	if ok, err := domain.StoredReversal(g, shard.KindRollback, rec, &back); !ok {
+	var back journal.Record
+	if ok, err := domain.StoredReversal(g, journal.KindRollback, rec, &back); !ok {
 		return err
 	}
 	refunded := back.Applied
-	if back.Flags&shard.RecordEnd != 0 {
+	if back.Flags&journal.RecordEnd != 0 {
 		out.Status = wire.StatusRolledBack
 	} else if rec.IsDiscount() {
 		out.ReturnedDiscount, refunded = back.Applied, rec.CreditsFor(back.Applied)
 	}
-	if rec.Flags&shard.RecordIsGift != 0 {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		out.RolledBackAmount = wire.Some(refunded)
 	}
 	if by, ok := back.Replaced(); ok { // totals should count the replacement instead
@@ -157,9 +158,9 @@ func (svc *Service) renderCustomer(b *Buffer, project uint32, id coupon.ID) *wir
 }
 
 // OrderOf renders a redemption's order, or nil if it has none.
-func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) { return renderOrder(nil, rec) }
+func OrderOf(rec *journal.Record) (*wire.OrderCalculated, error) { return renderOrder(nil, rec) }
 
-func renderOrder(b *Buffer, rec *shard.Record) (*wire.OrderCalculated, error) {
+func renderOrder(b *Buffer, rec *journal.Record) (*wire.OrderCalculated, error) {
 	items, err := b.orderLines(rec)
 	if err != nil {
 		return nil, err
@@ -169,7 +170,7 @@ func renderOrder(b *Buffer, rec *shard.Record) (*wire.OrderCalculated, error) {
 }
 
 // renderOrderWith is renderOrder for a record whose lines are already decoded.
-func renderOrderWith(b *Buffer, rec *shard.Record, items []wire.OrderItem) *wire.OrderCalculated {
+func renderOrderWith(b *Buffer, rec *journal.Record, items []wire.OrderItem) *wire.OrderCalculated {
 	head, has := OrderHead(b, rec)
 	if !has {
 		return nil
@@ -187,7 +188,7 @@ func renderOrderWith(b *Buffer, rec *shard.Record, items []wire.OrderItem) *wire
 	for i := range items {
 		FillItem(&out.Items[i], &items[i], &res.Lines[i])
 	}
-	if rec.Flags&shard.RecordIsGift != 0 {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		out.AppliedPaymentAmount = OptionalPayment(out.TotalAppliedDiscountAmount)
 		for i := range out.Items {
 			out.Items[i].AppliedPaymentAmount = OptionalPayment(out.Items[i].TotalAppliedDiscountAmount.Value)
@@ -197,19 +198,19 @@ func renderOrderWith(b *Buffer, rec *shard.Record, items []wire.OrderItem) *wire
 }
 
 // OrderHead renders an order without amounts and lines. It returns false if rec has none.
-func OrderHead(b *Buffer, rec *shard.Record) (wire.OrderCalculated, bool) {
-	status := shard.DetailOf(rec.Details, shard.TagOrderStatus)
+func OrderHead(b *Buffer, rec *journal.Record) (wire.OrderCalculated, bool) {
+	status := journal.DetailOf(rec.Details, journal.TagOrderStatus)
 	return wire.OrderCalculated{
-		ID:       b.String(shard.DetailOf(rec.Details, shard.TagOrderID)),
-		SourceID: b.String(shard.DetailOf(rec.Details, shard.TagOrderSource)), Status: b.String(status),
+		ID:       b.String(journal.DetailOf(rec.Details, journal.TagOrderID)),
+		SourceID: b.String(journal.DetailOf(rec.Details, journal.TagOrderSource)), Status: b.String(status),
 		Currency: domain.RecordCurrency(rec),
-		Metadata: b.metadata(shard.DetailOf(rec.Details, shard.TagOrderMetadata)),
+		Metadata: b.metadata(journal.DetailOf(rec.Details, journal.TagOrderMetadata)),
 		Past:     rec.IsPast(), Object: "order",
 	}, status != nil
 }
 
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
-func GiftLines(rec *shard.Record, items []wire.OrderItem, res *discount.Result) {
+func GiftLines(rec *journal.Record, items []wire.OrderItem, res *discount.Result) {
 	o := discount.Order{Amount: rec.Order, HasAmount: true, Coin: money.Currency(rec.Currency).Coin()}
 	o.Items = slices.Grow(o.Items, len(items))
 	for i := range items {
@@ -219,7 +220,7 @@ func GiftLines(rec *shard.Record, items []wire.OrderItem, res *discount.Result) 
 }
 
 // DiscountLines restores per-line discounts from rec.
-func DiscountLines(rec *shard.Record, items []wire.OrderItem, res *discount.Result) {
+func DiscountLines(rec *journal.Record, items []wire.OrderItem, res *discount.Result) {
 	*res = discount.Result{Lines: slices.Grow(res.Lines[:0], len(items)), HasOrder: true, Amount: rec.Order, InitialAmount: rec.Order,
 		DiscountAmount: rec.Discount, TotalDiscountAmount: rec.Applied,
 		ItemsDiscountAmount:   rec.Applied - rec.Discount,

@@ -9,7 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,10 +26,10 @@ type Buffer struct {
 	Tiers   []LoadedTier
 
 	encoded  []byte
-	record   shard.Record // aliases encoded
-	customer shard.CustomerView
+	record   journal.Record // aliases encoded
+	customer tables.CustomerView
 	result   discount.Result
-	children slab[shard.Record]
+	children slab[journal.Record]
 	cart     slab[discount.Item]
 
 	// A sale repeats its code, and the children of a redemption repeat the others.
@@ -140,9 +141,9 @@ func (b *Buffer) newAdjustments(n int) []wire.Adjustment {
 }
 
 // newChildren returns n empty records.
-func (b *Buffer) newChildren(n int) []shard.Record {
+func (b *Buffer) newChildren(n int) []journal.Record {
 	if b == nil {
-		return make([]shard.Record, n)
+		return make([]journal.Record, n)
 	}
 
 	return b.children.make(n)
@@ -181,9 +182,9 @@ func (b *Buffer) newVoucherLists() *voucherLists {
 }
 
 // newCustomer also returns scratch space for reading the customer.
-func (b *Buffer) newCustomer() (*wire.SimpleCustomer, *shard.CustomerView) {
+func (b *Buffer) newCustomer() (*wire.SimpleCustomer, *tables.CustomerView) {
 	if b == nil {
-		return new(wire.SimpleCustomer), new(shard.CustomerView)
+		return new(wire.SimpleCustomer), new(tables.CustomerView)
 	}
 	return &b.customers.make(1)[0], &b.customer
 }
@@ -282,7 +283,7 @@ func (b *Buffer) showDiscount(d *discount.Discount) *wire.Discount {
 }
 
 // orderLines returns the order lines of the record being rendered.
-func (b *Buffer) orderLines(rec *shard.Record) ([]wire.OrderItem, error) {
+func (b *Buffer) orderLines(rec *journal.Record) ([]wire.OrderItem, error) {
 	if b != nil && b.Lines != nil {
 		return b.Lines, nil
 	}
@@ -290,14 +291,14 @@ func (b *Buffer) orderLines(rec *shard.Record) ([]wire.OrderItem, error) {
 }
 
 // ReadRecord is Record without allocation for a record that is still in memory.
-func (b *Buffer) ReadRecord(g *core.ShardGroup, seq uint64) (rec *shard.Record, found bool, err error) {
+func (b *Buffer) ReadRecord(g *core.ShardGroup, seq uint64) (rec *journal.Record, found bool, err error) {
 	b.encoded = g.State.AppendEncoded(b.encoded[:0], seq)
 	if len(b.encoded) == 0 {
-		rec = new(shard.Record)
+		rec = new(journal.Record)
 		found, err = domain.Record(g, seq, rec)
 		return rec, found, err
 	}
-	if err := shard.DecodeRecord(b.encoded, &b.record); err != nil {
+	if err := journal.DecodeRecord(b.encoded, &b.record); err != nil {
 		return nil, false, err
 	}
 	if err := domain.Complete(g, &b.record); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -119,12 +120,12 @@ type LoadedTier struct {
 
 // AppendTierName appends the field that TierName reads.
 func AppendTierName(details []byte, name string) []byte {
-	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, name...))
+	return journal.AppendDetail(details, journal.TagTier, append([]byte{1}, name...))
 }
 
 // TierName returns the name with which a tier was redeemed, or "" if the record has none.
-func TierName(b *Buffer, rec *shard.Record) string {
-	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
+func TierName(b *Buffer, rec *journal.Record) string {
+	if named := journal.DetailOf(rec.Details, journal.TagTier); len(named) > 1 {
 		return b.String(named[1:])
 	}
 
@@ -132,7 +133,7 @@ func TierName(b *Buffer, rec *shard.Record) string {
 }
 
 // TierAsOf renders rec's tier as far as it is known, or nil for a voucher.
-func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *journal.Record) *wire.PromotionTier {
 	out := svc.tierOfRecord(b, v, g, rec)
 	if out == nil {
 		return nil
@@ -140,7 +141,7 @@ func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec 
 
 	out.Name = cmp.Or(TierName(b, rec), out.Name)
 
-	if rec.Kind == shard.KindRedeem {
+	if rec.Kind == journal.KindRedeem {
 		out.Summary = &wire.PromotionSummary{Redemptions: wire.PromotionRedemptions{Total: rec.Uses}}
 	}
 
@@ -148,7 +149,7 @@ func (svc *Service) TierAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec 
 }
 
 // tierOfRecord renders the current state of rec's tier, or nil for a voucher.
-func (svc *Service) tierOfRecord(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+func (svc *Service) tierOfRecord(b *Buffer, v catalog.View, g *core.ShardGroup, rec *journal.Record) *wire.PromotionTier {
 	for i := 0; b != nil && i < len(b.Tiers); i++ {
 		if tier := &b.Tiers[i]; tier.Slot == rec.ID.Slot && tier.Ordinal == rec.Ordinal {
 			return svc.describeTier(b, v, tier)

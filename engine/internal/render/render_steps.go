@@ -6,8 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/indexset"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,9 +25,9 @@ type OrderSteps struct {
 	amount int64 // of Order, once RenderAmountsAfter has summed its lines
 }
 
-func PaymentsOf(redemptions []shard.Record) (pays indexset.Set) {
+func PaymentsOf(redemptions []journal.Record) (pays indexset.Set) {
 	for i := range redemptions {
-		if redemptions[i].Flags&shard.RecordIsGift != 0 {
+		if redemptions[i].Flags&journal.RecordIsGift != 0 {
 			pays.Add(i)
 		}
 	}
@@ -143,7 +143,7 @@ func (s *OrderSteps) RenderDiscounts(out *wire.OrderCalculated, res *discount.Re
 }
 
 // ReadSteps decodes an order from its parent and child records.
-func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (OrderSteps, error) {
+func ReadSteps(b *Buffer, parent *journal.Record, children []journal.Record) (OrderSteps, error) {
 	items, err := b.orderLines(parent)
 	if err != nil {
 		return OrderSteps{}, err
@@ -153,7 +153,7 @@ func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (OrderS
 }
 
 // readStepsWith is ReadSteps for a record whose lines are already decoded.
-func readStepsWith(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem) (s OrderSteps, err error) {
+func readStepsWith(b *Buffer, parent *journal.Record, children []journal.Record, items []wire.OrderItem) (s OrderSteps, err error) {
 	steps, err := b.stepsOf(children)
 	if err != nil {
 		return s, err
@@ -166,7 +166,7 @@ func readStepsWith(b *Buffer, parent *shard.Record, children []shard.Record, ite
 }
 
 // orderWithSteps leaves Order.Items to the caller.
-func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, items []wire.OrderItem, steps []discount.Step) OrderSteps {
+func orderWithSteps(b *Buffer, parent *journal.Record, children []journal.Record, items []wire.OrderItem, steps []discount.Step) OrderSteps {
 	s := OrderSteps{buffer: b, Items: items, Steps: steps}
 	s.Head, s.HasOrder = OrderHead(b, parent)
 	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
@@ -175,7 +175,7 @@ func orderWithSteps(b *Buffer, parent *shard.Record, children []shard.Record, it
 }
 
 // stepsOf returns the steps of the records being rendered.
-func (b *Buffer) stepsOf(children []shard.Record) (steps []discount.Step, err error) {
+func (b *Buffer) stepsOf(children []journal.Record) (steps []discount.Step, err error) {
 	if b != nil && b.Steps != nil && len(b.Steps) == len(children) {
 		return b.Steps, nil
 	}
@@ -183,13 +183,13 @@ func (b *Buffer) stepsOf(children []shard.Record) (steps []discount.Step, err er
 	return decodeSteps(children)
 }
 
-func decodeSteps(children []shard.Record) (steps []discount.Step, err error) {
+func decodeSteps(children []journal.Record) (steps []discount.Step, err error) {
 	steps = make([]discount.Step, len(children))
 
 	for i := range children {
 		details := children[i].Details
 
-		steps[i], err = discount.DecodeAllocatedStep(shard.DetailOf(details, shard.TagStep), shard.DetailOf(details, shard.TagAllocation))
+		steps[i], err = discount.DecodeAllocatedStep(journal.DetailOf(details, journal.TagStep), journal.DetailOf(details, journal.TagAllocation))
 		if err != nil {
 			return nil, err
 		}
@@ -199,8 +199,8 @@ func decodeSteps(children []shard.Record) (steps []discount.Step, err error) {
 }
 
 // PriorDeduction decodes the value stored by withPriorDeduction.
-func PriorDeduction(rec *shard.Record) int64 {
-	taken, n := binary.Uvarint(shard.DetailOf(rec.Details, shard.TagTakenBefore))
+func PriorDeduction(rec *journal.Record) int64 {
+	taken, n := binary.Uvarint(journal.DetailOf(rec.Details, journal.TagTakenBefore))
 	if n <= 0 {
 		return 0
 	}

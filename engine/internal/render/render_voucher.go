@@ -7,15 +7,17 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // VoucherAsOf renders rec's voucher with its counters, discount and limits as of rec, so that a
 // retry matches the first response. Metadata, dates, category, info and owner are current, since
 // records do not store them. l is scratch space.
-func (svc *Service) VoucherAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) (*wire.Voucher, error) {
+func (svc *Service) VoucherAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, rec *journal.Record, l *shard.Look) (*wire.Voucher, error) {
 	err := g.State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, l)
 	if !l.View.Found {
 		return nil, err
@@ -23,10 +25,10 @@ func (svc *Service) VoucherAsOf(b *Buffer, v catalog.View, g *core.ShardGroup, r
 	l.View.Used = rec.Uses
 	l.View.Balance, l.View.Debt = domain.NetBalance(rec)
 	switch {
-	case rec.Kind == shard.KindRedeem:
+	case rec.Kind == journal.KindRedeem:
 		l.View.Disabled = false // it was enabled then; a later deletion is still shown
-	case rec.Flags&shard.RecordShown != 0:
-		l.View.Disabled, l.View.Deleted = rec.Flags&shard.RecordOff != 0, rec.Flags&shard.RecordGone != 0
+	case rec.Flags&journal.RecordShown != 0:
+		l.View.Disabled, l.View.Deleted = rec.Flags&journal.RecordOff != 0, rec.Flags&journal.RecordGone != 0
 	}
 	rewindTerms(v.Campaign(l.View.Campaign), rec, &l.View)
 	out := svc.renderVoucher(b, v, &l.View)
@@ -62,11 +64,11 @@ func withoutSums(out *wire.Voucher) {
 }
 
 // Voucher renders a code. The result does not alias it.
-func (svc *Service) Voucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
+func (svc *Service) Voucher(v catalog.View, code *tables.CodeView) *wire.Voucher {
 	return svc.renderVoucher(nil, v, code)
 }
 
-func (svc *Service) renderVoucher(b *Buffer, v catalog.View, code *shard.CodeView) *wire.Voucher {
+func (svc *Service) renderVoucher(b *Buffer, v catalog.View, code *tables.CodeView) *wire.Voucher {
 	id := b.repeatedID(svc, roleVoucher, svc.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal))
 	lists := b.newVoucherLists()
 	lists.assignments = *wire.NoAssignments()
@@ -87,7 +89,7 @@ func (svc *Service) renderVoucher(b *Buffer, v catalog.View, code *shard.CodeVie
 		}
 	}
 	c := v.Campaign(code.Campaign)
-	out.HolderOnly = code.Mask&shard.SpecHolderOnly != 0 || c != nil && c.Voucher.HolderOnly
+	out.HolderOnly = code.Mask&tables.SpecHolderOnly != 0 || c != nil && c.Voucher.HolderOnly
 	out.StartDate, out.ExpirationDate = ownDates(code, c)
 	if c != nil {
 		out.Campaign, out.CampaignID, out.UpdatedAt = c.Name, c.ID, max(out.UpdatedAt, wire.Time(c.Terms))
@@ -115,24 +117,24 @@ func (svc *Service) renderVoucher(b *Buffer, v catalog.View, code *shard.CodeVie
 }
 
 // ownDates returns the code's dates, or else its campaign's.
-func ownDates(code *shard.CodeView, c *catalog.Campaign) (start, end wire.Time) {
-	if code.Mask&shard.SpecFrom != 0 {
+func ownDates(code *tables.CodeView, c *catalog.Campaign) (start, end wire.Time) {
+	if code.Mask&tables.SpecFrom != 0 {
 		start = wire.Time(code.From)
 	} else if c != nil {
 		start = wire.Time(c.Start)
 	}
-	if code.Mask&shard.SpecUntil != 0 {
+	if code.Mask&tables.SpecUntil != 0 {
 		end = wire.Time(code.Until)
-	} else if inherited := domain.CampaignEndOf(code, c); inherited != shard.AlwaysUntil {
+	} else if inherited := domain.CampaignEndOf(code, c); inherited != tables.AlwaysUntil {
 		end = wire.Time(inherited)
 	}
 	return start, end
 }
 
-func redemptionSummary(url string, code *shard.CodeView) wire.RedemptionSummary {
+func redemptionSummary(url string, code *tables.CodeView) wire.RedemptionSummary {
 	out := wire.RedemptionSummary{Object: "list", RedeemedQuantity: code.Used, LockedQuantity: wire.Some(code.Reserved),
 		URL: url, Quantity: wire.Cleared[int64]()}
-	if code.Limit != shard.Unlimited {
+	if code.Limit != tables.Unlimited {
 		out.Quantity = wire.Some(code.Limit)
 	}
 	if code.PerCustomer > 0 {
@@ -141,7 +143,7 @@ func redemptionSummary(url string, code *shard.CodeView) wire.RedemptionSummary 
 	return out
 }
 
-func giftOf(code *shard.CodeView, c *catalog.Campaign) *wire.Gift {
+func giftOf(code *tables.CodeView, c *catalog.Campaign) *wire.Gift {
 	issued := max(code.Issued, 0) // negative after debiting the refund of an imported payment
 	out := &wire.Gift{
 		Amount: wire.Some(issued), Balance: wire.Some(code.Balance), Debt: code.Debt,
@@ -164,7 +166,7 @@ func (svc *Service) TermsOf(v catalog.View, p *catalog.Project, issued []byte) *
 }
 
 // renderOwnTerms renders a code's validation rule and its own or inherited schedule.
-func (svc *Service) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.CodeView, campaign *catalog.Campaign) {
+func (svc *Service) renderOwnTerms(v catalog.View, out *wire.Voucher, code *tables.CodeView, campaign *catalog.Campaign) {
 	if campaign != nil {
 		out.Schedule = domain.RenderSchedule(campaign.Schedule)
 	}
@@ -193,7 +195,7 @@ const usersShownMax = 100
 
 // PortableUsage adds a code's owner and users by portable identifiers, so that another server can import
 // it.
-func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maximum int) error {
+func (svc *Service) PortableUsage(out *wire.Voucher, code *tables.CodeView, maximum int) error {
 	if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
 		if person := svc.domain.PersonOf(code.Project, code.Holder); person != (wire.Person{}) {
 			out.Holder = &person
@@ -202,7 +204,7 @@ func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maxim
 	if code.PerCustomer == 0 || code.Used == 0 || code.Used > int64(maximum)*code.PerCustomer {
 		return nil
 	}
-	found, whole, err := svc.core.ShardOf(code.Slot).State.Users(shard.CodePlace{Slot: code.Slot, Ordinal: code.Ordinal}, code.Used, maximum)
+	found, whole, err := svc.core.ShardOf(code.Slot).State.Users(journal.CodePlace{Slot: code.Slot, Ordinal: code.Ordinal}, code.Used, maximum)
 	if !whole {
 		return err
 	}
@@ -217,7 +219,7 @@ func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maxim
 }
 
 // rewindTerms rewinds a code's discount and limits to the time of rec.
-func rewindTerms(c *catalog.Campaign, rec *shard.Record, code *shard.CodeView) {
+func rewindTerms(c *catalog.Campaign, rec *journal.Record, code *tables.CodeView) {
 	if rec.Seq == 0 { // a dry run uses the current terms
 		return
 	}
@@ -226,21 +228,21 @@ func rewindTerms(c *catalog.Campaign, rec *shard.Record, code *shard.CodeView) {
 	if !changed && !campaignChanged {
 		return
 	}
-	if code.Mask&shard.SpecLimit == 0 {
+	if code.Mask&tables.SpecLimit == 0 {
 		code.Limit = was.Quantity
 	}
-	if code.Mask&shard.SpecPerCustomer == 0 {
+	if code.Mask&tables.SpecPerCustomer == 0 {
 		code.PerCustomer = was.PerCustomer
 	}
-	if code.Mask&shard.SpecDiscount == 0 {
+	if code.Mask&tables.SpecDiscount == 0 {
 		code.Discount = was.Discount
 	}
 }
 
-func (svc *Service) renderLoyaltyCard(v catalog.View, code *shard.CodeView) *wire.LoyaltyCard {
+func (svc *Service) renderLoyaltyCard(v catalog.View, code *tables.CodeView) *wire.LoyaltyCard {
 	out := &wire.LoyaltyCard{Points: wire.Some(code.Issued), Balance: wire.Some(code.Balance), LockedBalance: wire.Some(code.ReservedBalance), Debt: code.Debt}
 	pending := int64(0)
-	if code.EachPending(func(p shard.Pending) { pending += p.Amount }); pending > 0 {
+	if code.EachPending(func(p tables.Pending) { pending += p.Amount }); pending > 0 {
 		out.PendingPoints = wire.Some(pending)
 	}
 	code.EachEnd(func(until, points int64) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,7 +26,7 @@ type Lines struct {
 }
 
 // WrittenLines is ReadLines for a caller that has the items, which take at most size bytes as JSON.
-func WrittenLines(rec *shard.Record, items []wire.OrderItem, size int) *Lines {
+func WrittenLines(rec *journal.Record, items []wire.OrderItem, size int) *Lines {
 	l := &Lines{Holder: rec.ID, Customer: rec.Customer, details: rec.Details, decrypted: rec.Decrypted}
 
 	if len(items) > 0 {
@@ -41,14 +41,14 @@ func WrittenLines(rec *shard.Record, items []wire.OrderItem, size int) *Lines {
 }
 
 // StoredItems is ReadLines for a caller that may modify the lines.
-func StoredItems(rec *shard.Record) ([]wire.OrderItem, error) {
+func StoredItems(rec *journal.Record) ([]wire.OrderItem, error) {
 	items, _, err := decodeLines(nil, rec)
 
 	return items, err
 }
 
-func decodeLines(buffer []wire.OrderItem, rec *shard.Record) (items []wire.OrderItem, size int, err error) {
-	stored := shard.CopyDetail(nil, rec.Details, shard.TagItems) // the details may be in a pooled buffer
+func decodeLines(buffer []wire.OrderItem, rec *journal.Record) (items []wire.OrderItem, size int, err error) {
+	stored := journal.CopyDetail(nil, rec.Details, journal.TagItems) // the details may be in a pooled buffer
 	if len(stored) == 0 {
 		if _, refers := rec.LinesOf(); refers {
 			return nil, 0, errUnresolvedLines
@@ -57,14 +57,14 @@ func decodeLines(buffer []wire.OrderItem, rec *shard.Record) (items []wire.Order
 		return nil, 0, nil
 	}
 
-	metadata := shard.DetailOf(rec.Decrypted, shard.TagItems)
+	metadata := journal.DetailOf(rec.Decrypted, journal.TagItems)
 	items, err = wire.DecodeRecordItems(buffer, stored, metadata)
 
 	return items, len(stored) + len(metadata), err
 }
 
 // AreStoredIn reports whether rec has the same lines, byte for byte. l may be nil.
-func (l *Lines) AreStoredIn(rec *shard.Record) bool {
+func (l *Lines) AreStoredIn(rec *journal.Record) bool {
 	return l != nil && len(l.Items) > 0 && haveEqualLines(l.details, rec.Details) && haveEqualLines(l.decrypted, rec.Decrypted)
 }
 
@@ -77,12 +77,12 @@ func haveEqualLines(a, b []byte) bool {
 }
 
 func packedLines(details []byte) (lines []byte, isPacked bool) {
-	shard.AnyField(details, func(tag shard.Tag, value []byte, packed bool) bool {
-		if tag == shard.TagItems {
+	journal.AnyField(details, func(tag journal.Tag, value []byte, packed bool) bool {
+		if tag == journal.TagItems {
 			lines, isPacked = value, packed
 		}
 
-		return tag == shard.TagItems
+		return tag == journal.TagItems
 	})
 
 	return lines, isPacked
@@ -95,7 +95,7 @@ func (l *Lines) Are(items []wire.OrderItem) bool {
 
 // Steps is ReadSteps for the parent record that has these lines. It decodes the children's steps
 // unless they are given.
-func (l *Lines) Steps(m *OrderMemory, parent *shard.Record, children []shard.Record, steps []discount.Step) (s OrderSteps, err error) {
+func (l *Lines) Steps(m *OrderMemory, parent *journal.Record, children []journal.Record, steps []discount.Step) (s OrderSteps, err error) {
 	if steps == nil || len(steps) != len(children) {
 		if steps, err = decodeSteps(children); err != nil {
 			return s, err
@@ -110,7 +110,7 @@ func (l *Lines) Steps(m *OrderMemory, parent *shard.Record, children []shard.Rec
 
 // Order is OrderFor for the parent or single redemption that has these lines.
 func (l *Lines) Order(s *StoredOrder) (*wire.OrderCalculated, error) {
-	if s.Parent.Kind != shard.KindOrder {
+	if s.Parent.Kind != journal.KindOrder {
 		return renderOrderWith(nil, s.Parent, l.Items), nil
 	}
 

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,8 +21,8 @@ var ErrSteps = errors.New("the steps of an order do not fit its record")
 // StoredOrder is a stacked redemption as read from the journal: a parent record and one child per
 // code.
 type StoredOrder struct {
-	Parent   *shard.Record
-	Children []shard.Record
+	Parent   *journal.Record
+	Children []journal.Record
 	OrderSteps
 	IsJoined bool      // covers all requests for the order; see JoinSales
 	Paid     []PaidUse // if joined: each redemption with its amount at payment time
@@ -37,15 +37,15 @@ func (s *StoredOrder) ResponseOrder() []int {
 		order[i] = i
 	}
 	if !s.IsJoined {
-		decodePlaces(order, shard.DetailOf(s.Parent.Details, shard.TagPlaces))
+		decodePlaces(order, journal.DetailOf(s.Parent.Details, journal.TagPlaces))
 	}
 	return order
 }
 
-// Members returns the records of shard.Record.Members.
-func (s *StoredOrder) Members() []shard.Record {
+// Members returns the records of journal.Record.Members.
+func (s *StoredOrder) Members() []journal.Record {
 	if len(s.Children) == 0 && s.Parent.IsEmptySelection() {
-		return []shard.Record{*s.Parent}
+		return []journal.Record{*s.Parent}
 	}
 
 	return s.Children
@@ -54,8 +54,8 @@ func (s *StoredOrder) Members() []shard.Record {
 const typicalStackSize = 5
 
 // ReadStoredOrder loads the children and steps of a parent record.
-func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *shard.Record) (*StoredOrder, error) {
-	ids := shard.Children(make([]coupon.ID, 0, typicalStackSize), parent)
+func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *journal.Record) (*StoredOrder, error) {
+	ids := journal.Children(make([]coupon.ID, 0, typicalStackSize), parent)
 	s := &StoredOrder{Parent: parent, Children: b.newChildren(len(ids))}
 	for i, id := range ids {
 		if ok, err := domain.Event(g, id, &s.Children[i]); !ok {
@@ -69,16 +69,16 @@ func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *shard.Record) (*Stor
 
 // OrderFor returns the order as it was after rec's code, and the request details. For a stacked
 // redemption these are the parent's.
-func OrderFor(b *Buffer, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []byte, error) {
+func OrderFor(b *Buffer, g *core.ShardGroup, rec *journal.Record) (*wire.OrderCalculated, []byte, error) {
 	switch {
-	case rec.Kind == shard.KindOrder:
+	case rec.Kind == journal.KindOrder:
 		s, err := ReadStoredOrder(b, g, rec)
 		if err != nil {
 			return nil, nil, err
 		}
 		order, err := s.RenderFinal()
 		return order, rec.Details, err
-	case rec.Flags&shard.RecordChild == 0:
+	case rec.Flags&journal.RecordChild == 0:
 		order, err := renderOrder(b, rec)
 		return order, rec.Details, err
 	}
@@ -89,8 +89,8 @@ func OrderFor(b *Buffer, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalc
 	return orderAfterChild(b, g, parent, rec.ID)
 }
 
-func readParent(g *core.ShardGroup, child *shard.Record) (*shard.Record, error) {
-	parent := new(shard.Record)
+func readParent(g *core.ShardGroup, child *journal.Record) (*journal.Record, error) {
+	parent := new(journal.Record)
 	if ok, err := domain.Event(g, child.Ref, parent); !ok {
 		return nil, fmt.Errorf("the order of a redemption: %w", errors.Join(node.ErrHistory, err))
 	}
@@ -98,7 +98,7 @@ func readParent(g *core.ShardGroup, child *shard.Record) (*shard.Record, error) 
 	return parent, nil
 }
 
-func orderAfterChild(b *Buffer, g *core.ShardGroup, parent *shard.Record, child coupon.ID) (*wire.OrderCalculated, []byte, error) {
+func orderAfterChild(b *Buffer, g *core.ShardGroup, parent *journal.Record, child coupon.ID) (*wire.OrderCalculated, []byte, error) {
 	s, err := ReadStoredOrder(b, g, parent)
 	if err != nil {
 		return nil, nil, err
@@ -113,7 +113,7 @@ func orderAfterChild(b *Buffer, g *core.ShardGroup, parent *shard.Record, child 
 // if it fit.
 func (s *StoredOrder) LacksDiscount() bool {
 	for i := range s.Children {
-		if s.Steps[i].Discount == nil && s.Children[i].Flags&shard.RecordIsGift == 0 && len(s.Order.Items) > 0 {
+		if s.Steps[i].Discount == nil && s.Children[i].Flags&journal.RecordIsGift == 0 && len(s.Order.Items) > 0 {
 			return true
 		}
 	}
@@ -138,7 +138,7 @@ func (s *StoredOrder) OrderOrNil() *discount.Order {
 
 // IndexOf returns the index of a child, or -1.
 func (s *StoredOrder) IndexOf(id coupon.ID) int {
-	return slices.IndexFunc(s.Children, func(red shard.Record) bool { return red.ID == id })
+	return slices.IndexFunc(s.Children, func(red journal.Record) bool { return red.ID == id })
 }
 
 // AppendJoined stores the redemptions that a return was computed with.
@@ -152,7 +152,7 @@ func (s *StoredOrder) AppendJoined(details []byte) []byte {
 		ids = binary.AppendUvarint(binary.AppendUvarint(ids, uint64(red.ID.Slot)), uint64(red.ID.Seq))
 		took = binary.AppendUvarint(took, uint64(s.Paid[i].Amount))
 	}
-	return shard.AppendDetail(shard.AppendDetail(details, shard.TagWhole, ids), shard.TagWholeTook, took)
+	return journal.AppendDetail(journal.AppendDetail(details, journal.TagWhole, ids), journal.TagWholeTook, took)
 }
 
 // PaidUse is a redemption with its deduction at payment time.
@@ -161,7 +161,7 @@ type PaidUse struct {
 	Amount int64
 }
 
-func DeductionOf(red *shard.Record) int64 { return red.Applied + red.Money() }
+func DeductionOf(red *journal.Record) int64 { return red.Applied + red.Money() }
 
 // Uses returns the redemptions with their full deductions.
 func (s *StoredOrder) Uses() (all []PaidUse) {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // ReadSaleTerms is saleterms.Read for stored requests.
@@ -24,7 +24,7 @@ func ReadSaleTerms(c saleterms.Catalog, active, replaced []*StoredOrder) (*salet
 
 func salesWithTerms(requests []*StoredOrder) (sales []saleterms.Sale, err error) {
 	for _, request := range requests {
-		terms := shard.DetailOf(request.Parent.Details, shard.TagTerms)
+		terms := journal.DetailOf(request.Parent.Details, journal.TagTerms)
 		if terms == nil {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/codeimage"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,7 +26,7 @@ const (
 )
 
 // FullVoucher extends Voucher for responses about the voucher itself.
-func (svc *Service) FullVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
+func (svc *Service) FullVoucher(v catalog.View, code *tables.CodeView) *wire.Voucher {
 	out := svc.Voucher(v, code)
 	if out.ID == "" || out.Deleted {
 		return out
@@ -43,11 +44,11 @@ func (svc *Service) FullVoucher(v catalog.View, code *shard.CodeView) *wire.Vouc
 }
 
 // Assets adds a code's image URLs and formats an inherited discount like its campaign's.
-func (svc *Service) Assets(v catalog.View, code *shard.CodeView, out *wire.Voucher) {
+func (svc *Service) Assets(v catalog.View, code *tables.CodeView, out *wire.Voucher) {
 	if out.ID == "" || out.Deleted {
 		return
 	}
-	if code.Mask&shard.SpecDiscount == 0 {
+	if code.Mask&tables.SpecDiscount == 0 {
 		domain.OmitImplicitEffect(v.Campaign(code.Campaign), out.Discount)
 	}
 	name := strings.TrimPrefix(out.ID, coupon.PrefixVoucher) + "_" + svc.PictureSignature(out.ID)

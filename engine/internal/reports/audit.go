@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // RunAudit backfills audit entries until ctx is done.
@@ -48,7 +48,7 @@ func (svc *Service) BackfillAudit(ctx context.Context, g *core.ShardGroup, after
 			return after, err
 		}
 		for _, seq := range found {
-			var rec shard.Record
+			var rec journal.Record
 			if ok, err := domain.Record(g, seq, &rec); !ok {
 				return after, domain.HistoryError((&core.Call{}), err)
 			}
@@ -72,9 +72,9 @@ func (svc *Service) BackfillAudit(ctx context.Context, g *core.ShardGroup, after
 }
 
 // backfillAuditEntry audits rec unless it already has an entry.
-func (svc *Service) backfillAuditEntry(ctx context.Context, g *core.ShardGroup, rec *shard.Record, by uint32, written *auditedSet) error {
+func (svc *Service) backfillAuditEntry(ctx context.Context, g *core.ShardGroup, rec *journal.Record, by uint32, written *auditedSet) error {
 	c := core.SystemCall(rec.Project)
-	if rec.Kind != shard.KindBalance {
+	if rec.Kind != journal.KindBalance {
 		body, err := svc.vouchers.CardsAuditEntry(rec)
 		if body == nil || written.has(body.Of, rec.Stamp) {
 			return err

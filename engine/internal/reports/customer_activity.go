@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,8 +47,8 @@ var activityNames = map[string]activityName{
 
 func forBoth(name string) activityName { return activityName{customer: name, member: name} }
 
-func activityOf(eventType string, rec *shard.Record) activityName {
-	if rec.Kind == shard.KindExpire {
+func activityOf(eventType string, rec *journal.Record) activityName {
+	if rec.Kind == journal.KindExpire {
 		return forBoth("customer.voucher.loyalty_card.points_expired")
 	}
 	return activityNames[eventType]
@@ -71,10 +71,10 @@ func (a *Activity) Narrow(p *catalog.Project, page queries.Page) queries.Page {
 }
 
 // ActivityRenderer returns the renderer of an activity list. It yields nil for omitted records.
-func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.ShardGroup, *shard.Record) (*wire.Event, error) {
+func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.ShardGroup, *journal.Record) (*wire.Event, error) {
 	v := svc.core.Catalog.View()
 	voucherifyShape := domain.DefaultsOf(domain.ProjectOf(c, v)).VoucherifyFormat
-	return func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
+	return func(g *core.ShardGroup, rec *journal.Record) (*wire.Event, error) {
 		ev, ok, err := svc.EventOf(c, g, rec, 0)
 		if err != nil {
 			return nil, domain.HistoryError(c, err)

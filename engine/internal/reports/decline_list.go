@@ -15,8 +15,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -73,7 +75,7 @@ func (svc *Service) filterDeclines(v catalog.View, p *catalog.Project, q *querie
 		rq.Campaign, rq.ByCampaign = campaign.Ordinal, true
 	}
 	if q.Customer != "" {
-		var cv shard.CustomerView
+		var cv tables.CustomerView
 		if !svc.domain.FindCustomer(p, q.Customer, &cv) {
 			return false
 		}
@@ -120,7 +122,7 @@ func (svc *Service) renderLoggedDecline(v catalog.View, r *declinelog.Record) wi
 	}
 	out := wire.Refusal{ValidationRuleID: rule, Object: "refusal", Key: r.Key, LimitScope: r.Scope, Cause: r.Cause, CodeLastFour: r.CodeTail,
 		CampaignID: vouchers.CampaignID(v, r.Campaign), OrderSourceID: r.Order, RequestID: r.RequestID, CreatedAt: wire.Time(r.Time)}
-	out.BranchID, _ = domain.LocationIDs(v, shard.Spot{Branch: r.Branch})
+	out.BranchID, _ = domain.LocationIDs(v, journal.Spot{Branch: r.Branch})
 	out.Operation = wire.OperationRedemption
 	if r.Validation {
 		out.Operation = wire.OperationValidation

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +44,7 @@ func (svc *Service) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (
 }
 
 // cursorAfter returns the cursor just after the first event of rec.
-func (svc *Service) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
+func (svc *Service) cursorAfter(g *core.ShardGroup, rec *journal.Record) string {
 	return svc.CursorAt(g.Index+1, EventPosition{Seq: rec.Seq - 1}.Next(rec), rec.Stamp)
 }
 
@@ -74,7 +74,7 @@ func (svc *Service) CursorAt(journal int, position EventPosition, stamp int64) s
 // monotonic (P9).
 func journalUpTo(g *core.ShardGroup, stamp int64) uint64 {
 	return uint64(sort.Search(int(g.State.LastSeq()), func(i int) bool {
-		var rec shard.Record
+		var rec journal.Record
 		ok, _ := domain.Record(g, uint64(i)+1, &rec) // an unreadable record moves the cursor back
 		return !ok || rec.Stamp > stamp
 	}))
@@ -95,7 +95,7 @@ type EventPosition struct {
 }
 
 // Next returns the position after the event at p, which belongs to rec.
-func (p EventPosition) Next(rec *shard.Record) EventPosition {
+func (p EventPosition) Next(rec *journal.Record) EventPosition {
 	if TypeOfEvent(rec, p.Part+1) != "" {
 		return EventPosition{p.Seq, p.Part + 1}
 	}

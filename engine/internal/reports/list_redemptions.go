@@ -9,8 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -81,7 +83,7 @@ func (svc *Service) FilterRedemptions(v catalog.View, p *catalog.Project, q *que
 		lq.Campaign = campaign.Ordinal
 	}
 	if q.Customer != "" {
-		var cv shard.CustomerView
+		var cv tables.CustomerView
 		if !svc.domain.FindCustomer(p, q.Customer, &cv) {
 			return false, nil
 		}
@@ -105,7 +107,7 @@ func (svc *Service) VoucherRedemptions(ctx context.Context, c core.Call, code st
 		return nil, err
 	}
 	out.Uses = &wire.VoucherUses{RedeemedQuantity: l.View.Used, Quantity: wire.Cleared[int64](), URL: "/v1/vouchers/" + url.PathEscape(code) + "/redemption"}
-	if l.View.Limit != shard.Unlimited {
+	if l.View.Limit != tables.Unlimited {
 		out.Uses.Quantity = wire.Some(l.View.Limit)
 	}
 	if l.View.IsGift {
@@ -114,8 +116,8 @@ func (svc *Service) VoucherRedemptions(ctx context.Context, c core.Call, code st
 	return out, nil
 }
 
-func (svc *Service) entryRenderer(c *core.Call) func(*core.ShardGroup, *shard.Record) (*wire.RedemptionEntry, error) {
-	return func(g *core.ShardGroup, rec *shard.Record) (*wire.RedemptionEntry, error) {
+func (svc *Service) entryRenderer(c *core.Call) func(*core.ShardGroup, *journal.Record) (*wire.RedemptionEntry, error) {
+	return func(g *core.ShardGroup, rec *journal.Record) (*wire.RedemptionEntry, error) {
 		return svc.orders.RenderEntry(c, g, rec)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -58,9 +59,9 @@ func (svc *Service) MatchRedemption(ctx context.Context, c core.Call, code, id, 
 	if err != nil {
 		return nil, domain.ViewError(&c, err)
 	}
-	var others []shard.Record
+	var others []journal.Record
 	for _, ref := range page.Refs {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return nil, domain.HistoryError(&c, err)
 		}
@@ -74,9 +75,9 @@ func (svc *Service) MatchRedemption(ctx context.Context, c core.Call, code, id, 
 }
 
 // redemptionRecords returns the record of a redemption, or the children of a stacked one.
-func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coupon.ID) ([]shard.Record, error) {
+func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coupon.ID) ([]journal.Record, error) {
 	reconciled, err := svc.redemption.ReconciledRecords(ctx, c, id)
-	isResentParent := len(reconciled) == 1 && reconciled[0].Kind == shard.KindOrder
+	isResentParent := len(reconciled) == 1 && reconciled[0].Kind == journal.KindOrder
 	if isResentParent {
 		id, reconciled = reconciled[0].ID, nil
 	}
@@ -84,17 +85,17 @@ func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coup
 		return reconciled, err
 	}
 	g := svc.core.ShardOf(id.Slot)
-	var rec shard.Record
+	var rec journal.Record
 	switch ok, err := domain.Event(g, id, &rec); {
 	case err != nil:
 		return nil, domain.HistoryError(c, err)
 	case !ok || rec.Project != c.Caller.Project:
 		return nil, nil
-	case rec.Kind != shard.KindOrder:
-		return []shard.Record{rec}, nil
+	case rec.Kind != journal.KindOrder:
+		return []journal.Record{rec}, nil
 	}
-	for _, child := range shard.Children(nil, &rec) {
-		var record shard.Record
+	for _, child := range journal.Children(nil, &rec) {
+		var record journal.Record
 		if ok, err := domain.Event(g, child, &record); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
@@ -104,10 +105,10 @@ func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coup
 }
 
 // firstMatch returns the first redemption of code that fits.
-func (svc *Service) firstMatch(c *core.Call, among []shard.Record, code string, fits func(*RedemptionMatch) bool) (*RedemptionMatch, error) {
+func (svc *Service) firstMatch(c *core.Call, among []journal.Record, code string, fits func(*RedemptionMatch) bool) (*RedemptionMatch, error) {
 	for i := range among {
 		rec := &among[i]
-		if rec.Kind != shard.KindRedeem {
+		if rec.Kind != journal.KindRedeem {
 			continue
 		}
 		_, redeemed, err := svc.render.VoucherOf(svc.core.ShardOf(rec.ID.Slot), rec)
@@ -179,7 +180,7 @@ func (svc *Service) hasKey(c *core.Call, entry, key string) (bool, error) {
 	if !ok || key == "" || id.Seq&vouchers.ImportedEntry != 0 {
 		return false, nil
 	}
-	var rec shard.Record
+	var rec journal.Record
 	found, err := domain.Event(svc.core.ShardOf(id.Slot), id, &rec)
-	return found && rec.Kind == shard.KindBalance && rec.Key == svc.core.KeyHash(c.Caller.Project, core.OpBalance, key), domain.WireError(c, err)
+	return found && rec.Kind == journal.KindBalance && rec.Key == svc.core.KeyHash(c.Caller.Project, core.OpBalance, key), domain.WireError(c, err)
 }

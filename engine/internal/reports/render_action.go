@@ -11,26 +11,28 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Automated actions (shard.Deed) store only IDs. Codes and strings are resolved on read, so an
+// Automated actions (journal.Deed) store only IDs. Codes and strings are resolved on read, so an
 // erased customer's data does not reappear.
 
 // CodeOfAction looks up an action's code. Found is false if it has none.
-func (svc *Service) CodeOfAction(rec *shard.Record, d *shard.Deed) (*shard.CodeView, error) {
+func (svc *Service) CodeOfAction(rec *journal.Record, d *journal.Deed) (*tables.CodeView, error) {
 	var l shard.Look
 	codes := d.Code
 	if len(codes) == 0 && rec.Ref != (coupon.ID{}) {
-		var creation shard.Record
+		var creation journal.Record
 		if ok, err := domain.Event(svc.core.ShardOf(rec.Ref.Slot), rec.Ref, &creation); !ok {
 			return nil, errors.Join(node.ErrHistory, err)
 		}
-		codes = []shard.CodePlace{{Slot: creation.ID.Slot, Ordinal: creation.Ordinal}}
-		if creation.Kind == shard.KindPublish {
-			codes = shard.Published(nil, &creation)
+		codes = []journal.CodePlace{{Slot: creation.ID.Slot, Ordinal: creation.Ordinal}}
+		if creation.Kind == journal.KindPublish {
+			codes = journal.Published(nil, &creation)
 		}
 	}
 	if len(codes) > 0 {
@@ -42,8 +44,8 @@ func (svc *Service) CodeOfAction(rec *shard.Record, d *shard.Deed) (*shard.CodeV
 }
 
 // CardOfAction returns an action's order record and sold gift card.
-func (svc *Service) CardOfAction(d *shard.Deed) (*shard.Record, *shard.SoldCard, error) {
-	sale := new(shard.Record)
+func (svc *Service) CardOfAction(d *journal.Deed) (*journal.Record, *journal.SoldCard, error) {
+	sale := new(journal.Record)
 	if ok, err := domain.Event(svc.core.ShardOf(d.Sale.Slot), d.Sale, sale); !ok {
 		return nil, nil, errors.Join(node.ErrHistory, err)
 	}
@@ -74,7 +76,7 @@ func (svc *Service) UnsubscribePageName(customer coupon.ID) string {
 }
 
 // actionEventData fills in the event data of an automated action.
-func (svc *Service) actionEventData(rec *shard.Record, d *shard.Deed, out *wire.EventData) error {
+func (svc *Service) actionEventData(rec *journal.Record, d *journal.Deed, out *wire.EventData) error {
 	out.Channel = d.Channel
 	if m := svc.core.Catalog.View().Campaign(d.Campaign); m != nil {
 		out.CampaignID = m.ID
@@ -108,11 +110,11 @@ func (svc *Service) actionEventData(rec *shard.Record, d *shard.Deed, out *wire.
 	if d.Sale != (coupon.ID{}) {
 		out.OrderID = svc.core.Secret.FormatID(coupon.PrefixOrder, d.Sale)
 
-		var order shard.Record
+		var order journal.Record
 		if ok, err := domain.Event(svc.core.ShardOf(d.Sale.Slot), d.Sale, &order); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
-		out.OrderSourceID = string(shard.DetailOf(order.Details, shard.TagOrderSource))
+		out.OrderSourceID = string(journal.DetailOf(order.Details, journal.TagOrderSource))
 	}
 	return nil
 }
@@ -131,14 +133,14 @@ func BudgetStep(used, maximum int64) int64 {
 }
 
 // cardEventData fills in the event data of a sold gift card.
-func (svc *Service) cardEventData(d *shard.Deed, out *wire.EventData) error {
+func (svc *Service) cardEventData(d *journal.Deed, out *wire.EventData) error {
 	sale, card, err := svc.CardOfAction(d)
 	if err != nil {
 		return err
 	}
 	out.OrderID, out.CardNumber = svc.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()), wire.Some(d.Card+1)
 	out.Amount, out.Currency, out.Error = wire.Some(d.Amount), money.Currency(sale.Currency).String(), d.Text
-	if out.OrderSourceID = string(shard.DetailOf(sale.Details, shard.TagOrderSource)); d.Event == wire.EventCardEnded {
+	if out.OrderSourceID = string(journal.DetailOf(sale.Details, journal.TagOrderSource)); d.Event == wire.EventCardEnded {
 		out.SpentAmount = wire.Some(card.Amount - d.Amount)
 	}
 	if d.Event == wire.EventCardSold || d.Event == wire.EventCardDue {

@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/shard"
@@ -38,7 +39,7 @@ const secondEventBit = 1 << 47
 
 // EventOf renders the event with an index in a journal record, or returns false if there is none. See
 // EventData for errors.
-func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record, part int) (wire.Event, bool, error) {
+func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *journal.Record, part int) (wire.Event, bool, error) {
 	kind := TypeOfEvent(rec, part)
 	if kind == "" {
 		return wire.Event{}, false, nil
@@ -53,7 +54,7 @@ func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 }
 
 // eventAs renders rec with a given type. It returns false if the project is gone.
-func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool, error) {
+func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *journal.Record, kind string) (wire.Event, bool, error) {
 	v := svc.core.Catalog.View()
 	p := v.Project(rec.Project)
 	if p == nil {
@@ -67,7 +68,7 @@ func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 
 	ev := wire.Event{ID: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID), Object: "event", ProjectID: p.ID, Type: kind, Source: "API",
 		By: svc.domain.RenderRecordActor(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: data}
-	if rec.Kind == shard.KindImport && shard.HasField(rec.Details, shard.TagJob) {
+	if rec.Kind == journal.KindImport && journal.HasField(rec.Details, journal.TagJob) {
 		ev.Source = "JOB"
 	}
 	return ev, true, nil
@@ -76,7 +77,7 @@ func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 // EventData returns the IDs and amounts of a record's event. The record need not be decrypted. It fails
 // if it needs a retired code or a remote record that cannot be read yet, since a consumer would never get
 // the event again.
-func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData, err error) {
+func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *journal.Record) (d wire.EventData, err error) {
 	if m := v.Campaign(rec.Campaign); m != nil {
 		d.CampaignID = m.ID
 	}
@@ -97,10 +98,10 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 	}
 
 	switch rec.Kind {
-	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
+	case journal.KindRedeem, journal.KindOrder, journal.KindRollback, journal.KindOrderRollback, journal.KindReturn, journal.KindSale:
 		d.Currency = cmp.Or(money.Currency(rec.Currency).String(), p.Currency)
 	}
-	if rec.Flags&shard.RecordIsGift != 0 {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), money.Currency(rec.Currency).String()
 		d.Debt, d.DebtChange = domain.RenderDebt(rec)
 	}
@@ -109,34 +110,34 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 }
 
 // eventDetails adds the fields that depend on the kind of record.
-func (svc *Service) eventDetails(v catalog.View, g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
+func (svc *Service) eventDetails(v catalog.View, g *core.ShardGroup, rec *journal.Record, d *wire.EventData) error {
 	switch rec.Kind {
-	case shard.KindRedeem, shard.KindOrder:
-		d.RedemptionID, d.OrderID = svc.domain.PublicID(rec), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
+	case journal.KindRedeem, journal.KindOrder:
+		d.RedemptionID, d.OrderID = svc.domain.PublicID(rec), string(journal.DetailOf(rec.Details, journal.TagOrderSource))
 		d.Amount = amountOfEvent(rec, rec.Applied)
-	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
+	case journal.KindRollback, journal.KindOrderRollback, journal.KindReturn:
 		d.RollbackID, d.RedemptionID = svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), svc.domain.ReversedID(rec)
 		d.Amount = amountOfEvent(rec, rec.Discount)
-	case shard.KindCustomer:
+	case journal.KindCustomer:
 		svc.eventCustomer(rec, d)
-	case shard.KindSale:
+	case journal.KindSale:
 		d.OrderID, d.Amount = svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()), wire.Some(rec.Order)
-	case shard.KindHappening:
-		d.Event = string(shard.DetailOf(rec.Details, shard.TagEvent))
+	case journal.KindHappening:
+		d.Event = string(journal.DetailOf(rec.Details, journal.TagEvent))
 		d.Metadata = eventMetadata(g, *rec)
-	case shard.KindMessage:
+	case journal.KindMessage:
 		if deed, ok := rec.Deed(); ok {
 			return svc.actionEventData(rec, &deed, d)
 		}
-		d.MessageID, d.Command = string(shard.DetailOf(rec.Details, shard.TagMessage)), string(shard.DetailOf(rec.Details, shard.TagCommand))
-		d.Error, d.OrderID = string(shard.DetailOf(rec.Details, shard.TagReason)), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
-	case shard.KindPending:
+		d.MessageID, d.Command = string(journal.DetailOf(rec.Details, journal.TagMessage)), string(journal.DetailOf(rec.Details, journal.TagCommand))
+		d.Error, d.OrderID = string(journal.DetailOf(rec.Details, journal.TagReason)), string(journal.DetailOf(rec.Details, journal.TagOrderSource))
+	case journal.KindPending:
 		d.Amount = wire.Some(rec.Applied)
-	case shard.KindBalance, shard.KindExpire:
+	case journal.KindBalance, journal.KindExpire:
 		d.Amount = wire.Some(rec.Gift)
-	case shard.KindImport:
+	case journal.KindImport:
 		d.Count = wire.Some(rec.Uses)
-		if job := shard.DetailOf(rec.Details, shard.TagJob); len(job) == 8 {
+		if job := journal.DetailOf(rec.Details, journal.TagJob); len(job) == 8 {
 			if j := v.Job(uint32(binary.LittleEndian.Uint64(job))); j != nil {
 				d.JobID = j.ID
 			}
@@ -147,44 +148,44 @@ func (svc *Service) eventDetails(v catalog.View, g *core.ShardGroup, rec *shard.
 }
 
 // eventCustomer adds the customer that a record creates or updates, and those merged into them.
-func (svc *Service) eventCustomer(rec *shard.Record, d *wire.EventData) {
+func (svc *Service) eventCustomer(rec *journal.Record, d *wire.EventData) {
 	customerID := rec.Customer
-	if rec.Flags&shard.RecordCreated != 0 {
+	if rec.Flags&journal.RecordCreated != 0 {
 		customerID = rec.ID
 	}
 
 	d.CustomerID, d.SourceID = svc.domain.CustomerID(customerID), svc.render.SimpleCustomer(rec.Project, customerID).SourceID
-	for _, id := range shard.MergedInto(nil, rec) {
+	for _, id := range journal.MergedInto(nil, rec) {
 		d.MergedIDs = append(d.MergedIDs, svc.domain.CustomerID(id))
 	}
 }
 
 // moneyOfOrder adds the order and its refund or amount due, for queue clients, which get no
 // response.
-func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
+func moneyOfOrder(g *core.ShardGroup, rec *journal.Record, d *wire.EventData) error {
 	of := rec
 	d.RefundAmount = orderstate.RefundOf(rec)
 
 	switch due, changed := orderstate.DuesOf(rec); {
 	case changed:
 		d.DifferenceDue = wire.Some(due.Difference)
-	case rec.Kind == shard.KindReturn:
+	case rec.Kind == journal.KindReturn:
 		if err := moneyOfReturn(g, rec, d); err != nil {
 			return err
 		}
 		fallthrough
-	case rec.Kind == shard.KindOrderRollback, rec.Kind == shard.KindRollback:
-		of = new(shard.Record)
+	case rec.Kind == journal.KindOrderRollback, rec.Kind == journal.KindRollback:
+		of = new(journal.Record)
 		if ok, err := domain.Event(g, rec.Ref, of); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
 	}
-	d.OrderSourceID = cmp.Or(d.OrderSourceID, string(shard.DetailOf(of.Details, shard.TagOrderSource)))
+	d.OrderSourceID = cmp.Or(d.OrderSourceID, string(journal.DetailOf(of.Details, journal.TagOrderSource)))
 	return nil
 }
 
 // moneyOfReturn divides a return's refund into cash, a fee and store credit.
-func moneyOfReturn(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
+func moneyOfReturn(g *core.ShardGroup, rec *journal.Record, d *wire.EventData) error {
 	_, returned, err := orders.ReadReturn(g, rec)
 	if err != nil {
 		return err
@@ -199,8 +200,8 @@ func moneyOfReturn(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) err
 }
 
 // amountOfEvent returns rec's amount in its currency. For a loyalty card that is always points.
-func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
-	if rec.Flags&shard.RecordIsGift != 0 {
+func amountOfEvent(rec *journal.Record, discount int64) wire.Opt[int64] {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		return wire.Some(rec.Gift)
 	}
 	return wire.Some(rec.Gift + discount)
@@ -208,12 +209,12 @@ func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
 
 // eventVoucher adds an event's code. Order-level events, which precede those of their codes, have
 // none.
-func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) (err error) {
+func (svc *Service) eventVoucher(g *core.ShardGroup, rec *journal.Record, d *wire.EventData) (err error) {
 	switch rec.Kind {
-	case shard.KindImport, shard.KindCustomer, shard.KindForget, shard.KindOrder, shard.KindOrderRollback, shard.KindReturn,
-		shard.KindSale, shard.KindHappening, shard.KindMessage:
+	case journal.KindImport, journal.KindCustomer, journal.KindForget, journal.KindOrder, journal.KindOrderRollback, journal.KindReturn,
+		journal.KindSale, journal.KindHappening, journal.KindMessage:
 		return nil
-	case shard.KindPublish:
+	case journal.KindPublish:
 		return svc.render.EventPublished(rec, d)
 	}
 	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
@@ -225,16 +226,16 @@ func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.
 }
 
 // eventMetadata decrypts or redacts the metadata of a custom event. No other event has any.
-func eventMetadata(g *core.ShardGroup, rec shard.Record) wire.Raw {
+func eventMetadata(g *core.ShardGroup, rec journal.Record) wire.Raw {
 	g.Show(&rec)
 
-	return append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
+	return append(wire.Raw(nil), journal.DetailOf(rec.Details, journal.TagMetadata)...)
 }
 
 // TypeOfEvent returns the type of a record's event with an index, or "" if it has none. Only the creation
 // of a paid order has a second one.
-func TypeOfEvent(rec *shard.Record, part int) string {
-	if part == 1 && rec.Kind == shard.KindSale && shard.HasField(rec.Details, shard.TagCreatedPaid) {
+func TypeOfEvent(rec *journal.Record, part int) string {
+	if part == 1 && rec.Kind == journal.KindSale && journal.HasField(rec.Details, journal.TagCreatedPaid) {
 		return wire.EventOrderPaid
 	}
 
@@ -249,9 +250,9 @@ func TypeOfEvent(rec *shard.Record, part int) string {
 	return ""
 }
 
-func eventType(rec *shard.Record) (string, bool) {
+func eventType(rec *journal.Record) (string, bool) {
 	switch rec.Kind {
-	case shard.KindRedeem, shard.KindOrder:
+	case journal.KindRedeem, journal.KindOrder:
 		if _, changed := orderstate.DuesOf(rec); changed {
 			return wire.EventOrderUpdated, true
 		}
@@ -259,68 +260,68 @@ func eventType(rec *shard.Record) (string, bool) {
 		isRetained := rec.GoesOnFrom() != coupon.ID{} // by an order change
 
 		return wire.EventRedemptionSucceeded, !isOpened && !isRetained
-	case shard.KindReturn:
+	case journal.KindReturn:
 		return wire.EventGoodsReturned, true
-	case shard.KindRollback, shard.KindOrderRollback:
+	case journal.KindRollback, journal.KindOrderRollback:
 		if by, replaced := rec.Replaced(); replaced && (by.Next != (coupon.ID{}) || rec.EndsEmptySelection()) {
 			return "", false // retained by an order change
 		}
-		if rec.Flags&(shard.RecordChild|shard.RecordEnd) == shard.RecordChild {
+		if rec.Flags&(journal.RecordChild|journal.RecordEnd) == journal.RecordChild {
 			return wire.EventGoodsReturned, true // the code stays used
 		}
 		return wire.EventRollbackSucceeded, true
-	case shard.KindCreate:
+	case journal.KindCreate:
 		// tier events come from the catalog
-		return wire.EventVoucherCreated, !shard.HasField(rec.Details, shard.TagTier)
-	case shard.KindImport:
+		return wire.EventVoucherCreated, !journal.HasField(rec.Details, journal.TagTier)
+	case journal.KindImport:
 		return wire.EventVouchersGenerated, true
-	case shard.KindEnable:
-		if rec.Flags&shard.RecordOff != 0 {
+	case journal.KindEnable:
+		if rec.Flags&journal.RecordOff != 0 {
 			return wire.EventVoucherDisabled, true
 		}
 		return wire.EventVoucherEnabled, true
-	case shard.KindUpdate:
+	case journal.KindUpdate:
 		return wire.EventVoucherUpdated, true
-	case shard.KindDelete:
+	case journal.KindDelete:
 		return wire.EventVoucherDeleted, true
-	case shard.KindPending:
+	case journal.KindPending:
 		return eventOfPending(rec), true
-	case shard.KindBalance, shard.KindExpire:
+	case journal.KindBalance, journal.KindExpire:
 		if rec.Currency == money.Points.Numeric() {
 			return wire.EventLoyaltyTransaction, true
 		}
 		return wire.EventGiftTransaction, true
-	case shard.KindCustomer:
-		if rec.Flags&shard.RecordCreated != 0 {
+	case journal.KindCustomer:
+		if rec.Flags&journal.RecordCreated != 0 {
 			return wire.EventCustomerCreated, true
 		}
 		return wire.EventCustomerUpdated, true
-	case shard.KindForget:
+	case journal.KindForget:
 		return wire.EventCustomerDeleted, true
-	case shard.KindPublish:
+	case journal.KindPublish:
 		if rec.Uses == 1 {
 			return wire.EventVoucherPublished, true
 		}
 		return wire.EventPublicationSucceeded, true
-	case shard.KindSale:
+	case journal.KindSale:
 		return eventOfSale(rec), !rec.IsEarlierOrders()
-	case shard.KindHappening:
+	case journal.KindHappening:
 		return wire.EventCustom, true
-	case shard.KindMessage:
+	case journal.KindMessage:
 		return eventOfMessage(rec)
 	}
 	return "", false
 }
 
 // eventOfMessage returns the type of an automated action or rejected queue message.
-func eventOfMessage(rec *shard.Record) (string, bool) {
+func eventOfMessage(rec *journal.Record) (string, bool) {
 	if deed, ok := rec.Deed(); ok {
 		return deed.Event, true
 	}
-	return wire.EventMessageRefused, shard.HasField(rec.Details, shard.TagReason)
+	return wire.EventMessageRefused, journal.HasField(rec.Details, journal.TagReason)
 }
 
-func eventOfSale(rec *shard.Record) string {
+func eventOfSale(rec *journal.Record) string {
 	before := rec.Before()
 	switch {
 	case rec.Ref == (coupon.ID{}):
@@ -333,11 +334,11 @@ func eventOfSale(rec *shard.Record) string {
 	return wire.EventOrderUpdated
 }
 
-func eventOfPending(rec *shard.Record) string {
+func eventOfPending(rec *journal.Record) string {
 	switch {
 	case rec.Ref == (coupon.ID{}):
 		return wire.EventPendingAdded
-	case rec.Flags&shard.RecordEnd != 0:
+	case rec.Flags&journal.RecordEnd != 0:
 		return wire.EventPendingActivated
 	case rec.Order == 0:
 		return wire.EventPendingCanceled

@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/encoding/csvout"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -155,7 +155,7 @@ func (o *liabilityScan) render(v catalog.View, card *views.OwedCard) wire.OwedCa
 	if m != nil {
 		out.CampaignID, out.Campaign = m.ID, m.Name
 	}
-	if ends := domain.CodeExpiry(code, m); ends != shard.AlwaysUntil {
+	if ends := domain.CodeExpiry(code, m); ends != tables.AlwaysUntil {
 		out.ExpirationDate = wire.Time(ends)
 	}
 	return out

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -91,7 +92,7 @@ func (svc *Service) usesNow(m *catalog.Campaign) (used, locked int64) {
 // sumOfCodes returns zero until a background count has finished.
 func (svc *Service) sumOfCodes(m *catalog.Campaign, n *views.Counts) codeSum {
 	key, codes := codeSumKey{m.Ordinal, m.Voucher.Quantity}, n.Issued-n.Deleted
-	fresh := codeSum{state: codesState{n.Issued, n.Deleted, n.LimitsChanged}, rolledBack: n.RolledBack, validityChanged: n.ValidityChanged, until: shard.AlwaysUntil}
+	fresh := codeSum{state: codesState{n.Issued, n.Deleted, n.LimitsChanged}, rolledBack: n.RolledBack, validityChanged: n.ValidityChanged, until: tables.AlwaysUntil}
 	count := func(ctx context.Context) codeSum {
 		sum, err := svc.countUses(ctx, m, fresh)
 		if err != nil {
@@ -144,17 +145,17 @@ func (svc *Service) countUses(ctx context.Context, m *catalog.Campaign, sum code
 				return sum, views.ErrNotReady // the shard is being replaced
 			}
 			limit := m.Voucher.Quantity
-			if l.View.Mask&shard.SpecLimit != 0 {
+			if l.View.Mask&tables.SpecLimit != 0 {
 				limit = l.View.Limit
 			}
 			switch v := &l.View; {
-			case limit != shard.Unlimited && v.Used >= limit:
+			case limit != tables.Unlimited && v.Used >= limit:
 			case v.Disabled || v.Until <= now:
 				limit, sum.closed = v.Used, sum.closed+1
 			default:
 				sum.until = min(sum.until, v.Until)
 			}
-			if limit == shard.Unlimited || limit > money.IntMax-all {
+			if limit == tables.Unlimited || limit > money.IntMax-all {
 				return sum, nil
 			}
 			all, left, q.After = all+max(limit, l.View.Used), left+max(0, limit-l.View.Used), page.At[i]

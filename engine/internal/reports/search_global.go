@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -106,7 +107,7 @@ func (f *finder) addCode(v *wire.Voucher, by string) {
 }
 
 // addDeleted adds a deleted card, which has no outstanding balance.
-func (f *finder) addDeleted(card *shard.CodeView, by string) {
+func (f *finder) addDeleted(card *tables.CodeView, by string) {
 	f.out = append(f.out, wire.Found{Object: "voucher", ID: f.e.domain.VoucherID(card.Slot, card.Ordinal), By: by, Code: string(card.Code),
 		Status: lists.FoundDeleted, Currency: money.Currency(card.Currency).String(), CreatedAt: wire.Time(card.Created)})
 }
@@ -120,7 +121,7 @@ func (f *finder) suffix(context.Context) error {
 	if utf8.RuneCountInString(end) > lists.SuffixChars { // may contain separators
 		end = domain.NormalizeTyped(end)
 	}
-	found, err := f.e.domain.Views.CodesEnding(f.p.Ordinal, end, lists.FoundMax, func(c *shard.CodeView) bool {
+	found, err := f.e.domain.Views.CodesEnding(f.p.Ordinal, end, lists.FoundMax, func(c *tables.CodeView) bool {
 		return !f.e.domain.IsDeleted(c) && !f.e.domain.IsTierCode(c.Code) || f.e.lists.CanReadDeleted(f.c, c)
 	})
 	if err != nil {

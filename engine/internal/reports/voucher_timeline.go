@@ -11,17 +11,17 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Timeline lists everything that happened to a code.
 func (svc *Service) Timeline(ctx context.Context, c core.Call, code string, p queries.Page) (*wire.List[wire.Event], error) {
-	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Timeline, p, lists.ShapeOf[wire.Event]("event", wire.ListData), func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
+	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Timeline, p, lists.ShapeOf[wire.Event]("event", wire.ListData), func(g *core.ShardGroup, rec *journal.Record) (*wire.Event, error) {
 		kind, ok := eventType(rec)
 		// normally an order-level event, but the code's amount changed
-		if rec.Kind == shard.KindRedeem && rec.GoesOnFrom() != (coupon.ID{}) {
+		if rec.Kind == journal.KindRedeem && rec.GoesOnFrom() != (coupon.ID{}) {
 			kind, ok = wire.EventOrderUpdated, true
 		}
 		if !ok {
@@ -46,8 +46,8 @@ func (svc *Service) Timeline(ctx context.Context, c core.Call, code string, p qu
 
 // eventReason returns the reason for a card's creation, a balance change or a rollback, if the caller may
 // read it.
-func (svc *Service) eventReason(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.EventWhy, error) {
-	area, has := map[shard.Kind]staff.Area{shard.KindCreate: staff.Balances, shard.KindBalance: staff.Balances, shard.KindRollback: staff.Redemptions}[rec.Kind]
+func (svc *Service) eventReason(c *core.Call, g *core.ShardGroup, rec *journal.Record) (*wire.EventWhy, error) {
+	area, has := map[journal.Kind]staff.Area{journal.KindCreate: staff.Balances, journal.KindBalance: staff.Balances, journal.KindRollback: staff.Redemptions}[rec.Kind]
 	if !has || core.AsShopper(c) != nil || !c.Caller.May(area, staff.Read) {
 		return nil, nil
 	}
@@ -56,19 +56,19 @@ func (svc *Service) eventReason(c *core.Call, g *core.ShardGroup, rec *shard.Rec
 	if err := svc.vouchers.RenderSaleCause(c, g, rec, &d); err != nil {
 		return nil, err
 	}
-	reason := wire.EventWhy{Reason: string(shard.DetailOf(rec.Details, shard.TagReason)), Cause: d.Cause}
+	reason := wire.EventWhy{Reason: string(journal.DetailOf(rec.Details, journal.TagReason)), Cause: d.Cause}
 	if d.Order != nil {
 		reason.OrderID, reason.OrderSourceID = d.Order.ID, string(d.Order.SourceID)
 	}
 	if d.OtherVoucher != nil {
 		reason.OtherVoucherID = d.OtherVoucher.ID
 	}
-	var whole shard.Record
+	var whole journal.Record
 	if found, err := orderstate.ReversalOf(g, rec, &whole); err != nil {
 		return nil, err
 	} else if found {
-		reason.Reason = cmp.Or(reason.Reason, string(shard.DetailOf(whole.Details, shard.TagReason)))
-		if whole.Kind == shard.KindReturn {
+		reason.Reason = cmp.Or(reason.Reason, string(journal.DetailOf(whole.Details, journal.TagReason)))
+		if whole.Kind == journal.KindReturn {
 			reason.ReturnID = svc.core.Secret.FormatID(coupon.PrefixRollback, whole.ID)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,15 +26,15 @@ import (
 // gets one entry for all of its cards.
 
 // AuditedKinds are the shard records that are audited individually.
-var AuditedKinds = []shard.Kind{shard.KindBalance, shard.KindCreate, shard.KindPublish}
+var AuditedKinds = []journal.Kind{journal.KindBalance, journal.KindCreate, journal.KindPublish}
 
 // AuditedActor returns the actor to audit, where 0 is the operator. If ok is false, rec is not
 // audited.
-func AuditedActor(rec *shard.Record) (by uint32, ok bool) {
-	if rec.Kind != shard.KindBalance {
+func AuditedActor(rec *journal.Record) (by uint32, ok bool) {
+	if rec.Kind != journal.KindBalance {
 		return rec.Actor, rec.Actor&catalog.ActorStaff != 0
 	}
-	actor := shard.DetailOf(rec.Details, shard.TagActor)
+	actor := journal.DetailOf(rec.Details, journal.TagActor)
 	if len(actor) != 4 { // points earned by an order
 		return 0, false
 	}
@@ -41,16 +42,16 @@ func AuditedActor(rec *shard.Record) (by uint32, ok bool) {
 }
 
 // CardsAuditEntry returns the audit entry for created or published cards, or nil if they are empty.
-func (svc *Service) CardsAuditEntry(rec *shard.Record) (*catalog.Note, error) {
+func (svc *Service) CardsAuditEntry(rec *journal.Record) (*catalog.Note, error) {
 	n := &catalog.Note{Project: rec.Project, Of: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)}
 	given := map[string]int64{}
-	if rec.Kind == shard.KindCreate {
+	if rec.Kind == journal.KindCreate {
 		n.Event, n.Object = "voucher.created", svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal)
-		if rec.Flags&shard.RecordIsGift != 0 {
+		if rec.Flags&journal.RecordIsGift != 0 {
 			given[money.Currency(rec.Currency).String()] = rec.Gift
 		}
 	} else {
-		codes := shard.Published(nil, rec)
+		codes := journal.Published(nil, rec)
 		for _, place := range codes {
 			var l shard.Look
 			if err := svc.core.ShardOf(place.Slot).State.Lookup(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l); err != nil {
@@ -92,7 +93,7 @@ func issuedBalanceChanges(given map[string]int64) (changes []catalog.Change) {
 }
 
 // AuditIssuedCards audits cards that the caller issued. The leader backfills the entry on failure.
-func (svc *Service) AuditIssuedCards(ctx context.Context, c *core.Call, rec *shard.Record) {
+func (svc *Service) AuditIssuedCards(ctx context.Context, c *core.Call, rec *journal.Record) {
 	by, ok := AuditedActor(rec)
 	if !ok {
 		return
@@ -145,25 +146,25 @@ func (svc *Service) AuditJobCards(ctx context.Context, f *catalog.JobFinish) err
 func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) error {
 	last := g.State.LastSeq()
 	after := uint64(sort.Search(int(last), func(i int) bool { // skip the records before the job
-		var rec shard.Record
+		var rec journal.Record
 		found, err := domain.StoredRecord(g, uint64(i)+1, &rec)
 		// An unreadable record counts as recent, so that the scan below reports the error.
 		return err != nil || found && rec.Stamp >= job.EnqueuedAt-ClockSkewMax.Milliseconds()
 	}))
 	for after < last {
-		found, upTo, err := g.RecordsOf(after, shard.KindImport)
+		found, upTo, err := g.RecordsOf(after, journal.KindImport)
 		if err != nil {
 			return err
 		}
 		for _, seq := range found {
-			var rec shard.Record
+			var rec journal.Record
 			if ok, err := domain.Record(g, seq, &rec); !ok {
 				return errors.Join(errors.New("a part of the job cannot be read"), err)
 			}
-			if jobTag := shard.DetailOf(rec.Details, shard.TagJob); len(jobTag) != 8 || uint32(binary.LittleEndian.Uint64(jobTag)) != job.Ordinal {
+			if jobTag := journal.DetailOf(rec.Details, journal.TagJob); len(jobTag) != 8 || uint32(binary.LittleEndian.Uint64(jobTag)) != job.Ordinal {
 				continue
 			}
-			if err := shard.EachIssued(&rec, func(s shard.Issued) error {
+			if err := journal.EachIssued(&rec, func(s journal.Issued) error {
 				given[money.Currency(s.Currency).String()] += s.Amount
 				return nil
 			}); err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,7 +86,7 @@ func auditedValues(v *wire.Voucher) map[string]json.RawMessage {
 var toggleEvent = map[bool]string{true: "voucher.enabled", false: "voucher.disabled"}
 
 // auditDeletedCard audits the balance of a deleted card. A job gets one entry for all of its cards.
-func (svc *Service) auditDeletedCard(ctx context.Context, c *core.Call, v *shard.CodeView) {
+func (svc *Service) auditDeletedCard(ctx context.Context, c *core.Call, v *tables.CodeView) {
 	if !v.IsGift || v.Balance == 0 || core.CallerState(&c.Caller).Actor != 0 {
 		return
 	}

@@ -8,8 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -50,7 +52,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	if !wire.Unnamed(source) {
 		id = core.Identity{Key: svc.core.KeyHash(c.Caller.Project, core.OpBalance, "\x00source_id\x00"+req.SourceID), Fingerprint: fingerprint}
 	}
-	r, l, err := svc.domain.FindToChange(ctx, &c, ref, shard.KindBalance, id.Key)
+	r, l, err := svc.domain.FindToChange(ctx, &c, ref, journal.KindBalance, id.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -68,11 +70,11 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 			return nil, err
 		}
 	}
-	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
-	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(req.SourceID))
-	q.Details = shard.AppendCause(domain.WithFormer(&c, svc.domain.AppendActor(q.Details, &c)), cause, soldBy)
+	q.Details = journal.AppendDetail(q.Details, journal.TagReason, []byte(req.Reason))
+	q.Details = journal.AppendDetail(q.Details, journal.TagSource, []byte(req.SourceID))
+	q.Details = journal.AppendCause(domain.WithFormer(&c, svc.domain.AppendActor(q.Details, &c)), cause, soldBy)
 	reply, err := svc.domain.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
-		return shard.AppendBalance(svc.core.Command(&c, shard.KindBalance, l.View.Slot, id, index), &q)
+		return shard.AppendBalance(svc.core.Command(&c, journal.KindBalance, l.View.Slot, id, index), &q)
 	})
 	if err != nil {
 		return nil, err
@@ -118,7 +120,7 @@ func (svc *Service) checkBalanceChange(c *core.Call, l *shard.Look, req *wire.Ba
 }
 
 // describeBalance describes a card's balance after a debit exceeded it.
-func (svc *Service) describeBalance(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o coupon.Outcome) string {
+func (svc *Service) describeBalance(c *core.Call, g *core.ShardGroup, v *tables.CodeView, o coupon.Outcome) string {
 	if o.Key() != wire.KeyInvalidAmount {
 		return ""
 	}
@@ -139,7 +141,7 @@ func (svc *Service) describeBalance(c *core.Call, g *core.ShardGroup, v *shard.C
 }
 
 func (svc *Service) RenderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*wire.BalanceResponse, coupon.ID, error) {
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return nil, coupon.ID{}, domain.HistoryError(c, err)
 	}
@@ -150,12 +152,12 @@ func (svc *Service) RenderBalance(c *core.Call, g *core.ShardGroup, seq uint64) 
 }
 
 // TransactionOf renders a ledger entry. It returns false if rec moves no credits.
-func (svc *Service) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Transaction, bool) {
+func (svc *Service) TransactionOf(g *core.ShardGroup, rec *journal.Record) (wire.Transaction, bool) {
 	out := wire.Transaction{
 		ID:        svc.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID),
-		SourceID:  wire.Nullable(shard.DetailOf(rec.Details, shard.TagSource)),
+		SourceID:  wire.Nullable(journal.DetailOf(rec.Details, journal.TagSource)),
 		VoucherID: svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal), Source: "API",
-		Reason: wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)), CreatedAt: wire.Time(rec.Stamp),
+		Reason: wire.Nullable(journal.DetailOf(rec.Details, journal.TagReason)), CreatedAt: wire.Time(rec.Stamp),
 	}
 	operation := "MANUAL"
 	if svc.RenderCause(rec, &out.Details); rec.IsTransfer() && out.Details.Cause == "" {
@@ -165,20 +167,20 @@ func (svc *Service) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.T
 		operation, out.Reason = "AUTOMATIC", "debt repayment"
 	}
 	switch {
-	case rec.Kind == shard.KindBalance && rec.Gift >= 0, rec.Kind == shard.KindCreate:
+	case rec.Kind == journal.KindBalance && rec.Gift >= 0, rec.Kind == journal.KindCreate:
 		out.Type = wire.CreditsAddition
-	case rec.Kind == shard.KindBalance:
+	case rec.Kind == journal.KindBalance:
 		out.Type = wire.CreditsRemoval
-	case rec.Kind == shard.KindExpire:
+	case rec.Kind == journal.KindExpire:
 		out.Type, operation = wire.PointsExpired, "AUTOMATIC"
-	case rec.Kind == shard.KindRedeem && rec.IsPast():
+	case rec.Kind == journal.KindRedeem && rec.IsPast():
 		return out, false // the card was imported with its remaining balance
-	case rec.Kind == shard.KindRollback && rec.IsPast() && rec.Gift == 0:
+	case rec.Kind == journal.KindRollback && rec.IsPast() && rec.Gift == 0:
 		return out, false // an order change left the payment as it was
-	case rec.Kind == shard.KindRedeem:
+	case rec.Kind == journal.KindRedeem:
 		out.Type, operation = wire.CreditsRedemption, "AUTOMATIC"
 		out.Details.Redemption = &wire.IDRef{ID: svc.domain.PublicID(rec)}
-	case rec.Kind == shard.KindRollback:
+	case rec.Kind == journal.KindRollback:
 		out.Type, operation = wire.CreditsRefund, "AUTOMATIC"
 		out.Details.Redemption = &wire.IDRef{ID: svc.domain.ReversedID(rec)}
 		out.Details.Rollback = &wire.IDRef{ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}

@@ -7,37 +7,38 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // causeOf classifies a balance change.
-func causeOf(c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) shard.Cause {
+func causeOf(c *core.Call, card *tables.CodeView, req *wire.BalanceChange, soldBy coupon.ID) journal.Cause {
 	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
 	case card.InPoints():
-		return shard.CauseUnsaid
+		return journal.CauseUnsaid
 	case soldBy != coupon.ID{} && adds:
-		return shard.CauseSale
+		return journal.CauseSale
 	case soldBy != coupon.ID{}:
-		return shard.CauseSaleEnded
+		return journal.CauseSaleEnded
 	case adds && (req.Goodwill || role != 0 && !role.May(staff.Balances, staff.Change)):
-		return shard.CauseGoodwill
+		return journal.CauseGoodwill
 	}
 
-	return shard.CauseUnsaid
+	return journal.CauseUnsaid
 }
 
-var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,
-	shard.CauseGoodwill: wire.CauseGoodwill, shard.CauseReplacement: wire.CauseReplacement}
+var causeNames = map[journal.Cause]string{journal.CauseSale: wire.CauseSale, journal.CauseSaleEnded: wire.CauseSaleCanceled,
+	journal.CauseGoodwill: wire.CauseGoodwill, journal.CauseReplacement: wire.CauseReplacement}
 
 // RenderSaleCause extends RenderCause with the order that sold the card. The card's owner does not see the
 // buyer's order.
-func (svc *Service) RenderSaleCause(c *core.Call, g *core.ShardGroup, rec *shard.Record, d *wire.TransactionDetails) error {
+func (svc *Service) RenderSaleCause(c *core.Call, g *core.ShardGroup, rec *journal.Record, d *wire.TransactionDetails) error {
 	if core.AsShopper(c) != nil {
 		return nil
 	}
 	_, of := rec.Cause()
-	if rec.Kind == shard.KindCreate {
+	if rec.Kind == journal.KindCreate {
 		var err error
 		if of, err = issuingSale(g, rec); err != nil {
 			return err
@@ -46,31 +47,31 @@ func (svc *Service) RenderSaleCause(c *core.Call, g *core.ShardGroup, rec *shard
 	if of == (coupon.ID{}) {
 		return nil
 	}
-	var sale shard.Record
+	var sale journal.Record
 	if ok, err := domain.Event(svc.core.ShardOf(of.Slot), of, &sale); !ok {
 		return err
 	}
 	d.Cause = cmp.Or(d.Cause, wire.CauseSale)
 	d.Order = &wire.OrderRef{ID: svc.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()),
-		SourceID: wire.Nullable(shard.DetailOf(sale.Details, shard.TagOrderSource))}
+		SourceID: wire.Nullable(journal.DetailOf(sale.Details, journal.TagOrderSource))}
 	return nil
 }
 
 // issuingSale returns a record of the order that sold a new card, or zero. It is named only by the
 // action record that the same command writes right after the card's (S15).
-func issuingSale(g *core.ShardGroup, creation *shard.Record) (coupon.ID, error) {
-	var next shard.Record
-	if ok, err := domain.Record(g, creation.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != creation.ID {
+func issuingSale(g *core.ShardGroup, creation *journal.Record) (coupon.ID, error) {
+	var next journal.Record
+	if ok, err := domain.Record(g, creation.Seq+1, &next); !ok || next.Kind != journal.KindMessage || next.Ref != creation.ID {
 		return coupon.ID{}, err
 	}
-	if deed, ok := next.Deed(); ok && deed.Event == shard.DeedCardSold {
+	if deed, ok := next.Deed(); ok && deed.Event == journal.DeedCardSold {
 		return deed.Sale, nil
 	}
 	return coupon.ID{}, nil
 }
 
 // RenderCause sets the cause of a ledger entry.
-func (svc *Service) RenderCause(rec *shard.Record, d *wire.TransactionDetails) {
+func (svc *Service) RenderCause(rec *journal.Record, d *wire.TransactionDetails) {
 	cause, order := rec.Cause()
 	if d.Cause = causeNames[cause]; order != (coupon.ID{}) {
 		d.Order = &wire.OrderRef{ID: svc.core.Secret.FormatID(coupon.PrefixOrder, order)}
@@ -87,10 +88,10 @@ func (svc *Service) BalanceChangeReason(transaction string) (cause, reason strin
 	if !ok {
 		return "", "", nil
 	}
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Event(svc.core.ShardOf(id.Slot), id, &rec); !ok {
 		return "", "", err
 	}
 	stored, _ := rec.Cause()
-	return causeNames[stored], string(shard.DetailOf(rec.Details, shard.TagReason)), nil
+	return causeNames[stored], string(journal.DetailOf(rec.Details, journal.TagReason)), nil
 }

@@ -10,15 +10,17 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Transactions lists a gift or loyalty card's ledger. The entries add up to its balance.
 func (svc *Service) Transactions(ctx context.Context, c core.Call, code string, p queries.Page) (*wire.List[wire.Transaction], error) {
-	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Transactions, p, lists.TransactionShape(), func(g *core.ShardGroup, rec *shard.Record) (*wire.Transaction, error) {
-		if rec.Kind == shard.KindImport { // one record for many cards
+	out, _, err := lists.ListOfCode(ctx, svc.lists, &c, code, views.Transactions, p, lists.TransactionShape(), func(g *core.ShardGroup, rec *journal.Record) (*wire.Transaction, error) {
+		if rec.Kind == journal.KindImport { // one record for many cards
 			var card shard.Look
 			r := svc.domain.Resolve(domain.ProjectOf(&c, svc.core.Catalog.View()), code, nil)
 			if err := r.Lookup(&card); err != nil {
@@ -45,7 +47,7 @@ func (svc *Service) Transactions(ctx context.Context, c core.Call, code string, 
 }
 
 // renderStaffDetails adds the actor, sale and reason to an entry.
-func (svc *Service) renderStaffDetails(c *core.Call, g *core.ShardGroup, rec *shard.Record, t *wire.Transaction) error {
+func (svc *Service) renderStaffDetails(c *core.Call, g *core.ShardGroup, rec *journal.Record, t *wire.Transaction) error {
 	t.By = svc.transactionActor(c, rec)
 	if err := svc.RenderSaleCause(c, g, rec, &t.Details); err != nil {
 		return domain.HistoryError(c, err)
@@ -54,7 +56,7 @@ func (svc *Service) renderStaffDetails(c *core.Call, g *core.ShardGroup, rec *sh
 }
 
 // transactionActor returns Transaction.By.
-func (svc *Service) transactionActor(c *core.Call, rec *shard.Record) *wire.Actor {
+func (svc *Service) transactionActor(c *core.Call, rec *journal.Record) *wire.Actor {
 	if !domain.IsManualAdjustment(rec) && c.Caller.Staff == 0 {
 		return nil
 	}
@@ -63,7 +65,7 @@ func (svc *Service) transactionActor(c *core.Call, rec *shard.Record) *wire.Acto
 
 // renderOwnerDetails adds the store, order and reward that a card paid for. A refund shows the original
 // purchase.
-func (svc *Service) renderOwnerDetails(c *core.Call, g *core.ShardGroup, rec *shard.Record, out *wire.TransactionDetails) error {
+func (svc *Service) renderOwnerDetails(c *core.Call, g *core.ShardGroup, rec *journal.Record, out *wire.TransactionDetails) error {
 	if out.Redemption == nil {
 		return nil
 	}
@@ -71,8 +73,8 @@ func (svc *Service) renderOwnerDetails(c *core.Call, g *core.ShardGroup, rec *sh
 	if at := rec.Spot(); at.Branch != 0 {
 		out.Branch = svc.core.LocationContent(v.Document(at.Branch)).Name
 	}
-	if rec.Kind == shard.KindRollback {
-		paid = new(shard.Record)
+	if rec.Kind == journal.KindRollback {
+		paid = new(journal.Record)
 		if ok, err := domain.Event(g, rec.Ref, paid); err != nil {
 			return domain.HistoryError(c, err)
 		} else if !ok {
@@ -80,8 +82,8 @@ func (svc *Service) renderOwnerDetails(c *core.Call, g *core.ShardGroup, rec *sh
 		}
 	}
 	sale := paid
-	if paid.Flags&shard.RecordChild != 0 { // the parent has the order
-		sale = new(shard.Record)
+	if paid.Flags&journal.RecordChild != 0 { // the parent has the order
+		sale = new(journal.Record)
 		if _, err := domain.Event(g, paid.Ref, sale); err != nil {
 			return domain.HistoryError(c, err)
 		}
@@ -96,7 +98,7 @@ func (svc *Service) renderOwnerDetails(c *core.Call, g *core.ShardGroup, rec *sh
 }
 
 // renderTransaction adapts TransactionOf for lists.
-func (svc *Service) renderTransaction(g *core.ShardGroup, rec *shard.Record) (*wire.Transaction, error) {
+func (svc *Service) renderTransaction(g *core.ShardGroup, rec *journal.Record) (*wire.Transaction, error) {
 	if t, ok := svc.TransactionOf(g, rec); ok {
 		return &t, nil
 	}
@@ -109,7 +111,7 @@ const ImportedEntry = 1 << 31
 
 // OpeningTransaction renders an imported card's first entry. The record has only the chunk's total, so the
 // amount comes from the next entry or the current balance.
-func (svc *Service) OpeningTransaction(c *core.Call, rec *shard.Record, card *shard.CodeView) (wire.Transaction, error) {
+func (svc *Service) OpeningTransaction(c *core.Call, rec *journal.Record, card *tables.CodeView) (wire.Transaction, error) {
 	g := svc.core.ShardOf(card.Slot)
 	next, err := svc.domain.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}, Offset: 1, Limit: 1})
@@ -118,13 +120,13 @@ func (svc *Service) OpeningTransaction(c *core.Call, rec *shard.Record, card *sh
 	}
 	first := card.Balance
 	for _, ref := range next.Refs {
-		var after shard.Record
+		var after journal.Record
 		if ok, err := domain.Record(g, ref.Seq, &after); !ok {
 			return wire.Transaction{}, domain.HistoryError(c, err)
 		}
 		first = after.Balance - domain.CreditsOf(&after)
 	}
-	creation := shard.Record{Kind: shard.KindCreate, Stamp: rec.Stamp, Campaign: rec.Campaign, Gift: first, Balance: first,
+	creation := journal.Record{Kind: journal.KindCreate, Stamp: rec.Stamp, Campaign: rec.Campaign, Gift: first, Balance: first,
 		ID: g.State.CodeID(card.Slot, card.Ordinal), Ordinal: card.Ordinal, Currency: card.Currency}
 	creation.ID.Seq |= ImportedEntry
 	t, _ := svc.TransactionOf(g, &creation)

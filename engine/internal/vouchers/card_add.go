@@ -8,7 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +18,7 @@ import (
 // owner.
 
 // CardToAdd returns the card that a customer entered, if they own it or may add it.
-func (svc *Service) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCardAdd) (*shard.CodeView, error) {
+func (svc *Service) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCardAdd) (*tables.CodeView, error) {
 	code, err := svc.resolveTypedCode(c, strings.TrimSpace(req.Code))
 	if err != nil {
 		return nil, err
@@ -65,7 +66,7 @@ func (svc *Service) DeclineCardAdd(c *core.Call, req *wire.PortalCardAdd) error 
 // isAddableCard excludes empty cards, which are yet to be sold, owner-only cards, and cards that
 // activity_duration_after_publishing would expire sooner. A PIN is required: otherwise a seen or
 // guessed code could be claimed, and the response would reveal which codes exist.
-func (svc *Service) isAddableCard(v *shard.CodeView, customer coupon.ID) bool {
+func (svc *Service) isAddableCard(v *tables.CodeView, customer coupon.ID) bool {
 	switch campaign := svc.core.Catalog.View().Campaign(v.Campaign); {
 	case !v.IsGift || v.InPoints():
 		return false
@@ -74,22 +75,22 @@ func (svc *Service) isAddableCard(v *shard.CodeView, customer coupon.ID) bool {
 	case campaign != nil && campaign.PublishedFor != "":
 		return false
 	}
-	return v.Balance > 0 && v.Mask&shard.SpecHolderOnly == 0 && !v.PIN.IsZero()
+	return v.Balance > 0 && v.Mask&tables.SpecHolderOnly == 0 && !v.PIN.IsZero()
 }
 
 // CardAddSourceID returns the source_id of the publication with which a customer adds a card.
-func (svc *Service) CardAddSourceID(card *shard.CodeView) string {
+func (svc *Service) CardAddSourceID(card *tables.CodeView) string {
 	return "added " + svc.domain.VoucherID(card.Slot, card.Ordinal)
 }
 
 // isAddedByHolder reports whether the card's owner added it themselves.
-func (svc *Service) isAddedByHolder(card *shard.CodeView, campaign string) (bool, error) {
+func (svc *Service) isAddedByHolder(card *tables.CodeView, campaign string) (bool, error) {
 	g := svc.core.ShardOf(card.Slot)
 	id, ok := g.State.PublicationNamed(svc.render.PublicationSource(g, svc.core.Catalog.View().Project(card.Project), campaign, svc.CardAddSourceID(card)))
 	if !ok {
 		return false, nil
 	}
-	var added shard.Record
+	var added journal.Record
 	found, err := domain.Event(g, id, &added)
 	return !found || svc.domain.IsSameCustomer(added.Customer, card.Holder), err
 }

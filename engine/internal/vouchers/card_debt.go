@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +15,7 @@ import (
 // ledger entry, and let the owner join again.
 
 // checkNoDebt rejects deleting or reassigning a card that has a debt.
-func checkNoDebt(c *core.Call, card *shard.CodeView) error {
+func checkNoDebt(c *core.Call, card *tables.CodeView) error {
 	if card.Debt == 0 {
 		return nil
 	}
@@ -23,13 +24,13 @@ func checkNoDebt(c *core.Call, card *shard.CodeView) error {
 }
 
 // checkDebtKeepsOwner rejects an update that takes a card with a debt from its owner.
-func (svc *Service) checkDebtKeepsOwner(c *core.Call, card *shard.CodeView, q *shard.Update) error {
+func (svc *Service) checkDebtKeepsOwner(c *core.Call, card *tables.CodeView, q *shard.Update) error {
 	if card.Debt == 0 || card.Holder == (coupon.ID{}) {
 		return nil
 	}
 
-	unassigns := q.Clear&shard.SpecHolder != 0
-	reassigns := q.Set.Mask&shard.SpecHolder != 0 && q.Set.Holder != svc.domain.CanonicalCustomerID(card.Holder)
+	unassigns := q.Clear&tables.SpecHolder != 0
+	reassigns := q.Set.Mask&tables.SpecHolder != 0 && q.Set.Holder != svc.domain.CanonicalCustomerID(card.Holder)
 	if !unassigns && !reassigns {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +37,7 @@ func (b Balances) CheckForfeit(c *core.Call, isForced bool) error {
 }
 
 // checkDeletable rejects deleting a card that has a debt, or money unless the call is forced.
-func checkDeletable(c *core.Call, card *shard.CodeView) error {
+func checkDeletable(c *core.Call, card *tables.CodeView) error {
 	if err := checkNoDebt(c, card); err != nil || !domain.HoldsMoney(card) {
 		return err
 	}

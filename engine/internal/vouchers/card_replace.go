@@ -7,29 +7,31 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // This file supports replacing a lost gift card.
 
 // ReplacementCardRequest returns a request for an empty card with the same terms as card.
-func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherCreate, error) {
+func (svc *Service) ReplacementCardRequest(card *tables.CodeView) (*wire.VoucherCreate, error) {
 	v := svc.core.Catalog.View()
 	p, shown := v.Project(card.Project), svc.render.FullVoucher(v, card)
 	w := &wire.VoucherCreate{Type: wire.VoucherGift, CampaignID: shown.CampaignID, DrawPIN: shown.HasPIN,
 		Gift:     &wire.Gift{Amount: wire.Some[int64](0), Currency: money.Currency(card.Currency).String(), Origin: domain.OriginNames[card.Mask.Origin()]},
 		Category: string(card.Category), AdditionalInfo: string(card.Info), Metadata: card.Metadata,
-		HolderOnly: wire.Some(card.Mask&shard.SpecHolderOnly != 0)}
-	if card.From != shard.AlwaysFrom {
+		HolderOnly: wire.Some(card.Mask&tables.SpecHolderOnly != 0)}
+	if card.From != tables.AlwaysFrom {
 		w.StartDate = wire.Time(card.From)
 	}
 	w.ExpirationDate = svc.replacementExpiry(card)
 	if m := v.Campaign(card.Campaign); m == nil || m.Deleted != 0 {
 		w.CampaignID = ""
 	}
-	if w.Redemption.Quantity = wire.Cleared[int64](); card.Limit != shard.Unlimited {
+	if w.Redemption.Quantity = wire.Cleared[int64](); card.Limit != tables.Unlimited {
 		w.Redemption.Quantity = wire.Some(max(1, card.Limit-card.Used))
 	}
 	if card.PerCustomer != 0 {
@@ -40,7 +42,7 @@ func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherC
 		return nil, err
 	}
 	// the owner may have been erased
-	if shown.HolderID != "" && !added && svc.domain.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) {
+	if shown.HolderID != "" && !added && svc.domain.FindCustomer(p, shown.HolderID, new(tables.CustomerView)) {
 		w.HolderID = shown.HolderID
 	}
 	if d := svc.render.TermsOf(v, p, card.Code); d != nil {
@@ -60,19 +62,19 @@ func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherC
 const yearsWithoutExpiry = 100
 
 // replacementExpiry returns the own expiration that makes a new card last as long as card, or 0.
-func (svc *Service) replacementExpiry(card *shard.CodeView) wire.Time {
+func (svc *Service) replacementExpiry(card *tables.CodeView) wire.Time {
 	campaign := svc.core.Catalog.View().Campaign(card.Campaign)
 	expiry := domain.CodeExpiry(card, campaign)
 
-	campaignEnd := int64(shard.AlwaysUntil)
+	campaignEnd := int64(tables.AlwaysUntil)
 	if campaign != nil && campaign.Deleted == 0 && campaign.End != 0 {
 		campaignEnd = campaign.End
 	}
 
 	switch {
-	case card.Until == shard.AlwaysUntil && expiry == campaignEnd:
+	case card.Until == tables.AlwaysUntil && expiry == campaignEnd:
 		return 0
-	case expiry == shard.AlwaysUntil:
+	case expiry == tables.AlwaysUntil:
 		return wire.Time(time.UnixMilli(card.Created).UTC().AddDate(yearsWithoutExpiry, 0, 0).UnixMilli())
 	}
 
@@ -80,11 +82,11 @@ func (svc *Service) replacementExpiry(card *shard.CodeView) wire.Time {
 }
 
 // TransferBalance atomically moves a disabled card's whole balance to another card. It is idempotent.
-func (svc *Service) TransferBalance(ctx context.Context, c *core.Call, from, to *shard.CodeView, reason string) error {
+func (svc *Service) TransferBalance(ctx context.Context, c *core.Call, from, to *tables.CodeView, reason string) error {
 	q := shard.Transfer{Project: to.Project, Ordinal: to.Ordinal, FromSlot: from.Slot, FromOrdinal: from.Ordinal, Replaces: true,
-		Details: svc.domain.AppendActor(shard.AppendDetail(nil, shard.TagReason, []byte(reason)), c)}
+		Details: svc.domain.AppendActor(journal.AppendDetail(nil, journal.TagReason, []byte(reason)), c)}
 	reply, err := svc.domain.ProposeChange(ctx, c, svc.core.ShardOf(to.Slot), nil, func(index uint64) []byte {
-		return shard.AppendTransfer(svc.core.Command(c, shard.KindTransfer, to.Slot, core.Identity{}, index), &q)
+		return shard.AppendTransfer(svc.core.Command(c, journal.KindTransfer, to.Slot, core.Identity{}, index), &q)
 	})
 	switch {
 	case err != nil:

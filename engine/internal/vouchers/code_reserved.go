@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/codepool"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,7 +38,7 @@ func (svc *Service) FreeSpans(v catalog.View, m *catalog.Campaign) (free shard.S
 
 // countFree counts a campaign's unassigned codes issued within the spans.
 func (svc *Service) countFree(m *catalog.Campaign, in shard.Spans) (n int64, err error) {
-	var found []shard.CodePlace
+	var found []journal.CodePlace
 	for _, g := range svc.core.Shards {
 		search := shard.FreeCodes{Campaign: m.Ordinal, Shared: domain.IsShared(m), Among: in.Has}
 		for done := false; !done; n += int64(len(found)) {
@@ -76,7 +77,7 @@ func (svc *Service) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) (bo
 		return false, err
 	}
 
-	return r.Group.State.CheckFree(shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, domain.IsShared(m))
+	return r.Group.State.CheckFree(journal.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, domain.IsShared(m))
 }
 
 // CheckReservable rejects a campaign with a shared code.

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,7 +49,7 @@ func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Pro
 	anyCase := !p.CaseSensitive || c.Caller.Staff == 0 || c.Caller.Staff.SeesCodes()
 	var lookup shard.Look
 	for _, end := range possibleSuffixes(requested) {
-		refs, err := svc.domain.Views.CodesEnding(p.Ordinal, end, lists.FoundMax, func(o *shard.CodeView) bool {
+		refs, err := svc.domain.Views.CodesEnding(p.Ordinal, end, lists.FoundMax, func(o *tables.CodeView) bool {
 			code := domain.StripSeparators(string(o.Code))
 			return (code == requested || code == strings.ToUpper(requested) || anyCase && strings.EqualFold(code, requested)) && !svc.domain.IsDeleted(o) && !svc.domain.IsTierCode(o.Code)
 		})

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +22,7 @@ func termsKind() core.DocumentKind {
 }
 
 // RulesOfCode returns the validation rules of a code and its campaign.
-func (svc *Service) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) (rules []*catalog.ValidationRule) {
+func (svc *Service) RulesOfCode(v catalog.View, p *catalog.Project, code *tables.CodeView) (rules []*catalog.ValidationRule) {
 	if d := svc.render.TermsOf(v, p, code.Code); d != nil {
 		if t, ok := svc.domain.Terms.Of(d); ok && t.Rule != "" {
 			own, _ := v.ValidationRuleByID(p.Ordinal, t.Rule)
@@ -37,7 +38,7 @@ func (svc *Service) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.
 }
 
 // ScheduleOfCode returns a code's own stored schedule, or nil.
-func (svc *Service) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) json.RawMessage {
+func (svc *Service) ScheduleOfCode(v catalog.View, p *catalog.Project, code *tables.CodeView) json.RawMessage {
 	if d := svc.render.TermsOf(v, p, code.Code); d != nil {
 		if t, ok := svc.domain.Terms.Of(d); ok {
 			return t.Schedule
@@ -197,7 +198,7 @@ func (svc *Service) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.
 }
 
 // updateTerms applies a partial update. A request may echo values inherited from the campaign.
-func (svc *Service) updateTerms(ctx context.Context, c *core.Call, code *shard.CodeView, now *wire.Voucher, req *wire.VoucherUpdate) error {
+func (svc *Service) updateTerms(ctx context.Context, c *core.Call, code *tables.CodeView, now *wire.Voucher, req *wire.VoucherUpdate) error {
 	schedule := domain.PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
 	same := reflect.DeepEqual(*schedule, now.Schedule)
 	if same && !req.ValidationRules.Set {

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -159,19 +160,19 @@ func (svc *Service) unassignCardsOf(ctx context.Context, project uint32, holder 
 
 // keepHandedOut makes an update that unassigns an erased customer's card store an empty holder instead
 // of none. They still have the code, so its campaign must not publish or export it again.
-func (svc *Service) keepHandedOut(card *shard.CodeView, q *shard.Update) {
-	unassigns := q.Clear&card.Mask&shard.SpecHolder != 0
+func (svc *Service) keepHandedOut(card *tables.CodeView, q *shard.Update) {
+	unassigns := q.Clear&card.Mask&tables.SpecHolder != 0
 	if !card.IsGift || !unassigns || svc.hasOwner(card) {
 		return
 	}
 
-	q.Clear &^= shard.SpecHolder
-	q.Set.Mask |= shard.SpecHolder
+	q.Clear &^= tables.SpecHolder
+	q.Set.Mask |= tables.SpecHolder
 }
 
 // hasOwner reports whether a code is assigned to a customer who has not been erased.
-func (svc *Service) hasOwner(code *shard.CodeView) bool {
+func (svc *Service) hasOwner(code *tables.CodeView) bool {
 	project := svc.core.Catalog.View().Project(code.Project)
 
-	return code.Holder != coupon.ID{} && svc.domain.FindCustomer(project, svc.domain.CustomerID(code.Holder), new(shard.CustomerView))
+	return code.Holder != coupon.ID{} && svc.domain.FindCustomer(project, svc.domain.CustomerID(code.Holder), new(tables.CustomerView))
 }

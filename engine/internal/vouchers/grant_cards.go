@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,9 +25,9 @@ func AuthorizeCardIssue(c *core.Call, some bool) error {
 
 // authorizeCardUpdate rejects an update that makes a card easier to spend, unless the caller may change
 // balances.
-func (svc *Service) authorizeCardUpdate(c *core.Call, v *shard.CodeView, q *shard.Update) error {
+func (svc *Service) authorizeCardUpdate(c *core.Call, v *tables.CodeView, q *shard.Update) error {
 	before := *v
-	if q.Set.Mask&shard.SpecUntil != 0 && domain.HoldsMoney(v) { // the new date overrides the campaign's
+	if q.Set.Mask&tables.SpecUntil != 0 && domain.HoldsMoney(v) { // the new date overrides the campaign's
 		before.Until = domain.CodeExpiry(v, svc.core.Catalog.View().Campaign(v.Campaign))
 	}
 
@@ -34,16 +35,16 @@ func (svc *Service) authorizeCardUpdate(c *core.Call, v *shard.CodeView, q *shar
 }
 
 // cardGrant returns a card's grant after update q.
-func cardGrant(v *shard.CodeView, q *shard.Update) *domain.Grant {
+func cardGrant(v *tables.CodeView, q *shard.Update) *domain.Grant {
 	if !v.IsGift || v.Balance <= 0 {
 		return nil
 	}
-	g := &domain.Grant{On: !v.Disabled && q.Set.Mask&shard.SpecDisabled == 0 || q.Clear&shard.SpecDisabled != 0}
+	g := &domain.Grant{On: !v.Disabled && q.Set.Mask&tables.SpecDisabled == 0 || q.Clear&tables.SpecDisabled != 0}
 	g.From, g.Until = datesAfter(v, q)
-	if (v.Mask&^q.Clear|q.Set.Mask)&shard.SpecHolderOnly != 0 {
+	if (v.Mask&^q.Clear|q.Set.Mask)&tables.SpecHolderOnly != 0 {
 		g.Rules = []string{"holder_only"}
 	}
-	if q.Set.Mask&shard.SpecHolder != 0 && q.Set.Holder != v.Holder {
+	if q.Set.Mask&tables.SpecHolder != 0 && q.Set.Holder != v.Holder {
 		g.Terms = "another holder"
 	}
 	if !v.PIN.IsZero() && changesPIN(q) {
@@ -76,15 +77,15 @@ func (svc *Service) authorizeTermsChange(c *core.Call, p *catalog.Project, previ
 }
 
 // AuthorizeCardChange is AuthorizeGrant for one card of a bulk update.
-func (svc *Service) AuthorizeCardChange(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
+func (svc *Service) AuthorizeCardChange(c *core.Call, v *tables.CodeView, set wire.CodeFields) error {
 	if domain.CanGrantValue(c) {
 		return nil
 	}
 	var q shard.Update
-	patchTime(&q, shard.SpecFrom, &q.Set.From, set.StartDate)
-	patchTime(&q, shard.SpecUntil, &q.Set.Until, set.ExpirationDate)
+	patchTime(&q, tables.SpecFrom, &q.Set.From, set.StartDate)
+	patchTime(&q, tables.SpecUntil, &q.Set.Until, set.ExpirationDate)
 	if on, ok := set.Active.Get(); ok && on {
-		q.Clear |= shard.SpecDisabled
+		q.Clear |= tables.SpecDisabled
 	}
 	return svc.authorizeCardUpdate(c, v, &q)
 }

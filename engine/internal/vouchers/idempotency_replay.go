@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,7 +34,7 @@ func (svc *Service) CampaignForJob(ctx context.Context, c *core.Call, ref, kind 
 }
 
 // replayVoucher replays a code's receipt with the code's current state, or returns a key conflict.
-func (svc *Service) replayVoucher(c *core.Call, g *core.ShardGroup, rec *shard.Record, fingerprint uint64) (*wire.Voucher, error) {
+func (svc *Service) replayVoucher(c *core.Call, g *core.ShardGroup, rec *journal.Record, fingerprint uint64) (*wire.Voucher, error) {
 	if err := domain.SameRequest(c, rec, fingerprint); err != nil {
 		return nil, err
 	}

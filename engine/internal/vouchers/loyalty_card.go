@@ -6,8 +6,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +46,7 @@ func (svc *Service) FindMember(ctx context.Context, c *core.Call, program, ref s
 	return l, nil
 }
 
-func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *tables.Spec) error {
 	l := w.LoyaltyCard
 	if l == nil {
 		l = new(wire.LoyaltyCard)
@@ -69,7 +71,7 @@ var pointEntries = map[string]string{
 	wire.CreditsRedemption: wire.PointsRedemption, wire.CreditsRefund: wire.PointsRefund, wire.PointsExpired: wire.PointsExpired,
 }
 
-func balanceType(rec *shard.Record) string {
+func balanceType(rec *journal.Record) string {
 	if rec.Currency == money.Points.Numeric() {
 		return wire.BalanceLoyalty
 	}

@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +35,7 @@ func (svc *Service) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN,
 }
 
 // compilePINUpdate compiles a PIN change. by seeds a generated PIN.
-func (svc *Service) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
+func (svc *Service) compilePINUpdate(c *core.Call, v *tables.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
 	switch {
 	case w.PIN.Set && (!w.PIN.Null || w.DrawPIN):
 		q.Set.PIN, err = svc.givenPIN(c, w.PIN.Value, w.DrawPIN)
@@ -74,7 +76,7 @@ func (svc *Service) EndPINWait(ctx context.Context, c core.Call, ref string) (*w
 	}
 	q := shard.Update{Ordinal: l.View.Ordinal, Project: l.View.Project, EndsPINWait: true}
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
-	out, err := svc.changeCode(ctx, &c, &r, l, shard.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
+	out, err := svc.changeCode(ctx, &c, &r, l, journal.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
 	if err == nil {
 		svc.domain.Audit(ctx, &c, "voucher.pin_wait_ended", out.ID)
 	}

@@ -11,8 +11,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,7 +49,7 @@ func (svc *Service) PointsExpiration(ctx context.Context, c core.Call, program, 
 		}})
 }
 
-func (svc *Service) bucketOf(v catalog.View, card *shard.CodeView, until, points int64) wire.PointsBucket {
+func (svc *Service) bucketOf(v catalog.View, card *tables.CodeView, until, points int64) wire.PointsBucket {
 	out := wire.PointsBucket{VoucherID: svc.domain.VoucherID(card.Slot, card.Ordinal), Bucket: wire.BucketPoints{Total: points}, Status: wire.BucketActive,
 		ExpiresAt: domain.LastDay(until, svc.domain.ZoneOfCode(v, card)), EndsAt: wire.Time(until), Object: "loyalty_points_bucket"}
 	out.ID = svc.core.Secret.FormatID(coupon.PrefixPointsBucket, card.ID) + "_" + strconv.FormatInt(until, 36)
@@ -106,7 +108,7 @@ func (svc *Service) EachBucket(ctx context.Context, c core.Call, p queries.Page,
 }
 
 // expiredBuckets reads a card's expired points from its ledger.
-func (svc *Service) expiredBuckets(c *core.Call, v catalog.View, card *shard.CodeView) (out []wire.PointsBucket, err error) {
+func (svc *Service) expiredBuckets(c *core.Call, v catalog.View, card *tables.CodeView) (out []wire.PointsBucket, err error) {
 	q := views.ListQuery{Kind: views.Transactions, Project: card.Project, Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}, Limit: lists.ExportPage}
 	for more := card.Found; more; {
 		page, err := svc.domain.Views.List(q)
@@ -114,12 +116,12 @@ func (svc *Service) expiredBuckets(c *core.Call, v catalog.View, card *shard.Cod
 			return nil, domain.ViewError(c, err)
 		}
 		for _, ref := range page.Refs {
-			var rec shard.Record
+			var rec journal.Record
 			if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 				return nil, domain.HistoryError(c, err)
 			}
-			if rec.Kind == shard.KindExpire {
-				shard.EachLot(&rec, func(until, points int64) {
+			if rec.Kind == journal.KindExpire {
+				journal.EachLot(&rec, func(until, points int64) {
 					bucket := svc.bucketOf(v, card, until, points)
 					bucket.Status = wire.BucketExpired
 					out = append(out, bucket)

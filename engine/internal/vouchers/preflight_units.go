@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,8 +51,8 @@ func (svc *Service) maxPerUnit(v catalog.View, m *catalog.Campaign) bound {
 	offers := svc.offersOf(v, m)
 
 	seen := map[string]bool{}
-	err := svc.eachCustomCode(m, nil, func(code *shard.CodeView) {
-		if code.Mask&shard.SpecDiscount == 0 || seen[string(code.Discount)] || len(offers) > unitDiscountsMax {
+	err := svc.eachCustomCode(m, nil, func(code *tables.CodeView) {
+		if code.Mask&tables.SpecDiscount == 0 || seen[string(code.Discount)] || len(offers) > unitDiscountsMax {
 			return
 		}
 

@@ -5,9 +5,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/codepool"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -61,14 +63,14 @@ func (svc *Service) valueOf(v catalog.View, p *catalog.Project, m *catalog.Campa
 	if isCard { // a card is worth its balance, however often it is used
 		quantity = 1
 	}
-	err := svc.eachCustomCode(m, freeIn, func(code *shard.CodeView) {
+	err := svc.eachCustomCode(m, freeIn, func(code *tables.CodeView) {
 		uses, each := quantity, usual
-		if code.Mask&shard.SpecDiscount != 0 {
+		if code.Mask&tables.SpecDiscount != 0 {
 			each = maxDiscount(code.Discount, p)
 		}
 		if isCard {
 			each.value = max(each.value, code.Issued, code.Balance)
-		} else if code.Mask&shard.SpecLimit != 0 {
+		} else if code.Mask&tables.SpecLimit != 0 {
 			uses = code.Limit
 		}
 		if uses != quantity && isMultiUse(uses) && len(w.named) < manyUsesNamedMax {
@@ -86,11 +88,11 @@ func (svc *Service) valueOf(v catalog.View, p *catalog.Project, m *catalog.Campa
 }
 
 // eachCustomCode visits the codes that override their campaign's terms.
-func (svc *Service) eachCustomCode(m *catalog.Campaign, freeIn *shard.Spans, visit func(*shard.CodeView)) error {
-	var found []shard.CodePlace
+func (svc *Service) eachCustomCode(m *catalog.Campaign, freeIn *shard.Spans, visit func(*tables.CodeView)) error {
+	var found []journal.CodePlace
 	var l shard.Look
 
-	counts := func(g *core.ShardGroup, place shard.CodePlace) (bool, error) {
+	counts := func(g *core.ShardGroup, place journal.CodePlace) (bool, error) {
 		err := g.State.Lookup(&shard.Query{Project: m.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
 
 		switch {

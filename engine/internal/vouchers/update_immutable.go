@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +28,7 @@ func sameRule(now, requested *wire.Assignments) bool {
 }
 
 // checkImmutableVoucher rejects changes to a code's immutable fields. now is the rendered code.
-func checkImmutableVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate) error {
+func checkImmutableVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Voucher, code *tables.CodeView, req *wire.VoucherUpdate) error {
 	fixed := func(field, details string) error {
 		return core.Field(c, wire.KeyNotSupported, field, "cannot be changed here: "+details)
 	}
@@ -42,7 +42,7 @@ func checkImmutableVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Vouch
 	const balance = "adjust a balance with POST /v1/vouchers/{code}/balance"
 	forHolder, hasHolderOnly := req.HolderOnly.Get()
 	switch {
-	case hasHolderOnly && !forHolder && now.HolderOnly && code.Mask&shard.SpecHolderOnly == 0:
+	case hasHolderOnly && !forHolder && now.HolderOnly && code.Mask&tables.SpecHolderOnly == 0:
 		return fixed("holder_only", "it is inherited from the campaign")
 	case req.Code != "" && !sameCode(rules, req.Code, now.Code):
 		return fixed("code", "a code cannot be renamed")
@@ -77,12 +77,12 @@ func sameCode(rules coupon.CodeRules, a, b string) bool {
 
 // withoutInherited drops echoed values that the code inherits, so that it keeps following its
 // campaign. It also drops an unchanged owner, who may have been erased.
-func withoutInherited(req *wire.VoucherUpdate, now *wire.Voucher, code *shard.CodeView) *wire.VoucherUpdate {
+func withoutInherited(req *wire.VoucherUpdate, now *wire.Voucher, code *tables.CodeView) *wire.VoucherUpdate {
 	own := *req
-	if start, ok := req.StartDate.Get(); ok && code.Mask&shard.SpecFrom == 0 && start == now.StartDate {
+	if start, ok := req.StartDate.Get(); ok && code.Mask&tables.SpecFrom == 0 && start == now.StartDate {
 		own.StartDate = wire.Opt[wire.Time]{}
 	}
-	if end, ok := req.ExpirationDate.Get(); ok && code.Mask&shard.SpecUntil == 0 && end == now.ExpirationDate {
+	if end, ok := req.ExpirationDate.Get(); ok && code.Mask&tables.SpecUntil == 0 && end == now.ExpirationDate {
 		own.ExpirationDate = wire.Opt[wire.Time]{}
 	}
 	if category, ok := req.Category.Get(); ok && len(code.Category) == 0 && category == now.Category {

@@ -9,7 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +40,7 @@ type voucherCreation struct {
 	ref      string            // requested campaign; "" for none
 	campaign *catalog.Campaign // set by Prepare; nil for none
 	req      *wire.VoucherCreate
-	spec     shard.Spec // set by Prepare
+	spec     tables.Spec // set by Prepare
 	id       core.Identity
 }
 
@@ -140,7 +142,7 @@ type codeText struct {
 func (vc *voucherCreation) Text(code coupon.Code) codeText {
 	h := vc.e.core.Secret.Hash(vc.p.ID, coupon.DomainCode, []byte(code.Folded))
 	r := domain.CodeRef{Known: true, Group: vc.e.core.ShardOf(h.Slot()), Query: shard.Query{Project: vc.p.Ordinal, Rules: domain.RulesOf(vc.p),
-		Hash: h, Folded: []byte(code.Folded), Kind: shard.KindCreate}}
+		Hash: h, Folded: []byte(code.Folded), Kind: journal.KindCreate}}
 	if vc.c.Key != "" {
 		r.Query.Key = vc.id.Key
 	}
@@ -173,7 +175,7 @@ func (vc *voucherCreation) Prepare(ctx context.Context) (err error) {
 		return err
 	}
 	if vc.campaign == nil && domain.DefaultsOf(vc.p).LiftsLimit(&vc.req.Redemption) {
-		vc.spec.Mask, vc.spec.Limit = vc.spec.Mask|shard.SpecLimit, shard.Unlimited
+		vc.spec.Mask, vc.spec.Limit = vc.spec.Mask|tables.SpecLimit, tables.Unlimited
 	}
 	if vc.req.DrawPIN {
 		vc.spec.PIN = vc.e.core.Secret.DrawPIN(vc.id.Key)
@@ -189,7 +191,7 @@ func (vc *voucherCreation) resolveCustomers(ctx context.Context) (err error) {
 	if err = vc.e.CheckOwnTerms(vc.c, vc.req); err != nil || !vc.req.HasHolder() {
 		return err
 	}
-	vc.spec.Mask |= shard.SpecHolder
+	vc.spec.Mask |= tables.SpecHolder
 	vc.spec.Holder, err = vc.e.HolderOf(ctx, vc.c, vc.p, vc.req)
 	return err
 }
@@ -216,12 +218,12 @@ func (vc *voucherCreation) Create(ctx context.Context, t *codeText) (*wire.Vouch
 	}
 	slot := t.ref.Query.Hash.Slot()
 	q := shard.Create{Project: vc.p.Ordinal, Rules: t.ref.Query.Rules,
-		Code: shard.NewCode{Hash: t.ref.Query.Hash, Issued: []byte(t.code.Issued), Spec: vc.spec}}
+		Code: tables.NewCode{Hash: t.ref.Query.Hash, Issued: []byte(t.code.Issued), Spec: vc.spec}}
 	if vc.campaign != nil {
 		q.Campaign = vc.campaign.Ordinal
 	}
 	reply, err := vc.e.domain.ProposeChange(ctx, vc.c, t.ref.Group, vc.campaign, func(index uint64) []byte {
-		return shard.AppendCreate(vc.e.core.Command(vc.c, shard.KindCreate, slot, vc.id, index), &q)
+		return shard.AppendCreate(vc.e.core.Command(vc.c, journal.KindCreate, slot, vc.id, index), &q)
 	})
 	if err != nil {
 		return nil, err
@@ -232,7 +234,7 @@ func (vc *voucherCreation) Create(ctx context.Context, t *codeText) (*wire.Vouch
 		return nil, out
 	}
 	if core.CallerState(&vc.c.Caller).Session != 0 && !reply.Replayed {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Record(t.ref.Group, reply.Seq, &rec); !ok {
 			return nil, domain.HistoryError(vc.c, err)
 		}

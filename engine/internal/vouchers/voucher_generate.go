@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -73,8 +74,8 @@ func (vc *voucherCreation) claimFingerprint(campaign *catalog.Campaign) uint64 {
 // reused.
 func (vc *voucherCreation) replayGenerated(ctx context.Context) (*wire.Voucher, error) {
 	slot := vc.ClaimSlot()
-	var rec shard.Record
-	if found, err := vc.e.core.ShardOf(slot).Receipt(shard.KeyRef{Kind: shard.KindClaim, Slot: slot, Key: vc.id.Key}, &rec); !found {
+	var rec journal.Record
+	if found, err := vc.e.core.ShardOf(slot).Receipt(shard.KeyRef{Kind: journal.KindClaim, Slot: slot, Key: vc.id.Key}, &rec); !found {
 		return nil, domain.WireError(vc.c, err)
 	}
 	if err := vc.e.core.CatLog.WaitApplied(ctx, rec.CatalogIndex); err != nil {
@@ -144,7 +145,7 @@ func (vc *voucherCreation) Claim(ctx context.Context) error {
 	}
 	id := core.Identity{Key: vc.id.Key, Flags: vc.id.Flags, Fingerprint: vc.claimFingerprint(vc.campaign)}
 	reply, err := vc.e.domain.ProposeChange(ctx, vc.c, vc.e.core.ShardOf(slot), vc.campaign, func(index uint64) []byte {
-		return shard.AppendClaim(vc.e.core.Command(vc.c, shard.KindClaim, slot, id, index), &q)
+		return shard.AppendClaim(vc.e.core.Command(vc.c, journal.KindClaim, slot, id, index), &q)
 	})
 	if err != nil {
 		return err

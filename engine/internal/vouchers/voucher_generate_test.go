@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -99,7 +99,7 @@ func TestACrashBetweenClaimAndCode(t *testing.T) {
 	if err != nil || code != w.drawnBy(w.Keyed("k"), 1)[0] {
 		t.Errorf("%q %v", code, err)
 	}
-	var rec shard.Record
+	var rec journal.Record
 	slot := creation.ClaimSlot()
 	if !w.Core.ShardOf(slot).State.Claimed(slot, w.creationKey(c), &rec) || rec.Campaign != w.Core.Catalog.View().Campaign(1).Ordinal {
 		t.Errorf("claim: %+v", rec)

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,12 +96,12 @@ func cardOf(c *core.Call, amount, balance, spent wire.Opt[int64], key, amountFie
 	return card, nil
 }
 
-func (s *cardInput) fill(sp *shard.Spec, currency uint16) {
-	sp.Mask |= shard.SpecGift
+func (s *cardInput) fill(sp *tables.Spec, currency uint16) {
+	sp.Mask |= tables.SpecGift
 	sp.Gift, sp.Currency = s.initial, currency
 	if s.opens {
-		sp.Mask |= shard.SpecOpening
-		sp.Opening = &shard.Opening{Balance: s.balance}
+		sp.Mask |= tables.SpecOpening
+		sp.Opening = &tables.Opening{Balance: s.balance}
 	}
 }
 
@@ -113,7 +113,7 @@ type priorUsage struct {
 }
 
 // EarlierUses parses prior usage, rejecting input that would restore uses or money.
-func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) (requested priorUsage, err error) {
+func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *tables.Spec) (requested priorUsage, err error) {
 	r := &w.Redemption
 	var by wire.Users
 	if r.RedeemedBy != nil {
@@ -130,7 +130,7 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 	limit, perCustomer := int64(1), sp.PerCustomer
 	if campaign != nil {
 		limit = campaign.Voucher.Quantity
-		if sp.Mask&shard.SpecPerCustomer == 0 {
+		if sp.Mask&tables.SpecPerCustomer == 0 {
 			perCustomer = campaign.Voucher.PerCustomer
 		}
 	}
@@ -146,7 +146,7 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 		return reject("redemption.redeemed_by", "has more than %d customers", coupon.CarriedCustomersMax)
 	case sp.Opening == nil && domain.VoucherKind(campaign, w) != wire.VoucherDiscount:
 		return reject("gift.balance", "is missing: the card was used %s, so its remaining balance is unknown", domain.FormatTimes(uses))
-	case sp.Mask&shard.SpecLimit == 0 && limit != shard.Unlimited && uses > limit:
+	case sp.Mask&tables.SpecLimit == 0 && limit != tables.Unlimited && uses > limit:
 		return reject("redemption.quantity", "is missing: the code was used %s, but by default it can be used %s; write null for no limit", domain.FormatTimes(uses), domain.FormatTimes(limit))
 	case perCustomer > 0 && r.RedeemedBy == nil:
 		return reject("redemption.redeemed_by", "is missing: each customer can use the code %s, so past users could use "+
@@ -156,14 +156,14 @@ func EarlierUses(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate
 }
 
 // CompileOpening adds prior usage, per customer if needed, to sp.
-func (svc *Service) CompileOpening(ctx context.Context, c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Service) CompileOpening(ctx context.Context, c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *tables.Spec) error {
 	requested, err := EarlierUses(c, campaign, w, sp)
 	if err != nil || requested.Uses == 0 {
 		return err
 	}
 	if sp.Opening == nil {
-		sp.Mask |= shard.SpecOpening
-		sp.Opening = new(shard.Opening)
+		sp.Mask |= tables.SpecOpening
+		sp.Opening = new(tables.Opening)
 	}
 	if sp.Opening.Uses = requested.Uses; requested.PerCustomer == 0 {
 		return nil // no per-customer limit
@@ -174,7 +174,7 @@ func (svc *Service) CompileOpening(ctx context.Context, c *core.Call, p *catalog
 		if err != nil {
 			return err
 		}
-		sp.Opening.By = append(sp.Opening.By, shard.CustomerUses{Customer: id, Uses: by[i].Uses()})
+		sp.Opening.By = append(sp.Opening.By, tables.CustomerUses{Customer: id, Uses: by[i].Uses()})
 	}
 	return nil
 }

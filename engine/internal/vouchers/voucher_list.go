@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -122,7 +123,7 @@ func (svc *Service) NarrowCodes(v catalog.View, p *catalog.Project, cq *views.Co
 		cq.Campaign = found.Ordinal
 	}
 	if holder != "" {
-		var cv shard.CustomerView
+		var cv tables.CustomerView
 		if !svc.domain.FindCustomer(p, holder, &cv) || cq.Holder != (coupon.ID{}) && cq.Holder != cv.ID {
 			return false
 		}
@@ -193,7 +194,7 @@ func (svc *Service) codesByText(c *core.Call, v catalog.View, p *catalog.Project
 		for _, o := range exact.Data {
 			add(&o)
 		}
-		ending, err := svc.domain.Views.CodesEnding(p.Ordinal, text, lists.FoundMax, func(o *shard.CodeView) bool {
+		ending, err := svc.domain.Views.CodesEnding(p.Ordinal, text, lists.FoundMax, func(o *tables.CodeView) bool {
 			return !svc.domain.IsDeleted(o) && !svc.domain.IsTierCode(o.Code) && (q.Campaign == 0 || q.Campaign == o.Campaign)
 		})
 		if err != nil {

@@ -2,7 +2,7 @@ package vouchers
 
 import (
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -10,7 +10,7 @@ import (
 // example because of a mistyped year.
 
 // redeemabilityFields are the fields whose update triggers those warnings.
-const redeemabilityFields = shard.SpecFrom | shard.SpecUntil | shard.SpecLimit | shard.SpecPerCustomer | shard.SpecDisabled
+const redeemabilityFields = tables.SpecFrom | tables.SpecUntil | tables.SpecLimit | tables.SpecPerCustomer | tables.SpecDisabled
 
 // unredeemableNotices explains why a code cannot be redeemed or will expire early. A disabled campaign is
 // mentioned only if the code was just enabled, because codes are often prepared before launch.

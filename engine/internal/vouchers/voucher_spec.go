@@ -11,34 +11,34 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // CompileSpec converts a new code's request to the fields that override its campaign. The currency
 // defaults to the project's.
-func (svc *Service) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate) (shard.Spec, error) {
-	var sp shard.Spec
+func (svc *Service) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate) (tables.Spec, error) {
+	var sp tables.Spec
 	if offerterms.IsPromotion(campaign) {
 		return sp, domain.ErrPromotionHasNoCodes(c)
 	}
 	svc.domain.ResolveDates(p, campaign, &w.StartDate, &w.ExpirationDate)
 	if w.StartDate != 0 {
-		sp.Mask |= shard.SpecFrom
+		sp.Mask |= tables.SpecFrom
 		sp.From = int64(w.StartDate)
 	}
 	if w.ExpirationDate != 0 {
-		sp.Mask |= shard.SpecUntil
+		sp.Mask |= tables.SpecUntil
 		sp.Until = int64(w.ExpirationDate)
 	}
-	if sp.Mask&(shard.SpecFrom|shard.SpecUntil) == shard.SpecFrom|shard.SpecUntil && sp.Until <= sp.From {
+	if sp.Mask&(tables.SpecFrom|tables.SpecUntil) == tables.SpecFrom|tables.SpecUntil && sp.Until <= sp.From {
 		return sp, core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
 	}
 	if on, ok := w.Active.Get(); ok && !on {
-		sp.Mask |= shard.SpecDisabled
+		sp.Mask |= tables.SpecDisabled
 	}
 	if w.HolderOnly.Or(false) {
-		sp.Mask |= shard.SpecHolderOnly
+		sp.Mask |= tables.SpecHolderOnly
 	}
 	if err := svc.domain.CheckMetadata(c, domain.SchemaVoucher, "metadata", w.Metadata); err != nil {
 		return sp, err
@@ -61,23 +61,23 @@ func (svc *Service) CompileSpec(c *core.Call, p *catalog.Project, campaign *cata
 }
 
 // setBytes copies the fields that are stored verbatim.
-func setBytes(sp *shard.Spec, w *wire.VoucherCreate, category string) {
+func setBytes(sp *tables.Spec, w *wire.VoucherCreate, category string) {
 	if len(w.Metadata) > 0 {
-		sp.Mask |= shard.SpecMetadata
+		sp.Mask |= tables.SpecMetadata
 		sp.Metadata = w.Metadata
 	}
 	if w.AdditionalInfo != "" {
-		sp.Mask |= shard.SpecInfo
+		sp.Mask |= tables.SpecInfo
 		sp.Info = []byte(w.AdditionalInfo)
 	}
 	if category != "" {
-		sp.Mask |= shard.SpecCategory
+		sp.Mask |= tables.SpecCategory
 		sp.Category = []byte(category)
 	}
 }
 
 // compileValue compiles the code's discount or balance.
-func (svc *Service) compileValue(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Service) compileValue(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *tables.Spec) error {
 	kind := domain.VoucherKind(campaign, w)
 	if campaign != nil && kind != campaign.Voucher.Type {
 		return core.Field(c, wire.KeyInvalidVoucher, "type", "does not match the campaign, which issues "+campaign.Voucher.Type)
@@ -98,7 +98,7 @@ func (svc *Service) compileValue(c *core.Call, p *catalog.Project, campaign *cat
 		if err != nil {
 			return err
 		}
-		sp.Mask |= shard.SpecDiscount
+		sp.Mask |= tables.SpecDiscount
 		sp.Discount = b
 		if campaign != nil {
 			return domain.CheckBundleFits(c, wire.KeyInvalidVoucher, "discount.bundle", b, campaign.Limits)
@@ -109,7 +109,7 @@ func (svc *Service) compileValue(c *core.Call, p *catalog.Project, campaign *cat
 	return nil
 }
 
-func (svc *Service) compileGift(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Service) compileGift(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *tables.Spec) error {
 	g := w.Gift
 	if g == nil {
 		g = new(wire.Gift)
@@ -146,27 +146,27 @@ func (svc *Service) compileGift(c *core.Call, p *catalog.Project, campaign *cata
 
 // compileLimits compiles redemption limits; null is unlimited. Without a campaign, the default is
 // one use for a discount and unlimited for a card.
-func (svc *Service) compileLimits(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Service) compileLimits(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *tables.Spec) error {
 	limit, set := domain.LimitOf(&w.Redemption)
 	switch {
 	case set:
 	case campaign != nil:
 		set = false
-	case sp.Mask&shard.SpecGift != 0:
-		limit, set = shard.Unlimited, true
+	case sp.Mask&tables.SpecGift != 0:
+		limit, set = tables.Unlimited, true
 	}
 	if set {
 		if err := domain.CheckLimits(c, wire.KeyInvalidVoucher, "", limit, 0); err != nil {
 			return err
 		}
-		sp.Mask |= shard.SpecLimit
+		sp.Mask |= tables.SpecLimit
 		sp.Limit = limit
 	}
 	if per, ok := w.Redemption.PerCustomer.Get(); ok {
 		if per < 1 || per > money.IntMax {
 			return core.Field(c, wire.KeyInvalidVoucher, "redemption.per_customer", "must be at least 1")
 		}
-		sp.Mask |= shard.SpecPerCustomer
+		sp.Mask |= tables.SpecPerCustomer
 		sp.PerCustomer = per
 	}
 	return nil

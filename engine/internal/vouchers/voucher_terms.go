@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +17,7 @@ import (
 // updated_at or created_at counts as a copy, and a stale one cannot change the terms of redemption.
 
 // guardedFields are those terms. Descriptive fields can be updated from a copy of any age.
-const guardedFields = shard.Terms | shard.SpecFrom | shard.SpecUntil | shard.SpecHolder | shard.SpecHolderOnly | shard.SpecDisabled
+const guardedFields = tables.Terms | tables.SpecFrom | tables.SpecUntil | tables.SpecHolder | tables.SpecHolderOnly | tables.SpecDisabled
 
 // compileTermsUpdate compiles changes to a code's discount and limits.
 func (svc *Service) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate, q *shard.Update) error {
@@ -34,17 +35,17 @@ func (svc *Service) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wir
 			}
 		}
 		if b != nil {
-			q.Set.Mask |= shard.SpecDiscount
+			q.Set.Mask |= tables.SpecDiscount
 			q.Set.Discount = b
 		}
 	}
 	limit, perCustomer, err := EditLimits(c, wire.KeyInvalidVoucher, "", now.Redemption.Quantity, now.Redemption.PerCustomer, req.Redemption)
 	if limit.Set {
-		q.Set.Mask |= shard.SpecLimit
+		q.Set.Mask |= tables.SpecLimit
 		q.Set.Limit = limit.Value
 	}
 	if perCustomer.Set {
-		q.Set.Mask |= shard.SpecPerCustomer
+		q.Set.Mask |= tables.SpecPerCustomer
 		q.Set.PerCustomer = perCustomer.Value
 	}
 	return err
@@ -53,7 +54,7 @@ func (svc *Service) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wir
 // EditLimits returns the limits that an update changes, in the shard's encoding.
 func EditLimits(c *core.Call, key, path string, quantity, each wire.Opt[int64], w wire.RedemptionLimitEdit) (limit, perCustomer wire.Opt[int64], err error) {
 	if n := w.Quantity; n.Set && (n.Null != quantity.Null || n.Value != quantity.Value) {
-		limit = wire.Some(n.Or(shard.Unlimited))
+		limit = wire.Some(n.Or(tables.Unlimited))
 		if !n.Null && n.Value < 1 {
 			return limit, perCustomer, core.Field(c, key, path+"redemption.quantity", "must be at least 1, or null for no limit; to block all uses, disable the code")
 		}
@@ -68,25 +69,25 @@ func EditLimits(c *core.Call, key, path string, quantity, each wire.Opt[int64], 
 }
 
 // changesOf returns the fields whose values q changes.
-func changesOf(q *shard.Update, code *shard.CodeView) (changed shard.SpecMask) {
+func changesOf(q *shard.Update, code *tables.CodeView) (changed tables.SpecMask) {
 	own := code.Mask
 	if code.Disabled {
-		own |= shard.SpecDisabled
+		own |= tables.SpecDisabled
 	}
 	changed = q.Clear&own | q.Set.Mask
-	same := func(bit shard.SpecMask, is bool) {
+	same := func(bit tables.SpecMask, is bool) {
 		if q.Set.Mask&bit != 0 && own&bit != 0 && is {
 			changed &^= bit
 		}
 	}
-	same(shard.SpecFrom, q.Set.From == code.From)
-	same(shard.SpecUntil, q.Set.Until == code.Until)
-	same(shard.SpecHolder, q.Set.Holder == code.Holder)
-	same(shard.SpecHolderOnly, true)
-	same(shard.SpecDisabled, true)
-	same(shard.SpecCategory, bytes.Equal(q.Set.Category, code.Category))
-	same(shard.SpecInfo, bytes.Equal(q.Set.Info, code.Info))
-	same(shard.SpecMetadata, bytes.Equal(q.Set.Metadata, code.Metadata))
+	same(tables.SpecFrom, q.Set.From == code.From)
+	same(tables.SpecUntil, q.Set.Until == code.Until)
+	same(tables.SpecHolder, q.Set.Holder == code.Holder)
+	same(tables.SpecHolderOnly, true)
+	same(tables.SpecDisabled, true)
+	same(tables.SpecCategory, bytes.Equal(q.Set.Category, code.Category))
+	same(tables.SpecInfo, bytes.Equal(q.Set.Info, code.Info))
+	same(tables.SpecMetadata, bytes.Equal(q.Set.Metadata, code.Metadata))
 	return changed
 }
 
@@ -102,39 +103,39 @@ func currentTerms(v *wire.Voucher) voucherTerms {
 	return voucherTerms{v.Discount, v.Redemption.Quantity, v.Redemption.PerCustomer, v.Schedule, v.StartDate, v.ExpirationDate, v.HolderID, v.HolderOnly, v.Active}
 }
 
-func termsAfter(now *wire.Voucher, changed shard.SpecMask, req *wire.VoucherUpdate, q *shard.Update) voucherTerms {
+func termsAfter(now *wire.Voucher, changed tables.SpecMask, req *wire.VoucherUpdate, q *shard.Update) voucherTerms {
 	t := currentTerms(now)
 	t.Schedule = *domain.PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
-	is := func(bit shard.SpecMask) bool { return changed&bit != 0 }
-	if is(shard.SpecDiscount) {
+	is := func(bit tables.SpecMask) bool { return changed&bit != 0 }
+	if is(tables.SpecDiscount) {
 		t.Discount = offerterms.DecodedDiscount(q.Set.Discount)
 	}
-	if is(shard.SpecLimit) {
+	if is(tables.SpecLimit) {
 		t.Quantity = req.Redemption.Quantity
 	}
-	if is(shard.SpecPerCustomer) {
+	if is(tables.SpecPerCustomer) {
 		t.PerCustomer = req.Redemption.PerCustomer
 	}
-	if is(shard.SpecFrom) {
+	if is(tables.SpecFrom) {
 		t.From = req.StartDate.Value
 	}
-	if is(shard.SpecUntil) {
+	if is(tables.SpecUntil) {
 		t.Until = req.ExpirationDate.Value
 	}
-	if is(shard.SpecHolder) {
+	if is(tables.SpecHolder) {
 		t.Holder = req.HolderID.Value
 	}
-	if is(shard.SpecHolderOnly) {
+	if is(tables.SpecHolderOnly) {
 		t.HolderOnly = req.HolderOnly.Value
 	}
-	if is(shard.SpecDisabled) {
+	if is(tables.SpecDisabled) {
 		t.Active = req.Active.Value
 	}
 	return t
 }
 
 // guardVoucher rejects a stale copy, and makes the shard reject concurrent changes.
-func (svc *Service) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) (*domain.Edit, error) {
+func (svc *Service) guardVoucher(c *core.Call, now *wire.Voucher, code *tables.CodeView, req *wire.VoucherUpdate, q *shard.Update) (*domain.Edit, error) {
 	changed := changesOf(q, code)
 	s := &domain.Edit{Kind: "voucher", ID: now.ID, Updated: now.UpdatedAt, Was: currentTerms(now)}
 	if changed&guardedFields != 0 || !reflect.DeepEqual(*domain.PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule) {
@@ -143,7 +144,7 @@ func (svc *Service) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.Co
 			return nil, err
 		}
 	}
-	if q.Terms = changed&shard.Terms != 0 || req.UpdatedAt.Set || req.CreatedAt.Set; q.Terms {
+	if q.Terms = changed&tables.Terms != 0 || req.UpdatedAt.Set || req.CreatedAt.Set; q.Terms {
 		q.Seen = code.Updated
 	}
 	return s, nil
@@ -151,16 +152,16 @@ func (svc *Service) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.Co
 
 // changesNothing reports a no-op, which must not advance updated_at and make the caller's copy
 // stale.
-func changesNothing(now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) bool {
+func changesNothing(now *wire.Voucher, code *tables.CodeView, req *wire.VoucherUpdate, q *shard.Update) bool {
 	return changesOf(q, code) == 0 && !changesPIN(q) && !req.ValidationRules.Set && reflect.DeepEqual(*domain.PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule)
 }
 
 // limitNotices describes how new limits interact with earlier redemptions.
-func limitNotices(changed shard.SpecMask, now *wire.Voucher) (out []string) {
-	if changed&shard.SpecLimit != 0 && !now.Active { // otherwise reported by unredeemableNotices
+func limitNotices(changed tables.SpecMask, now *wire.Voucher) (out []string) {
+	if changed&tables.SpecLimit != 0 && !now.Active { // otherwise reported by unredeemableNotices
 		out = append(out, exhaustedNotices(now)...)
 	}
-	if _, limited := now.Redemption.PerCustomer.Get(); limited && changed&shard.SpecPerCustomer != 0 && now.Redemption.RedeemedQuantity > 0 {
+	if _, limited := now.Redemption.PerCustomer.Get(); limited && changed&tables.SpecPerCustomer != 0 && now.Redemption.RedeemedQuantity > 0 {
 		out = append(out, "Earlier uses of the code do not count toward the new per-customer limit.")
 	}
 	return out

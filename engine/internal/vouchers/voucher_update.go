@@ -9,7 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,7 +38,7 @@ func (svc *Service) UpdateVoucher(ctx context.Context, c core.Call, ref string, 
 
 // updateVoucher makes one attempt.
 func (svc *Service) updateVoucher(ctx context.Context, c core.Call, ref string, req *wire.VoucherUpdate, pinSeed coupon.Hash) (*wire.Voucher, error) {
-	r, l, err := svc.domain.FindToChange(ctx, &c, ref, shard.KindUpdate, svc.callersKey(&c, core.OpUpdate))
+	r, l, err := svc.domain.FindToChange(ctx, &c, ref, journal.KindUpdate, svc.callersKey(&c, core.OpUpdate))
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +99,7 @@ func (svc *Service) updateVoucher(ctx context.Context, c core.Call, ref string, 
 	if err := svc.updateTerms(ctx, &c, &l.View, now, req); err != nil {
 		return nil, err
 	}
-	out, err := svc.changeCode(ctx, &c, &r, l, shard.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
+	out, err := svc.changeCode(ctx, &c, &r, l, journal.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
 	if err == nil {
 		svc.auditAndAnnotate(ctx, &c, l.View.Campaign, &q, now, out)
 	}
@@ -122,12 +124,12 @@ func (svc *Service) auditAndAnnotate(ctx context.Context, c *core.Call, campaign
 	svc.auditVoucher(ctx, c, "voucher.updated", was, out)
 	svc.auditPIN(ctx, c, out.ID, q)
 	if out.Notices = limitNotices(q.Set.Mask, out); (q.Set.Mask|q.Clear)&redeemabilityFields != 0 {
-		out.Notices = append(out.Notices, svc.unredeemableNotices(out, svc.core.Catalog.View().Campaign(campaign), q.Clear&shard.SpecDisabled != 0)...)
+		out.Notices = append(out.Notices, svc.unredeemableNotices(out, svc.core.Catalog.View().Campaign(campaign), q.Clear&tables.SpecDisabled != 0)...)
 	}
 }
 
 // checkVoucherUpdate validates and authorizes the result of an update.
-func (svc *Service) checkVoucherUpdate(c *core.Call, v *shard.CodeView, q *shard.Update) error {
+func (svc *Service) checkVoucherUpdate(c *core.Call, v *tables.CodeView, q *shard.Update) error {
 	if !datesInOrder(v, q) {
 		return core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
 	}
@@ -138,23 +140,23 @@ func (svc *Service) checkVoucherUpdate(c *core.Call, v *shard.CodeView, q *shard
 }
 
 // datesInOrder reports whether q leaves the dates unchanged or in order.
-func datesInOrder(v *shard.CodeView, q *shard.Update) bool {
+func datesInOrder(v *tables.CodeView, q *shard.Update) bool {
 	from, until := datesAfter(v, q)
-	return from < until || (q.Set.Mask|q.Clear)&(shard.SpecFrom|shard.SpecUntil) == 0
+	return from < until || (q.Set.Mask|q.Clear)&(tables.SpecFrom|tables.SpecUntil) == 0
 }
 
-func datesAfter(v *shard.CodeView, q *shard.Update) (from, until int64) {
+func datesAfter(v *tables.CodeView, q *shard.Update) (from, until int64) {
 	from, until = v.From, v.Until
-	if q.Clear&shard.SpecFrom != 0 {
-		from = shard.AlwaysFrom
+	if q.Clear&tables.SpecFrom != 0 {
+		from = tables.AlwaysFrom
 	}
-	if q.Clear&shard.SpecUntil != 0 {
-		until = shard.AlwaysUntil
+	if q.Clear&tables.SpecUntil != 0 {
+		until = tables.AlwaysUntil
 	}
-	if q.Set.Mask&shard.SpecFrom != 0 {
+	if q.Set.Mask&tables.SpecFrom != 0 {
 		from = q.Set.From
 	}
-	if q.Set.Mask&shard.SpecUntil != 0 {
+	if q.Set.Mask&tables.SpecUntil != 0 {
 		until = q.Set.Until
 	}
 	return from, until
@@ -175,32 +177,32 @@ func (svc *Service) replayUpdateOr(ctx context.Context, c *core.Call, r *domain.
 // compileUpdate compiles a partial update; null clears a field. It returns the new owner, who may
 // not exist yet.
 func (svc *Service) compileUpdate(c *core.Call, w *wire.VoucherUpdate, q *shard.Update) (holder *customers.CustomerRef, err error) {
-	patchTime(q, shard.SpecFrom, &q.Set.From, w.StartDate)
-	patchTime(q, shard.SpecUntil, &q.Set.Until, w.ExpirationDate)
-	patchText(q, shard.SpecCategory, &q.Set.Category, w.Category)
-	patchText(q, shard.SpecInfo, &q.Set.Info, w.AdditionalInfo)
+	patchTime(q, tables.SpecFrom, &q.Set.From, w.StartDate)
+	patchTime(q, tables.SpecUntil, &q.Set.Until, w.ExpirationDate)
+	patchText(q, tables.SpecCategory, &q.Set.Category, w.Category)
+	patchText(q, tables.SpecInfo, &q.Set.Info, w.AdditionalInfo)
 	if on, ok := w.Active.Get(); ok {
 		if on {
-			q.Clear |= shard.SpecDisabled
+			q.Clear |= tables.SpecDisabled
 		} else {
-			q.Set.Mask |= shard.SpecDisabled
+			q.Set.Mask |= tables.SpecDisabled
 		}
 	}
 	switch only, requested := w.HolderOnly.Get(); {
 	case requested && only:
-		q.Set.Mask |= shard.SpecHolderOnly
+		q.Set.Mask |= tables.SpecHolderOnly
 	case requested || w.HolderOnly.Null:
-		q.Clear |= shard.SpecHolderOnly
+		q.Clear |= tables.SpecHolderOnly
 	}
 	switch {
 	case w.HolderID.Null || w.HolderID.Set && w.HolderID.Value == "":
-		q.Clear |= shard.SpecHolder
+		q.Clear |= tables.SpecHolder
 	case w.HolderID.Set || w.Holder != nil && *w.Holder != wire.Person{}:
 		owner, err := svc.FindOwner(c, domain.ProjectOf(c, svc.core.Catalog.View()), w.HolderID.Value, w.Holder)
 		if err != nil {
 			return nil, err
 		}
-		q.Set.Mask |= shard.SpecHolder
+		q.Set.Mask |= tables.SpecHolder
 		q.Set.Holder, holder = owner.EffectiveID(), &owner
 	}
 	if err := svc.domain.CheckMetadata(c, domain.SchemaVoucher, "metadata", q.Set.Metadata); err != nil {
@@ -209,7 +211,7 @@ func (svc *Service) compileUpdate(c *core.Call, w *wire.VoucherUpdate, q *shard.
 	return holder, domain.CheckSpec(c, &q.Set)
 }
 
-func patchTime(q *shard.Update, bit shard.SpecMask, to *int64, w wire.Opt[wire.Time]) {
+func patchTime(q *shard.Update, bit tables.SpecMask, to *int64, w wire.Opt[wire.Time]) {
 	switch {
 	case w.Null:
 		q.Clear |= bit
@@ -219,7 +221,7 @@ func patchTime(q *shard.Update, bit shard.SpecMask, to *int64, w wire.Opt[wire.T
 	}
 }
 
-func patchText(q *shard.Update, bit shard.SpecMask, to *[]byte, w wire.Opt[string]) {
+func patchText(q *shard.Update, bit tables.SpecMask, to *[]byte, w wire.Opt[string]) {
 	switch {
 	case w.Null || w.Set && w.Value == "":
 		q.Clear |= bit
@@ -232,13 +234,13 @@ func patchText(q *shard.Update, bit shard.SpecMask, to *[]byte, w wire.Opt[strin
 // patchMetadata merges an update into the current metadata by key; null clears all.
 func patchMetadata(q *shard.Update, now []byte, w wire.Opt[wire.Raw]) {
 	if w.Null {
-		q.Clear |= shard.SpecMetadata
+		q.Clear |= tables.SpecMetadata
 	}
 	if len(w.Value) == 0 {
 		return
 	}
 	q.Merged, q.Was = true, now
-	patchText(q, shard.SpecMetadata, &q.Set.Metadata, wire.Some(string(wire.Raw(now).Patch(w.Value))))
+	patchText(q, tables.SpecMetadata, &q.Set.Metadata, wire.Some(string(wire.Raw(now).Patch(w.Value))))
 }
 
 // SetVoucherEnabled enables or disables a code. The change applies to every later redemption (P7).
@@ -246,18 +248,18 @@ func (svc *Service) SetVoucherEnabled(ctx context.Context, c core.Call, ref stri
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	r, l, err := svc.domain.FindToChange(ctx, &c, ref, shard.KindEnable, svc.callersKey(&c, core.OpEnable))
+	r, l, err := svc.domain.FindToChange(ctx, &c, ref, journal.KindEnable, svc.callersKey(&c, core.OpEnable))
 	if err != nil {
 		return nil, err
 	}
 	if on && !l.HasReceipt {
-		if err := svc.authorizeCardUpdate(&c, &l.View, &shard.Update{Clear: shard.SpecDisabled}); err != nil {
+		if err := svc.authorizeCardUpdate(&c, &l.View, &shard.Update{Clear: tables.SpecDisabled}); err != nil {
 			return nil, err
 		}
 	}
 	q := shard.Enable{Ordinal: l.View.Ordinal, Project: l.View.Project, On: on}
 	id := svc.core.Identify(&c, core.OpEnable, svc.core.FingerprintOf(core.OpEnable, []byte{boolByte(on)}))
-	out, err := svc.changeCode(ctx, &c, &r, l, shard.KindEnable, id,
+	out, err := svc.changeCode(ctx, &c, &r, l, journal.KindEnable, id,
 		func(cmd []byte) []byte { return shard.AppendEnable(cmd, &q) })
 	if err == nil {
 		svc.auditVoucher(ctx, &c, toggleEvent[on], svc.render.FullVoucher(svc.core.Catalog.View(), &l.View), out)
@@ -271,7 +273,7 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err
 	}
-	r, l, err := svc.domain.FindToChange(ctx, &c, ref, shard.KindDelete, svc.callersKey(&c, core.OpDelete))
+	r, l, err := svc.domain.FindToChange(ctx, &c, ref, journal.KindDelete, svc.callersKey(&c, core.OpDelete))
 	if err != nil {
 		return err
 	}
@@ -279,7 +281,7 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 		return err
 	}
 	q := shard.Delete{Ordinal: l.View.Ordinal, Project: l.View.Project}
-	_, err = svc.changeCode(ctx, &c, &r, l, shard.KindDelete, svc.core.Identify(&c, core.OpDelete, 0),
+	_, err = svc.changeCode(ctx, &c, &r, l, journal.KindDelete, svc.core.Identify(&c, core.OpDelete, 0),
 		func(cmd []byte) []byte { return shard.AppendDelete(cmd, &q) })
 	if err != nil {
 		return err
@@ -295,11 +297,11 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 }
 
 // changeCode replicates a change of one code and renders it.
-func (svc *Service) changeCode(ctx context.Context, c *core.Call, r *domain.CodeRef, l *shard.Look, kind shard.Kind, id core.Identity, body func([]byte) []byte) (*wire.Voucher, error) {
+func (svc *Service) changeCode(ctx context.Context, c *core.Call, r *domain.CodeRef, l *shard.Look, kind journal.Kind, id core.Identity, body func([]byte) []byte) (*wire.Voucher, error) {
 	slot := l.View.Slot
 	reply, err := svc.domain.ProposeChange(ctx, c, r.Group, nil, func(index uint64) []byte {
 		h := svc.core.Header(c, kind, slot, id, index)
-		if kind == shard.KindDelete && domain.HoldsMoney(&l.View) && !c.Force { // the card must still be empty
+		if kind == journal.KindDelete && domain.HoldsMoney(&l.View) && !c.Force { // the card must still be empty
 			h.BasisMask, h.BasisVersion = 1, l.View.Version
 		}
 		return body(core.StartCommand(&h))

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/storage/archive"
 	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // A shard's snapshot omits its archived records, whatever their age. A base therefore needs the
@@ -84,7 +84,7 @@ func archivedBy(ctx context.Context, store blobstore.Store, snapshot string) (se
 		return 0, err
 	}
 
-	seq, _, err = shard.SnapshotArchived(state)
+	seq, _, err = tables.SnapshotArchived(state)
 
 	return seq, err
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Without this a list of several shards claims an instant that one of them has
@@ -15,7 +15,7 @@ func TestAsOfWaitsForTheShardThatIsBehind(t *testing.T) {
 	w := newWorld(t, 2, seeded(t))
 	defer w.close()
 	newest := func(i int) int64 {
-		var rec shard.Record
+		var rec journal.Record
 		if !w.shards[i].Record(w.shards[i].LastSeq(), &rec) {
 			t.Fatalf("shard %d has no newest record", i)
 		}

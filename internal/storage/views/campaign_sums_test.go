@@ -6,7 +6,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"pgregory.net/rapid"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // checkCampaignSums compares both queries with Spans, which reads one campaign without skipping blocks.
@@ -50,7 +50,7 @@ const (
 func openHistory(t testing.TB, weeks, campaignsPerWeek uint64) *Views {
 	usesPerWeek := campaignsPerWeek * usesPerCampaign
 
-	src := &madeJournal{record: func(seq uint64, rec *shard.Record) {
+	src := &madeJournal{record: func(seq uint64, rec *journal.Record) {
 		hotRecord(seq, rec)
 		rec.Stamp = historyStart + int64(seq*weekMillis/usesPerWeek)
 		rec.Campaign = uint32(1 + seq/usesPerWeek*campaignsPerWeek + seq%campaignsPerWeek)

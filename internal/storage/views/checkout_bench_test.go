@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 var benchCheckouts = flag.Uint64("checkouts", 500_000, "length of the sale in BenchmarkCheckouts")
@@ -26,7 +26,7 @@ func BenchmarkCheckouts(b *testing.B) {
 	b.Run("returning", func(b *testing.B) { benchmarkCheckouts(b, returningCustomerRecord, 1) })
 }
 
-func benchmarkCheckouts(b *testing.B, record func(uint64, *shard.Record), recordsEach uint64) {
+func benchmarkCheckouts(b *testing.B, record func(uint64, *journal.Record), recordsEach uint64) {
 	src := &madeJournal{record: record}
 	v, err := Open(Config{FS: vfs.Default, Dir: b.TempDir(), Sources: []Source{src}})
 	must(b, err)
@@ -61,24 +61,24 @@ func benchmarkCheckouts(b *testing.B, record func(uint64, *shard.Record), record
 }
 
 // newCustomerRecord alternates between creating a customer and that customer's checkout.
-func newCustomerRecord(seq uint64, rec *shard.Record) {
+func newCustomerRecord(seq uint64, rec *journal.Record) {
 	customer := (seq + 1) / 2
 	if seq%2 == 0 {
 		checkoutRecord(seq, customer, rec)
 		return
 	}
-	rec.Kind, rec.Flags, rec.ID = shard.KindCustomer, shard.RecordCreated, customerID(customer)
+	rec.Kind, rec.Flags, rec.ID = journal.KindCustomer, journal.RecordCreated, customerID(customer)
 }
 
-func returningCustomerRecord(seq uint64, rec *shard.Record) {
+func returningCustomerRecord(seq uint64, rec *journal.Record) {
 	checkoutRecord(seq, 1+rand.NewPCG(seq, 1).Uint64()%20_000, rec)
 }
 
-func checkoutRecord(seq, customer uint64, rec *shard.Record) {
+func checkoutRecord(seq, customer uint64, rec *journal.Record) {
 	hotRecord(seq, rec)
 	rec.Campaign, rec.Customer = 0, customerID(customer)
 	var name [20]byte
-	rec.Details = shard.AppendDetail(rec.Details, shard.TagOrderSource, strconv.AppendUint(name[:0], seq, 10))
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagOrderSource, strconv.AppendUint(name[:0], seq, 10))
 }
 
 func customerID(n uint64) coupon.ID {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Counts are sums over a project, a campaign or a customer, exact at the
@@ -68,14 +68,14 @@ func (c *Counts) decode(b []byte) error {
 }
 
 // foreign returns 1 for a foreign-currency order, otherwise 0.
-func foreign(rec *shard.Record) int64 {
-	if rec.Flags&shard.RecordForeign != 0 {
+func foreign(rec *journal.Record) int64 {
+	if rec.Flags&journal.RecordForeign != 0 {
 		return 1
 	}
 	return 0
 }
 
-func (c *Counts) addRedemption(rec *shard.Record) {
+func (c *Counts) addRedemption(rec *journal.Record) {
 	c.Redemptions++
 	if hasOrder(rec) {
 		c.Orders++
@@ -92,11 +92,11 @@ func (c *Counts) addRedemption(rec *shard.Record) {
 
 // addRollback counts a full or partial rollback. rolledBack means that the order has no redemptions left
 // in this scope.
-func (c *Counts) addRollback(back, redemption *shard.Record, rolledBack bool) {
+func (c *Counts) addRollback(back, redemption *journal.Record, rolledBack bool) {
 	// otherwise the code carries over to the updated order
 	if by, ok := back.Replaced(); !ok || by.Next == (coupon.ID{}) {
 		c.Rollbacks++
-		if back.Flags&shard.RecordEnd != 0 {
+		if back.Flags&journal.RecordEnd != 0 {
 			c.RolledBack++
 		}
 	}
@@ -111,7 +111,7 @@ func (c *Counts) addRollback(back, redemption *shard.Record, rolledBack bool) {
 
 // excludeReplaced undoes the counting of a redemption and its rollback when an order update replaced
 // it, so that only the current order counts.
-func (c *Counts) excludeReplaced(back, redemption *shard.Record, rolledBack bool) {
+func (c *Counts) excludeReplaced(back, redemption *journal.Record, rolledBack bool) {
 	by, ok := back.Replaced()
 	if !ok {
 		return

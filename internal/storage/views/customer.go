@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // elsewhereMax bounds the other customers' orders examined for one customer.
@@ -89,7 +89,7 @@ func (sn *snapshot) ordersElsewhere(project uint32, except []byte, ids []coupon.
 	if len(streams) == 0 {
 		return 0, nil
 	}
-	var rec shard.Record
+	var rec journal.Record
 	seen := map[string]bool{string(except): true}
 	for m := newMerge(streams, true); len(seen) <= elsewhereMax; m.advance() {
 		it, ok, err := m.peek()
@@ -118,7 +118,7 @@ func (sn *snapshot) ordersElsewhere(project uint32, except []byte, ids []coupon.
 // redeemedOnOthersOrder reports whether an uncanceled order of another customer has an active redemption
 // by one of ids.
 func (sn *snapshot) redeemedOnOthersOrder(order scope, ids []coupon.ID) (bool, error) {
-	var rec shard.Record
+	var rec journal.Record
 	newest, err := sn.newestSale(order)
 	if err != nil || newest.Seq == 0 {
 		return false, err
@@ -161,7 +161,7 @@ func (sn *snapshot) excludeOrder(c *Counts, order scope, ids []coupon.ID) error 
 	if err != nil {
 		return err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	if newest.Seq != 0 {
 		if err := sn.record(newest.Shard, newest.Seq, &rec); err != nil {
 			return err
@@ -239,7 +239,7 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 
 // addLastOrder considers an order that was recorded at stamp. amountOf is the date of the order that
 // supplied LastOrder, and the result is its new value.
-func (c *CustomerSums) addLastOrder(rec *shard.Record, stamp, amountOf int64) int64 {
+func (c *CustomerSums) addLastOrder(rec *journal.Record, stamp, amountOf int64) int64 {
 	placed := stamp
 	if at, ok := rec.PastSince(); ok {
 		placed = at
@@ -247,7 +247,7 @@ func (c *CustomerSums) addLastOrder(rec *shard.Record, stamp, amountOf int64) in
 
 	c.LastOrderDate = max(c.LastOrderDate, placed)
 
-	if rec.Flags&shard.RecordForeign != 0 || placed <= amountOf {
+	if rec.Flags&journal.RecordForeign != 0 || placed <= amountOf {
 		return amountOf
 	}
 
@@ -259,7 +259,7 @@ func (c *CustomerSums) addLastOrder(rec *shard.Record, stamp, amountOf int64) in
 // findLastOrder scans active entries, newest first, for the latest order; the amount comes from the
 // latest in the project's currency. Historical orders are recorded later than they were placed.
 func (sn *snapshot) findLastOrder(c *CustomerSums, m *merge) error {
-	var rec shard.Record
+	var rec journal.Record
 	amountOf := int64(0) // date of the order that supplied the amount
 	for range scanMax {
 		it, ok, err := m.peek()
@@ -269,11 +269,11 @@ func (sn *snapshot) findLastOrder(c *CustomerSums, m *merge) error {
 		if err := sn.record(it.shard, it.seq, &rec); err != nil {
 			return err
 		}
-		on := rec.Kind != shard.KindSale && hasOrder(&rec)
+		on := rec.Kind != journal.KindSale && hasOrder(&rec)
 		if err := sn.loadCurrentOrder(it.shard, &rec); err != nil {
 			return err
 		}
-		if on && !rec.Counted().Settled || rec.Kind == shard.KindSale && rec.Uses > 0 {
+		if on && !rec.Counted().Settled || rec.Kind == journal.KindSale && rec.Uses > 0 {
 			amountOf = c.addLastOrder(&rec, it.stamp, amountOf)
 		}
 		m.advance()

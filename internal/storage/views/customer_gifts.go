@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A customer's counts include gift card payments for orders in the project's currency. Other
@@ -12,12 +12,12 @@ import (
 
 // isPerCurrencyPayment reports whether a card payment is counted per currency: its order is foreign, or it has
 // no order, so the record does not reveal the project's currency.
-func isPerCurrencyPayment(red *shard.Record) bool {
+func isPerCurrencyPayment(red *journal.Record) bool {
 	return red.Customer != (coupon.ID{}) && red.Money() != 0 && (foreign(red) != 0 || !hasOrder(red)) && !red.IsPast()
 }
 
 // countCurrencyPayment counts a per-currency payment, or a refund if amount is negative.
-func (p *projector) countCurrencyPayment(red *shard.Record, amount int64) error {
+func (p *projector) countCurrencyPayment(red *journal.Record, amount int64) error {
 	if !isPerCurrencyPayment(red) {
 		return nil
 	}

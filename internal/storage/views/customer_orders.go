@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // An index from v1.5.0 or earlier has no duplicates. Until it is replaced, reads find them by a scan.
@@ -34,7 +34,7 @@ func (sn *snapshot) dedupeOrders(c *Counts, project uint32, except []byte, ids [
 		}
 		streams = append(streams, of...)
 	}
-	var rec shard.Record
+	var rec journal.Record
 	orders, m := map[shardOrder][]orderRequest{}, newMerge(streams, true)
 	for range orderExactMax {
 		it, ok, err := sn.previousRequest(m, &rec)
@@ -44,7 +44,7 @@ func (sn *snapshot) dedupeOrders(c *Counts, project uint32, except []byte, ids [
 		if !ok {
 			break
 		}
-		on, id := shardOrder{it.shard, string(shard.DetailOf(rec.Details, shard.TagOrderSource))}, rec.OrderID()
+		on, id := shardOrder{it.shard, string(journal.DetailOf(rec.Details, journal.TagOrderSource))}, rec.OrderID()
 		if on.name == "" || on.name == string(except) || slices.ContainsFunc(orders[on], func(r orderRequest) bool { return r.id == id }) {
 			continue
 		}
@@ -81,7 +81,7 @@ func (sn *snapshot) isSettled(shardAt int, order scope) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	err = sn.record(shardAt, it.seq, &rec)
 	return rec.Counted().Settled, err
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Returned goods and refunds do not count toward a customer's spend. Each order with any has a row with the amount
@@ -45,9 +45,9 @@ func (s *spendBack) decode(b []byte) error {
 }
 
 // refunded projects the amounts of a return, or of an order change.
-func (p *projector) refunded(rec *shard.Record) error {
-	isChange := rec.Kind == shard.KindOrder && shard.HasField(rec.Details, shard.TagDue)
-	if p.items == nil || rec.Kind != shard.KindReturn && !isChange {
+func (p *projector) refunded(rec *journal.Record) error {
+	isChange := rec.Kind == journal.KindOrder && journal.HasField(rec.Details, journal.TagDue)
+	if p.items == nil || rec.Kind != journal.KindReturn && !isChange {
 		return nil
 	}
 
@@ -58,7 +58,7 @@ func (p *projector) refunded(rec *shard.Record) error {
 
 	request := rec
 	if !isChange {
-		request = new(shard.Record)
+		request = new(journal.Record)
 		if !p.src.Event(rec.Ref, request) {
 			return unreadable("the returned sale")
 		}
@@ -73,7 +73,7 @@ func (p *projector) refunded(rec *shard.Record) error {
 }
 
 // countedCustomer returns the customer in whose sums a request's order counts, or zero.
-func (p *projector) countedCustomer(request *shard.Record) (coupon.ID, error) {
+func (p *projector) countedCustomer(request *journal.Record) (coupon.ID, error) {
 	order := p.orders.scope(request.Project, request.OrderName())
 
 	writes, err := p.lengthOf(order, classSales)
@@ -81,7 +81,7 @@ func (p *projector) countedCustomer(request *shard.Record) (coupon.ID, error) {
 		return request.Customer, err
 	}
 
-	var sale shard.Record
+	var sale journal.Record
 	if err := p.newestSale(order, &sale); err != nil {
 		return coupon.ID{}, err
 	}
@@ -97,16 +97,16 @@ func (p *projector) countedCustomer(request *shard.Record) (coupon.ID, error) {
 }
 
 // setSpendBack replaces the row of a record's order.
-func (p *projector) setSpendBack(rec *shard.Record, now spendBack) error {
+func (p *projector) setSpendBack(rec *journal.Record, now spendBack) error {
 	return p.editSpendBack(rec, func(spendBack) spendBack { return now })
 }
 
 // moveSpendBack follows a write that makes an order count for another customer.
-func (p *projector) moveSpendBack(sale *shard.Record) error {
+func (p *projector) moveSpendBack(sale *journal.Record) error {
 	return p.editSpendBack(sale, func(before spendBack) spendBack { return spendBack{sale.Customer, before.amount} })
 }
 
-func (p *projector) editSpendBack(rec *shard.Record, edit func(spendBack) spendBack) error {
+func (p *projector) editSpendBack(rec *journal.Record, edit func(spendBack) spendBack) error {
 	p.key = appendSpendBack(p.key[:0], p.shard, p.orders.scope(rec.Project, rec.OrderName()))
 
 	row, err := p.spendsBack.edit(p.db, p.key)

@@ -11,7 +11,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // regulars is a world in which three customers of project 1 share two unlimited codes.
@@ -30,8 +32,8 @@ func newRegulars(w *world) regulars {
 	}
 
 	for range 2 {
-		q := &shard.Create{Rules: testRules, Project: 1, Code: w.newCode(shard.Spec{Mask: shard.SpecLimit, Limit: shard.Unlimited})}
-		reply := w.apply(0, shard.AppendCreate(w.header(shard.KindCreate, q.Code.Hash.Slot()), q))
+		q := &shard.Create{Rules: testRules, Project: 1, Code: w.newCode(tables.Spec{Mask: tables.SpecLimit, Limit: tables.Unlimited})}
+		reply := w.apply(0, shard.AppendCreate(w.header(journal.KindCreate, q.Code.Hash.Slot()), q))
 		w.learn(0, Place{reply.Slot, reply.Ordinal})
 	}
 
@@ -42,9 +44,9 @@ func newRegulars(w *world) regulars {
 func (r regulars) request(order string, amount int64) {
 	code := r.codes[0].place
 	q := &shard.Redeem{Ordinal: code.Ordinal, Project: 1, Order: amount, Currency: 840, Customer: r.customers[0],
-		Details: shard.AppendDetail(nil, shard.TagOrderSource, []byte(order))}
+		Details: journal.AppendDetail(nil, journal.TagOrderSource, []byte(order))}
 
-	if reply := r.apply(0, shard.AppendRedeem(r.header(shard.KindRedeem, code.Slot), q)); reply.Outcome != coupon.OK {
+	if reply := r.apply(0, shard.AppendRedeem(r.header(journal.KindRedeem, code.Slot), q)); reply.Outcome != coupon.OK {
 		r.t.Fatalf("redemption = %v", reply.Outcome)
 	}
 }
@@ -118,7 +120,7 @@ type readCounter struct {
 	reads atomic.Int64
 }
 
-func (c *readCounter) Record(seq uint64, rec *shard.Record) bool {
+func (c *readCounter) Record(seq uint64, rec *journal.Record) bool {
 	c.reads.Add(1)
 
 	return c.Source.Record(seq, rec)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // remoteJournal counts every lookup by ID as a remote read.
@@ -20,7 +20,7 @@ type remoteJournal struct {
 	reads     atomic.Uint64
 }
 
-func (j *remoteJournal) Event(id coupon.ID, rec *shard.Record) bool {
+func (j *remoteJournal) Event(id coupon.ID, rec *journal.Record) bool {
 	j.reads.Add(1)
 
 	return j.Source.Event(id, rec)

@@ -12,8 +12,8 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/serial"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 const (
@@ -52,7 +52,7 @@ type follower struct {
 	p             *projector
 	generation    int
 	journal       journalReader
-	rec           shard.Record
+	rec           journal.Record
 	throttle      throttle
 	bufferedSince time.Time // arrival of the oldest uncommitted record
 	startSeq      uint64    // journal length when the store was opened
@@ -292,7 +292,7 @@ func (f *follower) verify() error {
 }
 
 // verify returns errDiverged if the watermark belongs to another journal. It overwrites rec.
-func (w *watermark) verify(src Source, rec *shard.Record) error {
+func (w *watermark) verify(src Source, rec *journal.Record) error {
 	switch {
 	case w.seq == 0:
 		return nil
@@ -308,7 +308,7 @@ func (w *watermark) verify(src Source, rec *shard.Record) error {
 }
 
 // recordChecksum hashes a record to detect divergent histories.
-func recordChecksum(r *shard.Record) uint64 {
+func recordChecksum(r *journal.Record) uint64 {
 	le := binary.LittleEndian
 	b := make([]byte, 0, 72)
 	b = le.AppendUint64(b, uint64(r.Kind)<<16|uint64(r.Flags))

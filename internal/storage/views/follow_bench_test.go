@@ -12,7 +12,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // benchRecords is enough for the store to flush and compact many times.
@@ -29,7 +31,7 @@ const benchRecords = 300_000
 func BenchmarkFollowOnDisk(b *testing.B) {
 	for _, load := range []struct {
 		name string
-		make func(seq uint64, rec *shard.Record)
+		make func(seq uint64, rec *journal.Record)
 	}{{"hot", hotRecord}, {"unique", uniqueRecord}, {"card", cardRecord}} {
 		for _, arrival := range []struct {
 			name string
@@ -83,7 +85,7 @@ func followed(v *Views, seq uint64) {
 	}
 }
 
-func followOnDisk(b *testing.B, record func(uint64, *shard.Record), come func(*testing.B, *Views, *madeJournal)) {
+func followOnDisk(b *testing.B, record func(uint64, *journal.Record), come func(*testing.B, *Views, *madeJournal)) {
 	src := &madeJournal{record: record}
 	v, err := Open(Config{FS: vfs.Default, Dir: b.TempDir(), Sources: []Source{src}})
 	if err != nil {
@@ -142,39 +144,41 @@ func processCPU(b *testing.B) time.Duration {
 // madeJournal makes its records when they are read, so that a shard's own work is
 // not measured.
 type madeJournal struct {
-	record func(seq uint64, rec *shard.Record)
+	record func(seq uint64, rec *journal.Record)
 	last   atomic.Uint64
 }
 
 func (j *madeJournal) LastSeq() uint64 { return j.last.Load() }
 
-func (j *madeJournal) Record(seq uint64, rec *shard.Record) bool {
+func (j *madeJournal) Record(seq uint64, rec *journal.Record) bool {
 	if seq == 0 || seq > j.last.Load() {
 		return false
 	}
 	tail := rec.Details[:0]
-	*rec = shard.Record{Kind: shard.KindRedeem, Seq: seq, Stamp: 1_700_000_000_000 + int64(seq/20), Project: 1, Campaign: 1,
+	*rec = journal.Record{Kind: journal.KindRedeem, Seq: seq, Stamp: 1_700_000_000_000 + int64(seq/20), Project: 1, Campaign: 1,
 		Order: 10_000, Applied: 500, Uses: 1, Details: tail}
 	j.record(seq, rec)
 	return true
 }
 
-func (j *madeJournal) Event(coupon.ID, *shard.Record) bool                { return false }
+func (j *madeJournal) Event(coupon.ID, *journal.Record) bool              { return false }
 func (j *madeJournal) Place(uint32) (slot uint16, inSlot uint32, ok bool) { return 0, 0, false }
 func (j *madeJournal) EachCode(uint32, int, func([]byte)) bool            { return false }
-func (j *madeJournal) Look(_ *shard.Query, l *shard.Look)                 { l.View = shard.CodeView{} }
-func (j *madeJournal) Campaign(uint32) (shard.CampaignInfo, bool)         { return shard.CampaignInfo{}, false }
+func (j *madeJournal) Look(_ *shard.Query, l *shard.Look)                 { l.View = tables.CodeView{} }
+func (j *madeJournal) Campaign(uint32) (tables.CampaignInfo, bool) {
+	return tables.CampaignInfo{}, false
+}
 
-func hotRecord(seq uint64, rec *shard.Record) {
+func hotRecord(seq uint64, rec *journal.Record) {
 	rec.ID = coupon.ID{Slot: 7, Seq: seq}
 }
 
-func cardRecord(seq uint64, rec *shard.Record) {
+func cardRecord(seq uint64, rec *journal.Record) {
 	hotRecord(seq, rec)
-	rec.Flags, rec.Currency, rec.Gift = shard.RecordIsGift, 840, 500
+	rec.Flags, rec.Currency, rec.Gift = journal.RecordIsGift, 840, 500
 }
 
-func uniqueRecord(seq uint64, rec *shard.Record) {
+func uniqueRecord(seq uint64, rec *journal.Record) {
 	mixed := rand.NewPCG(seq, 1).Uint64()
 	slot := uint16(mixed % coupon.Slots)
 	rec.ID, rec.Ordinal = coupon.ID{Slot: slot, Seq: seq}, uint32(seq)
@@ -182,5 +186,5 @@ func uniqueRecord(seq uint64, rec *shard.Record) {
 	rec.Customer = coupon.ID{Slot: uint16(customer % coupon.Slots), Seq: 1 + customer}
 	var order [8]byte
 	binary.BigEndian.PutUint64(order[:], seq)
-	rec.Details = shard.AppendDetail(rec.Details, shard.TagOrderSource, order[:])
+	rec.Details = journal.AppendDetail(rec.Details, journal.TagOrderSource, order[:])
 }

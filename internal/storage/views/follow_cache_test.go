@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Without this what a follower remembers could outlive what it wrote, or be
@@ -53,7 +53,7 @@ func projectSome(t testing.TB, p *projector, n int) {
 }
 
 func projectUncommitted(t testing.TB, p *projector, n int) {
-	var rec shard.Record
+	var rec journal.Record
 	for i := 0; i < n && p.src.Record(p.mark.seq+1, &rec); i++ {
 		if i > 0 && startsBatch(&rec) {
 			break

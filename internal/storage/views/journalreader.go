@@ -1,6 +1,8 @@
 package views
 
-import "github.com/scrip-engine/scrip/shard"
+import (
+	"github.com/scrip-engine/scrip/internal/journal"
+)
 
 // encodedSource is optionally implemented by a Source, to let the follower read records without
 // an allocation or an archive lookup for each.
@@ -23,7 +25,7 @@ type journalReader struct {
 }
 
 // read is like Source.Record, but rec is valid only until the next call.
-func (r *journalReader) read(seq uint64, rec *shard.Record) bool {
+func (r *journalReader) read(seq uint64, rec *journal.Record) bool {
 	if src, ok := r.src.(encodedSource); ok && !r.holds(seq) {
 		r.fill(src, seq)
 	}
@@ -31,7 +33,7 @@ func (r *journalReader) read(seq uint64, rec *shard.Record) bool {
 		return r.src.Record(seq, rec)
 	}
 	i := seq - r.first
-	return shard.DecodeRecord(r.data[r.offsets[i]:r.offsets[i+1]], rec) == nil
+	return journal.DecodeRecord(r.data[r.offsets[i]:r.offsets[i+1]], rec) == nil
 }
 
 func (r *journalReader) holds(seq uint64) bool {

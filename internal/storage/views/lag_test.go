@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // gated has records behind a gate.
@@ -21,7 +21,7 @@ type gated struct {
 	gate   chan struct{} // open when it is closed
 }
 
-func (g *gated) Record(seq uint64, rec *shard.Record) bool {
+func (g *gated) Record(seq uint64, rec *journal.Record) bool {
 	if seq >= g.behind {
 		<-g.gate
 	}
@@ -115,7 +115,7 @@ func TestListReportsUnindexedFirstRecord(t *testing.T) {
 	defer closeViews(t, v)
 	must(t, v.WaitFor(context.Background(), 0, 0))
 	late.last.Store(w.shards[0].LastSeq())
-	var first shard.Record
+	var first journal.Record
 	if !w.shards[0].Record(1, &first) {
 		t.Fatal("an empty world")
 	}

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // LiabilityQuery selects gift card liability and its movements.
@@ -21,7 +21,7 @@ type LiabilityQuery struct {
 // Liability is the gift card liability for one currency and origin, in minor units.
 type Liability struct {
 	Currency uint16
-	Origin   shard.Origin
+	Origin   journal.Origin
 	Opening  int64 // at From
 	Moved          // between the two
 	Closing  int64 // at Until

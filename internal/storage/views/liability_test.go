@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -28,7 +29,7 @@ type page struct {
 type account struct {
 	project, campaign uint32
 	currency          uint16
-	origin            shard.Origin
+	origin            journal.Origin
 }
 
 func (b *books) note() {
@@ -67,21 +68,21 @@ func (n *naive) moved(a account, from, until int64) (m Moved) {
 		if rec.Project != a.project || a.campaign != 0 && rec.Campaign != a.campaign || rec.Stamp < from || rec.Stamp >= until {
 			continue
 		}
-		if rec.Kind == shard.KindImport {
+		if rec.Kind == journal.KindImport {
 			m.Issued += n.issuedBy(&n.entries[i], a.currency, a.origin)
 		}
-		if rec.Flags&shard.RecordIsGift == 0 || rec.Currency != a.currency || n.origin(&n.entries[i]) != a.origin {
+		if rec.Flags&journal.RecordIsGift == 0 || rec.Currency != a.currency || n.origin(&n.entries[i]) != a.origin {
 			continue
 		}
 		switch rec.Kind {
-		case shard.KindCreate:
+		case journal.KindCreate:
 			m.Issued += rec.Gift
-		case shard.KindBalance:
+		case journal.KindBalance:
 			m.Added += max(rec.Gift, 0)
 			m.Removed += max(-rec.Gift, 0)
-		case shard.KindRedeem:
+		case journal.KindRedeem:
 			m.Redeemed += rec.Gift
-		case shard.KindRollback:
+		case journal.KindRollback:
 			m.Refunded += rec.Gift
 		}
 	}
@@ -89,15 +90,15 @@ func (n *naive) moved(a account, from, until int64) (m Moved) {
 }
 
 // origin is that of the card of an entry.
-func (n *naive) origin(e *naiveEntry) shard.Origin {
+func (n *naive) origin(e *naiveEntry) journal.Origin {
 	var l shard.Look
 	n.w.shards[e.shard].Look(&shard.Query{ByPlace: true, Slot: e.rec.ID.Slot, Ordinal: e.rec.Ordinal}, &l)
 	return l.View.Mask.Origin()
 }
 
-func (n *naive) issuedBy(e *naiveEntry, currency uint16, origin shard.Origin) (sum int64) {
+func (n *naive) issuedBy(e *naiveEntry, currency uint16, origin journal.Origin) (sum int64) {
 	recorded := false
-	err := shard.EachIssued(&e.rec, func(s shard.Issued) error {
+	err := journal.EachIssued(&e.rec, func(s journal.Issued) error {
 		if recorded = true; s.Currency == currency && s.Origin == origin {
 			sum += s.Amount
 		}
@@ -106,7 +107,7 @@ func (n *naive) issuedBy(e *naiveEntry, currency uint16, origin shard.Origin) (s
 	if err != nil {
 		panic(err)
 	}
-	if c, _ := n.w.shards[e.shard].Campaign(e.rec.Campaign); !recorded && c.IsGift && c.Currency == currency && origin == shard.OriginSold {
+	if c, _ := n.w.shards[e.shard].Campaign(e.rec.Campaign); !recorded && c.IsGift && c.Currency == currency && origin == journal.OriginSold {
 		return e.rec.Uses * c.Gift
 	}
 	return sum

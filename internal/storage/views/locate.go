@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Located is the result of a search in one shard's journal, up to a record. The caller must search the
@@ -15,8 +15,8 @@ type Located struct {
 	UpTo uint64
 }
 
-// LocateReversal finds the newest rollback or return of a record. kind is a shard.Record.ReversalKind.
-func (v *Views) LocateReversal(shardAt int, kind shard.Kind, of coupon.ID) (Located, error) {
+// LocateReversal finds the newest rollback or return of a record. kind is a journal.Record.ReversalKind.
+func (v *Views) LocateReversal(shardAt int, kind journal.Kind, of coupon.ID) (Located, error) {
 	return v.locate(shardAt, func(sn *snapshot) (seqs []uint64, isComplete bool, err error) {
 		if v.layout.index < indexOfReversals {
 			return nil, false, nil

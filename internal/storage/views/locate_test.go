@@ -7,14 +7,14 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // eachRecord visits the journals of all shards.
-func (w *world) eachRecord(visit func(shardAt int, rec *shard.Record)) {
+func (w *world) eachRecord(visit func(shardAt int, rec *journal.Record)) {
 	for i, s := range w.shards {
 		for seq := uint64(1); seq <= s.LastSeq(); seq++ {
-			var rec shard.Record
+			var rec journal.Record
 			if !s.Record(seq, &rec) {
 				w.t.Fatalf("record %d is missing", seq)
 			}
@@ -35,20 +35,20 @@ func TestLocateAgreesWithTheJournal(t *testing.T) {
 	catchUp(t, v, w)
 
 	reversed, listed := 0, 0
-	w.eachRecord(func(i int, rec *shard.Record) {
+	w.eachRecord(func(i int, rec *journal.Record) {
 		var want []uint64
-		if newest := new(shard.Record); w.shards[i].NewestReversal(shard.KindRollback, rec.ID, newest) {
+		if newest := new(journal.Record); w.shards[i].NewestReversal(journal.KindRollback, rec.ID, newest) {
 			want = append(want, newest.Seq)
 			reversed++
 		}
 
-		found, err := v.LocateReversal(i, shard.KindRollback, rec.ID)
+		found, err := v.LocateReversal(i, journal.KindRollback, rec.ID)
 		if err != nil || !slices.Equal(found.Seqs, want) || found.UpTo != w.shards[i].LastSeq() {
 			t.Fatalf("rollback of record %d = %v, %v; want %v", rec.Seq, found, err, want)
 		}
 
-		source := shard.DetailOf(rec.Details, shard.TagOrderSource)
-		if rec.Kind != shard.KindRedeem || len(source) == 0 {
+		source := journal.DetailOf(rec.Details, journal.TagOrderSource)
+		if rec.Kind != journal.KindRedeem || len(source) == 0 {
 			return
 		}
 
@@ -95,7 +95,7 @@ func TestLocateCoversNothingThatAnOlderReleaseProjected(t *testing.T) {
 	wantCovered := func(want uint64) {
 		t.Helper()
 
-		found, err := v.LocateReversal(0, shard.KindRollback, u.reds[0])
+		found, err := v.LocateReversal(0, journal.KindRollback, u.reds[0])
 		if err != nil || found.UpTo != want {
 			t.Errorf("covered up to %d, %v; want %d", found.UpTo, err, want)
 		}
@@ -118,7 +118,7 @@ func TestLocateDoesNotWaitForAReplacement(t *testing.T) {
 	catchUp(t, v, u.world)
 
 	v.mu.Lock()
-	found, err := v.LocateReversal(0, shard.KindRollback, u.reds[0])
+	found, err := v.LocateReversal(0, journal.KindRollback, u.reds[0])
 	v.mu.Unlock()
 
 	if err != nil || found.UpTo != 0 {

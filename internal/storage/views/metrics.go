@@ -5,7 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // collector computes metrics at scrape time, adding no cost to projection.
@@ -73,12 +73,12 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 // lag is how far the view is behind the journal, in records and milliseconds.
 func (f *follower) lag(seq uint64, stamp int64) (records uint64, millis int64) {
 	last := f.src.LastSeq()
-	var rec shard.Record
+	var rec journal.Record
 	if last <= seq || !f.src.Record(last, &rec) {
 		return 0, 0
 	}
 	if seq == 0 {
-		var oldest shard.Record
+		var oldest journal.Record
 		if f.src.Record(1, &oldest) {
 			stamp = oldest.Stamp
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func TestMain(m *testing.M) {
@@ -261,24 +261,24 @@ func checkRollup(t *rapid.T, v *Views, n *naive, project, campaign uint32) {
 			order = e.of.ID
 		}
 		switch e.rec.Kind {
-		case shard.KindRedeem:
+		case journal.KindRedeem:
 			rec := e.rec
 			if orders[order]++; orders[order] > 1 {
 				rec.Order = 0 // the order has it already
 			}
 			b.addRedemption(&rec)
-		case shard.KindRollback:
+		case journal.KindRollback:
 			b.DiscountBack, b.GiftBack = e.rec.Discount, moneyOf(&e.rec)
-			if e.rec.Flags&shard.RecordEnd == 0 {
+			if e.rec.Flags&journal.RecordEnd == 0 {
 				break
 			}
 			b.RolledBack = 1
 			if orders[order]--; orders[order] == 0 {
 				b.OrderBack = e.of.Order
 			}
-		case shard.KindCreate:
+		case journal.KindCreate:
 			b.Issued = 1
-		case shard.KindImport:
+		case journal.KindImport:
 			b.Issued = e.rec.Uses
 		}
 		if b == (Bucket{}) || e.rec.Stamp < from || e.rec.Stamp >= from+span {

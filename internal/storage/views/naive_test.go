@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // naive answers by reading all journals from the beginning: the oracle of every
@@ -18,9 +20,9 @@ type naive struct {
 
 type naiveEntry struct {
 	shard  int
-	rec    shard.Record
-	of     shard.Record // itself, or the redemption of a rollback
-	gone   bool         // wholly rolled back; a forgotten customer
+	rec    journal.Record
+	of     journal.Record // itself, or the redemption of a rollback
+	gone   bool           // wholly rolled back; a forgotten customer
 	source string
 }
 
@@ -49,7 +51,7 @@ func newNaive(w *world, upTo []uint64) *naive {
 	n := &naive{w: w}
 	for i := range w.shards {
 		for seq := uint64(1); seq <= upTo[i]; seq++ {
-			var rec shard.Record
+			var rec journal.Record
 			if !w.shards[i].Record(seq, &rec) {
 				w.t.Fatalf("shard %d has no record %d", i, seq)
 			}
@@ -65,38 +67,38 @@ func newNaive(w *world, upTo []uint64) *naive {
 	return n
 }
 
-func (n *naive) read(i int, rec shard.Record) {
+func (n *naive) read(i int, rec journal.Record) {
 	e := naiveEntry{shard: i, rec: rec, of: rec}
 	switch rec.Kind {
-	case shard.KindRollback:
+	case journal.KindRollback:
 		n.w.shards[i].Event(rec.Ref, &e.of)
-		if rec.Flags&shard.RecordEnd != 0 {
+		if rec.Flags&journal.RecordEnd != 0 {
 			n.markGone(rec.Ref)
 		}
-	case shard.KindForget:
+	case journal.KindForget:
 		n.markGone(rec.Customer)
-	case shard.KindCreate:
+	case journal.KindCreate:
 		n.issue(i, rec, Place{rec.ID.Slot, rec.Ordinal})
-	case shard.KindImport:
+	case journal.KindImport:
 		for k := range uint32(rec.Uses) {
 			slot, ordinal, _ := n.w.shards[i].Place(rec.Ordinal + k)
 			n.issue(i, rec, Place{slot, ordinal})
 		}
-	case shard.KindEnable:
-		n.code(i, rec).off = rec.Flags&shard.RecordOff != 0
+	case journal.KindEnable:
+		n.code(i, rec).off = rec.Flags&journal.RecordOff != 0
 		n.code(i, rec).validityChanged++
-	case shard.KindUpdate:
+	case journal.KindUpdate:
 		n.update(i, rec)
-	case shard.KindDelete:
+	case journal.KindDelete:
 		n.remove(n.find(i, rec))
-	case shard.KindCampaign:
+	case journal.KindCampaign:
 		for c := range n.codes {
-			if rec.Flags&shard.RecordEnd != 0 && n.codes[c].ref.Shard == i && n.codes[c].campaign == rec.Campaign && !n.codes[c].deleted {
+			if rec.Flags&journal.RecordEnd != 0 && n.codes[c].ref.Shard == i && n.codes[c].campaign == rec.Campaign && !n.codes[c].deleted {
 				n.remove(c)
 			}
 		}
 	}
-	e.source = string(shard.DetailOf(e.of.Details, shard.TagOrderSource))
+	e.source = string(journal.DetailOf(e.of.Details, journal.TagOrderSource))
 	n.entries = append(n.entries, e)
 }
 
@@ -108,11 +110,11 @@ func (n *naive) markGone(id coupon.ID) {
 	}
 }
 
-func (n *naive) issue(i int, rec shard.Record, p Place) {
+func (n *naive) issue(i int, rec journal.Record, p Place) {
 	c := naiveCode{ref: CodeRef{i, p.Slot, p.Ordinal, rec.Stamp}, project: rec.Project, campaign: rec.Campaign, seq: rec.Seq,
-		holder: rec.Customer, off: rec.Flags&shard.RecordOff != 0}
-	if rec.Kind == shard.KindImport {
-		if err := shard.EachMarked(&rec, func(m shard.Marked) error {
+		holder: rec.Customer, off: rec.Flags&journal.RecordOff != 0}
+	if rec.Kind == journal.KindImport {
+		if err := journal.EachMarked(&rec, func(m journal.Marked) error {
 			if slot, ordinal, _ := n.w.shards[i].Place(rec.Ordinal + m.Offset); slot == p.Slot && ordinal == p.Ordinal {
 				c.holder, c.off = m.Holder, m.Off
 			}
@@ -127,28 +129,28 @@ func (n *naive) issue(i int, rec shard.Record, p Place) {
 	}
 }
 
-func (n *naive) find(i int, rec shard.Record) int {
+func (n *naive) find(i int, rec journal.Record) int {
 	return slices.IndexFunc(n.codes, func(c naiveCode) bool {
 		return c.ref.Shard == i && c.ref.Slot == rec.ID.Slot && c.ref.Ordinal == rec.Ordinal
 	})
 }
 
-func (n *naive) code(i int, rec shard.Record) *naiveCode { return &n.codes[n.find(i, rec)] }
+func (n *naive) code(i int, rec journal.Record) *naiveCode { return &n.codes[n.find(i, rec)] }
 
-func (n *naive) update(i int, rec shard.Record) {
+func (n *naive) update(i int, rec journal.Record) {
 	c := n.code(i, rec)
-	masks := shard.DetailOf(rec.Details, shard.TagChanged)
-	set, cleared := shard.SpecMask(masks[0])|shard.SpecMask(masks[1])<<8, shard.SpecMask(masks[2])|shard.SpecMask(masks[3])<<8
-	if (set|cleared)&shard.SpecDisabled != 0 {
-		c.off = set&shard.SpecDisabled != 0
+	masks := journal.DetailOf(rec.Details, journal.TagChanged)
+	set, cleared := tables.SpecMask(masks[0])|tables.SpecMask(masks[1])<<8, tables.SpecMask(masks[2])|tables.SpecMask(masks[3])<<8
+	if (set|cleared)&tables.SpecDisabled != 0 {
+		c.off = set&tables.SpecDisabled != 0
 	}
-	if (set|cleared)&shard.SpecLimit != 0 {
+	if (set|cleared)&tables.SpecLimit != 0 {
 		c.limitsChanged++
 	}
-	if (set|cleared)&(shard.SpecDisabled|shard.SpecUntil) != 0 {
+	if (set|cleared)&(tables.SpecDisabled|tables.SpecUntil) != 0 {
 		c.validityChanged++
 	}
-	if (set|cleared)&shard.SpecHolder != 0 {
+	if (set|cleared)&tables.SpecHolder != 0 {
 		n.release(n.find(i, rec))
 		c.holder = rec.Customer
 		if c.holder != (coupon.ID{}) {
@@ -184,31 +186,31 @@ func (n *naive) list(q ListQuery) (all []item) {
 }
 
 func (n *naive) kind(e *naiveEntry, q ListQuery) bool {
-	k, gift := e.rec.Kind, e.rec.Flags&shard.RecordIsGift != 0
+	k, gift := e.rec.Kind, e.rec.Flags&journal.RecordIsGift != 0
 	switch q.Kind {
 	case Redemptions:
-		return k == shard.KindRedeem && (q.Status == AnyStatus || (q.Status == RolledBack) == e.gone)
+		return k == journal.KindRedeem && (q.Status == AnyStatus || (q.Status == RolledBack) == e.gone)
 	case Rollbacks:
-		return k == shard.KindRollback
+		return k == journal.KindRollback
 	case RedemptionsAndRollbacks:
-		return k == shard.KindRedeem || k == shard.KindRollback
+		return k == journal.KindRedeem || k == journal.KindRollback
 	case Transactions:
-		if k == shard.KindImport && q.Code != nil {
+		if k == journal.KindImport && q.Code != nil {
 			return n.isIssue(e, q) && n.isCard(e.shard, *q.Code)
 		}
-		return k == shard.KindBalance || gift && (k == shard.KindRedeem || k == shard.KindRollback || k == shard.KindCreate)
+		return k == journal.KindBalance || gift && (k == journal.KindRedeem || k == journal.KindRollback || k == journal.KindCreate)
 	case Orders:
 		return n.begins(e, q)
 	case Customers:
-		return k == shard.KindCustomer && e.rec.Flags&shard.RecordCreated != 0 && !e.gone
+		return k == journal.KindCustomer && e.rec.Flags&journal.RecordCreated != 0 && !e.gone
 	}
 	if q.Code == nil { // a customer's timeline
-		return k == shard.KindRedeem || k == shard.KindRollback || k == shard.KindCustomer || k == shard.KindForget || k == shard.KindSale
+		return k == journal.KindRedeem || k == journal.KindRollback || k == journal.KindCustomer || k == journal.KindForget || k == journal.KindSale
 	}
-	if k == shard.KindImport {
+	if k == journal.KindImport {
 		return n.isIssue(e, q)
 	}
-	return !slices.Contains([]shard.Kind{shard.KindCustomer, shard.KindForget, shard.KindCampaign, shard.KindOrder, shard.KindOrderRollback, shard.KindReturn, shard.KindSale}, k)
+	return !slices.Contains([]journal.Kind{journal.KindCustomer, journal.KindForget, journal.KindCampaign, journal.KindOrder, journal.KindOrderRollback, journal.KindReturn, journal.KindSale}, k)
 }
 
 // isIssue says that the code was issued by an import's record.
@@ -225,12 +227,12 @@ func (n *naive) isCard(i int, p Place) bool {
 
 func (n *naive) filter(e *naiveEntry, q ListQuery) bool {
 	customer := e.of.Customer
-	if e.rec.Kind == shard.KindCustomer && e.rec.Flags&shard.RecordCreated != 0 {
+	if e.rec.Kind == journal.KindCustomer && e.rec.Flags&journal.RecordCreated != 0 {
 		customer = e.rec.ID
 	}
 	return e.of.Project == q.Project &&
 		(q.Campaign == 0 || e.of.Campaign == q.Campaign) &&
-		(q.Code == nil || e.rec.Kind == shard.KindImport || placeOf(&e.of) == *q.Code) &&
+		(q.Code == nil || e.rec.Kind == journal.KindImport || placeOf(&e.of) == *q.Code) &&
 		(q.Customer == (coupon.ID{}) || customer == q.Customer) &&
 		(q.Order == "" || e.source == q.Order) &&
 		e.rec.Stamp >= q.From && (q.Until == 0 || e.rec.Stamp < q.Until)
@@ -295,7 +297,7 @@ func (n *naive) counts(project uint32, campaign *uint32, customer coupon.ID) (c 
 			continue
 		}
 		switch e.rec.Kind {
-		case shard.KindRedeem:
+		case journal.KindRedeem:
 			c.Redemptions++
 			if customer == (coupon.ID{}) || !n.isWritten(e) {
 				e.addTo(orders)
@@ -308,16 +310,16 @@ func (n *naive) counts(project uint32, campaign *uint32, customer coupon.ID) (c 
 				c.First = e.rec.Stamp
 			}
 			c.Last = e.rec.Stamp
-		case shard.KindRollback:
+		case journal.KindRollback:
 			c.Rollbacks++
 			if customer == (coupon.ID{}) || !e.isApart() {
 				c.GiftBack += moneyOf(&e.rec)
 			}
 			c.DiscountBack += e.rec.Discount
-			if e.rec.Flags&shard.RecordEnd != 0 {
+			if e.rec.Flags&journal.RecordEnd != 0 {
 				c.RolledBack++
 			}
-		case shard.KindBalance:
+		case journal.KindBalance:
 			if customer == (coupon.ID{}) {
 				c.CreditsIn += max(moneyOf(&e.rec), 0)
 				c.CreditsOut += max(-moneyOf(&e.rec), 0)
@@ -343,7 +345,7 @@ func (n *naive) counts(project uint32, campaign *uint32, customer coupon.ID) (c 
 
 // isApart reports what a customer paid without an order: nobody knows whether that is in the project's currency.
 func (e *naiveEntry) isApart() bool {
-	return e.of.Order == 0 && len(shard.DetailOf(e.of.Details, shard.TagOrderSource)) == 0
+	return e.of.Order == 0 && len(journal.DetailOf(e.of.Details, journal.TagOrderSource)) == 0
 }
 
 // gifts sums up what a customer's cards paid without an order, by their currencies.
@@ -355,9 +357,9 @@ func (n *naive) gifts(project uint32, customer coupon.ID) map[uint16]int64 {
 			continue
 		}
 		switch e.rec.Kind {
-		case shard.KindRedeem:
+		case journal.KindRedeem:
 			sums[e.rec.Currency] += moneyOf(&e.rec)
-		case shard.KindRollback:
+		case journal.KindRollback:
 			sums[e.rec.Currency] -= moneyOf(&e.rec)
 		}
 	}
@@ -384,7 +386,7 @@ func (o *naiveOrder) isAgain(id coupon.ID, orders map[coupon.ID]*naiveOrder) boo
 
 func (e *naiveEntry) addTo(orders map[coupon.ID]*naiveOrder) {
 	id := e.rec.ID
-	if e.rec.Flags&shard.RecordChild != 0 {
+	if e.rec.Flags&journal.RecordChild != 0 {
 		id = e.rec.Ref
 	}
 	if e.rec.Order == 0 && e.source == "" {
@@ -397,7 +399,7 @@ func (e *naiveEntry) addTo(orders map[coupon.ID]*naiveOrder) {
 }
 
 // moneyOf is what a record moved on a gift card. Points are in no sum of money.
-func moneyOf(rec *shard.Record) int64 {
+func moneyOf(rec *journal.Record) int64 {
 	if rec.Currency == testPoints {
 		return 0
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func TestNurseryKeepsValuesUntilCommitted(t *testing.T) {
@@ -41,7 +41,7 @@ func TestProjectingACheckoutDoesNotAllocate(t *testing.T) {
 	src := &madeJournal{record: newCustomerRecord}
 	src.last.Store(10_000)
 	v, p := openProjector(t, vfs.NewMem(), src)
-	var rec shard.Record
+	var rec journal.Record
 	allocs := testing.AllocsPerRun(2000, func() {
 		for range 2 {
 			src.Record(rec.Seq+1, &rec)

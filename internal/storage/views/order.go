@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 const (
@@ -27,7 +27,7 @@ type OrderRecords struct {
 	Earned      []Ref // loyalty card changes, in order
 }
 
-// Order finds an order's records by name (shard.Record.OrderName). It omits the redemption that
+// Order finds an order's records by name (journal.Record.OrderName). It omits the redemption that
 // created an order without a source ID.
 func (v *Views) Order(project uint32, name []byte) (o OrderRecords, err error) {
 	s := orderScope(project, name)
@@ -146,7 +146,7 @@ func (sn *snapshot) newestOfOrder(s scope, first Ref) ([]Ref, error) {
 	}
 
 	var refs []Ref
-	var rec shard.Record
+	var rec journal.Record
 
 	for m := newMerge(streams, true); len(refs) < orderRecordsMax-1; {
 		it, ok, err := sn.previousRequest(m, &rec)
@@ -169,7 +169,7 @@ func (sn *snapshot) newestOfOrder(s scope, first Ref) ([]Ref, error) {
 
 // previousRequest reads the next redemption of a descending merge into rec, skips its adjacent siblings
 // and returns the oldest of these entries. Children directly follow their parent, which is not listed.
-func (sn *snapshot) previousRequest(m *merge, rec *shard.Record) (oldest item, ok bool, err error) {
+func (sn *snapshot) previousRequest(m *merge, rec *journal.Record) (oldest item, ok bool, err error) {
 	newest, ok, err := m.peek()
 	if err != nil || !ok {
 		return oldest, false, err
@@ -180,7 +180,7 @@ func (sn *snapshot) previousRequest(m *merge, rec *shard.Record) (oldest item, o
 		return oldest, false, err
 	}
 
-	for m.advance(); rec.Flags&shard.RecordChild != 0; m.advance() {
+	for m.advance(); rec.Flags&journal.RecordChild != 0; m.advance() {
 		next, ok, err := m.peek()
 		if err != nil || !ok || next.shard != oldest.shard || next.seq != oldest.seq-1 {
 			return oldest, true, err
@@ -208,7 +208,7 @@ func (sn *snapshot) newestSale(s scope) (Ref, error) {
 // orderFilter returns a filter that accepts only each order's first record, whether redemption or
 // sale.
 func (p *listPlan) orderFilter(sn *snapshot) func(*item) (bool, error) {
-	var rec shard.Record
+	var rec journal.Record
 	return func(it *item) (bool, error) {
 		if err := sn.record(it.shard, it.seq, &rec); err != nil {
 			return false, err
@@ -225,43 +225,43 @@ func (p *listPlan) orderFilter(sn *snapshot) func(*item) (bool, error) {
 		if err := sn.loadCurrentOrder(it.shard, &rec); err != nil {
 			return false, err
 		}
-		return string(shard.DetailOf(rec.Details, shard.TagOrderStatus)) == p.q.OrderStatus, nil
+		return string(journal.DetailOf(rec.Details, journal.TagOrderStatus)) == p.q.OrderStatus, nil
 	}
 }
 
 // isOnOrder reports whether rec refers to an order.
-func isOnOrder(rec *shard.Record) bool {
-	return rec.Kind != shard.KindRedeem || hasOrder(rec) || shard.HasField(rec.Details, shard.TagOrderStatus)
+func isOnOrder(rec *journal.Record) bool {
+	return rec.Kind != journal.KindRedeem || hasOrder(rec) || journal.HasField(rec.Details, journal.TagOrderStatus)
 }
 
 // loadCurrentOrder replaces rec with the record of its order's current state.
-func (sn *snapshot) loadCurrentOrder(shardAt int, rec *shard.Record) error {
+func (sn *snapshot) loadCurrentOrder(shardAt int, rec *journal.Record) error {
 	newest, err := sn.newestSale(orderScope(rec.Project, rec.OrderName()))
 	switch {
 	case err != nil:
 		return err
 	case newest.Seq != 0:
 		return sn.record(newest.Shard, newest.Seq, rec)
-	case rec.Flags&shard.RecordChild != 0 && !sn.v.followers[shardAt].src.Event(rec.Ref, rec):
+	case rec.Flags&journal.RecordChild != 0 && !sn.v.followers[shardAt].src.Event(rec.Ref, rec):
 		return ErrNotReady
 	}
 	return nil
 }
 
 // isFirstOfOrder reports whether a record is the first of its order that the list has.
-func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bool, error) {
+func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *journal.Record) (bool, error) {
 	src := sn.v.followers[it.shard].src
-	inList := func(r *shard.Record) bool { return p.q.Customer == (coupon.ID{}) || r.Customer == p.q.Customer }
-	var other shard.Record
+	inList := func(r *journal.Record) bool { return p.q.Customer == (coupon.ID{}) || r.Customer == p.q.Customer }
+	var other journal.Record
 	switch {
-	case rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0:
+	case rec.Kind == journal.KindRedeem && rec.Flags&journal.RecordChild != 0:
 		if !p.family.load(src, rec.Ref) {
 			return false, ErrNotReady
 		}
 		if codes := p.family.children; len(codes) == 0 || codes[0] != rec.ID {
 			return false, nil
 		}
-	case rec.Kind == shard.KindSale:
+	case rec.Kind == journal.KindSale:
 		found, err := readOrigin(src, rec, &other)
 		if err != nil {
 			return false, errors.Join(ErrNotReady, err)
@@ -269,10 +269,10 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 		if !found {
 			break
 		}
-		if codes := shard.Children(nil, &other); len(codes) > 0 && !src.Event(codes[0], &other) {
+		if codes := journal.Children(nil, &other); len(codes) > 0 && !src.Event(codes[0], &other) {
 			return false, ErrNotReady
 		}
-		if (other.Kind == shard.KindRedeem || other.IsEmptySelection()) && isOnOrder(&other) && inList(&other) {
+		if (other.Kind == journal.KindRedeem || other.IsEmptySelection()) && isOnOrder(&other) && inList(&other) {
 			return false, nil // it began with a redemption
 		}
 	}
@@ -293,7 +293,7 @@ func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bo
 			return false, err
 		}
 		if isOnOrder(&other) && inList(&other) {
-			return rec.Kind != shard.KindSale && other.Kind == shard.KindSale && other.OrderID() == rec.OrderID(), nil
+			return rec.Kind != journal.KindSale && other.Kind == journal.KindSale && other.OrderID() == rec.OrderID(), nil
 		}
 		m.advance()
 	}

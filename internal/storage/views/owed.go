@@ -3,6 +3,7 @@ package views
 import (
 	"fmt"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -152,7 +153,7 @@ func (sn *snapshot) owedOn(c *OwedCard, until int64) (int64, error) {
 		}
 	}
 	last, next, err := sn.entriesAround(c.Shard, s, until)
-	var rec shard.Record
+	var rec journal.Record
 	switch {
 	case err != nil:
 		return 0, err
@@ -162,7 +163,7 @@ func (sn *snapshot) owedOn(c *OwedCard, until int64) (int64, error) {
 	case next == 0:
 		return c.View.Balance, nil
 	}
-	if err = sn.record(c.Shard, next, &rec); rec.Kind == shard.KindRedeem {
+	if err = sn.record(c.Shard, next, &rec); rec.Kind == journal.KindRedeem {
 		return rec.Balance + rec.Gift, err
 	}
 	return rec.Balance - rec.Gift, err
@@ -202,11 +203,11 @@ func (sn *snapshot) deletedBefore(shardAt int, s scope, until int64) (bool, erro
 	}
 	for pos := l.head.n - 1; pos >= 0; pos-- {
 		var r run
-		var rec shard.Record
+		var rec journal.Record
 		if err := l.at(pos, &r); err != nil {
 			return false, err
 		}
-		if err := sn.record(shardAt, r.seq, &rec); err != nil || rec.Kind == shard.KindDelete {
+		if err := sn.record(shardAt, r.seq, &rec); err != nil || rec.Kind == journal.KindDelete {
 			return r.stamp < until, err
 		}
 	}

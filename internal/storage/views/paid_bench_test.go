@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // recordsPerPaidOrder counts a new customer, a redemption and the write that marks the order as paid.
@@ -52,19 +52,19 @@ func BenchmarkPaidOrders(b *testing.B) {
 
 type paidJournal struct{ *madeJournal }
 
-func (j paidJournal) Event(id coupon.ID, rec *shard.Record) bool { return j.Record(id.Seq, rec) }
+func (j paidJournal) Event(id coupon.ID, rec *journal.Record) bool { return j.Record(id.Seq, rec) }
 
-func paidOrderRecord(seq uint64, rec *shard.Record) {
+func paidOrderRecord(seq uint64, rec *journal.Record) {
 	customer := 1 + (seq-1)/recordsPerPaidOrder
 
 	switch seq % recordsPerPaidOrder {
 	case 1:
-		rec.Kind, rec.Flags, rec.ID = shard.KindCustomer, shard.RecordCreated, customerID(customer)
+		rec.Kind, rec.Flags, rec.ID = journal.KindCustomer, journal.RecordCreated, customerID(customer)
 	case 2:
 		checkoutRecord(seq, customer, rec)
 	default:
 		checkoutRecord(seq-1, customer, rec)
-		rec.Kind, rec.Ref = shard.KindSale, rec.ID
+		rec.Kind, rec.Ref = journal.KindSale, rec.ID
 		rec.ID.Seq = seq
 	}
 }

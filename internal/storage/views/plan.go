@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -166,7 +167,7 @@ func (p *listPlan) openScope(sn *snapshot, s scope) (streams []*stream, n int64,
 func (p *listPlan) importOf(sn *snapshot) (streams []*stream, err error) {
 	for i, f := range sn.v.followers {
 		var look shard.Look
-		var rec shard.Record
+		var rec journal.Record
 		f.src.Look(&shard.Query{Project: p.q.Project, ByPlace: true, Slot: p.q.Code.Slot, Ordinal: p.q.Code.Ordinal}, &look)
 		if look.Err != nil {
 			return nil, ErrNotReady
@@ -177,7 +178,7 @@ func (p *listPlan) importOf(sn *snapshot) (streams []*stream, err error) {
 		if err := sn.record(i, look.View.IssueSeq, &rec); err != nil {
 			return nil, err
 		}
-		if rec.Kind == shard.KindImport && rec.Project == p.q.Project {
+		if rec.Kind == journal.KindImport && rec.Project == p.q.Project {
 			streams = append(streams, loneStream(item{stamp: rec.Stamp, shard: i, tie: rec.Seq, seq: rec.Seq}))
 		}
 	}
@@ -187,22 +188,22 @@ func (p *listPlan) importOf(sn *snapshot) (streams []*stream, err error) {
 // keep returns a filter that tests the record or, for a rollback, its redemption.
 func (p *listPlan) keep(sn *snapshot) func(*item) (bool, error) {
 	q := p.q
-	var rec, red shard.Record
+	var rec, red journal.Record
 	return func(it *item) (bool, error) {
 		if err := sn.record(it.shard, it.seq, &rec); err != nil {
 			return false, err
 		}
 		of := &rec
-		if rec.Kind == shard.KindRollback {
+		if rec.Kind == journal.KindRollback {
 			if !sn.v.followers[it.shard].src.Event(rec.Ref, &red) {
 				return false, ErrNotReady
 			}
 			of = &red
 		}
-		order := shard.DetailOf(of.Details, shard.TagOrderSource)
+		order := journal.DetailOf(of.Details, journal.TagOrderSource)
 		return (q.Campaign == 0 || of.Campaign == q.Campaign) &&
-			(q.Code == nil || of.Kind == shard.KindImport || isAbout(of, *q.Code)) &&
-			(q.Name == "" || string(shard.DetailOf(of.Details, shard.TagTracking)) == q.Name) &&
+			(q.Code == nil || of.Kind == journal.KindImport || isAbout(of, *q.Code)) &&
+			(q.Name == "" || string(journal.DetailOf(of.Details, journal.TagTracking)) == q.Name) &&
 			(q.Customer == (coupon.ID{}) || of.Customer == q.Customer) &&
 			(q.Order == "" || string(order) == q.Order), nil
 	}

@@ -4,45 +4,45 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // apply projects one record. whole is false when the record needs another batch:
 // the caller commits and applies it again (V2).
-func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
+func (p *projector) apply(rec *journal.Record) (whole bool, err error) {
 	p.indexReversal(rec)
 
 	switch rec.Kind {
-	case shard.KindRedeem:
+	case journal.KindRedeem:
 		return true, errors.Join(p.redeem(rec), p.addRedemptionResults(rec))
-	case shard.KindRollback:
+	case journal.KindRollback:
 		return true, errors.Join(p.rollback(rec), p.returnedCards(rec))
-	case shard.KindOrder:
+	case journal.KindOrder:
 		p.family.start(rec)
 		return true, errors.Join(p.emptySelection(rec), p.excess(rec), p.refunded(rec))
-	case shard.KindOrderRollback:
+	case journal.KindOrderRollback:
 		return true, errors.Join(p.endOfEmptySelection(rec), p.returnedCards(rec), p.excess(rec))
-	case shard.KindCreate:
+	case journal.KindCreate:
 		return true, p.create(rec)
-	case shard.KindImport:
+	case journal.KindImport:
 		return true, p.imported(rec)
-	case shard.KindEnable, shard.KindUpdate, shard.KindDelete, shard.KindBalance, shard.KindExpire, shard.KindPending:
+	case journal.KindEnable, journal.KindUpdate, journal.KindDelete, journal.KindBalance, journal.KindExpire, journal.KindPending:
 		return true, p.change(rec)
-	case shard.KindCustomer:
+	case journal.KindCustomer:
 		return true, p.customer(rec)
-	case shard.KindPublish:
+	case journal.KindPublish:
 		return true, p.publish(rec)
-	case shard.KindForget:
+	case journal.KindForget:
 		return true, p.erase(rec)
-	case shard.KindCampaign:
+	case journal.KindCampaign:
 		return p.campaign(rec)
-	case shard.KindSale:
+	case journal.KindSale:
 		return true, errors.Join(p.sale(rec), p.excess(rec))
-	case shard.KindReturn:
+	case journal.KindReturn:
 		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec), p.excess(rec), p.refunded(rec))
-	case shard.KindHappening:
+	case journal.KindHappening:
 		return true, p.customEvent(rec)
-	case shard.KindMessage:
+	case journal.KindMessage:
 		return true, p.cardSold(rec)
 	}
 	return true, nil // not indexed
@@ -54,12 +54,12 @@ type Place struct {
 	Ordinal uint32
 }
 
-func placeOf(rec *shard.Record) Place { return Place{rec.ID.Slot, rec.Ordinal} }
+func placeOf(rec *journal.Record) Place { return Place{rec.ID.Slot, rec.Ordinal} }
 
-func entryOf(rec *shard.Record) run { return run{count: 1, seq: rec.Seq, stamp: rec.Stamp} }
+func entryOf(rec *journal.Record) run { return run{count: 1, seq: rec.Seq, stamp: rec.Stamp} }
 
 // scopesOf appends the scopes that list a redemption.
-func (p *projector) scopesOf(scopes []scope, rec *shard.Record) []scope {
+func (p *projector) scopesOf(scopes []scope, rec *journal.Record) []scope {
 	scopes = append(scopes, projectScope(rec.Project), codeScope(rec.Project, placeOf(rec)))
 	if rec.Campaign != 0 {
 		scopes = append(scopes, campaignScope(rec.Project, rec.Campaign))
@@ -67,8 +67,8 @@ func (p *projector) scopesOf(scopes []scope, rec *shard.Record) []scope {
 	if rec.Customer != (coupon.ID{}) {
 		scopes = append(scopes, customerScope(rec.Project, rec.Customer))
 	}
-	for _, tag := range [...]shard.Tag{shard.TagOrderSource, shard.TagOrderName} { // an order has one of them, or none
-		if name := shard.DetailOf(rec.Details, tag); len(name) > 0 {
+	for _, tag := range [...]journal.Tag{journal.TagOrderSource, journal.TagOrderName} { // an order has one of them, or none
+		if name := journal.DetailOf(rec.Details, tag); len(name) > 0 {
 			scopes = append(scopes, p.orders.scope(rec.Project, name))
 			break
 		}
@@ -77,7 +77,7 @@ func (p *projector) scopesOf(scopes []scope, rec *shard.Record) []scope {
 }
 
 // formerScopes appends the scopes of a record's pre-restore IDs.
-func formerScopes(scopes []scope, rec *shard.Record) []scope {
+func formerScopes(scopes []scope, rec *journal.Record) []scope {
 	ids, n := rec.Former()
 	for _, id := range ids[:n] {
 		scopes = append(scopes, formerScope(rec.Project, id))
@@ -87,7 +87,7 @@ func formerScopes(scopes []scope, rec *shard.Record) []scope {
 
 // countScopes appends the scopes that count a redemption: project, campaign (0 if standalone) and
 // customer.
-func countScopes(scopes []scope, rec *shard.Record) []scope {
+func countScopes(scopes []scope, rec *journal.Record) []scope {
 	scopes = append(scopes, projectScope(rec.Project), campaignScope(rec.Project, rec.Campaign))
 	if rec.Customer != (coupon.ID{}) {
 		scopes = append(scopes, customerScope(rec.Project, rec.Customer))
@@ -95,18 +95,18 @@ func countScopes(scopes []scope, rec *shard.Record) []scope {
 	return scopes
 }
 
-func spendClass(rec *shard.Record) class {
-	if rec.Kind == shard.KindOrder {
+func spendClass(rec *journal.Record) class {
+	if rec.Kind == journal.KindOrder {
 		return classEmpty
 	}
-	if rec.Flags&shard.RecordIsGift != 0 && !rec.IsPast() { // a card was debited
+	if rec.Flags&journal.RecordIsGift != 0 && !rec.IsPast() { // a card was debited
 		return classGiftSpend
 	}
 	return classSpend
 }
 
-func rollbackClass(back, red *shard.Record) class {
-	if red.Flags&shard.RecordIsGift != 0 && (!red.IsPast() || back.Gift != 0) { // a card was credited
+func rollbackClass(back, red *journal.Record) class {
+	if red.Flags&journal.RecordIsGift != 0 && (!red.IsPast() || back.Gift != 0) { // a card was credited
 		return classGiftRollback
 	}
 	return classRollback
@@ -114,13 +114,13 @@ func rollbackClass(back, red *shard.Record) class {
 
 // withoutMoney returns a copy of a historical redemption or rollback with its discount and gift
 // amounts zeroed.
-func withoutMoney(rec *shard.Record) *shard.Record {
+func withoutMoney(rec *journal.Record) *journal.Record {
 	own := *rec
 	own.Gift, own.Applied, own.Discount = 0, 0, 0
 	return &own
 }
 
-func (p *projector) redeem(rec *shard.Record) error {
+func (p *projector) redeem(rec *journal.Record) error {
 	p.scopes = p.scopesOf(p.scopes[:0], rec)
 	p.exists.prefetch(p.scopes[len(p.scopes)-1]) // usually the order, which is new
 	all, campaign, err := p.orderCounted(rec)
@@ -189,12 +189,12 @@ func (p *projector) redeem(rec *shard.Record) error {
 
 // countedBefore returns 1 for the scopes that already counted the redemption that rec replaces.
 // Historical ones count only for the customer.
-func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64, err error) {
+func (p *projector) countedBefore(rec *journal.Record) (forCustomer, forAll int64, err error) {
 	from := rec.GoesOnFrom()
 	if from == (coupon.ID{}) {
 		return 0, 0, nil
 	}
-	var before shard.Record
+	var before journal.Record
 	switch {
 	case !p.src.Event(from, &before):
 		return 0, 0, unreadable("the replaced redemption")
@@ -205,12 +205,12 @@ func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64,
 }
 
 // rollback adds rec to its redemption's scopes, and marks the redemption once fully rolled back.
-func (p *projector) rollback(rec *shard.Record) error {
-	var red shard.Record
+func (p *projector) rollback(rec *journal.Record) error {
+	var red journal.Record
 	if !p.src.Event(rec.Ref, &red) {
 		return unreadable("the rolled back redemption")
 	}
-	end := rec.Flags&shard.RecordEnd != 0
+	end := rec.Flags&journal.RecordEnd != 0
 	p.scopes = p.scopesOf(p.scopes[:0], &red)
 	for _, s := range p.scopes {
 		if _, err := p.append(s, rollbackClass(rec, &red), entryOf(rec)); err != nil {
@@ -283,7 +283,7 @@ func (p *projector) minute(s scope, stamp int64, f func(*Bucket)) error {
 	return err
 }
 
-func (p *projector) minuteOfCodes(rec *shard.Record, f func(*Bucket)) error {
+func (p *projector) minuteOfCodes(rec *journal.Record, f func(*Bucket)) error {
 	if err := p.minute(projectScope(rec.Project), rec.Stamp, f); err != nil {
 		return err
 	}
@@ -291,9 +291,9 @@ func (p *projector) minuteOfCodes(rec *shard.Record, f func(*Bucket)) error {
 }
 
 // customer adds new customers to the project's list and every change to the customer's timeline.
-func (p *projector) customer(rec *shard.Record) error {
-	if rec.Flags&shard.RecordCreated == 0 {
-		for _, id := range shard.MergedInto(nil, rec) {
+func (p *projector) customer(rec *journal.Record) error {
+	if rec.Flags&journal.RecordCreated == 0 {
+		for _, id := range journal.MergedInto(nil, rec) {
 			if err := p.unlist(rec, id); err != nil {
 				return err
 			}
@@ -310,11 +310,11 @@ func (p *projector) customer(rec *shard.Record) error {
 }
 
 // erase removes an erased customer from the project's list.
-func (p *projector) erase(rec *shard.Record) error { return p.unlist(rec, rec.Customer) }
+func (p *projector) erase(rec *journal.Record) error { return p.unlist(rec, rec.Customer) }
 
 // unlist records an erasure or merge in the customer's timeline and removes them from the project's
 // list.
-func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
+func (p *projector) unlist(rec *journal.Record, id coupon.ID) error {
 	creation, ok := seqOf(p.src, id)
 	if !ok {
 		return unreadable("the deleted customer")
@@ -327,7 +327,7 @@ func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
 }
 
 // customEvent adds a custom event to the customer's timeline and, if referred, to the referral lists.
-func (p *projector) customEvent(rec *shard.Record) error {
+func (p *projector) customEvent(rec *journal.Record) error {
 	customer := customerScope(rec.Project, rec.Customer)
 	if _, err := p.append(customer, classOther, entryOf(rec)); err != nil {
 		return err

@@ -5,7 +5,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // deleteBatchSize bounds the code states cleared per batch. A campaign may have millions.
@@ -13,8 +13,8 @@ const deleteBatchSize = 2048
 
 // campaign removes a deleted campaign's codes from all lists. Code states are cleared first, in
 // bounded batches; the remaining states track the progress.
-func (p *projector) campaign(rec *shard.Record) (whole bool, err error) {
-	if rec.Flags&shard.RecordEnd == 0 {
+func (p *projector) campaign(rec *journal.Record) (whole bool, err error) {
+	if rec.Flags&journal.RecordEnd == 0 {
 		return true, nil
 	}
 	if whole, err = p.clearCodeStates(rec); err != nil || !whole {
@@ -40,12 +40,12 @@ func (p *projector) campaign(rec *shard.Record) (whole bool, err error) {
 }
 
 // startsBatch reports whether rec reads the store directly and therefore requires a commit first.
-func startsBatch(rec *shard.Record) bool {
-	return rec.Kind == shard.KindCampaign && rec.Flags&shard.RecordEnd != 0
+func startsBatch(rec *journal.Record) bool {
+	return rec.Kind == journal.KindCampaign && rec.Flags&journal.RecordEnd != 0
 }
 
 // clearCodeStates clears up to deleteBatchSize code states. All are in the store; see startsBatch.
-func (p *projector) clearCodeStates(rec *shard.Record) (whole bool, err error) {
+func (p *projector) clearCodeStates(rec *journal.Record) (whole bool, err error) {
 	prefix := appendCampaignCodes(nil, p.shard, rec.Campaign)
 	var locations []Place
 	it, err := committedStore{p.db, p}.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})

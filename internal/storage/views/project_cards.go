@@ -6,6 +6,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -18,15 +19,15 @@ type fund uint16
 // originShift is above every currency.
 const originShift = 12
 
-func fundOf(currency uint16, origin shard.Origin) fund {
+func fundOf(currency uint16, origin journal.Origin) fund {
 	return fund(currency) | fund(origin)<<originShift
 }
 
-func (a fund) currency() uint16     { return uint16(a) & (1<<originShift - 1) }
-func (a fund) origin() shard.Origin { return shard.Origin(a >> originShift) }
+func (a fund) currency() uint16       { return uint16(a) & (1<<originShift - 1) }
+func (a fund) origin() journal.Origin { return journal.Origin(a >> originShift) }
 
 // fundOf returns the fund of the record's card, which never changes.
-func (p *projector) fundOf(rec *shard.Record) (fund, error) {
+func (p *projector) fundOf(rec *journal.Record) (fund, error) {
 	place := placeOf(rec)
 	p.src.Look(&shard.Query{ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &p.card)
 	if p.card.Err != nil {
@@ -36,7 +37,7 @@ func (p *projector) fundOf(rec *shard.Record) (fund, error) {
 }
 
 // move records a movement for the record's project and campaign.
-func (p *projector) move(rec *shard.Record, of fund, m Moved) error {
+func (p *projector) move(rec *journal.Record, of fund, m Moved) error {
 	if m == (Moved{}) {
 		return nil
 	}
@@ -60,8 +61,8 @@ func (p *projector) flow(s scope, of fund) (*flow, error) {
 }
 
 // cardMoved projects a balance change of one card, other than deletion.
-func (p *projector) cardMoved(rec *shard.Record) error {
-	if rec.Flags&shard.RecordIsGift == 0 || rec.Gift == 0 || rec.Kind == shard.KindRedeem && rec.IsPast() {
+func (p *projector) cardMoved(rec *journal.Record) error {
+	if rec.Flags&journal.RecordIsGift == 0 || rec.Gift == 0 || rec.Kind == journal.KindRedeem && rec.IsPast() {
 		return nil
 	}
 	var m Moved
@@ -70,9 +71,9 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 		return err
 	}
 	switch rec.Kind {
-	case shard.KindCreate:
+	case journal.KindCreate:
 		m.Issued = rec.Gift
-	case shard.KindRedeem:
+	case journal.KindRedeem:
 		gone, err := p.isCardDeleted(rec, of)
 		if err != nil {
 			return err
@@ -80,9 +81,9 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 		if m.Redeemed = rec.Gift; gone {
 			m.Deleted = -rec.Gift // an order change charges part of its refund again
 		}
-	case shard.KindBalance, shard.KindExpire:
+	case journal.KindBalance, journal.KindExpire:
 		m = balanceChanged(rec)
-	case shard.KindRollback:
+	case journal.KindRollback:
 		gone, err := p.isCardDeleted(rec, of)
 		if err != nil {
 			return err
@@ -95,29 +96,29 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 }
 
 // balanceChanged classifies a balance adjustment by cause.
-func balanceChanged(rec *shard.Record) Moved {
+func balanceChanged(rec *journal.Record) Moved {
 	m := Moved{Added: max(rec.Gift, 0), Removed: max(-rec.Gift, 0)}
 	switch cause, _ := rec.Cause(); cause {
-	case shard.CauseSale:
+	case journal.CauseSale:
 		m.AddedSold = m.Added
-	case shard.CauseSaleEnded:
+	case journal.CauseSaleEnded:
 		m.RemovedCanceled = m.Removed
-	case shard.CauseGoodwill:
+	case journal.CauseGoodwill:
 		m.AddedGoodwill = m.Added
-	case shard.CauseReplacement:
+	case journal.CauseReplacement:
 		m.AddedReplaced, m.RemovedReplaced = m.Added, m.Removed
-	case shard.CauseUnsaid:
+	case journal.CauseUnsaid:
 	}
 	return m
 }
 
 // cardSold attributes a new card to a sale. The card's own record has the same timestamp but no
 // cause.
-func (p *projector) cardSold(rec *shard.Record) error {
-	if deed, ok := rec.Deed(); !ok || deed.Event != shard.DeedCardSold || len(deed.Code) > 0 || rec.Ref == (coupon.ID{}) {
+func (p *projector) cardSold(rec *journal.Record) error {
+	if deed, ok := rec.Deed(); !ok || deed.Event != journal.DeedCardSold || len(deed.Code) > 0 || rec.Ref == (coupon.ID{}) {
 		return nil
 	}
-	var creation shard.Record
+	var creation journal.Record
 	if !p.src.Event(rec.Ref, &creation) {
 		return unreadable("the sold card")
 	}
@@ -130,9 +131,9 @@ func (p *projector) cardSold(rec *shard.Record) error {
 
 // cardsIssued projects an imported chunk of cards. Old records lack the issued amounts, so the
 // campaign's default is assumed.
-func (p *projector) cardsIssued(rec *shard.Record) error {
+func (p *projector) cardsIssued(rec *journal.Record) error {
 	recorded := false
-	err := shard.EachIssued(rec, func(s shard.Issued) error {
+	err := journal.EachIssued(rec, func(s journal.Issued) error {
 		recorded = true
 		return p.move(rec, fundOf(s.Currency, s.Origin), Moved{Issued: s.Amount})
 	})
@@ -146,8 +147,8 @@ func (p *projector) cardsIssued(rec *shard.Record) error {
 }
 
 // cardDeleted writes off a card's balance and marks it deleted.
-func (p *projector) cardDeleted(rec *shard.Record) error {
-	if rec.Flags&shard.RecordIsGift == 0 {
+func (p *projector) cardDeleted(rec *journal.Record) error {
+	if rec.Flags&journal.RecordIsGift == 0 {
 		return nil
 	}
 	of, err := p.fundOf(rec)
@@ -163,7 +164,7 @@ func (p *projector) cardDeleted(rec *shard.Record) error {
 }
 
 // writeOffCampaign writes off a deleted campaign's balances. All funds are in the store; see startsBatch.
-func (p *projector) writeOffCampaign(rec *shard.Record) error {
+func (p *projector) writeOffCampaign(rec *journal.Record) error {
 	own := campaignScope(rec.Project, rec.Campaign)
 	list, err := funds(committedStore{p.db, p}, p.shard, own)
 	if err != nil {
@@ -183,7 +184,7 @@ func (p *projector) writeOffCampaign(rec *shard.Record) error {
 	return nil
 }
 
-func (p *projector) isCardDeleted(rec *shard.Record, of fund) (bool, error) {
+func (p *projector) isCardDeleted(rec *journal.Record, of fund) (bool, error) {
 	if rec.Campaign != 0 {
 		f, err := p.flow(campaignScope(rec.Project, rec.Campaign), of)
 		if err != nil || f.ended {

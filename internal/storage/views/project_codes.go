@@ -6,20 +6,22 @@ import (
 	"iter"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // create projects a new code. Every code is issued by a record, so the running count is its
 // shard-wide ordinal.
-func (p *projector) create(rec *shard.Record) error {
-	if shard.HasField(rec.Details, shard.TagTier) { // promotion tiers are not listed
+func (p *projector) create(rec *journal.Record) error {
+	if journal.HasField(rec.Details, journal.TagTier) { // promotion tiers are not listed
 		return p.issuedUpTo(p.mark.codes + 1)
 	}
 	if err := p.issued(rec, run{count: 1, seq: rec.Seq, stamp: rec.Stamp, first: p.mark.codes}); err != nil {
 		return err
 	}
 	c := classOther
-	if rec.Flags&shard.RecordIsGift != 0 {
+	if rec.Flags&journal.RecordIsGift != 0 {
 		c = classLedger
 	}
 	if err := p.appendToCode(rec, c); err != nil {
@@ -28,7 +30,7 @@ func (p *projector) create(rec *shard.Record) error {
 	if err := p.cardMoved(rec); err != nil {
 		return err
 	}
-	if rec.Flags&shard.RecordOff != 0 {
+	if rec.Flags&journal.RecordOff != 0 {
 		if err := p.toggle(rec, true); err != nil {
 			return err
 		}
@@ -37,7 +39,7 @@ func (p *projector) create(rec *shard.Record) error {
 }
 
 // imported projects a chunk of codes as one run.
-func (p *projector) imported(rec *shard.Record) error {
+func (p *projector) imported(rec *journal.Record) error {
 	if rec.Uses <= 0 {
 		return nil
 	}
@@ -47,11 +49,11 @@ func (p *projector) imported(rec *shard.Record) error {
 	if err := p.cardsIssued(rec); err != nil {
 		return err
 	}
-	return shard.EachMarked(rec, func(m shard.Marked) error { return p.marked(rec, m) })
+	return journal.EachMarked(rec, func(m journal.Marked) error { return p.marked(rec, m) })
 }
 
 // marked projects the initial disabled state and holder of one imported code.
-func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
+func (p *projector) marked(rec *journal.Record, m journal.Marked) error {
 	slot, ordinal, ok := p.src.Place(rec.Ordinal + m.Offset)
 	if !ok {
 		return unreadable("the position of an imported code")
@@ -66,7 +68,7 @@ func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
 	return p.assign(&single, m.Holder)
 }
 
-func (p *projector) issued(rec *shard.Record, r run) error {
+func (p *projector) issued(rec *journal.Record, r run) error {
 	if err := p.issuedUpTo(r.first + uint64(r.count)); err != nil {
 		return err
 	}
@@ -81,7 +83,7 @@ func (p *projector) issued(rec *shard.Record, r run) error {
 	return p.countCodes(rec, func(c *Counts) { c.Issued += r.count })
 }
 
-func (p *projector) countCodes(rec *shard.Record, f func(*Counts)) error {
+func (p *projector) countCodes(rec *journal.Record, f func(*Counts)) error {
 	if err := p.count(projectScope(rec.Project), f); err != nil {
 		return err
 	}
@@ -90,7 +92,7 @@ func (p *projector) countCodes(rec *shard.Record, f func(*Counts)) error {
 
 // appendToCode adds a record to its code's list, and a ledger record also to the campaign's and
 // project's.
-func (p *projector) appendToCode(rec *shard.Record, c class) error {
+func (p *projector) appendToCode(rec *journal.Record, c class) error {
 	scopes := []scope{codeScope(rec.Project, placeOf(rec))}
 	if c == classLedger {
 		scopes = append(scopes, projectScope(rec.Project))
@@ -107,9 +109,9 @@ func (p *projector) appendToCode(rec *shard.Record, c class) error {
 }
 
 // change projects a change to one code other than a redemption or rollback.
-func (p *projector) change(rec *shard.Record) error {
+func (p *projector) change(rec *journal.Record) error {
 	c := classOther
-	if rec.Kind == shard.KindBalance || rec.Kind == shard.KindExpire {
+	if rec.Kind == journal.KindBalance || rec.Kind == journal.KindExpire {
 		c = classLedger
 	}
 	if err := p.appendToCode(rec, c); err != nil {
@@ -127,14 +129,14 @@ func (p *projector) change(rec *shard.Record) error {
 		}
 	}
 	switch rec.Kind {
-	case shard.KindEnable:
+	case journal.KindEnable:
 		if err := p.countCodes(rec, func(c *Counts) { c.ValidityChanged++ }); err != nil {
 			return err
 		}
-		return p.toggle(rec, rec.Flags&shard.RecordOff != 0)
-	case shard.KindUpdate:
+		return p.toggle(rec, rec.Flags&journal.RecordOff != 0)
+	case journal.KindUpdate:
 		return p.update(rec)
-	case shard.KindDelete:
+	case journal.KindDelete:
 		return p.delete(rec)
 	default:
 		if err := p.cardMoved(rec); err != nil {
@@ -148,29 +150,29 @@ func (p *projector) change(rec *shard.Record) error {
 }
 
 // update projects the indexed fields named by the record's set and cleared masks.
-func (p *projector) update(rec *shard.Record) error {
-	masks := shard.DetailOf(rec.Details, shard.TagChanged)
+func (p *projector) update(rec *journal.Record) error {
+	masks := journal.DetailOf(rec.Details, journal.TagChanged)
 	if len(masks) != 4 {
 		return nil
 	}
-	set := shard.SpecMask(binary.LittleEndian.Uint16(masks))
-	cleared := shard.SpecMask(binary.LittleEndian.Uint16(masks[2:]))
-	if (set|cleared)&shard.SpecDisabled != 0 {
-		if err := p.toggle(rec, set&shard.SpecDisabled != 0); err != nil {
+	set := tables.SpecMask(binary.LittleEndian.Uint16(masks))
+	cleared := tables.SpecMask(binary.LittleEndian.Uint16(masks[2:]))
+	if (set|cleared)&tables.SpecDisabled != 0 {
+		if err := p.toggle(rec, set&tables.SpecDisabled != 0); err != nil {
 			return err
 		}
 	}
-	if (set|cleared)&shard.SpecLimit != 0 {
+	if (set|cleared)&tables.SpecLimit != 0 {
 		if err := p.countCodes(rec, func(c *Counts) { c.LimitsChanged++ }); err != nil {
 			return err
 		}
 	}
-	if (set|cleared)&(shard.SpecDisabled|shard.SpecUntil) != 0 {
+	if (set|cleared)&(tables.SpecDisabled|tables.SpecUntil) != 0 {
 		if err := p.countCodes(rec, func(c *Counts) { c.ValidityChanged++ }); err != nil {
 			return err
 		}
 	}
-	if (set|cleared)&shard.SpecHolder == 0 {
+	if (set|cleared)&tables.SpecHolder == 0 {
 		return nil
 	}
 	if _, err := p.unassign(rec.Project, rec.Campaign, placeOf(rec)); err != nil {
@@ -185,7 +187,7 @@ func (p *projector) state(campaign uint32, place Place) (*codeState, error) {
 }
 
 // toggle disables or enables a code. It is idempotent.
-func (p *projector) toggle(rec *shard.Record, off bool) error {
+func (p *projector) toggle(rec *journal.Record, off bool) error {
 	st, err := p.state(rec.Campaign, placeOf(rec))
 	if err != nil || st.disabled == off {
 		return err
@@ -199,7 +201,7 @@ func (p *projector) toggle(rec *shard.Record, off bool) error {
 }
 
 // assign assigns a code to holder, unless holder is zero.
-func (p *projector) assign(rec *shard.Record, holder coupon.ID) error {
+func (p *projector) assign(rec *journal.Record, holder coupon.ID) error {
 	if holder == (coupon.ID{}) {
 		return nil
 	}
@@ -226,7 +228,7 @@ func (p *projector) unassign(project, campaign uint32, place Place) (off bool, e
 	held, s := st.held, customerScope(project, st.holder)
 	st.holder, st.held = coupon.ID{}, 0
 	off = st.disabled
-	rec := shard.Record{Project: project, Campaign: campaign}
+	rec := journal.Record{Project: project, Campaign: campaign}
 	if err := p.countCodes(&rec, func(c *Counts) { c.Held-- }); err != nil {
 		return off, err
 	}
@@ -234,7 +236,7 @@ func (p *projector) unassign(project, campaign uint32, place Place) (off bool, e
 }
 
 // delete takes a code out of every list of codes.
-func (p *projector) delete(rec *shard.Record) error {
+func (p *projector) delete(rec *journal.Record) error {
 	off, err := p.unassign(rec.Project, rec.Campaign, placeOf(rec))
 	if err != nil {
 		return err
@@ -262,7 +264,7 @@ func (p *projector) delete(rec *shard.Record) error {
 
 // issueOf returns the record that issued a code and the code's offset in it, scanning at most
 // coupon.ImportChunkCodesMax. Both are immutable (V1).
-func (p *projector) issueOf(rec *shard.Record) (seq uint64, offset int64, err error) {
+func (p *projector) issueOf(rec *journal.Record) (seq uint64, offset int64, err error) {
 	var look shard.Look
 	place := placeOf(rec)
 	p.src.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &look)

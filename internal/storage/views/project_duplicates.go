@@ -5,18 +5,18 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // canRepeat reports whether a redemption or an empty selection can be one of a customer's several requests
 // on an order.
-func (p *projector) canRepeat(rec *shard.Record) bool {
+func (p *projector) canRepeat(rec *journal.Record) bool {
 	return p.indexVersion >= indexOfDuplicates && rec.Customer != (coupon.ID{}) &&
-		len(shard.DetailOf(rec.Details, shard.TagOrderSource)) > 0
+		len(journal.DetailOf(rec.Details, journal.TagOrderSource)) > 0
 }
 
 // beginRequest projects the first record of a request, which must not be in its order's lists yet.
-func (p *projector) beginRequest(rec *shard.Record) error {
+func (p *projector) beginRequest(rec *journal.Record) error {
 	if !p.canRepeat(rec) {
 		return nil
 	}
@@ -41,7 +41,7 @@ func (p *projector) beginRequest(rec *shard.Record) error {
 }
 
 // endRequest projects the rollback of a request's last active record.
-func (p *projector) endRequest(rec *shard.Record) error {
+func (p *projector) endRequest(rec *journal.Record) error {
 	if !p.canRepeat(rec) {
 		return nil
 	}
@@ -142,7 +142,7 @@ func (e repeatedEdit) loadEarlier() error {
 }
 
 // add adds the request of a record. Beyond the limit, it counts as an order of its own.
-func (e repeatedEdit) add(rec *shard.Record) error {
+func (e repeatedEdit) add(rec *journal.Record) error {
 	if len(e.state.requests) == orderExactMax {
 		return nil
 	}

@@ -5,8 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/indexset"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Each redemption in a stack carries the order's amount. A scope counts the order once, from its
@@ -14,12 +14,12 @@ import (
 // one order.
 
 // hasOrder reports whether a redemption was made on an order.
-func hasOrder(rec *shard.Record) bool {
-	return rec.Order != 0 || len(shard.DetailOf(rec.Details, shard.TagOrderSource)) > 0
+func hasOrder(rec *journal.Record) bool {
+	return rec.Order != 0 || len(journal.DetailOf(rec.Details, journal.TagOrderSource)) > 0
 }
 
 // withoutOrder returns a copy of rec for sums that already include its order.
-func withoutOrder(rec *shard.Record) *shard.Record {
+func withoutOrder(rec *journal.Record) *journal.Record {
 	short := *rec
 	short.Order, short.Details = 0, nil
 	return &short
@@ -40,7 +40,7 @@ func (f *family) load(src Source, parent coupon.ID) bool {
 		return true
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	if !src.Event(parent, &rec) {
 		return false
 	}
@@ -49,17 +49,17 @@ func (f *family) load(src Source, parent coupon.ID) bool {
 	return true
 }
 
-func (f *family) start(parent *shard.Record) {
+func (f *family) start(parent *journal.Record) {
 	*f = family{
 		parent:    parent.ID,
 		details:   append(f.details[:0], parent.Details...),
-		children:  shard.Children(f.children[:0], parent),
+		children:  journal.Children(f.children[:0], parent),
 		campaigns: f.campaigns[:0],
 	}
 }
 
 // note saves the read of a child that is being projected.
-func (f *family) note(child *shard.Record) {
+func (f *family) note(child *journal.Record) {
 	if next := len(f.campaigns); next < len(f.children) && f.children[next] == child.ID {
 		f.campaigns = append(f.campaigns, child.Campaign)
 	}
@@ -71,7 +71,7 @@ type sibling struct {
 }
 
 // siblings visits the redemptions of red's stack in order, until visit returns false.
-func (p *projector) siblings(red *shard.Record, visit func(i int, other sibling) bool) error {
+func (p *projector) siblings(red *journal.Record, visit func(i int, other sibling) bool) error {
 	f := &p.family
 	if !f.load(p.src, red.Ref) {
 		return unreadable("the parent redemption")
@@ -79,7 +79,7 @@ func (p *projector) siblings(red *shard.Record, visit func(i int, other sibling)
 
 	for i, id := range f.children {
 		if i == len(f.campaigns) {
-			var child shard.Record
+			var child journal.Record
 			if !p.src.Event(id, &child) {
 				return unreadable("a child redemption")
 			}
@@ -96,8 +96,8 @@ func (p *projector) siblings(red *shard.Record, visit func(i int, other sibling)
 
 // orderCounted reports whether an earlier code already counted the order for the project and
 // customer (all) and for the campaign.
-func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err error) {
-	if rec.Flags&shard.RecordChild == 0 {
+func (p *projector) orderCounted(rec *journal.Record) (all, campaign bool, err error) {
+	if rec.Flags&journal.RecordChild == 0 {
 		return false, false, nil
 	}
 	p.family.note(rec)
@@ -111,7 +111,7 @@ func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err err
 	return all, campaign, err
 }
 
-// rollbackMask has a bit per fully rolled back redemption, in shard.Children order. It is stored only
+// rollbackMask has a bit per fully rolled back redemption, in journal.Children order. It is stored only
 // while others remain active.
 type rollbackMask struct{ indexset.Set }
 
@@ -139,8 +139,8 @@ func (r *rollbackMask) decode(b []byte) error {
 
 // markRolledBack records a full rollback and reports whether the order has no active redemptions at all,
 // and none in the campaign.
-func (p *projector) markRolledBack(red *shard.Record) (all, campaign bool, err error) {
-	if red.Flags&shard.RecordChild == 0 {
+func (p *projector) markRolledBack(red *journal.Record) (all, campaign bool, err error) {
+	if red.Flags&journal.RecordChild == 0 {
 		return true, true, nil
 	}
 	p.key = appendReturned(p.key[:0], p.shard, red.Ref)

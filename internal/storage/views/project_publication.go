@@ -3,7 +3,7 @@ package views
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // publicationScope identifies the publications with a source ID.
@@ -12,15 +12,15 @@ func publicationScope(project uint32, source []byte) scope {
 }
 
 // publish lists a publication and assigns its codes to the holder.
-func (p *projector) publish(rec *shard.Record) error {
+func (p *projector) publish(rec *journal.Record) error {
 	p.scopes = append(p.scopes[:0], projectScope(rec.Project), customerScope(rec.Project, rec.Customer))
 	if rec.Campaign != 0 {
 		p.scopes = append(p.scopes, campaignScope(rec.Project, rec.Campaign))
 	}
-	if source := shard.DetailOf(rec.Details, shard.TagTracking); len(source) > 0 {
+	if source := journal.DetailOf(rec.Details, journal.TagTracking); len(source) > 0 {
 		p.scopes = append(p.scopes, publicationScope(rec.Project, source))
 	}
-	codes := shard.Published(nil, rec)
+	codes := journal.Published(nil, rec)
 	for _, code := range codes {
 		p.scopes = append(p.scopes, codeScope(rec.Project, Place(code)))
 	}
@@ -32,7 +32,7 @@ func (p *projector) publish(rec *shard.Record) error {
 	if err := p.minuteOfCodes(rec, func(m *Bucket) { m.HandedOut += int64(len(codes)) }); err != nil {
 		return err
 	}
-	if rec.Flags&shard.RecordShared != 0 {
+	if rec.Flags&journal.RecordShared != 0 {
 		return nil // shared codes have no holder
 	}
 	for _, code := range codes {
@@ -49,13 +49,13 @@ func (p *projector) publish(rec *shard.Record) error {
 }
 
 // isAbout reports whether rec involves code.
-func isAbout(rec *shard.Record, code Place) bool {
+func isAbout(rec *journal.Record, code Place) bool {
 	switch rec.Kind {
-	case shard.KindPublish:
-		return slices.Contains(shard.Published(nil, rec), shard.CodePlace(code))
-	case shard.KindHappening:
+	case journal.KindPublish:
+		return slices.Contains(journal.Published(nil, rec), journal.CodePlace(code))
+	case journal.KindHappening:
 		by, ok := rec.Referred()
-		return ok && by.Code == shard.CodePlace(code)
+		return ok && by.Code == journal.CodePlace(code)
 	}
 	return placeOf(rec) == code
 }

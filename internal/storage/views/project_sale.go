@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Once paid or canceled, an order counts for its customer according to its latest KindSale record,
@@ -17,7 +17,7 @@ import (
 // Customers can merge later, so identity is checked on read.
 
 // sale projects a new state of an order.
-func (p *projector) sale(rec *shard.Record) error {
+func (p *projector) sale(rec *journal.Record) error {
 	order, before := p.orders.scope(rec.Project, rec.OrderName()), rec.Before()
 	known, err := p.lengthOf(order, classSales)
 	if err != nil {
@@ -28,7 +28,7 @@ func (p *projector) sale(rec *shard.Record) error {
 	}
 	wasForeign := int64(0)
 	if before.Orders > 0 && known > 0 {
-		var last shard.Record
+		var last journal.Record
 		if err := p.newestSale(order, &last); err != nil {
 			return err
 		}
@@ -66,7 +66,7 @@ func (p *projector) sale(rec *shard.Record) error {
 
 // saleOfCustomer adds a sale to its customer's lists. isNew means that the order had no customer
 // before.
-func (p *projector) saleOfCustomer(rec *shard.Record, isNew bool) error {
+func (p *projector) saleOfCustomer(rec *journal.Record, isNew bool) error {
 	customer := customerScope(rec.Project, rec.Customer)
 	if _, err := p.append(customer, classOther, entryOf(rec)); err != nil || !isNew {
 		return err
@@ -76,7 +76,7 @@ func (p *projector) saleOfCustomer(rec *shard.Record, isNew bool) error {
 }
 
 // countSale adds or subtracts a sale in its customer's sums. isForeign is 0 or 1.
-func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign int64) error {
+func (p *projector) countSale(project uint32, c journal.Counted, isForeign, sign int64) error {
 	if c.Customer == (coupon.ID{}) || c.Orders == 0 {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 }
 
 // settleOrder stops counting a settled order's redemptions as orders in customer sums.
-func (p *projector) settleOrder(sale *shard.Record, order scope) error {
+func (p *projector) settleOrder(sale *journal.Record, order scope) error {
 	requests, err := p.requestsOf(sale, order)
 	if err == nil && len(requests) > 1 {
 		err = p.endRequests(sale.Project, order)
@@ -117,7 +117,7 @@ func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 }
 
 // requestsOf returns the parents and single redemptions on a sale's order.
-func (p *projector) requestsOf(sale *shard.Record, order scope) ([]coupon.ID, error) {
+func (p *projector) requestsOf(sale *journal.Record, order scope) ([]coupon.ID, error) {
 	refs, err := p.redemptionsOf(order)
 	if err != nil {
 		return nil, err
@@ -129,7 +129,7 @@ func (p *projector) requestsOf(sale *shard.Record, order scope) ([]coupon.ID, er
 	// Children directly follow their parent, which is not listed. So the entry just before a child is
 	// its sibling.
 	for i, ref := range slices.Backward(refs) {
-		precedesChild := i+1 < len(refs) && refs[i+1].Seq == ref.Seq+1 && rec.Flags&shard.RecordChild != 0
+		precedesChild := i+1 < len(refs) && refs[i+1].Seq == ref.Seq+1 && rec.Flags&journal.RecordChild != 0
 		if precedesChild {
 			continue
 		}
@@ -152,7 +152,7 @@ func (p *projector) requestsOf(sale *shard.Record, order scope) ([]coupon.ID, er
 		return nil, fmt.Errorf("%w: the first record of the order: %w", errJournalRead, err)
 	}
 
-	if found && rec.Kind != shard.KindSale {
+	if found && rec.Kind != journal.KindSale {
 		requests = append(requests, sale.Ref)
 	}
 
@@ -226,14 +226,14 @@ func (p *projector) uncount(id coupon.ID) (customer coupon.ID, err error) {
 }
 
 // areRolledBack reports whether a redemption and its siblings are all fully rolled back.
-func (p *projector) areRolledBack(red *shard.Record, siblings []coupon.ID) (bool, error) {
+func (p *projector) areRolledBack(red *journal.Record, siblings []coupon.ID) (bool, error) {
 	for ; ; siblings = siblings[1:] {
 		marked, err := p.isMarked(customerScope(red.Project, red.Customer), spendClass(red), red.Seq)
 		if !marked || len(siblings) == 0 {
 			return marked, err
 		}
 
-		red = new(shard.Record)
+		red = new(journal.Record)
 		if !p.src.Event(siblings[0], red) {
 			return false, unreadable("a child redemption")
 		}
@@ -257,7 +257,7 @@ func (p *projector) isMarked(s scope, c class, seq uint64) (bool, error) {
 
 // isSettled reports whether a redemption's order is counted from its sale record, and returns the
 // order's customer.
-func (p *projector) isSettled(red *shard.Record) (taken bool, by coupon.ID, err error) {
+func (p *projector) isSettled(red *journal.Record) (taken bool, by coupon.ID, err error) {
 	if red.Customer == (coupon.ID{}) {
 		return false, by, nil
 	}
@@ -268,7 +268,7 @@ func (p *projector) isSettled(red *shard.Record) (taken bool, by coupon.ID, err 
 	if n, err := p.lengthOf(order, classSales); n == 0 || err != nil {
 		return false, by, err
 	}
-	var sale shard.Record
+	var sale journal.Record
 	if err := p.newestSale(order, &sale); err != nil {
 		return false, by, err
 	}
@@ -276,7 +276,7 @@ func (p *projector) isSettled(red *shard.Record) (taken bool, by coupon.ID, err 
 }
 
 // newestSale reads an order's latest sale record.
-func (p *projector) newestSale(order scope, sale *shard.Record) error {
+func (p *projector) newestSale(order scope, sale *journal.Record) error {
 	l, err := p.open(order, classSales)
 	if err != nil {
 		return err

@@ -4,13 +4,13 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
-// An empty selection (shard.Record.IsEmptySelection) is listed as an order and counts as one for its
+// An empty selection (journal.Record.IsEmptySelection) is listed as an order and counts as one for its
 // customer. It redeemed nothing, so the sums of projects, campaigns and stores omit it.
 
-func (p *projector) scopesOfSelection(scopes []scope, rec *shard.Record) []scope {
+func (p *projector) scopesOfSelection(scopes []scope, rec *journal.Record) []scope {
 	scopes = append(scopes, projectScope(rec.Project), p.orders.scope(rec.Project, rec.OrderName()))
 	if rec.Customer != (coupon.ID{}) {
 		scopes = append(scopes, customerScope(rec.Project, rec.Customer))
@@ -20,7 +20,7 @@ func (p *projector) scopesOfSelection(scopes []scope, rec *shard.Record) []scope
 }
 
 // emptySelection projects a parent record. One with children is projected through them.
-func (p *projector) emptySelection(rec *shard.Record) error {
+func (p *projector) emptySelection(rec *journal.Record) error {
 	if !rec.IsEmptySelection() {
 		return nil
 	}
@@ -52,12 +52,12 @@ func (p *projector) emptySelection(rec *shard.Record) error {
 }
 
 // endOfEmptySelection projects the rollback of a parent record.
-func (p *projector) endOfEmptySelection(rec *shard.Record) error {
+func (p *projector) endOfEmptySelection(rec *journal.Record) error {
 	if !rec.EndsEmptySelection() {
 		return nil
 	}
 
-	var selection shard.Record
+	var selection journal.Record
 	if !p.src.Event(rec.Ref, &selection) {
 		return unreadable("the rolled back selection")
 	}
@@ -87,7 +87,7 @@ func (p *projector) endOfEmptySelection(rec *shard.Record) error {
 }
 
 // countSelection updates the customer's sums, unless the order counts by its sale record.
-func (p *projector) countSelection(selection *shard.Record, update func(*Counts)) error {
+func (p *projector) countSelection(selection *journal.Record, update func(*Counts)) error {
 	if selection.Customer == (coupon.ID{}) || !hasOrder(selection) {
 		return nil
 	}

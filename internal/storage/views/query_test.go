@@ -8,7 +8,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without this somebody who pages through codes while an import runs sees some
@@ -91,18 +93,18 @@ func pageCodes(t *testing.T, v *Views, descending bool) map[CodeRef]int {
 // bulk redeems one code without limit n times: every tenth by the customer, on an
 // order of its own.
 func (w *world) bulk(n int, customer coupon.ID) liveCode {
-	code := w.newCode(shard.Spec{Mask: shard.SpecLimit, Limit: shard.Unlimited})
+	code := w.newCode(tables.Spec{Mask: tables.SpecLimit, Limit: tables.Unlimited})
 	slot := code.Hash.Slot()
 	i := w.shardOf(slot)
-	r := w.apply(i, shard.AppendCreate(w.header(shard.KindCreate, slot), &shard.Create{Rules: testRules, Project: 2, Campaign: 1, Code: code}))
+	r := w.apply(i, shard.AppendCreate(w.header(journal.KindCreate, slot), &shard.Create{Rules: testRules, Project: 2, Campaign: 1, Code: code}))
 	for k := range n {
 		w.now++
 		q := &shard.Redeem{Ordinal: r.Ordinal, Project: 2, Campaign: 1, Order: 10, Applied: 1}
 		if k%10 == 0 {
 			q.Customer = customer
-			q.Details = shard.AppendDetail(nil, shard.TagOrderSource, fmt.Appendf(nil, "bulk-%d", k))
+			q.Details = journal.AppendDetail(nil, journal.TagOrderSource, fmt.Appendf(nil, "bulk-%d", k))
 		}
-		if out := w.apply(i, shard.AppendRedeem(w.header(shard.KindRedeem, slot), q)); out.Outcome != coupon.OK {
+		if out := w.apply(i, shard.AppendRedeem(w.header(journal.KindRedeem, slot), q)); out.Outcome != coupon.OK {
 			w.t.Fatalf("redeem: %+v", out)
 		}
 	}

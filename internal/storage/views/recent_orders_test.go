@@ -15,7 +15,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // steppedFollower opens views whose only follower runs when the test calls step.
@@ -251,7 +251,7 @@ func TestExposedRecordDoesNotFailQueriesOnLowDisk(t *testing.T) {
 func TestConcurrentReadersFindTheirRecentOrders(t *testing.T) {
 	t.Parallel()
 
-	src := &madeJournal{record: func(seq uint64, rec *shard.Record) { checkoutRecord(seq, seq, rec) }}
+	src := &madeJournal{record: func(seq uint64, rec *journal.Record) { checkoutRecord(seq, seq, rec) }}
 	v, err := Open(Config{FS: vfs.NewMem(), Dir: "views", Sources: []Source{src}})
 	must(t, err)
 	defer closeViews(t, v)

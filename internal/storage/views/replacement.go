@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // replacement is a store of the current layout that is built while an outdated one serves.
@@ -21,7 +21,7 @@ type replacement struct {
 type backfill struct {
 	p       *projector
 	journal journalReader
-	rec     shard.Record
+	rec     journal.Record
 }
 
 // openReplacement creates a replacement, or resumes the one that an earlier attempt left. The journals

@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Results are the sums of a promotion in one currency, net of returns, rollbacks and order changes.
@@ -49,19 +49,19 @@ func (r *Results) decode(b []byte) error {
 // One goroutine uses it.
 type ItemReader interface {
 	// Sold returns the items at the time of the sale. parent has the details of a child's parent.
-	Sold(redemption *shard.Record, parent []byte) discount.Volume
+	Sold(redemption *journal.Record, parent []byte) discount.Volume
 	// Kept visits the redemptions of a return's sale, with their items after it.
-	Kept(itemReturn *shard.Record, visit func(redemption *shard.Record, kept discount.Volume) error) error
+	Kept(itemReturn *journal.Record, visit func(redemption *journal.Record, kept discount.Volume) error) error
 	// Refunded returns the amounts of a return or an order change.
-	Refunded(*shard.Record) (Refunded, error)
+	Refunded(*journal.Record) (Refunded, error)
 }
 
-func (p *projector) hasResults(red *shard.Record) bool {
-	return p.items != nil && shard.HasField(red.Details, shard.TagTier) && !red.IsPast()
+func (p *projector) hasResults(red *journal.Record) bool {
+	return p.items != nil && journal.HasField(red.Details, journal.TagTier) && !red.IsPast()
 }
 
 // addResults adds to the sums of a redemption's campaign and currency.
-func (p *projector) addResults(red *shard.Record, change Results) error {
+func (p *projector) addResults(red *journal.Record, change Results) error {
 	p.key = binary.BigEndian.AppendUint16(appendResults(p.key[:0], p.shard, red.Campaign), red.Currency)
 
 	sums, err := p.results.edit(p.db, p.key)
@@ -74,10 +74,10 @@ func (p *projector) addResults(red *shard.Record, change Results) error {
 
 // useAsSold returns a redemption's use and items at the sale. A promotion that stays on a changed order
 // without an effect has neither.
-func (p *projector) useAsSold(red *shard.Record) (Results, error) {
+func (p *projector) useAsSold(red *journal.Record) (Results, error) {
 	var parent []byte
 
-	if red.Flags&shard.RecordChild != 0 {
+	if red.Flags&journal.RecordChild != 0 {
 		if !p.family.load(p.src, red.Ref) {
 			return Results{}, unreadable("the parent redemption")
 		}
@@ -95,7 +95,7 @@ func (p *projector) useAsSold(red *shard.Record) (Results, error) {
 
 // currentUse returns the use and items that a redemption has in the results, unless it has ended.
 // byReturns is their stored difference from the sale.
-func (p *projector) currentUse(red *shard.Record) (current Results, byReturns *Results, err error) {
+func (p *projector) currentUse(red *journal.Record) (current Results, byReturns *Results, err error) {
 	if current, err = p.useAsSold(red); err != nil {
 		return current, nil, err
 	}
@@ -109,7 +109,7 @@ func (p *projector) currentUse(red *shard.Record) (current Results, byReturns *R
 	return current, byReturns, nil
 }
 
-func (p *projector) addRedemptionResults(red *shard.Record) error {
+func (p *projector) addRedemptionResults(red *journal.Record) error {
 	if !p.hasResults(red) {
 		return nil
 	}
@@ -125,12 +125,12 @@ func (p *projector) addRedemptionResults(red *shard.Record) error {
 
 // addRollbackResults books the cost of any rollback, including those of returns and order changes. Once no
 // discount remains, it also removes the use and its items.
-func (p *projector) addRollbackResults(back, red *shard.Record) error {
+func (p *projector) addRollbackResults(back, red *journal.Record) error {
 	if !p.hasResults(red) {
 		return nil
 	}
 
-	ends := back.Flags&shard.RecordEnd != 0
+	ends := back.Flags&journal.RecordEnd != 0
 	refundsRest := back.Discount > 0 && back.Applied >= red.Applied
 
 	if !ends && !refundsRest {
@@ -153,14 +153,14 @@ func (p *projector) addRollbackResults(back, red *shard.Record) error {
 	return p.addResults(red, change)
 }
 
-func (p *projector) addReturnResults(rec *shard.Record) error {
+func (p *projector) addReturnResults(rec *journal.Record) error {
 	if p.items == nil {
 		return nil
 	}
 
 	var projectionErr error
 
-	err := p.items.Kept(rec, func(red *shard.Record, kept discount.Volume) error {
+	err := p.items.Kept(rec, func(red *journal.Record, kept discount.Volume) error {
 		projectionErr = p.setKeptItems(red, kept)
 		return projectionErr
 	})
@@ -171,7 +171,7 @@ func (p *projector) addReturnResults(rec *shard.Record) error {
 	return err
 }
 
-func (p *projector) setKeptItems(red *shard.Record, kept discount.Volume) error {
+func (p *projector) setKeptItems(red *journal.Record, kept discount.Volume) error {
 	if !p.hasResults(red) {
 		return nil
 	}

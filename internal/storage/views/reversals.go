@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // recordSeq is the value of a key that refers to one record.
@@ -26,15 +26,15 @@ func (s *recordSeq) decode(b []byte) error {
 	return finishDecode(&in)
 }
 
-func appendReversal(dst []byte, shardAt int, kind shard.Kind, of coupon.ID) []byte {
+func appendReversal(dst []byte, shardAt int, kind journal.Kind, of coupon.ID) []byte {
 	return append(binary.BigEndian.AppendUint64(appendShard(dst, keyReversal, shardAt), packID(of)), byte(kind))
 }
 
 // indexReversal makes rec the newest rollback or return of the record that it reverses.
-func (p *projector) indexReversal(rec *shard.Record) {
+func (p *projector) indexReversal(rec *journal.Record) {
 	kind := rec.ReversalKind()
 
-	isReversal := kind == shard.KindRollback || kind == shard.KindReturn
+	isReversal := kind == journal.KindRollback || kind == journal.KindReturn
 	if !isReversal || p.indexVersion < indexOfReversals {
 		return
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 const (
@@ -75,7 +75,7 @@ func (m *Bucket) add(o *Bucket) {
 	}
 }
 
-func (m *Bucket) addRedemption(rec *shard.Record) {
+func (m *Bucket) addRedemption(rec *journal.Record) {
 	m.Redemptions++
 	m.Order += rec.SummedOrder()
 	m.Discount += rec.Summed(rec.Applied)
@@ -84,7 +84,7 @@ func (m *Bucket) addRedemption(rec *shard.Record) {
 
 // addRollback counts a rollback as Counts does. An order update's difference is booked at the time
 // of the update.
-func (m *Bucket) addRollback(back, redemption *shard.Record, rolledBack bool) {
+func (m *Bucket) addRollback(back, redemption *journal.Record, rolledBack bool) {
 	var c Counts
 	c.addRollback(back, redemption, rolledBack)
 	c.excludeReplaced(back, redemption, rolledBack)

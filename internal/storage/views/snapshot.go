@@ -6,7 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // snapshot is a consistent view for one query. It owns the lists and iterators that it opens.
@@ -112,7 +112,7 @@ func (sn *snapshot) upTo(shardAt int, m *watermark) (int64, error) {
 	if m.seq > 0 {
 		return m.stamp, nil
 	}
-	var first shard.Record
+	var first journal.Record
 	err := sn.record(shardAt, 1, &first)
 	return first.Stamp - 1, err
 }
@@ -158,7 +158,7 @@ func (sn *snapshot) list(shard int, s scope, c class) (*list, error) {
 }
 
 // record reads a journal record that the snapshot covers.
-func (sn *snapshot) record(shard int, seq uint64, rec *shard.Record) error {
+func (sn *snapshot) record(shard int, seq uint64, rec *journal.Record) error {
 	if !sn.v.followers[shard].src.Record(seq, rec) {
 		return ErrNotReady // the shard is being replaced
 	}

@@ -2,17 +2,17 @@ package views
 
 import (
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // fallibleSource is a Source with an archive, whose records can exist but be unreadable.
 type fallibleSource interface {
-	ReadEvent(id coupon.ID, rec *shard.Record) (found bool, err error)
+	ReadEvent(id coupon.ID, rec *journal.Record) (found bool, err error)
 }
 
 // readOrigin reads the record that began a sale's order. There is none if the sale began it, or if it
 // is in another journal. An unreadable record is an error, so that damage cannot change a result.
-func readOrigin(src Source, sale, origin *shard.Record) (found bool, err error) {
+func readOrigin(src Source, sale, origin *journal.Record) (found bool, err error) {
 	if sale.Ref == (coupon.ID{}) {
 		return false, nil
 	}
@@ -40,7 +40,7 @@ func seqOf(src Source, id coupon.ID) (seq uint64, ok bool) {
 		return archive.SeqOf(id)
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	ok = src.Event(id, &rec)
 
 	return rec.Seq, ok

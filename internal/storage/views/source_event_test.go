@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 var errUnreadable = errors.New("damaged segment")
@@ -14,16 +14,16 @@ var errUnreadable = errors.New("damaged segment")
 // damagedJournal can read only one record.
 type damagedJournal struct {
 	Source
-	intact shard.Record
+	intact journal.Record
 }
 
-func (j damagedJournal) Event(id coupon.ID, rec *shard.Record) bool {
+func (j damagedJournal) Event(id coupon.ID, rec *journal.Record) bool {
 	*rec = j.intact
 
 	return id == j.intact.ID
 }
 
-func (j damagedJournal) ReadEvent(id coupon.ID, rec *shard.Record) (bool, error) {
+func (j damagedJournal) ReadEvent(id coupon.ID, rec *journal.Record) (bool, error) {
 	if !j.Event(id, rec) {
 		return false, errUnreadable
 	}
@@ -35,8 +35,8 @@ func TestUnreadableRecordIsNotAbsent(t *testing.T) {
 	t.Parallel()
 
 	child := binary.LittleEndian.AppendUint64(nil, 77)
-	parent := shard.Record{Kind: shard.KindOrder, ID: coupon.ID{Seq: 1}, Details: shard.AppendDetail(nil, shard.TagChildren, child)}
-	sale := &shard.Record{Kind: shard.KindSale, Ref: coupon.ID{Seq: 2}}
+	parent := journal.Record{Kind: journal.KindOrder, ID: coupon.ID{Seq: 1}, Details: journal.AppendDetail(nil, journal.TagChildren, child)}
+	sale := &journal.Record{Kind: journal.KindSale, Ref: coupon.ID{Seq: 2}}
 
 	journal := damagedJournal{intact: parent}
 	p := newProjector(0, journal, nil, watermark{}, 1)

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // faultyJournal fails the reads that fails selects.
@@ -21,11 +21,11 @@ type faultyJournal struct {
 	fails func(seq uint64) bool
 }
 
-func (j faultyJournal) Record(seq uint64, rec *shard.Record) bool {
+func (j faultyJournal) Record(seq uint64, rec *journal.Record) bool {
 	return j.Source.Record(seq, rec) && !j.fails(seq)
 }
 
-func (j faultyJournal) Event(id coupon.ID, rec *shard.Record) bool {
+func (j faultyJournal) Event(id coupon.ID, rec *journal.Record) bool {
 	return j.Source.Event(id, rec) && !j.fails(rec.Seq)
 }
 
@@ -126,7 +126,7 @@ func TestUnreadableWatermarkKeepsTheStore(t *testing.T) {
 
 type unreadableSales struct{ ItemReader }
 
-func (unreadableSales) Kept(*shard.Record, func(*shard.Record, discount.Volume) error) error {
+func (unreadableSales) Kept(*journal.Record, func(*journal.Record, discount.Volume) error) error {
 	return errUnreadable
 }
 
@@ -134,7 +134,7 @@ func TestUnreadableSaleOfAReturnIsRetried(t *testing.T) {
 	t.Parallel()
 
 	p := &projector{items: unreadableSales{}}
-	if err := p.addReturnResults(new(shard.Record)); !errors.Is(err, errJournalRead) {
+	if err := p.addReturnResults(new(journal.Record)); !errors.Is(err, errJournalRead) {
 		t.Errorf("addReturnResults = %v, want %v", err, errJournalRead)
 	}
 }

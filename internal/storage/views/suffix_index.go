@@ -10,6 +10,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // The suffix index finds masked or partly legible codes. Codes are grouped in creation order into
@@ -115,7 +116,7 @@ func loadCode(src Source, ordinal uint32, look *shard.Look) bool {
 
 // CodesEnding returns a project's codes with a four-character suffix, up to limit per shard, newest
 // first. Deleted codes are included unless wanted rejects them.
-func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*shard.CodeView) bool) (found []CodeRef, err error) {
+func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*tables.CodeView) bool) (found []CodeRef, err error) {
 	if utf8.RuneCountInString(end) != suffixChars {
 		return nil, nil
 	}
@@ -143,7 +144,7 @@ type suffixSearch struct {
 	hash    uint32
 	limit   int
 	scanned int
-	wanted  func(*shard.CodeView) bool
+	wanted  func(*tables.CodeView) bool
 	look    shard.Look
 	found   []CodeRef
 

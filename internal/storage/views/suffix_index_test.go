@@ -8,6 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Without this a customer reads the end of her code to somebody who does not find it, or who finds
@@ -41,7 +42,7 @@ func TestCodesAreFoundBySuffix(t *testing.T) {
 					}
 				}
 			}
-			found, err := v.CodesEnding(project, end, 100, func(c *shard.CodeView) bool { return !c.Deleted })
+			found, err := v.CodesEnding(project, end, 100, func(c *tables.CodeView) bool { return !c.Deleted })
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -58,7 +59,7 @@ func TestCodesAreFoundBySuffix(t *testing.T) {
 		}
 	}
 	compare(v)
-	found, err := v.CodesEnding(project, "1234", 1, func(*shard.CodeView) bool { return true })
+	found, err := v.CodesEnding(project, "1234", 1, func(*tables.CodeView) bool { return true })
 	if err != nil || len(found) > len(w.shards) || !slices.IsSortedFunc(found, func(a, b CodeRef) int { return a.Shard - b.Shard }) {
 		t.Errorf("%+v, %v", found, err)
 	}

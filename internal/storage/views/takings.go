@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Takings are summed per quarter hour, which aligns with midnight in every time zone. They use the
@@ -50,14 +50,14 @@ func (t *Takings) decode(b []byte) error {
 
 // TakingsOf identifies a Takings. Currency is 0 for discounts in the project's currency.
 type TakingsOf struct {
-	shard.Spot
+	journal.Spot
 	Currency uint16
 	// Member is the acting team member if no register was used, otherwise 0.
 	Member uint32
 }
 
 // takingsAt returns a record's takings for modification.
-func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, error) {
+func (p *projector) takingsAt(rec *journal.Record, currency uint16) (*Takings, error) {
 	be, at := binary.BigEndian, rec.Spot()
 	p.key = appendQuarter(p.key[:0], p.shard, rec.Project, rec.Stamp/quarterMillis)
 	p.key = be.AppendUint16(be.AppendUint32(be.AppendUint32(p.key, at.Branch), at.Till), currency)
@@ -71,15 +71,15 @@ func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, err
 
 // takingsCurrency returns the currency that a redemption is summed in. Points discounts on foreign
 // orders are not summed, since the record lacks that currency.
-func takingsCurrency(red *shard.Record) uint16 {
-	if red.Currency == money.Points.Numeric() || red.Flags&(shard.RecordIsGift|shard.RecordForeign) == 0 {
+func takingsCurrency(red *journal.Record) uint16 {
+	if red.Currency == money.Points.Numeric() || red.Flags&(journal.RecordIsGift|journal.RecordForeign) == 0 {
 		return 0
 	}
 	return red.Currency
 }
 
 // inTakings returns a discount's contribution to the takings.
-func inTakings(red *shard.Record, amount int64) int64 {
+func inTakings(red *journal.Record, amount int64) int64 {
 	if takingsCurrency(red) == 0 {
 		return red.Summed(amount)
 	}
@@ -87,7 +87,7 @@ func inTakings(red *shard.Record, amount int64) int64 {
 }
 
 // addRedemptionTakings counts a non-historical redemption.
-func (p *projector) addRedemptionTakings(rec *shard.Record, again int64) error {
+func (p *projector) addRedemptionTakings(rec *journal.Record, again int64) error {
 	t, err := p.takingsAt(rec, takingsCurrency(rec))
 	if err == nil {
 		t.Redemptions += 1 - again
@@ -99,7 +99,7 @@ func (p *projector) addRedemptionTakings(rec *shard.Record, again int64) error {
 
 // addRollbackTakings counts a rollback. If the code carries over to an updated order, it adjusts the amounts
 // instead.
-func (p *projector) addRollbackTakings(back, red *shard.Record) error {
+func (p *projector) addRollbackTakings(back, red *journal.Record) error {
 	t, err := p.takingsAt(back, takingsCurrency(red))
 	if err != nil {
 		return err
@@ -114,7 +114,7 @@ func (p *projector) addRollbackTakings(back, red *shard.Record) error {
 }
 
 // addPayoutTakings counts the goodwill, fee and store credit of a return from a request.
-func (p *projector) addPayoutTakings(rec, request *shard.Record, refunded Refunded) error {
+func (p *projector) addPayoutTakings(rec, request *journal.Record, refunded Refunded) error {
 	if refunded.Goodwill+refunded.Fee+refunded.StoreCredit == 0 {
 		return nil
 	}
@@ -129,13 +129,13 @@ func (p *projector) addPayoutTakings(rec, request *shard.Record, refunded Refund
 
 // soldCards counts the gift cards sold or canceled since the order's previous sale record. known is
 // the number of earlier records.
-func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error {
+func (p *projector) soldCards(rec *journal.Record, order scope, known int64) error {
 	now, err := rec.Cards()
 	if err != nil || len(now) == 0 {
 		return err
 	}
-	var last shard.Record
-	if areEnded := shard.HasField(rec.Details, shard.TagUndone); known > 0 && !areEnded {
+	var last journal.Record
+	if areEnded := journal.HasField(rec.Details, journal.TagUndone); known > 0 && !areEnded {
 		if err := p.newestSale(order, &last); err != nil {
 			return err
 		}
@@ -145,7 +145,7 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 		return err
 	}
 	t, err := p.takingsAt(rec, rec.Currency)
-	cameBack := shard.DetailOf(rec.Details, shard.TagCameBack)
+	cameBack := journal.DetailOf(rec.Details, journal.TagCameBack)
 	for n := 0; err == nil && n < len(now); n++ {
 		switch wasActive := n < len(was) && !was[n].Ended; {
 		case slices.Contains(cameBack, byte(n)): // returnedCards has counted it
@@ -159,7 +159,7 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 }
 
 // returnedCards counts sold gift cards canceled by a return or rollback.
-func (p *projector) returnedCards(rec *shard.Record) error {
+func (p *projector) returnedCards(rec *journal.Record) error {
 	back, err := rec.CardsBack()
 	if err != nil || back.Count == 0 {
 		return err
@@ -191,7 +191,7 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 					return err
 				}
 				key := it.Key()[len(prefix):]
-				of := TakingsOf{shard.Spot{Branch: be.Uint32(key), Till: be.Uint32(key[4:])}, be.Uint16(key[8:]), be.Uint32(key[10:])}
+				of := TakingsOf{journal.Spot{Branch: be.Uint32(key), Till: be.Uint32(key[4:])}, be.Uint16(key[8:]), be.Uint32(key[10:])}
 				if sums[of] == nil {
 					sums[of] = new(Takings)
 				}

@@ -15,10 +15,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/internal/storage/pace"
 	"github.com/scrip-engine/scrip/internal/sys/cpugate"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // Source exposes a shard's journal and immutable state. *shard.Shard implements it. Methods must be
@@ -27,9 +29,9 @@ type Source interface {
 	// LastSeq is the sequence of the newest record.
 	LastSeq() uint64
 	// Record reads the record with a sequence. Its tail may alias the journal.
-	Record(seq uint64, rec *shard.Record) bool
+	Record(seq uint64, rec *journal.Record) bool
 	// Event reads the record with a public id.
-	Event(id coupon.ID, rec *shard.Record) bool
+	Event(id coupon.ID, rec *journal.Record) bool
 	// Place locates a code by shard-wide ordinal.
 	Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool)
 	// EachCode yields n codes starting at a shard-wide ordinal. ok is false if there are fewer.
@@ -37,7 +39,7 @@ type Source interface {
 	// Look loads a code by location, to find its issuing record. It sets l.Err if it cannot.
 	Look(q *shard.Query, l *shard.Look)
 	// Campaign returns a campaign's defaults for issued cards.
-	Campaign(ordinal uint32) (shard.CampaignInfo, bool)
+	Campaign(ordinal uint32) (tables.CampaignInfo, bool)
 }
 
 var _ Source = (*shard.Shard)(nil)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -18,10 +19,10 @@ func (w *world) order() {
 		Customer: w.customerOf(first.view.Project)}
 	var tail []byte
 	if w.c.Intn(2) == 0 {
-		tail = shard.AppendDetail(nil, shard.TagOrderSource, fmt.Appendf(nil, "order-%d", w.c.Intn(5)))
+		tail = journal.AppendDetail(nil, journal.TagOrderSource, fmt.Appendf(nil, "order-%d", w.c.Intn(5)))
 	}
 	if w.c.Intn(3) > 0 {
-		tail = shard.AppendDetail(tail, shard.TagOrderStatus, []byte("CREATED"))
+		tail = journal.AppendDetail(tail, journal.TagOrderStatus, []byte("CREATED"))
 	}
 	for c, more := first, w.c.Intn(4); ; more-- {
 		if c.shard == first.shard && c.view.Project == q.Project &&
@@ -43,18 +44,18 @@ func (w *world) order() {
 			return
 		}
 	}
-	r := w.apply(first.shard, shard.AppendOrder(w.header(shard.KindOrder, first.place.Slot), q))
+	r := w.apply(first.shard, shard.AppendOrder(w.header(journal.KindOrder, first.place.Slot), q))
 	if r.Outcome != coupon.OK {
 		return
 	}
-	var rec shard.Record
+	var rec journal.Record
 	w.shards[first.shard].Event(r.ID, &rec)
-	if rec.Kind == shard.KindRedeem {
+	if rec.Kind == journal.KindRedeem {
 		w.reds = append(w.reds, r.ID)
 		return
 	}
 	w.orders = append(w.orders, r.ID)
-	w.reds = shard.Children(w.reds, &rec)
+	w.reds = journal.Children(w.reds, &rec)
 }
 
 // takeBack gives back a whole order, or the first redemption that is left of it.
@@ -63,20 +64,20 @@ func (w *world) takeBack() {
 	if !ok {
 		return
 	}
-	var rec shard.Record
+	var rec journal.Record
 	i := w.shardOf(id.Slot)
 	w.shards[i].Event(id, &rec)
 	q := &shard.Reversal{Parent: id, Project: rec.Project}
-	for _, red := range shard.Children(nil, &rec) {
+	for _, red := range journal.Children(nil, &rec) {
 		one := shard.Rollback{Redemption: red, Project: rec.Project, Amount: shard.RollbackAll}
 		q.Children = append(q.Children, one)
 	}
 	if w.c.Intn(2) == 0 {
-		w.apply(i, shard.AppendReversal(w.header(shard.KindOrderRollback, id.Slot), q))
+		w.apply(i, shard.AppendReversal(w.header(journal.KindOrderRollback, id.Slot), q))
 		return
 	}
 	for k := range q.Children {
-		if r := w.apply(i, shard.AppendRollback(w.header(shard.KindRollback, q.Children[k].Redemption.Slot), &q.Children[k])); r.Outcome == coupon.OK {
+		if r := w.apply(i, shard.AppendRollback(w.header(journal.KindRollback, q.Children[k].Redemption.Slot), &q.Children[k])); r.Outcome == coupon.OK {
 			return
 		}
 	}

@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // chance is where a world's randomness comes from: rapid in the model tests, a
@@ -27,13 +29,13 @@ type world struct {
 	customers []coupon.ID
 	campaigns []uint32
 	projectOf map[coupon.ID]uint32
-	sales     map[string]shard.Record // orders that the shop wrote down, as they are
+	sales     map[string]journal.Record // orders that the shop wrote down, as they are
 }
 
 type liveCode struct {
 	shard int
 	place Place
-	view  shard.CodeView
+	view  tables.CodeView
 }
 
 const (
@@ -45,7 +47,7 @@ var testRules = coupon.CodeRules{Version: coupon.CodeRulesVersion, Fold: true}
 
 func newWorld(t testing.TB, shards int, c chance) *world {
 	w := &world{t: t, c: c, secret: coupon.NewSecret([32]byte{1, 2, 3}), now: 1_700_000_000_000,
-		projectOf: map[coupon.ID]uint32{}, sales: map[string]shard.Record{}}
+		projectOf: map[coupon.ID]uint32{}, sales: map[string]journal.Record{}}
 	per := coupon.Slots / shards
 	for i := range shards {
 		w.shards = append(w.shards, shard.New(shard.Config{First: uint16(i * per), Last: uint16((i+1)*per - 1), Epoch: 1}))
@@ -53,8 +55,8 @@ func newWorld(t testing.TB, shards int, c chance) *world {
 	for n := uint32(1); n <= testCampaigns; n++ {
 		w.campaigns = append(w.campaigns, n)
 		for i := range w.shards {
-			w.apply(i, shard.AppendCampaign(w.header(shard.KindCampaign, w.slotIn(i)),
-				&shard.Campaign{Ordinal: n, Project: w.projectOfCampaign(n), CreatedIndex: 5, Limit: 3, IsGift: n == 2, Gift: 500, Currency: 840}))
+			w.apply(i, shard.AppendCampaign(w.header(journal.KindCampaign, w.slotIn(i)),
+				&tables.Campaign{Ordinal: n, Project: w.projectOfCampaign(n), CreatedIndex: 5, Limit: 3, IsGift: n == 2, Gift: 500, Currency: 840}))
 		}
 	}
 	return w
@@ -80,9 +82,9 @@ func (w *world) slotIn(i int) uint16 { return uint16(i * coupon.Slots / len(w.sh
 
 func (w *world) shardOf(slot uint16) int { return int(slot) * len(w.shards) / coupon.Slots }
 
-func (w *world) header(kind shard.Kind, slot uint16, flags ...uint16) []byte {
+func (w *world) header(kind journal.Kind, slot uint16, flags ...uint16) []byte {
 	return shard.AppendHeader(nil, &shard.Header{Kind: kind, Flags: append(flags, 0)[0], Slot: slot, Epoch: 1, NotAfter: w.now + 100_000, CatalogIndex: 100,
-		ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil, FingerprintVersion: 1, Fingerprint: uint64(w.serial), Actor: 1})
+		ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil, FingerprintVersion: 1, Fingerprint: uint64(w.serial), Actor: 1})
 }
 
 func (w *world) apply(i int, cmd []byte) shard.Reply {
@@ -93,19 +95,19 @@ func (w *world) apply(i int, cmd []byte) shard.Reply {
 	return replies[0]
 }
 
-func (w *world) newCode(sp shard.Spec) shard.NewCode {
+func (w *world) newCode(sp tables.Spec) tables.NewCode {
 	w.serial++
 	text := fmt.Appendf(nil, "CODE-%d", w.serial)
 	folded, err := testRules.AppendFolded(nil, text)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return shard.NewCode{Hash: w.secret.Hash("p", coupon.DomainCode, folded), Issued: text, Spec: sp}
+	return tables.NewCode{Hash: w.secret.Hash("p", coupon.DomainCode, folded), Issued: text, Spec: sp}
 }
 
-func (w *world) newCodeIn(i int) shard.NewCode {
+func (w *world) newCodeIn(i int) tables.NewCode {
 	for {
-		if n := w.newCode(shard.Spec{}); w.shardOf(n.Hash.Slot()) == i {
+		if n := w.newCode(tables.Spec{}); w.shardOf(n.Hash.Slot()) == i {
 			return n
 		}
 	}
@@ -161,9 +163,9 @@ func (w *world) create() {
 		q.Campaign, _ = pick(w, w.campaigns)
 		q.Project = w.projectOfCampaign(q.Campaign)
 	}
-	sp := shard.Spec{}
+	sp := tables.Spec{}
 	if w.c.Intn(3) == 0 {
-		sp = shard.Spec{Mask: shard.SpecGift | shard.SpecLimit, Gift: 1000, Currency: currencyOf(w.c.Intn(3)), Limit: shard.Unlimited}
+		sp = tables.Spec{Mask: tables.SpecGift | tables.SpecLimit, Gift: 1000, Currency: currencyOf(w.c.Intn(3)), Limit: tables.Unlimited}
 	}
 	if q.Campaign == 0 && sp.Mask != 0 && w.c.Intn(2) == 0 {
 		sp.Currency = testPoints // a loyalty card; a campaign has cards of one kind
@@ -173,24 +175,24 @@ func (w *world) create() {
 	q.Code = w.newCode(sp)
 	slot := q.Code.Hash.Slot()
 	i := w.shardOf(slot)
-	if r := w.apply(i, shard.AppendCreate(w.header(shard.KindCreate, slot), q)); r.Outcome == coupon.OK {
+	if r := w.apply(i, shard.AppendCreate(w.header(journal.KindCreate, slot), q)); r.Outcome == coupon.OK {
 		w.learn(i, Place{r.Slot, r.Ordinal})
 	}
 }
 
 // from says of some cards where their money came from.
-func (w *world) from(sp *shard.Spec) {
-	if sp.Mask&shard.SpecGift == 0 {
+func (w *world) from(sp *tables.Spec) {
+	if sp.Mask&tables.SpecGift == 0 {
 		return
 	}
 	switch w.c.Intn(5) {
 	case 0:
-		sp.Mask |= shard.SpecGiven
+		sp.Mask |= tables.SpecGiven
 	case 1:
-		sp.Mask |= shard.SpecGoodwill
+		sp.Mask |= tables.SpecGoodwill
 	case 2:
-		sp.Mask |= shard.SpecOpening
-		sp.Opening = &shard.Opening{Uses: 1, Balance: sp.Gift / 2}
+		sp.Mask |= tables.SpecOpening
+		sp.Opening = &tables.Opening{Uses: 1, Balance: sp.Gift / 2}
 	}
 }
 
@@ -201,13 +203,13 @@ const testPoints = 1000
 func currencyOf(n int) uint16 { return [...]uint16{840, 978, 840}[n] }
 
 // mark gives one code in three a holder, and switches one in three off.
-func (w *world) mark(sp *shard.Spec) {
+func (w *world) mark(sp *tables.Spec) {
 	if id, ok := pick(w, w.customers); ok && w.c.Intn(3) == 0 {
-		sp.Mask |= shard.SpecHolder
+		sp.Mask |= tables.SpecHolder
 		sp.Holder = id
 	}
 	if w.c.Intn(3) == 0 {
-		sp.Mask |= shard.SpecDisabled
+		sp.Mask |= tables.SpecDisabled
 	}
 }
 
@@ -228,7 +230,7 @@ func (w *world) importInto(i int, campaign uint32, n int) {
 		code := w.newCodeIn(i)
 		w.mark(&code.Spec)
 		if flags != 0 && w.c.Intn(4) == 0 {
-			code.Spec.Mask |= shard.SpecGift
+			code.Spec.Mask |= tables.SpecGift
 			code.Spec.Gift, code.Spec.Currency = int64(w.c.Intn(300)), currencyOf(w.c.Intn(3))
 			w.from(&code.Spec)
 		}
@@ -238,7 +240,7 @@ func (w *world) importInto(i int, campaign uint32, n int) {
 		q.Codes = append(q.Codes, q.Codes[0]) // fails, and must not be counted
 	}
 	w.serial++
-	r := w.apply(i, shard.AppendImport(w.header(shard.KindImport, w.slotIn(i), flags), q))
+	r := w.apply(i, shard.AppendImport(w.header(journal.KindImport, w.slotIn(i), flags), q))
 	for k := range r.Created {
 		slot, ordinal, _ := w.shards[i].Place(r.Ordinal + k)
 		w.learn(i, Place{slot, ordinal})
@@ -280,12 +282,12 @@ func (w *world) redeem() {
 		q.Customer = c.view.Holder
 	}
 	if w.c.Intn(2) == 0 {
-		q.Details = shard.AppendDetail(nil, shard.TagOrderSource, fmt.Appendf(nil, "order-%d", w.c.Intn(5)))
+		q.Details = journal.AppendDetail(nil, journal.TagOrderSource, fmt.Appendf(nil, "order-%d", w.c.Intn(5)))
 	}
 	if w.c.Intn(3) > 0 {
-		q.Details = shard.AppendDetail(q.Details, shard.TagOrderStatus, []byte("CREATED"))
+		q.Details = journal.AppendDetail(q.Details, journal.TagOrderStatus, []byte("CREATED"))
 	}
-	if r := w.apply(c.shard, shard.AppendRedeem(w.header(shard.KindRedeem, c.place.Slot), q)); r.Outcome == coupon.OK {
+	if r := w.apply(c.shard, shard.AppendRedeem(w.header(journal.KindRedeem, c.place.Slot), q)); r.Outcome == coupon.OK {
 		w.reds = append(w.reds, r.ID)
 	}
 }
@@ -295,7 +297,7 @@ func (w *world) rollback() {
 	if !ok {
 		return
 	}
-	var rec shard.Record
+	var rec journal.Record
 	i := w.shardOf(id.Slot)
 	w.shards[i].Event(id, &rec)
 	q := &shard.Rollback{Redemption: id, Project: rec.Project, Amount: shard.RollbackAll}
@@ -304,19 +306,19 @@ func (w *world) rollback() {
 		q.Amount = 1 + int64(w.c.Intn(50))
 	}
 	if how > 0 {
-		w.apply(i, shard.AppendRollback(w.header(shard.KindRollback, id.Slot), q))
+		w.apply(i, shard.AppendRollback(w.header(journal.KindRollback, id.Slot), q))
 		return
 	}
 	goods := &shard.Reversal{Parent: id, Project: rec.Project, Goods: true, Children: []shard.Rollback{*q}}
-	if w.shards[i].NewestReversal(shard.KindReturn, id, &rec) {
+	if w.shards[i].NewestReversal(journal.KindReturn, id, &rec) {
 		goods.Before = rec.Seq
 	}
-	w.apply(i, shard.AppendReversal(w.header(shard.KindReturn, id.Slot), goods))
+	w.apply(i, shard.AppendReversal(w.header(journal.KindReturn, id.Slot), goods))
 }
 
 func (w *world) enable() {
 	if c, ok := w.look(); ok {
-		w.apply(c.shard, shard.AppendEnable(w.header(shard.KindEnable, c.place.Slot),
+		w.apply(c.shard, shard.AppendEnable(w.header(journal.KindEnable, c.place.Slot),
 			&shard.Enable{Ordinal: c.place.Ordinal, Project: c.view.Project, On: w.c.Intn(2) == 0}))
 	}
 }
@@ -330,26 +332,26 @@ func (w *world) update() {
 	switch w.c.Intn(4) {
 	case 0, 1:
 		if q.Set.Holder = w.customerOf(c.view.Project); q.Set.Holder != (coupon.ID{}) {
-			q.Set.Mask = shard.SpecHolder
+			q.Set.Mask = tables.SpecHolder
 		}
 	case 2:
-		q.Clear = shard.SpecHolder
+		q.Clear = tables.SpecHolder
 	default:
-		q.Set.Mask = shard.SpecDisabled
+		q.Set.Mask = tables.SpecDisabled
 	}
-	w.apply(c.shard, shard.AppendUpdate(w.header(shard.KindUpdate, c.place.Slot), q))
+	w.apply(c.shard, shard.AppendUpdate(w.header(journal.KindUpdate, c.place.Slot), q))
 }
 
 func (w *world) delete() {
 	if c, ok := w.look(); ok {
-		w.apply(c.shard, shard.AppendDelete(w.header(shard.KindDelete, c.place.Slot),
+		w.apply(c.shard, shard.AppendDelete(w.header(journal.KindDelete, c.place.Slot),
 			&shard.Delete{Ordinal: c.place.Ordinal, Project: c.view.Project}))
 	}
 }
 
 func (w *world) balance() {
 	if c, ok := w.look(); ok {
-		w.apply(c.shard, shard.AppendBalance(w.header(shard.KindBalance, c.place.Slot),
+		w.apply(c.shard, shard.AppendBalance(w.header(journal.KindBalance, c.place.Slot),
 			&shard.Balance{Ordinal: c.place.Ordinal, Project: c.view.Project, Amount: int64(w.c.Intn(100)) - 40}))
 	}
 }
@@ -360,7 +362,7 @@ func (w *world) customer() {
 	binary.LittleEndian.PutUint32(b[:], uint32(w.c.Intn(12)))
 	source := w.secret.Hash(fmt.Sprint(project), coupon.DomainCustomer, b[:])
 	i := w.shardOf(source.Slot())
-	r := w.apply(i, shard.AppendCustomer(w.header(shard.KindCustomer, source.Slot()), &shard.Customer{Project: project, Source: source}))
+	r := w.apply(i, shard.AppendCustomer(w.header(journal.KindCustomer, source.Slot()), &shard.Customer{Project: project, Source: source}))
 	if r.Outcome == coupon.OK {
 		w.customers = append(w.customers, r.Customer)
 		w.projectOf[r.Customer] = project
@@ -369,14 +371,14 @@ func (w *world) customer() {
 
 func (w *world) forget() {
 	if id, ok := pick(w, w.customers); ok && w.c.Intn(2) == 0 {
-		w.apply(w.shardOf(id.Slot), shard.AppendForget(w.header(shard.KindForget, id.Slot), &shard.Forget{Project: w.projectOf[id], ID: id}))
+		w.apply(w.shardOf(id.Slot), shard.AppendForget(w.header(journal.KindForget, id.Slot), &shard.Forget{Project: w.projectOf[id], ID: id}))
 	}
 }
 
 func (w *world) endCampaign(n uint32) {
 	for i := range w.shards {
-		w.apply(i, shard.AppendCampaign(w.header(shard.KindCampaign, w.slotIn(i)),
-			&shard.Campaign{Ordinal: n, Project: w.projectOfCampaign(n), CreatedIndex: 5, Limit: 3, Ended: true}))
+		w.apply(i, shard.AppendCampaign(w.header(journal.KindCampaign, w.slotIn(i)),
+			&tables.Campaign{Ordinal: n, Project: w.projectOfCampaign(n), CreatedIndex: 5, Limit: 3, Ended: true}))
 	}
 }
 
@@ -384,12 +386,12 @@ func (w *world) endCampaign(n uint32) {
 // off. It returns how many of campaign 1's it gave: 0 or 1.
 func (w *world) hold(i int, holder coupon.ID) int {
 	c := w.codes[i]
-	q := &shard.Update{Ordinal: c.place.Ordinal, Project: 2, Set: shard.Spec{Mask: shard.SpecHolder, Holder: holder}}
+	q := &shard.Update{Ordinal: c.place.Ordinal, Project: 2, Set: tables.Spec{Mask: tables.SpecHolder, Holder: holder}}
 	if i%3 == 0 {
-		q.Set.Mask |= shard.SpecDisabled
+		q.Set.Mask |= tables.SpecDisabled
 	}
-	r := w.apply(c.shard, shard.AppendUpdate(w.header(shard.KindUpdate, c.place.Slot), q))
-	var rec shard.Record
+	r := w.apply(c.shard, shard.AppendUpdate(w.header(journal.KindUpdate, c.place.Slot), q))
+	var rec journal.Record
 	if r.Outcome == coupon.OK && w.shards[c.shard].Record(r.Seq, &rec) && rec.Campaign == 1 {
 		return 1
 	}

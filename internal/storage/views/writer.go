@@ -3,6 +3,7 @@ package views
 import (
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -84,7 +85,7 @@ type projector struct {
 	card   shard.Look
 	family family
 	refs   []Ref
-	other  shard.Record
+	other  journal.Record
 }
 
 // newProjector divides the cache budgets evenly among followers.
@@ -135,7 +136,7 @@ func (v *Views) resumeProjector(db *pebble.DB, dir string, shard int) (*projecto
 }
 
 // advanceTo moves the watermark to a record that has been projected in full.
-func (p *projector) advanceTo(rec *shard.Record) {
+func (p *projector) advanceTo(rec *journal.Record) {
 	p.mark.seq, p.mark.stamp, p.mark.check = rec.Seq, rec.Stamp, recordChecksum(rec)
 	p.records++
 }

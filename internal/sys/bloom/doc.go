@@ -29,6 +29,6 @@
 // # Keys
 //
 // Keys are 64 bits and must be hashed with the cluster secret, so that attackers cannot construct
-// false positives. shard.BloomKey has 40 significant bits, so n codes give a rate of at least
+// false positives. tables.BloomKey has 40 significant bits, so n codes give a rate of at least
 // n/2^40: one in 10,000 for 100 million codes.
 package bloom

@@ -3,7 +3,7 @@ package bootstraptest
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/api/queries"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +18,7 @@ func (w *World) DiscountCosts(from, to string) (*wire.DiscountCosts, error) {
 }
 
 // EventOf returns the first event of a record, if it has one.
-func (w *World) EventOf(g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
+func (w *World) EventOf(g *core.ShardGroup, rec *journal.Record) (wire.Event, bool) {
 	w.Helper()
 
 	event, ok, err := w.Reports.EventOf(&w.Call, g, rec, 0)

@@ -9,8 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // details explains a failed check, and names the request field that causes it, if any.
@@ -120,7 +122,7 @@ func (d Describer) MissingAmountDetails() (field, details string) {
 }
 
 // holderDetails explains an ownership decline.
-func holderDetails(v *shard.CodeView) string {
+func holderDetails(v *tables.CodeView) string {
 	switch {
 	case v.Holder != (coupon.ID{}):
 		return "The voucher belongs to another customer"
@@ -161,7 +163,7 @@ func (d Describer) currencyMismatchDetails(p *pricing.Verdict) string {
 
 func (d Describer) countedBy(p *pricing.Verdict) string {
 	for i := range p.Usages {
-		if m := p.Usages[i].Measure; p.Limits[i].Most != pricing.CountOnly && (m == shard.MeasureDiscount || m == shard.MeasureOrder) {
+		if m := p.Usages[i].Measure; p.Limits[i].Most != pricing.CountOnly && (m == journal.MeasureDiscount || m == journal.MeasureOrder) {
 			return "a budget of the voucher is"
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -81,7 +82,7 @@ func explainCheck(c *shard.Check) wire.ExplainCheck {
 	switch c.Outcome {
 	case coupon.VoucherNotActive, coupon.VoucherExpired:
 		out.Actual, out.Wanted = formatInstant(c.Actual), formatInstant(c.Wanted)
-		count(wire.UnitTime, c.Wanted == shard.AlwaysFrom || c.Wanted == shard.AlwaysUntil)
+		count(wire.UnitTime, c.Wanted == tables.AlwaysFrom || c.Wanted == tables.AlwaysUntil)
 	case coupon.QuantityExceeded:
 		out.Actual, out.Wanted = strconv.FormatInt(c.Actual, 10)+" used", formatLimit(c)
 		// counted only under a limit
@@ -113,7 +114,7 @@ func checkName(c *shard.Check) string {
 }
 
 func isUnlimited(c *shard.Check) bool {
-	return c.Wanted == shard.Unlimited || c.Scope == shard.ScopeCustomer && c.Wanted == 0
+	return c.Wanted == tables.Unlimited || c.Scope == shard.ScopeCustomer && c.Wanted == 0
 }
 
 func formatLimit(c *shard.Check) string {
@@ -124,7 +125,7 @@ func formatLimit(c *shard.Check) string {
 }
 
 func formatInstant(ms int64) string {
-	if ms == shard.AlwaysFrom || ms == shard.AlwaysUntil {
+	if ms == tables.AlwaysFrom || ms == tables.AlwaysUntil {
 		return "any time"
 	}
 	return coupon.FormatInstant(ms)

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -92,7 +93,7 @@ func (d Describer) renderTerms(p *pricing.Verdict) *wire.Terms {
 			out.Branches = closed // an empty list would mean all stores
 		}
 	}
-	if until := min(p.Look.View.Until, p.Facts.CampaignUntil); until != shard.AlwaysUntil {
+	if until := min(p.Look.View.Until, p.Facts.CampaignUntil); until != tables.AlwaysUntil {
 		out.ExpirationDate = wire.Time(until)
 	}
 	if discount, ok := d.cart.DiscountOf(p); ok {

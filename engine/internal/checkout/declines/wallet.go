@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -198,7 +199,7 @@ func (d Describer) UsesLeft() (left wire.Opt[int64]) {
 	p := &d.result.Verdicts[0]
 	within := func(maximum, used int64) { left = wire.Some(max(0, min(maximum-used, left.Or(maximum)))) }
 	v := &p.Look.View
-	if v.Limit != shard.Unlimited {
+	if v.Limit != tables.Unlimited {
 		within(v.Limit, v.Used)
 	}
 	if v.PerCustomer > 0 && !d.in.Assume.AnyCustomer {

@@ -6,7 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,7 +53,7 @@ func (d Describer) limitsForShopper(p *pricing.Verdict) (all []wire.TermsLimit, 
 }
 
 // measureFor reports whether a code uses up limits of a measure, and whether the portal can describe them.
-func measureFor(code *shard.CodeView, measure string) (isUsed, isDescribable bool) {
+func measureFor(code *tables.CodeView, measure string) (isUsed, isDescribable bool) {
 	switch measure {
 	case wire.MeasureGiftAmount:
 		return code.IsGift, !code.InPoints()
@@ -60,7 +61,7 @@ func measureFor(code *shard.CodeView, measure string) (isUsed, isDescribable boo
 		return !code.IsGift || code.InPoints(), true
 	}
 
-	return true, domain.Measures[measure] < shard.MeasureUnits
+	return true, domain.Measures[measure] < journal.MeasureUnits
 }
 
 // limitForShopper renders one limit with the maximum set by its campaign or rule.

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -90,10 +91,10 @@ func (q *Qualification) ownedCodes() ([]Offer, error) {
 		return nil, nil
 	}
 	if shopper := core.AsShopper(q.Call); shopper == nil || !shopper.InPortal {
-		return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: walletMax}, func(*shard.CodeView) bool { return true })
+		return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: walletMax}, func(*tables.CodeView) bool { return true })
 	}
 	taken := 0
-	return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: portalScanMax}, func(v *shard.CodeView) bool {
+	return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: portalScanMax}, func(v *tables.CodeView) bool {
 		if taken >= walletMax+olderMax || taken >= walletMax && q.isSpent(v) {
 			q.Truncated = true
 			return false
@@ -105,12 +106,12 @@ func (q *Qualification) ownedCodes() ([]Offer, error) {
 
 // isSpent reports whether a code has no remaining value. Expired cards with money or points still
 // count.
-func (q *Qualification) isSpent(v *shard.CodeView) bool {
+func (q *Qualification) isSpent(v *tables.CodeView) bool {
 	if v.IsGift {
 		return v.Balance == 0 && !v.InPoints()
 	}
 	c := q.View.Campaign(v.Campaign)
-	usedUp := v.Limit != shard.Unlimited && v.Used >= v.Limit
+	usedUp := v.Limit != tables.Unlimited && v.Used >= v.Limit
 	campaignEnded := c != nil && c.End != 0 && q.Now >= c.End
 
 	return usedUp || q.Now >= v.Until || campaignEnded
@@ -122,11 +123,11 @@ func (q *Qualification) standalone() ([]Offer, error) {
 	if !q.tiers || !domain.DefaultsOf(q.Project).OffersStandalone || core.AsShopper(q.Call) != nil || !q.Call.Caller.May(staff.Codes, staff.Read) {
 		return nil, nil
 	}
-	return q.newest(views.CodeQuery{Standalone: true, Limit: walletMax}, func(v *shard.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
+	return q.newest(views.CodeQuery{Standalone: true, Limit: walletMax}, func(v *tables.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
 }
 
 // newest returns the newest codes of a list that match wanted.
-func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []Offer, err error) {
+func (q *Qualification) newest(list views.CodeQuery, wanted func(*tables.CodeView) bool) (out []Offer, err error) {
 	list.Project, list.Descending = q.Project.Ordinal, true
 	page, err := q.svc.domain.Views.Codes(list)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerindex"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
 			if t, ok := q.svc.domain.Tiers.Of(candidate.tier); ok {
 				near.Discount = t.CompiledDiscount.Shown()
 			}
-		} else if d, ok := q.svc.domain.Discounts.Of(q.View.Campaign(candidate.Campaign), new(shard.CodeView)); ok {
+		} else if d, ok := q.svc.domain.Discounts.Of(q.View.Campaign(candidate.Campaign), new(tables.CodeView)); ok {
 			near.Discount = d.Shown()
 		}
 		out = append(out, near)

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerindex"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ func (o *Offer) Object() string { return o.requested[0].Object }
 func (o *Offer) ID() string { return o.requested[0].ID }
 
 // offerOfCode returns the offer of an existing code.
-func (q Qualifier) offerOfCode(v *shard.CodeView) Offer {
+func (q Qualifier) offerOfCode(v *tables.CodeView) Offer {
 	code := string(v.Code)
 
 	return Offer{

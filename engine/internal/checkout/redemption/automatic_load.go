@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -80,7 +81,7 @@ func (ld *loader) isSelectable(campaign *catalog.Campaign) bool {
 }
 
 func (ld *loader) isOfferedHere(campaign *catalog.Campaign) bool {
-	atStore := ld.req.Options.InStore || ld.location != shard.Spot{}
+	atStore := ld.req.Options.InStore || ld.location != journal.Spot{}
 
 	return campaign.InStore || !atStore
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -24,8 +25,8 @@ type redeemedOffers struct {
 	named     []string // as this request names them
 	campaigns []uint32 // of the discounts
 
-	latest      coupon.ID     // the newest parent of a named one, or zero
-	otherAmount *shard.Record // a card's payment that differs from what this request asks of it
+	latest      coupon.ID       // the newest parent of a named one, or zero
+	otherAmount *journal.Record // a card's payment that differs from what this request asks of it
 }
 
 // automaticIdentity is identifyRedemption for a request with automatic promotions.
@@ -134,17 +135,17 @@ func (ld *loader) redeemedOn(order *orderstate.ShopOrder) (redeemedOffers, error
 		return found, err
 	}
 
-	err = order.EachCode(func(red *shard.Record, _ int64, isActive bool) error {
+	err = order.EachCode(func(red *journal.Record, _ int64, isActive bool) error {
 		if !isActive {
 			return nil
 		}
 
-		isCard := red.Flags&shard.RecordIsGift != 0
+		isCard := red.Flags&journal.RecordIsGift != 0
 		if !isCard {
 			found.campaigns = append(found.campaigns, red.Campaign)
 		}
 
-		entry := requested[shard.CodePlace{Slot: red.ID.Slot, Ordinal: red.Ordinal}]
+		entry := requested[journal.CodePlace{Slot: red.ID.Slot, Ordinal: red.Ordinal}]
 		if entry == nil || isCard && ld.isFurtherPayment(entry, red) {
 			return nil
 		}
@@ -160,22 +161,22 @@ func (ld *loader) redeemedOn(order *orderstate.ShopOrder) (redeemedOffers, error
 }
 
 // add lists the redemption that an entry of the request repeats.
-func (o *redeemedOffers) add(entry *wire.Redeemable, red *shard.Record) {
+func (o *redeemedOffers) add(entry *wire.Redeemable, red *journal.Record) {
 	o.named = append(o.named, entry.ID)
 
-	if red.Flags&shard.RecordChild != 0 {
+	if red.Flags&journal.RecordChild != 0 {
 		o.latest = red.Ref
 	}
 
 	asked := entry.Gift.Credits.Or(entry.Reward.Points.Or(red.Gift))
-	if red.Flags&shard.RecordIsGift != 0 && asked != red.Gift {
+	if red.Flags&journal.RecordIsGift != 0 && asked != red.Gift {
 		o.otherAmount = red
 	}
 }
 
 // requestedByPlace returns the request's entries for the codes that exist.
-func (ld *loader) requestedByPlace() (map[shard.CodePlace]*wire.Redeemable, error) {
-	entries := map[shard.CodePlace]*wire.Redeemable{}
+func (ld *loader) requestedByPlace() (map[journal.CodePlace]*wire.Redeemable, error) {
+	entries := map[journal.CodePlace]*wire.Redeemable{}
 
 	var look shard.Look
 
@@ -186,7 +187,7 @@ func (ld *loader) requestedByPlace() (map[shard.CodePlace]*wire.Redeemable, erro
 		}
 
 		if ref.Known && look.View.Found {
-			entries[shard.CodePlace{Slot: look.View.Slot, Ordinal: look.View.Ordinal}] = &ld.expanded[i]
+			entries[journal.CodePlace{Slot: look.View.Slot, Ordinal: look.View.Ordinal}] = &ld.expanded[i]
 		}
 	}
 
@@ -195,7 +196,7 @@ func (ld *loader) requestedByPlace() (map[shard.CodePlace]*wire.Redeemable, erro
 
 // isFurtherPayment reports whether a card that paid red is meant to pay again: for another parcel, or
 // for another reward.
-func (ld *loader) isFurtherPayment(entry *wire.Redeemable, red *shard.Record) bool {
+func (ld *loader) isFurtherPayment(entry *wire.Redeemable, red *journal.Record) bool {
 	if red.Currency != money.Points.Numeric() {
 		return ld.isCapture() || ld.session.requested != nil && ld.session.requested.MultiCapture
 	}

@@ -5,8 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,7 +62,7 @@ func renderRedeemedOffers(out *wire.RedeemResponse, s *render.StoredOrder) {
 			offers[i].ID = child.Voucher.Code
 		}
 
-		if s.Children[i].Flags&shard.RecordIsGift != 0 {
+		if s.Children[i].Flags&journal.RecordIsGift != 0 {
 			offers[i].Level = wire.LevelPayment
 		}
 
@@ -71,7 +71,7 @@ func renderRedeemedOffers(out *wire.RedeemResponse, s *render.StoredOrder) {
 		}
 	}
 
-	omitted, _ := binary.Uvarint(shard.DetailOf(s.Parent.Details, shard.TagAutomatic)) // 0 if absent
+	omitted, _ := binary.Uvarint(journal.DetailOf(s.Parent.Details, journal.TagAutomatic)) // 0 if absent
 
 	s.RenderOffers(out.Order, offers, int(omitted))
 	out.Parent.Order = render.WithoutLines(out.Order)

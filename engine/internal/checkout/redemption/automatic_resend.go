@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 
 	for i := len(order.Redemptions) - 1; i >= 0; i-- {
 		rec := &order.Redemptions[i].Rec
-		if rec.Kind != shard.KindOrder || rec.Fingerprint != ld.id.Fingerprint && !ld.echoes(rec) {
+		if rec.Kind != journal.KindOrder || rec.Fingerprint != ld.id.Fingerprint && !ld.echoes(rec) {
 			continue
 		}
 
@@ -56,7 +56,7 @@ func (ld *loader) findRepeated(order *orderstate.ShopOrder) error {
 
 // continueSale handles a request that is no exact repetition. It sets the receipt if the request names
 // nothing new. With a new code, the order may also have grown.
-func (ld *loader) continueSale(order *orderstate.ShopOrder, selection *shard.Record, onOrder *redeemedOffers) error {
+func (ld *loader) continueSale(order *orderstate.ShopOrder, selection *journal.Record, onOrder *redeemedOffers) error {
 	ld.paid.intended = ledger.AsOrdered(ld.effectiveOrder())
 
 	goods, err := ld.compareWithSale(order, selection)
@@ -86,7 +86,7 @@ func (ld *loader) continueSale(order *orderstate.ShopOrder, selection *shard.Rec
 }
 
 // repeat makes rec the request's receipt, unless it is for another customer.
-func (ld *loader) repeat(rec *shard.Record) error {
+func (ld *loader) repeat(rec *journal.Record) error {
 	if !ld.sameCustomer(rec) {
 		return ld.errKeyConflict(rec, "")
 	}
@@ -106,7 +106,7 @@ const (
 )
 
 // compareWithSale compares the request's goods and amount with the order, as selected or as it is now.
-func (ld *loader) compareWithSale(order *orderstate.ShopOrder, selection *shard.Record) (cartMatch, error) {
+func (ld *loader) compareWithSale(order *orderstate.ShopOrder, selection *journal.Record) (cartMatch, error) {
 	if !ld.isInOrderCurrency(selection) {
 		return otherGoods, nil
 	}
@@ -139,7 +139,7 @@ func (ld *loader) compareWithSale(order *orderstate.ShopOrder, selection *shard.
 }
 
 // compareWith compares the request's goods with those of a parent redemption.
-func (ld *loader) compareWith(parent *shard.Record) (cartMatch, error) {
+func (ld *loader) compareWith(parent *journal.Record) (cartMatch, error) {
 	redeemed, err := render.StoredItems(parent)
 	if err != nil {
 		return otherGoods, domain.HistoryError(ld.Call, err)
@@ -154,7 +154,7 @@ func (ld *loader) compareWith(parent *shard.Record) (cartMatch, error) {
 }
 
 // checkSameGoods rejects the reuse of a key for other goods, which its fingerprint does not cover.
-func (ld *loader) checkSameGoods(receipt *shard.Record) error {
+func (ld *loader) checkSameGoods(receipt *journal.Record) error {
 	goods, err := ld.compareWith(receipt)
 	if err != nil || goods == sameGoods {
 		return err

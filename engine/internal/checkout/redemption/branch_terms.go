@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,7 +60,7 @@ func (ld *loader) isWrongStore(p *loadedCode) bool {
 }
 
 func (svc *Service) RenderLimitUsage(c *catalog.Campaign, l *offerterms.Limit, subject string) wire.LimitUsage {
-	take := svc.domain.UsageFor(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
+	take := svc.domain.UsageFor(l, &tables.CodeView{Campaign: c.Ordinal}, subject)
 	m := svc.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
 	out := wire.LimitUsage{CampaignLimit: render.Limit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: IsUsedUp(c, l.Measure, l.Most, m.Used)}
 	out.AllReserved = !out.UsedUp && IsUsedUp(c, l.Measure, l.Most, m.Used+m.Reserved)

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/slab"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -23,7 +24,7 @@ func (co *checkout) Command() ([]byte, error) {
 	}
 	h := co.commandHeader(q)
 	if co.req.Past {
-		h.Kind = shard.KindPast
+		h.Kind = journal.KindPast
 	}
 	if q.Paid != nil {
 		if cmd := shard.AppendUse(co.buf.command[:0], &h, q); len(cmd) <= domain.CommandBytesMax {
@@ -54,7 +55,7 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 	if co.session.reserves() {
 		id = core.Identity{} // reservations are idempotent by themselves
 	}
-	h := co.Service.core.Header(co.Call, shard.KindOrder, co.anchor.slot, id, co.View.Index())
+	h := co.Service.core.Header(co.Call, journal.KindOrder, co.anchor.slot, id, co.View.Index())
 	h.Seen, h.At = co.journalPos, co.location
 	h.Flags |= co.historyFlag() | co.customerFlag()
 	h.HistoryMayGrow = co.historyMayGrow()
@@ -194,12 +195,12 @@ func (b *commandBuilder) recordSteps(q *shard.Order) error {
 		}
 		p.Use.Details = b.scratch.children.Empty(len(b.scratch.step) + typicalChildDetailsBytes)
 		if b.req.Order != nil { // for lookup by order
-			p.Use.Details = b.withOrderName(shard.AppendDetail(p.Use.Details, shard.TagOrderSource, []byte(b.req.Order.SourceID)))
+			p.Use.Details = b.withOrderName(journal.AppendDetail(p.Use.Details, journal.TagOrderSource, []byte(b.req.Order.SourceID)))
 		}
-		p.Use.Details = withHeldImportMark(p, withReward(p, b.withTier(shard.AppendLong(p.Use.Details, shard.TagStep, b.scratch.step), p)))
+		p.Use.Details = withHeldImportMark(p, withReward(p, b.withTier(journal.AppendLong(p.Use.Details, journal.TagStep, b.scratch.step), p)))
 		p.Use.Details = b.withAllocation(p.Use.Details, &steps[i])
 
-		if ordered != nil && shard.HasField(p.Use.Details, shard.TagTier) {
+		if ordered != nil && journal.HasField(p.Use.Details, journal.TagTier) {
 			p.Use.Details = orderstate.AppendCoverage(p.Use.Details, steps[i].Coverage(ordered))
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,13 +20,13 @@ func (b *commandBuilder) encodeDetails(result *discount.Result) []byte {
 	o, req := b.cart.Completed, b.req
 	t := b.scratch.details[:0]
 	if o != nil {
-		t = shard.AppendDetail(t, shard.TagOrderSource, []byte(o.SourceID))
+		t = journal.AppendDetail(t, journal.TagOrderSource, []byte(o.SourceID))
 	}
-	t = shard.AppendDetail(t, shard.TagTracking, []byte(req.TrackingID))
+	t = journal.AppendDetail(t, journal.TagTracking, []byte(req.TrackingID))
 	if o != nil {
-		t = shard.AppendLong(t, shard.TagOrderMetadata, o.Metadata)
+		t = journal.AppendLong(t, journal.TagOrderMetadata, o.Metadata)
 	}
-	t = shard.AppendLong(t, shard.TagMetadata, req.Metadata)
+	t = journal.AppendLong(t, journal.TagMetadata, req.Metadata)
 	if o != nil {
 		if b.sendsLines() {
 			b.storedLines = render.LinesToStore(o.Items, result)
@@ -34,10 +35,10 @@ func (b *commandBuilder) encodeDetails(result *discount.Result) []byte {
 			b.scratch.items = wire.AppendItems(b.scratch.items[:0], b.storedLines)
 			t = b.appendLines(t)
 		}
-		t = shard.AppendDetail(t, shard.TagOrderID, []byte(b.shownOrderID(o)))
+		t = journal.AppendDetail(t, journal.TagOrderID, []byte(b.shownOrderID(o)))
 		t = b.orderStatus().Append(t)
 		if len(b.result.Verdicts) > 0 && b.result.Verdicts[0].Look.View.InPoints() {
-			t = shard.AppendDetail(t, shard.TagOrderCurrency, []byte(b.cart.Currency.String()))
+			t = journal.AppendDetail(t, journal.TagOrderCurrency, []byte(b.cart.Currency.String()))
 		}
 	}
 	b.scratch.details = t
@@ -47,10 +48,10 @@ func (b *commandBuilder) encodeDetails(result *discount.Result) []byte {
 // appendLines appends the encoded lines. It does not compress those that encryptMetadata is about to replace.
 func (b *commandBuilder) appendLines(details []byte) []byte {
 	if b.encryptsMetadata() && domain.LinesHaveStrings(b.storedLines) {
-		return shard.AppendDetail(details, shard.TagItems, b.scratch.items)
+		return journal.AppendDetail(details, journal.TagItems, b.scratch.items)
 	}
 
-	return shard.AppendLong(details, shard.TagItems, b.scratch.items)
+	return journal.AppendLong(details, journal.TagItems, b.scratch.items)
 }
 
 // shownOrderID returns the order ID of the response, or "" if it derives from the request's own record.
@@ -85,7 +86,7 @@ func (b *commandBuilder) withDiscount(details []byte, p *pricing.Verdict, result
 	if isResolved || p.PaysWithPoints() || p.Quoted != nil || discount.StoredEvaluation(d) != wire.Evaluation3 {
 		d = discount.AppendDiscount(nil, own)
 	}
-	b.scratch.details = shard.AppendLong(details, shard.TagDiscount, d)
+	b.scratch.details = journal.AppendLong(details, journal.TagDiscount, d)
 	return b.scratch.details
 }
 
@@ -123,8 +124,8 @@ func (b *commandBuilder) lineShares(result *discount.Result) []int64 {
 // withTier stores the tier's name with the redemption, since the tier may be deleted later.
 func (b *commandBuilder) withTier(details []byte, p *pricing.Verdict) []byte {
 	if p.Tier == nil && p.Held != nil { // a deleted tier keeps its name on a changed order
-		if tier := shard.DetailOf(p.Held.Record.Details, shard.TagTier); len(tier) > 0 {
-			return shard.AppendDetail(details, shard.TagTier, tier)
+		if tier := journal.DetailOf(p.Held.Record.Details, journal.TagTier); len(tier) > 0 {
+			return journal.AppendDetail(details, journal.TagTier, tier)
 		}
 	}
 	if p.Tier == nil {
@@ -153,13 +154,13 @@ func (b *commandBuilder) withAllocation(details []byte, step *discount.Step) []b
 
 	b.scratch.allocation = discount.AppendAllocation(b.scratch.allocation[:0], step)
 
-	return shard.AppendLong(details, shard.TagAllocation, b.scratch.allocation)
+	return journal.AppendLong(details, journal.TagAllocation, b.scratch.allocation)
 }
 
 // withSelection marks the parent record of the request that decided the order's promotions.
 func (b *commandBuilder) withSelection(details []byte) []byte {
 	if b.result.HasStagedCodes() { // only quotes of format 7 match such a report
-		details = shard.AppendDetail(details, shard.TagStaged, []byte{1})
+		details = journal.AppendDetail(details, journal.TagStaged, []byte{1})
 	}
 
 	if b.late != nil {
@@ -173,11 +174,11 @@ func (b *commandBuilder) withSelection(details []byte) []byte {
 	addsCodes := !b.automatic.selects && b.replaces == nil && !b.session.reserves()
 
 	if reported || b.automatic.enabled && !addsCodes {
-		return shard.AppendDetail(details, shard.TagAutomatic, binary.AppendUvarint(nil, uint64(b.result.OmittedPromotions)))
+		return journal.AppendDetail(details, journal.TagAutomatic, binary.AppendUvarint(nil, uint64(b.result.OmittedPromotions)))
 	}
 
 	if b.isSaleWithoutCodes() {
-		return shard.AppendSaleWithoutCodes(details)
+		return journal.AppendSaleWithoutCodes(details)
 	}
 
 	return details
@@ -191,7 +192,7 @@ func withAdded(details []byte, result *discount.Result) []byte {
 		return details
 	}
 
-	return shard.AppendDetail(details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
+	return journal.AppendDetail(details, journal.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
 }
 
 // withTerms appends the terms to the details of the request's record.
@@ -200,7 +201,7 @@ func (b *commandBuilder) withTerms(details []byte) []byte {
 		return details
 	}
 
-	b.scratch.details = shard.AppendLong(details, shard.TagTerms, b.result.SaleTerms)
+	b.scratch.details = journal.AppendLong(details, journal.TagTerms, b.result.SaleTerms)
 
 	return b.scratch.details
 }
@@ -217,7 +218,7 @@ func (b *commandBuilder) withPriorDeduction(details []byte) []byte {
 	if taken == 0 {
 		return details
 	}
-	return shard.AppendDetail(details, shard.TagTakenBefore, binary.AppendUvarint(nil, uint64(taken)))
+	return journal.AppendDetail(details, journal.TagTakenBefore, binary.AppendUvarint(nil, uint64(taken)))
 }
 
 // withHeldImportMark carries the import mark over to a replacement that deducts no more.
@@ -226,5 +227,5 @@ func withHeldImportMark(p *pricing.Verdict, details []byte) []byte {
 		return details
 	}
 	placed, _ := p.Held.Record.PastSince()
-	return shard.AppendPast(details, placed)
+	return journal.AppendPast(details, placed)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,7 +25,7 @@ func (b *commandBuilder) encryptMetadata(q *shard.Order) {
 		details = &q.Parts[0].Details
 	}
 
-	t := b.Service.domain.Cipher(shard.KindRedeem, q.Project)
+	t := b.Service.domain.Cipher(journal.KindRedeem, q.Project)
 	t.Lines = b.storedLines
 
 	if b.copiesFrom != (coupon.ID{}) {

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,12 +48,12 @@ func (co *checkout) appendOmitted(details []byte) []byte {
 	if err != nil {
 		panic("encode string list: " + err.Error())
 	}
-	return shard.AppendLong(details, shard.TagLeftOut, text)
+	return journal.AppendLong(details, journal.TagLeftOut, text)
 }
 
 // decodeOmitted reads what appendOmitted wrote.
-func (svc *Service) decodeOmitted(c *core.Call, rec *shard.Record) (inapplicable, untried []wire.RedeemableResult, err error) {
-	text := shard.DetailOf(rec.Details, shard.TagLeftOut)
+func (svc *Service) decodeOmitted(c *core.Call, rec *journal.Record) (inapplicable, untried []wire.RedeemableResult, err error) {
+	text := journal.DetailOf(rec.Details, journal.TagLeftOut)
 	if text == nil {
 		return nil, nil, nil
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func TestLongLinesAreStoredCompressed(t *testing.T) {
@@ -29,8 +29,8 @@ func TestLongLinesAreStoredCompressed(t *testing.T) {
 			_, err = order.Ledger()
 			s.OK(err)
 
-			isCompressed := func(tag shard.Tag, _ []byte, isPacked bool) bool { return tag == shard.TagItems && isPacked }
-			if !shard.AnyField(order.Stored(0).Parent.Details, isCompressed) {
+			isCompressed := func(tag journal.Tag, _ []byte, isPacked bool) bool { return tag == journal.TagItems && isPacked }
+			if !journal.AnyField(order.Stored(0).Parent.Details, isCompressed) {
 				s.Error("the lines are not compressed")
 			}
 		})

@@ -4,7 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // profileCache holds the decrypted profile until the next load.
@@ -41,7 +41,7 @@ func (in *requestState) loadProfile(p *domain.Profile) bool {
 		return false
 	}
 	in.endSpeculation()
-	var v shard.CustomerView
+	var v tables.CustomerView
 	if id := in.Customer.ID; id != (coupon.ID{}) && in.Service.core.ShardOf(id.Slot).State.Customer(in.Project.Ordinal, id, &v) {
 		if err := domain.DecryptProfile(&v, &p.Customer); err != nil {
 			in.Service.core.Log.Error("failed to decrypt a customer profile needed by a rule", "customer", in.Service.domain.CustomerID(v.ID), "error", err)

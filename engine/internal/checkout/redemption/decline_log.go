@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -84,6 +84,6 @@ func (in *requestState) isCashierPrompt(reason *wire.Error) bool {
 }
 
 // DeclinedVoucher returns the ID under which the decline log stores a code.
-func DeclinedVoucher(v *shard.CodeView) coupon.ID {
+func DeclinedVoucher(v *tables.CodeView) coupon.ID {
 	return coupon.ID{Slot: v.Slot, Seq: uint64(v.Ordinal) + 1}
 }

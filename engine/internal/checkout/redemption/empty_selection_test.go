@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -114,7 +114,7 @@ func (s storefront) wantRedemptionEvents(want ...string) {
 
 	g := s.Core.Shards[0]
 	for seq := uint64(1); seq <= g.State.LastSeq(); seq++ {
-		var rec shard.Record
+		var rec journal.Record
 		_, err := domain.Record(g, seq, &rec)
 		s.OK(err)
 

@@ -5,12 +5,12 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // echoes reports whether the request is that of rec, with the order of its response. That has added
 // free items, and may have filled in the prices and the currency.
-func (ld *loader) echoes(rec *shard.Record) bool {
+func (ld *loader) echoes(rec *journal.Record) bool {
 	isCheckout := !ld.req.Past && !ld.req.Sold
 	if !isCheckout || !ld.id.ByOrder() || !ld.isInOrderCurrency(rec) {
 		return false
@@ -35,7 +35,7 @@ func (ld *loader) echoes(rec *shard.Record) bool {
 
 // amountsMeaning lists what the request of rec may have stated as its amount: the ordered one, none,
 // the balance due, or the amount before returns. See orderstate.PurchasedOrder.Intended.
-func (ld *loader) amountsMeaning(ordered int64, rec *shard.Record) []int64 {
+func (ld *loader) amountsMeaning(ordered int64, rec *journal.Record) []int64 {
 	amounts := []int64{ordered, 0, ordered - render.PriorDeduction(rec)}
 
 	if order := ld.priorOrder.order; order != nil {

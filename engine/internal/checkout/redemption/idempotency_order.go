@@ -14,7 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,7 +64,7 @@ func (ld *loader) orderFingerprintAt(amount int64, currency string) uint64 {
 
 // sameCustomer reports whether the request names rec's customer by any identifier. A customer
 // erased since does not cause a conflict.
-func (ld *loader) sameCustomer(rec *shard.Record) bool {
+func (ld *loader) sameCustomer(rec *journal.Record) bool {
 	if !ld.id.ByOrder() || !rec.ByOrder() || ld.Customer.Anonymous {
 		return true
 	}
@@ -103,7 +105,7 @@ func (ld *loader) identityFingerprint(customer coupon.Hash) uint64 {
 
 // sameRequest reports whether rec was written by this request. It uses rec's fingerprint version,
 // which may stem from an older release or other settings.
-func (ld *loader) sameRequest(rec *shard.Record) bool {
+func (ld *loader) sameRequest(rec *journal.Record) bool {
 	switch {
 	case rec.Fingerprint != ld.id.Fingerprint && ld.echoes(rec):
 		return ld.sameCustomer(rec)
@@ -122,8 +124,8 @@ func (ld *loader) sameRequest(rec *shard.Record) bool {
 }
 
 // sameOrderSource returns false only if the request and rec name different orders.
-func (ld *loader) sameOrderSource(rec *shard.Record) bool {
-	number := shard.DetailOf(rec.Details, shard.TagOrderSource)
+func (ld *loader) sameOrderSource(rec *journal.Record) bool {
+	number := journal.DetailOf(rec.Details, journal.TagOrderSource)
 	return len(number) == 0 || ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) || string(number) == ld.req.Order.SourceID
 }
 
@@ -163,7 +165,7 @@ func (ld *loader) loadArchivedReceipt(ref *domain.CodeRef, l *shard.Look) error 
 
 // archivedOrderRedemption reads a code's active archived redemption for an order. For an import, an imported
 // redemption matches even if it was rolled back.
-func (svc *Service) archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, sourceID string, past bool, rec *shard.Record) (bool, error) {
+func (svc *Service) archivedOrderRedemption(g *core.ShardGroup, v *tables.CodeView, sourceID string, past bool, rec *journal.Record) (bool, error) {
 	source := []byte(sourceID)
 	rolledBack := map[uint64]bool{}
 
@@ -171,12 +173,12 @@ func (svc *Service) archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeVie
 	archived := max(g.Evicted(), g.History.Durable())
 
 	search := core.ArchiveSearch{
-		Trace:      shard.ReceiptTrace(shard.KindRedeem, v.Slot, uint64(v.Ordinal), svc.core.OrderKey(v.Project, sourceID)),
+		Trace:      journal.ReceiptTrace(journal.KindRedeem, v.Slot, uint64(v.Ordinal), svc.core.OrderKey(v.Project, sourceID)),
 		From:       v.IssueSeq,
 		Candidates: svc.domain.RedemptionCandidates(g, v.Project, source),
 		Match: func(b []byte) bool {
-			var record shard.Record
-			if shard.DecodeRecord(b, &record) != nil || record.Seq > archived || rolledBack[record.Seq] {
+			var record journal.Record
+			if journal.DecodeRecord(b, &record) != nil || record.Seq > archived || rolledBack[record.Seq] {
 				return false
 			}
 
@@ -207,14 +209,14 @@ func hasLeftOrder(g *core.ShardGroup, id coupon.ID) (bool, error) {
 		return false, err
 	}
 
-	var redemption, rollback shard.Record
+	var redemption, rollback journal.Record
 	if found, err := domain.Event(g, current, &redemption); !found {
 		return false, errors.Join(node.ErrHistory, err)
 	}
 
 	found, err := domain.NewestRollback(g, &redemption, &rollback)
 
-	return found && rollback.Flags&shard.RecordEnd != 0, err
+	return found && rollback.Flags&journal.RecordEnd != 0, err
 }
 
 // identifyRedemption derives the idempotency identity from the header or else, by

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -35,7 +36,7 @@ func (ld *loader) loadPointsReceipt(ctx context.Context) error {
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)
 	}
-	return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+	return domain.WireError(ld.Call, o.EachCode(func(red *journal.Record, _ int64, active bool) error {
 		if p := ld.codeFor(red); active && ld.receipt == nil && p != nil && p.Look.View.InPoints() && ld.isSameReward(p, red) {
 			ld.receipt = red
 		}
@@ -44,9 +45,9 @@ func (ld *loader) loadPointsReceipt(ctx context.Context) error {
 }
 
 // isSameReward compares rewards, whose price may have changed, or else points.
-func (ld *loader) isSameReward(p *loadedCode, red *shard.Record) bool {
+func (ld *loader) isSameReward(p *loadedCode, red *journal.Record) bool {
 	requested := &p.Requested.Reward
-	if !shard.HasField(red.Details, shard.TagReward) {
+	if !journal.HasField(red.Details, journal.TagReward) {
 		return requested.ID == "" && requested.Points.Or(0) == red.Gift
 	}
 	_, reward := render.RewardFor(ld.View, red)

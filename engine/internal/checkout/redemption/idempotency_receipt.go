@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -23,7 +24,7 @@ type anchor struct {
 }
 
 func (a *anchor) keyRef(key coupon.Hash) shard.KeyRef {
-	return shard.KeyRef{Kind: shard.KindOrder, Slot: a.slot, Anchor: a.name, Key: key}
+	return shard.KeyRef{Kind: journal.KindOrder, Slot: a.slot, Anchor: a.name, Key: key}
 }
 
 func (ld *loader) resolveAnchor() {
@@ -66,12 +67,12 @@ func (svc *Service) anchorIn(g *core.ShardGroup, name, key coupon.Hash) anchor {
 // ordinal returns the anchor code's ordinal as of the last load.
 func (a *anchor) ordinal() uint32 {
 	if a.unissued {
-		return shard.NoCode
+		return journal.NoCode
 	}
 	if v := &a.part.Look.View; v.Found {
 		return v.Ordinal
 	}
-	return shard.NoCode
+	return journal.NoCode
 }
 
 func (ld *loader) prepareQueries() {
@@ -86,7 +87,7 @@ func (ld *loader) queryCodes() {
 		q := &p.Ref.Query
 		// Check every code, so that reordering them under the same key conflicts instead of
 		// redeeming again.
-		q.Kind, q.Key, q.Session = shard.KindRedeem, ld.id.Key, ld.session.name
+		q.Kind, q.Key, q.Session = journal.KindRedeem, ld.id.Key, ld.session.name
 		ld.queryByOrder(q)
 	}
 }

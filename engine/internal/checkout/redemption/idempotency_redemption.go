@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -26,7 +27,7 @@ import (
 // linearizable (P1).
 
 // replay returns the stored outcome or a conflict. If known is false, the key is free again.
-func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, err error) {
+func (co *checkout) replay(rec *journal.Record) (reply shard.Reply, known bool, err error) {
 	switch {
 	case co.automatic.replays: // findRepeated has compared them
 	case co.priorOrder.replayed && co.sameCustomer(rec): // the claim covers the rest
@@ -39,7 +40,7 @@ func (co *checkout) replay(rec *shard.Record) (reply shard.Reply, known bool, er
 			return reply, true, err
 		}
 	}
-	if rec.Flags&shard.RecordChild != 0 { // found by order; respond with the parent
+	if rec.Flags&journal.RecordChild != 0 { // found by order; respond with the parent
 		if ok, err := domain.Event(co.Group, rec.Ref, &co.buf.record); !ok {
 			return reply, true, domain.HistoryError(co.Call, err)
 		}
@@ -62,21 +63,21 @@ func (ld *loader) replayed(reply *shard.Reply) (known bool, err error) {
 
 // errKeyConflict returns a key conflict that names the original redemption, if the caller may see it.
 // Public keys get no details, or guessing keys would reveal purchases.
-func (ld *loader) errKeyConflict(rec *shard.Record, reason string) error {
+func (ld *loader) errKeyConflict(rec *journal.Record, reason string) error {
 	caller := &ld.Call.Caller
 	if core.AsShopper(ld.Call) != nil || !caller.May(staff.Redemptions, staff.Read) && (caller.Staff != 0 || !caller.May(staff.RollBack, staff.Change)) {
 		return core.Declined(ld.Call, coupon.KeyConflict, reason)
 	}
 	id, path := rec.ID, "/rollback"
-	if rec.Flags&shard.RecordChild != 0 {
+	if rec.Flags&journal.RecordChild != 0 {
 		id = rec.Ref
 	}
-	if rec.Kind == shard.KindOrder || id != rec.ID {
+	if rec.Kind == journal.KindOrder || id != rec.ID {
 		path = "/rollbacks"
 	}
 	first := ld.Service.domain.RedemptionID(id)
 	details, change := "It was used for the redemption "+first, "roll that redemption back first, and redeem with a new key"
-	if number := shard.DetailOf(rec.Details, shard.TagOrderSource); len(number) > 0 {
+	if number := journal.DetailOf(rec.Details, journal.TagOrderSource); len(number) > 0 {
 		details += " of the order " + string(number)
 		change = "POST /v1/orders/" + url.PathEscape(string(number)) + "/changes"
 	}
@@ -88,11 +89,11 @@ func (ld *loader) errKeyConflict(rec *shard.Record, reason string) error {
 
 // checkReplayable rejects the replay of a rolled back redemption. False with a nil error means that the key
 // is free again.
-func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
+func (ld *loader) checkReplayable(rec *journal.Record) (bool, error) {
 	if ld.req.Past && rec.IsPast() {
 		return true, nil // imports always replay
 	}
-	several := rec.Kind == shard.KindOrder
+	several := rec.Kind == journal.KindOrder
 	// first-release records are matched by amount alone
 	if _, isChange := orderstate.DuesOf(rec); several != (ld.isStacked() || isChange || ld.automatic.replays) {
 		return true, ld.errKeyConflict(rec, "")
@@ -109,7 +110,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 		return true, domain.HistoryError(ld.Call, err)
 	case back == 0:
 		return true, nil
-	case back == len(ids) && rec.Flags&shard.RecordDerived != 0 && !ld.priorOrder.replayed:
+	case back == len(ids) && rec.Flags&journal.RecordDerived != 0 && !ld.priorOrder.replayed:
 		return false, nil
 	}
 	details := "To redeem again, send the request with a new Idempotency-Key"
@@ -119,7 +120,7 @@ func (ld *loader) checkReplayable(rec *shard.Record) (bool, error) {
 	return true, ld.errRolledBack(rec, details)
 }
 
-func (ld *loader) errRolledBack(rec *shard.Record, details string) error {
+func (ld *loader) errRolledBack(rec *journal.Record, details string) error {
 	decline := core.Declined(ld.Call, coupon.AlreadyRolledBack, details)
 	decline.ResourceID, decline.ResourceType = ld.Service.domain.RedemptionID(rec.ID), "redemption"
 
@@ -129,7 +130,7 @@ func (ld *loader) errRolledBack(rec *shard.Record, details string) error {
 // countRolledBack counts the fully rolled back redemptions, following order changes. A code removed by a
 // change does not count.
 func countRolledBack(g *core.ShardGroup, redemptions []coupon.ID) (n int, err error) {
-	var red shard.Record
+	var red journal.Record
 	for _, id := range redemptions {
 		id, err := orderstate.CurrentRedemption(g, id)
 		if err != nil {
@@ -151,14 +152,14 @@ func countRolledBack(g *core.ShardGroup, redemptions []coupon.ID) (n int, err er
 
 // isRolledBack reports whether all of a redemption was rolled back, and not by an order change. rec is
 // a parent if it is an empty selection, or has replaced one.
-func isRolledBack(g *core.ShardGroup, rec *shard.Record) (bool, error) {
+func isRolledBack(g *core.ShardGroup, rec *journal.Record) (bool, error) {
 	members := rec.Members()
 
 	for _, id := range members {
-		var rollback shard.Record
+		var rollback journal.Record
 
-		found, err := g.NewestReversal(shard.KindRollback, id, rec.Seq, &rollback)
-		if _, replaced := rollback.Replaced(); !found || replaced || rollback.Flags&shard.RecordEnd == 0 {
+		found, err := g.NewestReversal(journal.KindRollback, id, rec.Seq, &rollback)
+		if _, replaced := rollback.Replaced(); !found || replaced || rollback.Flags&journal.RecordEnd == 0 {
 			return false, err
 		}
 	}

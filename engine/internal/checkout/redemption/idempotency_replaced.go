@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // loadReplacedReceipt finds the receipt of a keyless request that is resent after a change removed its
@@ -17,7 +17,7 @@ func (ld *loader) loadReplacedReceipt() error {
 	ld.endSpeculation()
 	for i := range ld.priorOrder.order.Redemptions {
 		on := &ld.priorOrder.order.Redemptions[i]
-		several := on.Rec.Kind == shard.KindOrder
+		several := on.Rec.Kind == journal.KindOrder
 		if on.Group != ld.Group || several != ld.isStacked() || !several && ld.codeFor(&on.Rec) == nil || orderstate.IsChange(&on.Rec) || !ld.sameRequest(&on.Rec) {
 			continue
 		}
@@ -39,7 +39,7 @@ func (ld *loader) loadReplacedReceipt() error {
 // allActive reports whether none of the requests was fully rolled back.
 func allActive(g *core.ShardGroup, requests ...coupon.ID) (bool, error) {
 	for _, id := range requests {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Event(g, id, &rec); !ok {
 			return false, err
 		}

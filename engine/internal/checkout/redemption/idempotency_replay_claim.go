@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,7 +36,7 @@ func (ld *loader) claimRef() shard.KeyRef {
 	name := fmt.Sprintf("\x00replay\x00%d\x00%s\x00%s", ld.id.Fingerprint, first, ld.Call.Key)
 	key := ld.Service.core.KeyHash(ld.Project.Ordinal, core.OpRedeem, name)
 
-	return shard.KeyRef{Kind: shard.KindClaim, Slot: ld.Service.core.SlotIn(ld.Group, key.Lo), Key: key}
+	return shard.KeyRef{Kind: journal.KindClaim, Slot: ld.Service.core.SlotIn(ld.Group, key.Lo), Key: key}
 }
 
 func (svc *Service) claimFingerprint(redemption coupon.ID) uint64 {
@@ -52,7 +53,7 @@ func (ld *loader) loadClaimedReceipt() error {
 		return nil
 	}
 
-	var claim shard.Record
+	var claim journal.Record
 	if found, err := ld.Group.Receipt(ld.claimRef(), &claim); !found {
 		return domain.WireError(ld.Call, err)
 	}
@@ -77,7 +78,7 @@ func (r *Redemption) claimCommand(reply *shard.Reply) ([]byte, error) {
 		return nil, nil
 	}
 
-	rec := new(shard.Record)
+	rec := new(journal.Record)
 	if found, err := domain.Record(r.Group, reply.Seq, rec); !found {
 		return nil, domain.HistoryError(r.Call, err)
 	}
@@ -92,7 +93,7 @@ func (r *Redemption) claimCommand(reply *shard.Reply) ([]byte, error) {
 	}
 
 	id := core.Identity{Key: ref.Key, Fingerprint: r.Service.claimFingerprint(orderstate.ParentID(rec))}
-	header := engine.Command(r.Call, shard.KindClaim, ref.Slot, id, engine.Catalog.View().Index())
+	header := engine.Command(r.Call, journal.KindClaim, ref.Slot, id, engine.Catalog.View().Index())
 
 	return shard.AppendClaim(header, &shard.Claim{Project: r.Project.Ordinal}), nil
 }

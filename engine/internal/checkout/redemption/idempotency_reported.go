@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,7 +41,7 @@ func (ld *loader) loadPaidSale() error {
 		return ld.errRolledBack(sale, "The order's payment was rolled back. To sell the order again, report it without a status, and then mark it as paid")
 	}
 
-	isCheckout := shard.HasField(sale.Details, shard.TagAutomatic) && sale.Flags&shard.RecordDerived == 0
+	isCheckout := journal.HasField(sale.Details, journal.TagAutomatic) && sale.Flags&journal.RecordDerived == 0
 	if !isActive || !isCheckout || !hasSameAmounts {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (ld *loader) loadPaidSale() error {
 }
 
 // lastPaidRequest returns the order's last request if both it and the report are paid, and otherwise nil.
-func (ld *loader) lastPaidRequest() *shard.Record {
+func (ld *loader) lastPaidRequest() *journal.Record {
 	order := ld.priorOrder.order
 
 	isPaidReport := ld.req.Sold && ld.replaces == nil && orderstate.ReportsPayment(ld.req) && ld.mayPay()
@@ -71,8 +71,8 @@ func (ld *loader) lastPaidRequest() *shard.Record {
 	return &last.Rec
 }
 
-func hasPaidStatus(request *shard.Record) bool {
-	status := string(shard.DetailOf(request.Details, shard.TagOrderStatus))
+func hasPaidStatus(request *journal.Record) bool {
+	status := string(journal.DetailOf(request.Details, journal.TagOrderStatus))
 
 	return status == wire.OrderPaid || status == wire.OrderFulfilled
 }
@@ -90,7 +90,7 @@ func lastRequest(order *orderstate.ShopOrder) *orderstate.RedeemedOn {
 
 // compareReportWith reports whether the report lists all offers of a request, and whether it has only
 // those, with their amounts.
-func (ld *loader) compareReportWith(request *shard.Record) (listsAll, hasSameAmounts bool, err error) {
+func (ld *loader) compareReportWith(request *journal.Record) (listsAll, hasSameAmounts bool, err error) {
 	var offers []coupon.ID
 	if !request.IsEmptySelection() {
 		offers = request.Members()
@@ -99,7 +99,7 @@ func (ld *loader) compareReportWith(request *shard.Record) (listsAll, hasSameAmo
 	hasSameAmounts = len(offers) == len(ld.Codes)
 
 	for _, id := range offers {
-		var red shard.Record
+		var red journal.Record
 		if found, err := domain.Event(ld.Group, id, &red); !found {
 			return false, false, errors.Join(node.ErrHistory, err)
 		}

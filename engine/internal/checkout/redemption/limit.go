@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,13 +54,13 @@ func (ld *loader) loadReservedOrder(p *loadedCode) {
 	place := shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign}
 
 	for i := range p.Usages {
-		if take := &p.Usages[i]; take.Measure == shard.MeasureOrder {
+		if take := &p.Usages[i]; take.Measure == journal.MeasureOrder {
 			p.Report.ReservedOrder = max(p.Report.ReservedOrder, ld.Group.State.Reserved(ld.session.name, &place, take, ld.Customer.ID))
 		}
 	}
 
 	for _, earlier := range p.Reserved {
-		if earlier.Then.Usage.Measure == shard.MeasureOrder {
+		if earlier.Then.Usage.Measure == journal.MeasureOrder {
 			p.Report.ReservedOrder = max(p.Report.ReservedOrder, earlier.Amount)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,7 +47,7 @@ func (ld *loader) addRuleLimit(p *loadedCode, l *discount.RuleLimit) int {
 			return i
 		}
 	}
-	if len(p.Usages) >= shard.TakesMax {
+	if len(p.Usages) >= journal.TakesMax {
 		return -1
 	}
 	subject := ""

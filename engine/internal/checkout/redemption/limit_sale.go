@@ -1,12 +1,15 @@
 package redemption
 
-import "github.com/scrip-engine/scrip/shard"
+import (
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard"
+)
 
 // The tiers of a sale on one order are one redemption for the limits of their campaign.
 
 // countsCampaignUses reports whether all tiers of a campaign count their redemptions against a limit.
 func countsCampaignUses(t *shard.Take) bool {
-	return t.Measure == shard.MeasureUses && t.Scope != shard.ScopeCode && t.Scope != shard.ScopeCustomer
+	return t.Measure == journal.MeasureUses && t.Scope != shard.ScopeCode && t.Scope != shard.ScopeCustomer
 }
 
 // isPerOrder returns the value of shard.Take.PerOrder. An import has a single redemption.

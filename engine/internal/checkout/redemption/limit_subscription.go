@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // endlessTerm is about 292 years.
@@ -20,7 +20,7 @@ const endlessTerm = time.Duration(math.MaxInt64)
 // customer's first use.
 func (ld *loader) resolveDurations(p *loadedCode, zone *time.Location) {
 	for i, limit := range p.Limits {
-		if p.Usages[i].Measure != shard.MeasureDuration {
+		if p.Usages[i].Measure != journal.MeasureDuration {
 			continue
 		}
 

@@ -4,6 +4,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -30,12 +31,12 @@ func (ld *loader) loadReservedUnits(p *loadedCode) {
 }
 
 // HeldUnits returns the units that an active redemption counts after its returns, or Uncounted.
-func HeldUnits(g *core.ShardGroup, red *shard.Record) (int64, error) {
+func HeldUnits(g *core.ShardGroup, red *journal.Record) (int64, error) {
 	units, counted := red.Units()
 	if !counted {
 		return pricing.Uncounted, nil
 	}
-	var last shard.Record
+	var last journal.Record
 	found, err := domain.NewestRollback(g, red, &last)
 	if found {
 		units, _ = last.Units()

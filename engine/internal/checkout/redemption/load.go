@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,11 +23,11 @@ type loader struct {
 	expanded  []wire.Redeemable // the request's redeemables, with promotion stacks expanded
 	requested []wire.Redeemable // what each of Codes was resolved from
 	Group     *core.ShardGroup  // owns all codes; nil if none of them can exist
-	location  shard.Spot        // the caller's store and register
+	location  journal.Spot      // the caller's store and register
 
-	id      core.Identity // idempotency key and fingerprint
-	anchor  anchor        // where the key is stored
-	receipt *shard.Record // the result of an earlier request with the same key
+	id      core.Identity   // idempotency key and fingerprint
+	anchor  anchor          // where the key is stored
+	receipt *journal.Record // the result of an earlier request with the same key
 	resend  resend
 
 	journalPos uint64 // journal position before the load

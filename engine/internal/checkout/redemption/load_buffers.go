@@ -8,8 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/sys/slab"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,8 +29,8 @@ type loadBuffers struct {
 	loadState
 	initial initialBytes
 
-	receipt shard.Record // read by loadReceipt
-	record  shard.Record // of a replayed result
+	receipt journal.Record // read by loadReceipt
+	record  journal.Record // of a replayed result
 
 	requested slab.Slab[wire.Redeemable] // with the candidate tiers
 	limits    slab.Slab[offerterms.Limit]
@@ -59,7 +61,7 @@ type initialBytes struct {
 	fingerprint, profile [192]byte
 	order                [384]byte
 	command              [768]byte
-	names                [2]shard.Name
+	names                [2]tables.Name
 }
 
 func newLoadBuffers() *loadBuffers {

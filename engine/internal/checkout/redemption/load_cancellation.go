@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +14,7 @@ func (in *requestState) isCancelled() bool { return in.cancelled || requestIsCan
 
 // isObsoleteReceipt reports whether rec must not be replayed: the order is cancelled, and a new key means a
 // new redemption.
-func (ld *loader) isObsoleteReceipt(rec *shard.Record) bool {
+func (ld *loader) isObsoleteReceipt(rec *journal.Record) bool {
 	return ld.id.IsKeyed() && rec.Key != ld.id.Key && ld.isCancelled() && !ld.req.Past
 }
 
@@ -50,7 +50,7 @@ func (ld *loader) loadCancellation(ctx context.Context) error {
 		if found.Sale.Seq == 0 {
 			continue
 		}
-		var sale shard.Record
+		var sale journal.Record
 		if ok, err := domain.Record(ld.Service.core.Shards[found.Sale.Shard], found.Sale.Seq, &sale); !ok {
 			return domain.HistoryError(ld.Call, err)
 		}

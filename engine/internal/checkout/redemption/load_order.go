@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -147,9 +147,9 @@ func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, first *orde
 	o := &orderstate.ShopOrder{Name: name}
 	add := func(on orderstate.RedeemedOn) {
 		switch on.Rec.Kind {
-		case shard.KindSale:
+		case journal.KindSale:
 			o.Sale = &on.Rec
-		case shard.KindRedeem, shard.KindOrder:
+		case journal.KindRedeem, journal.KindOrder:
 			o.Redemptions = append(o.Redemptions, on)
 		}
 	}
@@ -198,7 +198,7 @@ func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.Pu
 // quotes for the order's own codes.
 func (ld *loader) mayContinueOrder(o *orderstate.ShopOrder) bool {
 
-	isRequested := func(red shard.Record) bool { return ld.codeFor(&red) != nil }
+	isRequested := func(red journal.Record) bool { return ld.codeFor(&red) != nil }
 
 	for i := range o.Redemptions {
 		if ld.quote && slices.ContainsFunc(o.Stored(i).Children, isRequested) {

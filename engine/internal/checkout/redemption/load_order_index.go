@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/i18n/messages"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -233,7 +234,7 @@ func (ld *loader) presenceIn(index orderIndex, name []byte) (presence, error) {
 	for _, g := range ld.Service.core.Shards {
 		seq := index.newest(g.State, ld.Project.Ordinal, name)
 
-		found, err := recordOfOrder(g, seq, ld.Project.Ordinal, name, new(shard.Record))
+		found, err := recordOfOrder(g, seq, ld.Project.Ordinal, name, new(journal.Record))
 		if found || err != nil {
 			return certain, err
 		}
@@ -262,7 +263,7 @@ func (ld *loader) presenceIn(index orderIndex, name []byte) (presence, error) {
 
 // recordOfOrder reads the record at one of the shard's bounds, and reports whether it belongs to
 // the order. After a collision or an eviction it belongs to another.
-func recordOfOrder(g *core.ShardGroup, seq uint64, project uint32, name []byte, rec *shard.Record) (bool, error) {
+func recordOfOrder(g *core.ShardGroup, seq uint64, project uint32, name []byte, rec *journal.Record) (bool, error) {
 	found, err := domain.Record(g, seq, rec)
 
 	return found && rec.Project == project && bytes.Equal(rec.OrderName(), name), err

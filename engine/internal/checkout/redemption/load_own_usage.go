@@ -9,7 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,7 +36,7 @@ func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 		return false, err
 	}
 	co.endSpeculation()
-	err = redeemed.EachCode(func(red *shard.Record, back int64, active bool) error {
+	err = redeemed.EachCode(func(red *journal.Record, back int64, active bool) error {
 		code := co.codeFor(red)
 		if !active || code == nil {
 			return nil
@@ -54,7 +56,7 @@ func (co *checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 }
 
 // excludeRedemption subtracts one redemption, of which back was rolled back and units remain.
-func (ld *loader) excludeRedemption(p *loadedCode, red *shard.Record, back, units int64) {
+func (ld *loader) excludeRedemption(p *loadedCode, red *journal.Record, back, units int64) {
 	ld.excludeFromCode(&p.Look.View, red, back)
 	ld.excludeFromLimits(p, red, back, units, false)
 	p.Own = pricing.OwnUse{Active: true, Credits: p.Own.Credits + max(red.Gift-red.CreditsFor(back), 0)}
@@ -65,12 +67,12 @@ func (ld *loader) excludeRedemption(p *loadedCode, red *shard.Record, back, unit
 func proposed(p *pricing.Verdict) shard.Part {
 	use := p.Use
 	if p.IsRestored {
-		use.Details = shard.AppendDetail(use.Details, shard.TagRestored, []byte{1})
+		use.Details = journal.AppendDetail(use.Details, journal.TagRestored, []byte{1})
 	}
 	if p.Units.Counted {
-		use.Details = shard.AppendUnits(use.Details, use.Units)
+		use.Details = journal.AppendUnits(use.Details, use.Units)
 	}
-	use.Details = shard.AppendUnquoted(use.Details, p.Unquoted)
+	use.Details = journal.AppendUnquoted(use.Details, p.Unquoted)
 	if more := use.Gift - p.Own.Credits; p.Own.Active {
 		use.Gift, use.GiftMax, use.GiftAsked, use.Takes = more, more, more, nil
 	}
@@ -93,7 +95,7 @@ func (in *requestState) canSeeOrder(o *orderstate.ShopOrder) bool {
 }
 
 // excludeFromCode subtracts red from the code's own counters.
-func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int64) {
+func (ld *loader) excludeFromCode(v *tables.CodeView, red *journal.Record, back int64) {
 	if red.Customer != (coupon.ID{}) && red.Customer == ld.Customer.EffectiveID() {
 		v.CustomerUses--
 	}
@@ -107,17 +109,17 @@ func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int
 
 // excludeFromLimits subtracts red from the limits of p, which may be a different code. counted means that
 // the order amount was already subtracted for a sibling.
-func (ld *loader) excludeFromLimits(p *loadedCode, red *shard.Record, back, units int64, counted bool) {
+func (ld *loader) excludeFromLimits(p *loadedCode, red *journal.Record, back, units int64, counted bool) {
 	customer := p.Facts.Customer
 	if ld.Group.State.Lead(red.Customer) == customer {
 		customer = red.Customer // a merge leaves usage under the old ID
 	}
-	shard.EachTake(red, back, func(meter coupon.Hash, m shard.Measure, n int64) {
-		if m == shard.MeasureUnits {
+	journal.EachTake(red, back, func(meter coupon.Hash, m journal.Measure, n int64) {
+		if m == journal.MeasureUnits {
 			n = units
 		}
 		for i := range p.Usages {
-			if p.Usages[i].MeterKey(p.Look.View.Campaign, customer) == meter && !(counted && m == shard.MeasureOrder) {
+			if p.Usages[i].MeterKey(p.Look.View.Campaign, customer) == meter && !(counted && m == journal.MeasureOrder) {
 				p.Counters[i].Used -= n
 			}
 		}

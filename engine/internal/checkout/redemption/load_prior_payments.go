@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -68,7 +68,7 @@ func (ld *loader) addPriorRequests(o *orderstate.ShopOrder, withSteps bool) erro
 		ld.paid.Amount, ld.paid.Initial = bought.GrossAmount, bought.GrossAmount
 	}
 
-	err = o.EachCode(func(red *shard.Record, back int64, active bool) error {
+	err = o.EachCode(func(red *journal.Record, back int64, active bool) error {
 		if active && (isVisible || ld.codeFor(red) != nil) { // a card pays a hidden order only once, too
 			ld.addPriorRedemption(bought.Ledger, red, back)
 		}
@@ -112,7 +112,7 @@ func (ld *loader) orderSourceID() []byte {
 }
 
 // addPriorRedemption adds an active redemption, of which back was rolled back.
-func (ld *loader) addPriorRedemption(l *ledger.Ledger, red *shard.Record, back int64) {
+func (ld *loader) addPriorRedemption(l *ledger.Ledger, red *journal.Record, back int64) {
 	own := ld.codeFor(red)
 	if ld.quote && own != nil { // a quote prices its own codes again
 		return
@@ -140,7 +140,7 @@ func (ld *loader) addPriorRedemption(l *ledger.Ledger, red *shard.Record, back i
 }
 
 // addPriorAmount adds red's order amount, and the free items that its code added.
-func (ld *loader) addPriorAmount(l *ledger.Ledger, red *shard.Record) {
+func (ld *loader) addPriorAmount(l *ledger.Ledger, red *journal.Record) {
 	if discountsItems := red.Applied > red.Discount; !discountsItems {
 		ld.paid.Amount = max(ld.paid.Amount, red.Order)
 		return
@@ -160,7 +160,7 @@ func (ld *loader) addPriorAmount(l *ledger.Ledger, red *shard.Record) {
 }
 
 // codeFor returns the request's code that red redeemed, or nil.
-func (in *requestState) codeFor(red *shard.Record) *loadedCode {
+func (in *requestState) codeFor(red *journal.Record) *loadedCode {
 	for i := range in.Codes {
 		if v := &in.Codes[i].Look.View; v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
 			return &in.Codes[i]
@@ -185,7 +185,7 @@ func (in *requestState) orderCurrency() uint16 {
 
 // isInOrderCurrency reports whether red's amounts are in the request's currency. Points pay in the
 // project's.
-func (in *requestState) isInOrderCurrency(red *shard.Record) bool {
+func (in *requestState) isInOrderCurrency(red *journal.Record) bool {
 	if red.PaysWithPoints() {
 		return orderlines.HomeCurrency(in.Project).Numeric() == in.orderCurrency()
 	}

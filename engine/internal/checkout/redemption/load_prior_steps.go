@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // dependsOnPriorSteps reports whether earlier redemptions affect the request's codes.
@@ -49,7 +49,7 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder, l *ledger.Ledger) {
 }
 
 // precedesRequest reports whether an earlier redemption reduces the amount that the request discounts.
-func (ld *loader) precedesRequest(red *shard.Record) bool {
+func (ld *loader) precedesRequest(red *journal.Record) bool {
 	isPricedAgain := (ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil
 
 	return ld.isInOrderCurrency(red) && red.IsDiscount() && !isPricedAgain

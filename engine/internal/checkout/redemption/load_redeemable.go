@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // loadedCode is an offer of a request, with what only loading and committing need.
@@ -27,7 +28,7 @@ type loadedCode struct {
 func (p *loadedCode) loadFacts(ld *loader) bool {
 	v := &p.Look.View
 	p.Facts = shard.AllowAll()
-	p.From, p.Until = shard.AlwaysFrom, shard.AlwaysUntil
+	p.From, p.Until = tables.AlwaysFrom, tables.AlwaysUntil
 	p.Facts.Now, p.Facts.Project, p.Facts.Customer, p.Facts.Needs = ld.Now, ld.Project.Ordinal, ld.Customer.EffectiveID(), true
 	p.Reward, p.Own = nil, pricing.OwnUse{}
 	p.Campaign, p.TierDocument, p.Tier, p.Closed, p.Windows = nil, nil, nil, false, p.Windows[:0]
@@ -142,7 +143,7 @@ func (ld *loader) resolveCodes() error {
 func (ld *loader) addCode(i int, ref domain.CodeRef) {
 	p := &ld.Codes[i]
 	p.Index, p.Requested, p.Ref = i, &ld.requested[i], ref
-	p.Look.View, p.Look.HasReceipt = shard.CodeView{}, false // not loaded yet
+	p.Look.View, p.Look.HasReceipt = tables.CodeView{}, false // not loaded yet
 	if ref.Known {
 		ld.Group = ref.Group
 	}
@@ -151,7 +152,7 @@ func (ld *loader) addCode(i int, ref domain.CodeRef) {
 // rejectMissingCustomer rejects a request whose customer ID does not exist.
 func (ld *loader) rejectMissingCustomer() error {
 	if len(ld.Codes) > 0 {
-		ld.Codes[0].Look.View = shard.CodeView{} // do not attribute the error to the code
+		ld.Codes[0].Look.View = tables.CodeView{} // do not attribute the error to the code
 	}
 	return ld.Customer.Missing
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -69,7 +70,7 @@ func (ld *loader) loadOrderStack(ctx context.Context) error {
 func (ld *loader) addMembers(o *orderstate.ShopOrder) error {
 	s := &ld.paid
 	counted := map[[2]uint32]bool{}
-	return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+	return domain.WireError(ld.Call, o.EachCode(func(red *journal.Record, _ int64, active bool) error {
 		own, code := ld.codeFor(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}
 		if !active || counted[code] || own != nil && ld.quote { // a validation evaluates its codes afresh
 			return nil
@@ -89,20 +90,20 @@ func (ld *loader) addMembers(o *orderstate.ShopOrder) error {
 }
 
 // stackedCodeOf returns the current stacking properties of a redeemed code or promotion tier.
-func (ld *loader) stackedCodeOf(red *shard.Record, look *shard.Look) selection.Member {
+func (ld *loader) stackedCodeOf(red *journal.Record, look *shard.Look) selection.Member {
 	p := pricing.Offer{Campaign: ld.View.Campaign(red.Campaign)}
-	p.IsPromotion = discount.IsAutomatic(shard.DetailOf(red.Details, shard.TagAllocation))
+	p.IsPromotion = discount.IsAutomatic(journal.DetailOf(red.Details, journal.TagAllocation))
 	p.Look = look
 	if code := p.Look.View.Code; ld.Service.domain.IsTierCode(code) {
 		if d, ok := ld.View.DocumentByRef(red.Project, catalog.DocumentTier, string(code)); ok {
 			p.Tier, _ = ld.Service.domain.Tiers.Of(d)
 		}
 	}
-	if red.Flags&shard.RecordIsGift != 0 {
+	if red.Flags&journal.RecordIsGift != 0 {
 		return selection.Member{Class: selection.Class{Category: p.Category()}, IsPayment: true}
 	}
 	stacked := p.Member()
-	if discount.IsSale(shard.DetailOf(red.Details, shard.TagAllocation)) {
+	if discount.IsSale(journal.DetailOf(red.Details, journal.TagAllocation)) {
 		stacked.Sale, stacked.SaleCampaign = true, red.Campaign
 	}
 	if p.IsPromotion && ld.namesDiscountCode() {
@@ -138,7 +139,7 @@ func (in *requestState) checkCount() error {
 	for i := range in.named() {
 		v := &in.Codes[i].Look.View
 		for k := range i {
-			if w := &in.Codes[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != shard.NoCode {
+			if w := &in.Codes[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != journal.NoCode {
 				if !in.stackID.IsZero() {
 					return core.Field(in.Call, wire.KeyInvalidPayload, "redeemables", "has "+in.Codes[i].Requested.ID+" twice")
 				}

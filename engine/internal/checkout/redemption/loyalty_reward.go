@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -75,13 +75,13 @@ func (ld *loader) checkPointsHaveUse() error {
 // withReward appends the reward's assignment and campaign to details.
 func withReward(p *pricing.Verdict, details []byte) []byte {
 	if p.Held != nil {
-		return shard.AppendDetail(details, shard.TagReward, shard.DetailOf(p.Held.Record.Details, shard.TagReward))
+		return journal.AppendDetail(details, journal.TagReward, journal.DetailOf(p.Held.Record.Details, journal.TagReward))
 	}
 	if p.Reward == nil {
 		return details
 	}
 	b := binary.LittleEndian.AppendUint32(nil, p.Reward.Assignment)
-	return shard.AppendDetail(details, shard.TagReward, binary.LittleEndian.AppendUint32(b, p.Reward.Campaign))
+	return journal.AppendDetail(details, journal.TagReward, binary.LittleEndian.AppendUint32(b, p.Reward.Campaign))
 }
 
 // CanIssueRewards reports whether a campaign can issue reward codes at a time.

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -42,7 +43,7 @@ func (svc *Service) OrderAndCodes(ctx context.Context, c *core.Call, ref string)
 			return "", nil, err
 		}
 	}
-	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
+	err = o.EachCode(func(red *journal.Record, _ int64, _ bool) error {
 		codes = append(codes, svc.domain.VoucherID(red.ID.Slot, red.Ordinal))
 		return nil
 	})

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerindex"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +52,7 @@ func (svc *Service) OfferIndex(v catalog.View, project uint32) *offerindex.Index
 func (svc *Service) PromotionOf(v catalog.View, p *catalog.Project, entry *offerindex.Entry) *pricing.Offer {
 	code := &loadedCode{indexed: entry}
 	code.Offer = pricing.Offer{Campaign: entry.Campaign, TierDocument: entry.Document, Tier: entry.Tier.Tier, IsPromotion: true, Exists: true}
-	code.Look = &shard.Look{View: shard.CodeView{Campaign: entry.Campaign.Ordinal}}
+	code.Look = &shard.Look{View: tables.CodeView{Campaign: entry.Campaign.Ordinal}}
 	code.Requested = &wire.Redeemable{Object: wire.ObjectPromotionTier, ID: entry.Document.ID}
 
 	ld := loader{requestState: requestState{Service: svc, View: v, Project: p}}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -65,7 +66,7 @@ func (ld *loader) loadEmptyReport() error {
 
 	for i := range slices.Backward(order.Redemptions) {
 		on := &order.Redemptions[i]
-		if !slices.Equal(shard.DetailOf(on.Rec.Details, shard.TagNamed), name) {
+		if !slices.Equal(journal.DetailOf(on.Rec.Details, journal.TagNamed), name) {
 			continue
 		}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -118,7 +119,7 @@ func limitOfExcess(p *pricing.Verdict, i int) (take shard.Take, isLimit bool) {
 	}
 
 	lacksCustomer := take.ByCustomer && p.Facts.Customer == coupon.ID{}
-	isReferral := p.Look.View.Referral && take.Measure == shard.MeasureUses // a declined code refers nobody
+	isReferral := p.Look.View.Referral && take.Measure == journal.MeasureUses // a declined code refers nobody
 
 	return take, take.Measure.CountsExcess() && take.Limit != pricing.CountOnly && !lacksCustomer && !isReferral
 }
@@ -126,10 +127,10 @@ func limitOfExcess(p *pricing.Verdict, i int) (take shard.Take, isLimit bool) {
 // isCountedAlready reports whether a redemption or another discount of the request counts the same in a limit.
 func (b *commandBuilder) isCountedAlready(p *pricing.Verdict, take *shard.Take, preceding []shard.Excess) bool {
 	if slices.Contains(b.result.Applied, p) { // a change could not raise its redemption
-		return take.Measure != shard.MeasureDiscount
+		return take.Measure != journal.MeasureDiscount
 	}
 
-	if isOncePerOrder := take.PerOrder || take.Measure == shard.MeasureOrder; !isOncePerOrder {
+	if isOncePerOrder := take.PerOrder || take.Measure == journal.MeasureOrder; !isOncePerOrder {
 		return false
 	}
 

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -122,7 +123,7 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 }
 
 // redemptionFor returns the redemption of a requested code or tier in out, or nil.
-func (svc *Service) redemptionFor(redeemable *wire.Redeemable, code *shard.CodeView, out *wire.RedeemResponse) *wire.Redemption {
+func (svc *Service) redemptionFor(redeemable *wire.Redeemable, code *tables.CodeView, out *wire.RedeemResponse) *wire.Redemption {
 	id := redeemable.ID
 	if redeemable.Object == wire.ObjectVoucher {
 		if !code.Found {

@@ -11,7 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -65,7 +66,7 @@ func (in *requestState) readPriorOverLimit(order *orderstate.ShopOrder) (remaini
 	*prior = pricing.PriorOverLimit{}
 
 	if in.req.Sold {
-		err = order.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		err = order.EachCode(func(red *journal.Record, _ int64, active bool) error {
 			if code := in.codeFor(red); code != nil && active {
 				prior.Redeemed = append(prior.Redeemed, code.Index)
 			}
@@ -152,9 +153,9 @@ func (ld *loader) standingDecline(p *loadedCode) coupon.Outcome {
 }
 
 // overLimitCode identifies a code, whether the request names it by its ID or its text.
-func (svc *Service) overLimitCode(p *catalog.Project, requested *wire.Redeemable, v *shard.CodeView) uint64 {
+func (svc *Service) overLimitCode(p *catalog.Project, requested *wire.Redeemable, v *tables.CodeView) uint64 {
 	var name string
-	if v.Found && v.Ordinal != shard.NoCode {
+	if v.Found && v.Ordinal != journal.NoCode {
 		name = svc.domain.VoucherID(v.Slot, v.Ordinal)
 	} else {
 		name = pricing.FoldedCode(p, requested.ID)

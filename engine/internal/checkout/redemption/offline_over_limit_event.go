@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,11 +19,11 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 	}
 	own := core.SystemCall(p.Ordinal)
 	message := svc.core.SystemMessage(p.Ordinal, fmt.Sprintf("%s %s %d", wire.EventSoldBeyondLimit, entry.ID, entry.Amount))
-	if found, err := svc.domain.FindMessage(&own, message, new(shard.Record)); found || err != nil {
+	if found, err := svc.domain.FindMessage(&own, message, new(journal.Record)); found || err != nil {
 		return err
 	}
 
-	deed := shard.Deed{Event: wire.EventSoldBeyondLimit, Amount: entry.Amount, Text: entry.Currency}
+	deed := journal.Deed{Event: wire.EventSoldBeyondLimit, Amount: entry.Amount, Text: entry.Currency}
 	if redeemable.Object == wire.ObjectVoucher {
 		var look shard.Look
 		ref := svc.refOf(p, redeemable, nil)
@@ -31,19 +32,19 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 		}
 		if look.View.Found {
 			deed.Campaign = look.View.Campaign
-			deed.Code = []shard.CodePlace{{Slot: look.View.Slot, Ordinal: look.View.Ordinal}}
+			deed.Code = []journal.CodePlace{{Slot: look.View.Slot, Ordinal: look.View.Ordinal}}
 		}
 	}
-	details := shard.AppendDeed(nil, &deed)
-	details = shard.AppendDetail(details, shard.TagOrderSource, []byte(entry.OrderSourceID))
-	details = shard.AppendDetail(details, shard.TagReason, []byte(entry.Key))
+	details := journal.AppendDeed(nil, &deed)
+	details = journal.AppendDetail(details, journal.TagOrderSource, []byte(entry.OrderSourceID))
+	details = journal.AppendDetail(details, journal.TagReason, []byte(entry.Key))
 	return svc.domain.RecordMessage(ctx, &own, message, details)
 }
 
 // OverLimitEventData renders a record written by publishOverLimit.
-func OverLimitEventData(rec *shard.Record, deed *shard.Deed, out *wire.EventData) {
-	out.OrderSourceID = string(shard.DetailOf(rec.Details, shard.TagOrderSource))
-	out.Error = string(shard.DetailOf(rec.Details, shard.TagReason))
+func OverLimitEventData(rec *journal.Record, deed *journal.Deed, out *wire.EventData) {
+	out.OrderSourceID = string(journal.DetailOf(rec.Details, journal.TagOrderSource))
+	out.Error = string(journal.DetailOf(rec.Details, journal.TagReason))
 	out.Amount = wire.Some(deed.Amount)
 	out.Currency = deed.Text
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,7 +34,7 @@ func TestSaleBeyondLimitIsPublishedAndCountedOnce(t *testing.T) {
 	var got []string
 	group := w.Core.Shards[0]
 	for seq := uint64(1); ; seq++ {
-		var rec shard.Record
+		var rec journal.Record
 		found, err := domain.Record(group, seq, &rec)
 		w.OK(err)
 		if !found {

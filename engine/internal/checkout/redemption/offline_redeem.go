@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -59,7 +60,7 @@ func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wi
 		err = r.finish(nil, &reply, err, out)
 	} else {
 		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
-		out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(c, &shard.Record{Details: r.appendOmitted(nil)})
+		out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(c, &journal.Record{Details: r.appendOmitted(nil)})
 	}
 	if err != nil {
 		return false, err
@@ -104,7 +105,7 @@ func (r *Redemption) excessAfter(reply *shard.Reply) ([]shard.Excess, error) {
 		return all, nil
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	if found, err := domain.Record(r.Group, reply.Seq, &rec); !found {
 		return nil, core.AfterCommit(r.Call, domain.HistoryError(r.Call, err))
 	}

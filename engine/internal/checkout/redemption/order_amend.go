@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -43,7 +44,7 @@ func (co *checkout) tryAmendOrder(ctx context.Context, compose amendment) (coupo
 	orderstate.MarkCreatedPaid(c, sale)
 
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted | shard.FlagOrderGuard}
-	header := svc.core.Header(c, shard.KindSale, slot, id, svc.core.Catalog.View().Index())
+	header := svc.core.Header(c, journal.KindSale, slot, id, svc.core.Catalog.View().Index())
 	header.Seen = seen
 
 	if sale.Currency != orderlines.HomeCurrency(co.Project).Numeric() {

@@ -7,7 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -75,10 +77,10 @@ func (ld *loader) localPINResult(p *loadedCode) (outcome coupon.Outcome, known b
 }
 
 // TryPIN has the shard verify a PIN. tried is left unchanged if the PIN changed concurrently.
-func (svc *Service) TryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pin string, tried *TriedPIN) error {
+func (svc *Service) TryPIN(ctx context.Context, c *core.Call, v *tables.CodeView, pin string, tried *TriedPIN) error {
 	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: svc.core.Secret.TypedPIN(domain.NormalizeTyped(pin), v.PIN.Salt)}
 	reply, err := svc.domain.ProposeChange(ctx, c, svc.core.ShardOf(v.Slot), nil, func(index uint64) []byte {
-		return shard.AppendTryPIN(svc.core.Command(c, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
+		return shard.AppendTryPIN(svc.core.Command(c, journal.KindTryPIN, v.Slot, core.Identity{}, index), &q)
 	})
 	switch {
 	case core.IsKey(err, wire.KeyOutcomeUnknown): // safe to retry, since the attempt counts once

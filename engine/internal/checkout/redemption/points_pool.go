@@ -7,9 +7,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // loadPooledPoints adds pooled points to the loaded balances without moving them.
@@ -65,14 +67,14 @@ func (co *checkout) transferPooledPoints(ctx context.Context) error {
 }
 
 // PooledPoints returns the points available through a card.
-func (svc *Service) PooledPoints(ctx context.Context, c *core.Call, card *shard.CodeView) (int64, error) {
+func (svc *Service) PooledPoints(ctx context.Context, c *core.Call, card *tables.CodeView) (int64, error) {
 	_, spare, err := svc.otherCards(ctx, c, card, nil)
 	return card.Balance - card.ReservedBalance + spare, err
 }
 
 // GatherPoints transfers points from the owner's other cards until card has free available or they
 // are empty.
-func (svc *Service) GatherPoints(ctx context.Context, c *core.Call, card *shard.CodeView, free int64) error {
+func (svc *Service) GatherPoints(ctx context.Context, c *core.Call, card *tables.CodeView, free int64) error {
 	from, spare, err := svc.otherCards(ctx, c, card, nil)
 	if err != nil || spare == 0 {
 		return err
@@ -82,7 +84,7 @@ func (svc *Service) GatherPoints(ctx context.Context, c *core.Call, card *shard.
 
 // otherCards returns the owner's other cards in the program and their spare points, excluding cards
 // in the request.
-func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.CodeView, named []loadedCode) (from []shard.CodePlace, spare int64, err error) {
+func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *tables.CodeView, named []loadedCode) (from []journal.CodePlace, spare int64, err error) {
 	if card.Campaign == 0 || card.Holder == (coupon.ID{}) || card.Holder == unassignedOwner {
 		return nil, 0, nil
 	}
@@ -104,7 +106,7 @@ func (svc *Service) otherCards(ctx context.Context, c *core.Call, card *shard.Co
 			if err := svc.domain.LookupRef(project, ref, &l); err != nil {
 				return nil, 0, core.AsWire(c, err)
 			}
-			place := shard.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}
+			place := journal.CodePlace{Slot: ref.Slot, Ordinal: ref.Ordinal}
 			some := l.View.Spare(max(l.Now, svc.core.Clock.UnixMilli()))
 			isOther := l.View.ID != card.ID && !slices.ContainsFunc(named, func(p loadedCode) bool { return p.Look.View.ID == l.View.ID })
 			if some > 0 && isOther && svc.core.ShardOf(ref.Slot) == g && !slices.Contains(from, place) {

@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -48,7 +50,7 @@ func (ld *loader) decisiveLimits(p *loadedCode) int {
 		return n
 	}
 
-	for n > 0 && p.Usages[n-1].Limit == pricing.CountOnly && p.Usages[n-1].Measure <= shard.MeasureDiscount {
+	for n > 0 && p.Usages[n-1].Limit == pricing.CountOnly && p.Usages[n-1].Measure <= journal.MeasureDiscount {
 		n--
 	}
 
@@ -132,9 +134,9 @@ func (ld *loader) assumeUnusedTier(p *loadedCode) {
 	}
 
 	if d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.Requested.ID); ok {
-		p.Look.View = shard.CodeView{
-			Found: true, Code: []byte(d.ID), Project: d.Project, Campaign: d.Campaign, Ordinal: shard.NoCode,
-			Limit: shard.Unlimited, From: shard.AlwaysFrom, Until: shard.AlwaysUntil,
+		p.Look.View = tables.CodeView{
+			Found: true, Code: []byte(d.ID), Project: d.Project, Campaign: d.Campaign, Ordinal: journal.NoCode,
+			Limit: tables.Unlimited, From: tables.AlwaysFrom, Until: tables.AlwaysUntil,
 		}
 	}
 }
@@ -144,12 +146,12 @@ func (svc *Service) MakeTierCode(ctx context.Context, c *core.Call, p *catalog.P
 	campaign := svc.core.Catalog.View().Campaign(d.Campaign)
 	ref := svc.domain.RefByText(p, []byte(d.ID))
 	q := shard.Create{Project: p.Ordinal, Campaign: d.Campaign, Rules: ref.Query.Rules,
-		Code:    shard.NewCode{Hash: ref.Query.Hash, Issued: ref.Query.Folded},
-		Details: shard.AppendDetail(nil, shard.TagTier, []byte{1})}
+		Code:    tables.NewCode{Hash: ref.Query.Hash, Issued: ref.Query.Folded},
+		Details: journal.AppendDetail(nil, journal.TagTier, []byte{1})}
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
 	slot := ref.Query.Hash.Slot()
 	reply, err := svc.domain.ProposeChange(ctx, c, ref.Group, campaign, func(index uint64) []byte {
-		return shard.AppendCreate(svc.core.Command(c, shard.KindCreate, slot, id, index), &q)
+		return shard.AppendCreate(svc.core.Command(c, journal.KindCreate, slot, id, index), &q)
 	})
 	switch {
 	case err != nil:

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -210,7 +211,7 @@ func (r *quotedCheckout) checkRepeatedPayment(reply *shard.Reply) (wasLate bool,
 		return false, nil
 	}
 
-	sale := new(shard.Record)
+	sale := new(journal.Record)
 	if found, err := domain.Record(r.Group, reply.Seq, sale); !found {
 		return false, domain.HistoryError(r.Call, err)
 	}
@@ -224,12 +225,12 @@ func (r *quotedCheckout) checkRepeatedPayment(reply *shard.Reply) (wasLate bool,
 		return false, r.errKeyConflict(sale, "That sale has another total than the quote, so refund any surplus payment")
 	}
 
-	return shard.HasField(sale.Details, shard.TagQuoted), nil
+	return journal.HasField(sale.Details, journal.TagQuoted), nil
 }
 
 // paidTotal returns the total of a parent redemption's order.
-func paidTotal(g *core.ShardGroup, sale *shard.Record) (int64, error) {
-	if shard.HasField(sale.Details, shard.TagQuoted) {
+func paidTotal(g *core.ShardGroup, sale *journal.Record) (int64, error) {
+	if journal.HasField(sale.Details, journal.TagQuoted) {
 		mark, err := orderstate.ReadQuoteMark(sale)
 		return mark.Total, err
 	}

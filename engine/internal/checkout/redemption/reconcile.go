@@ -9,8 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // reconciled returns the reconciliation entry, or nil for a live request.
@@ -28,36 +30,36 @@ func (ld *loader) markReconciled(h *shard.Header) {
 
 // ignoreExpiry lifts the expiration and schedule for a redemption that has already happened.
 func (p *loadedCode) ignoreExpiry() {
-	p.Look.View.Until, p.Facts.CampaignUntil, p.Until, p.Closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
+	p.Look.View.Until, p.Facts.CampaignUntil, p.Until, p.Closed = tables.AlwaysUntil, tables.AlwaysUntil, tables.AlwaysUntil, false
 }
 
 // lacksOrderAmount reports whether rec was reconciled without an order amount.
-func lacksOrderAmount(rec *shard.Record) bool {
+func lacksOrderAmount(rec *journal.Record) bool {
 	return rec.FPVersion == coupon.ListedFingerprintVersion && rec.Fingerprint == 0
 }
 
 // ReconciledRecords returns the records recreated for a lost ID: one per code, or the parent of
 // the resent request, or none if it was not lost.
-func (svc *Service) ReconciledRecords(ctx context.Context, c *core.Call, id coupon.ID) ([]shard.Record, error) {
+func (svc *Service) ReconciledRecords(ctx context.Context, c *core.Call, id coupon.ID) ([]journal.Record, error) {
 	g := svc.core.ShardOf(id.Slot)
 	if shard.GenerationOf(id) == g.State.Generation() {
 		return nil, nil // issued since the last restore; generations are unordered
 	}
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Event(g, id, &rec); ok || err != nil {
 		return nil, err
 	}
 	if err := svc.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(c, err)
 	}
-	var found []shard.Record
+	var found []journal.Record
 	for _, kind := range [...]views.ListKind{views.Redemptions, views.Transactions} {
 		page, err := svc.domain.Views.List(views.ListQuery{Kind: kind, Project: c.Caller.Project, Former: id, Limit: ordersize.RedemptionsMax})
 		if err != nil {
 			return nil, domain.ViewError(c, err)
 		}
 		for _, ref := range page.Refs {
-			var rec shard.Record
+			var rec journal.Record
 			if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 				return nil, domain.HistoryError(c, err)
 			}
@@ -71,8 +73,8 @@ func (svc *Service) ReconciledRecords(ctx context.Context, c *core.Call, id coup
 }
 
 // withResent replaces the superseded among the records for a lost ID by those of the resent request.
-func (svc *Service) withResent(c *core.Call, lost coupon.ID, reconciled []shard.Record) ([]shard.Record, error) {
-	var current []shard.Record
+func (svc *Service) withResent(c *core.Call, lost coupon.ID, reconciled []journal.Record) ([]journal.Record, error) {
+	var current []journal.Record
 
 	for i := range reconciled {
 		rec, err := svc.resentRecord(c, lost, &reconciled[i])
@@ -80,7 +82,7 @@ func (svc *Service) withResent(c *core.Call, lost coupon.ID, reconciled []shard.
 			return nil, err
 		}
 
-		if !slices.ContainsFunc(current, func(other shard.Record) bool { return other.ID == rec.ID }) {
+		if !slices.ContainsFunc(current, func(other journal.Record) bool { return other.ID == rec.ID }) {
 			current = append(current, *rec)
 		}
 	}
@@ -90,7 +92,7 @@ func (svc *Service) withResent(c *core.Call, lost coupon.ID, reconciled []shard.
 
 // resentRecord returns the redemption that has superseded red, or its parent if lost was a parent's ID. It
 // returns red if that is still part of its order.
-func (svc *Service) resentRecord(c *core.Call, lost coupon.ID, red *shard.Record) (*shard.Record, error) {
+func (svc *Service) resentRecord(c *core.Call, lost coupon.ID, red *journal.Record) (*journal.Record, error) {
 	order, err := svc.orderWithout(c, red)
 	if order == nil || err != nil {
 		return red, err
@@ -98,7 +100,7 @@ func (svc *Service) resentRecord(c *core.Call, lost coupon.ID, red *shard.Record
 
 	resent := red
 
-	err = order.EachCode(func(other *shard.Record, _ int64, _ bool) error {
+	err = order.EachCode(func(other *journal.Record, _ int64, _ bool) error {
 		isSameCode := other.ID.Slot == red.ID.Slot && other.Ordinal == red.Ordinal
 		isBetter := resent == red || resent.Gift != red.Gift && other.Gift == red.Gift // a card can pay twice
 
@@ -112,11 +114,11 @@ func (svc *Service) resentRecord(c *core.Call, lost coupon.ID, red *shard.Record
 		return nil, domain.HistoryError(c, err)
 	}
 
-	if domain.FormerID(red, red.ID) == lost || resent.Flags&shard.RecordChild == 0 {
+	if domain.FormerID(red, red.ID) == lost || resent.Flags&journal.RecordChild == 0 {
 		return resent, nil
 	}
 
-	parent := new(shard.Record)
+	parent := new(journal.Record)
 	if found, err := domain.Event(svc.core.ShardOf(resent.Ref.Slot), resent.Ref, parent); !found {
 		return nil, domain.HistoryError(c, err)
 	}
@@ -125,15 +127,15 @@ func (svc *Service) resentRecord(c *core.Call, lost coupon.ID, red *shard.Record
 }
 
 // IsSuperseded reports whether a record is a reconciled redemption that is no longer part of its order.
-func (svc *Service) IsSuperseded(c *core.Call, rec *shard.Record) (bool, error) {
+func (svc *Service) IsSuperseded(c *core.Call, rec *journal.Record) (bool, error) {
 	order, err := svc.orderWithout(c, rec)
 
 	return order != nil, err
 }
 
 // orderWithout returns the order of a superseded redemption, and nil for any other record.
-func (svc *Service) orderWithout(c *core.Call, rec *shard.Record) (*orderstate.ShopOrder, error) {
-	if !orderstate.IsReconciled(rec) || !shard.HasField(rec.Details, shard.TagOrderSource) {
+func (svc *Service) orderWithout(c *core.Call, rec *journal.Record) (*orderstate.ShopOrder, error) {
+	if !orderstate.IsReconciled(rec) || !journal.HasField(rec.Details, journal.TagOrderSource) {
 		return nil, nil
 	}
 

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -228,7 +229,7 @@ func (b *batch) render(it *batchItem, out *wire.Redemption) error {
 	if !ok {
 		return domain.HistoryError(it.r.Call, err)
 	}
-	if rec.Kind != shard.KindOrder {
+	if rec.Kind != journal.KindOrder {
 		return it.r.render(&b.buffer, rec, it.reply.Replayed, out)
 	}
 

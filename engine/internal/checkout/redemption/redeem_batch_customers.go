@@ -6,6 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -53,6 +54,6 @@ func (it *batchItem) createCommand() []byte {
 		return nil
 	}
 	r.Customer.Create.Fresh = true
-	h := r.Service.core.Header(r.Call, shard.KindCustomer, r.Customer.Source.Slot(), core.Identity{}, r.Service.core.Catalog.View().Index())
+	h := r.Service.core.Header(r.Call, journal.KindCustomer, r.Customer.Source.Slot(), core.Identity{}, r.Service.core.Catalog.View().Index())
 	return shard.AppendCustomer(core.StartCommand(&h), r.Customer.Create)
 }

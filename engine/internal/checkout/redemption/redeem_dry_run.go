@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -75,14 +77,14 @@ func (co *checkout) renderDryRun(ctx context.Context, op operation, out *wire.Re
 }
 
 // previewRecords returns the records that a command would write, with provisional IDs.
-func (co *checkout) previewRecords(q *shard.Order) (parent shard.Record, codes []shard.Record) {
+func (co *checkout) previewRecords(q *shard.Order) (parent journal.Record, codes []journal.Record) {
 	state := co.verified()
 
-	return q.Preview(state.LastSeq(), max(co.Now, state.Now()), func(part int) *shard.CodeView { return &co.result.Applied[part].Look.View })
+	return q.Preview(state.LastSeq(), max(co.Now, state.Now()), func(part int) *tables.CodeView { return &co.result.Applied[part].Look.View })
 }
 
 // markSimulated removes the identity of a previewed record, so that its response has no ID.
-func (co *checkout) markSimulated(rec *shard.Record) {
+func (co *checkout) markSimulated(rec *journal.Record) {
 	rec.ID.Seq, rec.Seq, rec.Ref = 0, 0, coupon.ID{}
 	rec.Stamp, rec.Actor = co.Now, co.Service.core.ShardActor(co.Call)
 }

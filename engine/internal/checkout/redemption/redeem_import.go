@@ -9,8 +9,10 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -65,7 +67,7 @@ func (r *Redemption) evaluateImported(p *pricing.Verdict) error {
 		return core.Declined(r.Call, decline, "")
 	}
 	p.Use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: r.importedUsage(p)}
-	p.From, p.Until, p.Converted = shard.AlwaysFrom, shard.AlwaysUntil, true
+	p.From, p.Until, p.Converted = tables.AlwaysFrom, tables.AlwaysUntil, true
 	r.result.Sequence, r.result.Applied = append(r.result.Sequence, p), append(r.result.Applied, p)
 	if v.IsGift {
 		return r.applyImportedPayment(p)
@@ -120,7 +122,7 @@ func (r *Redemption) importedUsage(p *pricing.Verdict) []shard.Take {
 		t := p.Usages[i]
 		ofPerson := (t.ByCustomer || pricing.Enrolls(t.Measure)) && r.Customer.EffectiveID() != (coupon.ID{}) || l.Scope == wire.ScopePerIdentifier && l.Identifier != discount.IdentifierAccessKey
 		counts := l.Period == "" || r.req.CreatedAt != 0 && l.Within.Until > r.Now
-		if ofPerson && counts && (t.Measure == shard.MeasureUses || pricing.Enrolls(t.Measure)) {
+		if ofPerson && counts && (t.Measure == journal.MeasureUses || pricing.Enrolls(t.Measure)) {
 			limits, takes = append(limits, l), append(takes, t)
 		}
 	}
@@ -140,5 +142,5 @@ func (in *requestState) withImportMark(details []byte) []byte {
 	if !in.req.Past {
 		return details
 	}
-	return shard.AppendPast(details, int64(in.req.CreatedAt))
+	return journal.AppendPast(details, int64(in.req.CreatedAt))
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -189,8 +189,8 @@ func TestImportedRedemptionsAreNotInTotals(t *testing.T) {
 	// Receivers that do not ask for history hear nothing of it.
 	seen := 0
 	for seq := uint64(1); seq <= w.Core.Shards[0].State.LastSeq(); seq++ {
-		var rec shard.Record
-		if w.Core.Shards[0].State.Record(seq, &rec) && (rec.Kind == shard.KindRedeem || rec.Kind == shard.KindRollback) {
+		var rec journal.Record
+		if w.Core.Shards[0].State.Record(seq, &rec) && (rec.Kind == journal.KindRedeem || rec.Kind == journal.KindRollback) {
 			if ev, ok := w.EventOf(w.Core.Shards[0], &rec); !ok || !ev.Data.Past {
 				t.Errorf("%s", jsonOf(t, ev))
 			}

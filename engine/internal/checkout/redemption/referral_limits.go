@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,7 +38,7 @@ func (ld *loader) addReferralLimits(p *loadedCode) {
 
 // addImplicitLimit adds a limit unless the campaign or a rule already uses its counter.
 func (p *loadedCode) addImplicitLimit(l *offerterms.Limit, take shard.Take) {
-	if len(p.Usages) < shard.TakesMax && !take.IsAmong(p.Usages) {
+	if len(p.Usages) < journal.TakesMax && !take.IsAmong(p.Usages) {
 		p.Limits = append(p.Limits, l)
 		p.Usages = append(p.Usages, take)
 	}
@@ -57,7 +59,7 @@ func (svc *Service) HasMailbox(campaign *catalog.Campaign, referrer coupon.ID, e
 	if mailbox == "" || campaign == nil || referrer.Slot >= coupon.Slots || json.Unmarshal(campaign.Referral, &program) != nil || !program.Mailbox {
 		return false
 	}
-	var v shard.CustomerView
+	var v tables.CustomerView
 	var c wire.Customer
 	return svc.domain.ProfileOf(campaign.Project, referrer, &v, &c) && mailbox == coupon.EmailName(c.Email, true)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -77,7 +78,7 @@ func (r *Redemption) respond(b *render.Buffer, reply *shard.Reply, out *wire.Red
 	if !ok {
 		return domain.HistoryError(r.Call, err)
 	}
-	if rec.Kind == shard.KindOrder {
+	if rec.Kind == journal.KindOrder {
 		err = r.respondStacked(b, rec, reply.Replayed, out)
 	} else {
 		out.Redemptions = slices.Grow(out.Redemptions[:0], 1)[:1]
@@ -120,8 +121,8 @@ func restoreOriginalResponse(out *wire.RedeemResponse) {
 }
 
 // render renders the redemption of a single code.
-func (r *Redemption) render(b *render.Buffer, rec *shard.Record, replayed bool, out *wire.Redemption) error {
-	if rec.Kind != shard.KindRedeem {
+func (r *Redemption) render(b *render.Buffer, rec *journal.Record, replayed bool, out *wire.Redemption) error {
+	if rec.Kind != journal.KindRedeem {
 		return domain.HistoryError(r.Call, nil)
 	}
 	order, details, err := render.OrderFor(b, r.Group, rec)

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,12 +23,12 @@ func (b *commandBuilder) withResponseOrder(details []byte) []byte {
 		return details
 	}
 	places := render.EncodePlaces(make([]byte, 0, coupon.OrderRedemptionsMax), positions)
-	b.scratch.details = shard.AppendDetail(details, shard.TagPlaces, places)
+	b.scratch.details = journal.AppendDetail(details, journal.TagPlaces, places)
 	return b.scratch.details
 }
 
 // respondStacked renders a stacked redemption from its records.
-func (r *Redemption) respondStacked(b *render.Buffer, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+func (r *Redemption) respondStacked(b *render.Buffer, rec *journal.Record, replayed bool, out *wire.RedeemResponse) error {
 	g := r.Group
 	s, err := render.ReadStoredOrder(b, g, rec)
 	if err == nil {
@@ -46,7 +47,7 @@ func (r *Redemption) respondStacked(b *render.Buffer, rec *shard.Record, replaye
 
 // keepOwnRedemption removes the other codes from the response to a replay.
 func (r *Redemption) keepOwnRedemption(s *render.StoredOrder, out *wire.RedeemResponse) error {
-	own := slices.IndexFunc(s.Children, func(red shard.Record) bool { return r.codeFor(&red) != nil })
+	own := slices.IndexFunc(s.Children, func(red journal.Record) bool { return r.codeFor(&red) != nil })
 	if own < 0 {
 		return r.errKeyConflict(s.Parent, "")
 	}
@@ -61,7 +62,7 @@ func (r *Redemption) keepOwnRedemption(s *render.StoredOrder, out *wire.RedeemRe
 func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *render.StoredOrder, replayed bool) error {
 	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.Children))[:len(s.Children)]
 	look := new(shard.Look)
-	isSelected := shard.HasField(s.Parent.Details, shard.TagAutomatic) && !shard.HasField(s.Parent.Details, shard.TagKeepsSale)
+	isSelected := journal.HasField(s.Parent.Details, journal.TagAutomatic) && !journal.HasField(s.Parent.Details, journal.TagKeepsSale)
 	linesOnce := s.ShowsLinesOnce || isSelected || len(s.Children) > coupon.RedeemablesMax
 	renderAfter := s.RenderAfter
 	if linesOnce {

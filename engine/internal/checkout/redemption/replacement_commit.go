@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/coupon/ordersize"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -62,7 +63,7 @@ func (ch changeCheckout) Command() ([]byte, error) {
 			n, ordersize.RedemptionsMax))
 	}
 	h := ch.commandHeader(q)
-	h.Kind, h.Seen = shard.KindReplace, x.record.Seen
+	h.Kind, h.Seen = journal.KindReplace, x.record.Seen
 	h.Flags |= shard.FlagOrderGuard
 	if x.Order.HasSourceID() {
 		h.Flags |= shard.FlagOrder // indexes the result by order
@@ -89,11 +90,11 @@ func (in *requestState) withOrderName(details []byte) []byte {
 	if in.replaces == nil || in.replaces.Order.HasSourceID() {
 		return details
 	}
-	return shard.AppendDetail(details, shard.TagOrderName, in.replaces.Order.Name)
+	return journal.AppendDetail(details, journal.TagOrderName, in.replaces.Order.Name)
 }
 
 // RenderChange renders the order and the redemptions of a committed change.
-func (svc *Service) RenderChange(c *core.Call, g *core.ShardGroup, change *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+func (svc *Service) RenderChange(c *core.Call, g *core.ShardGroup, change *journal.Record, replayed bool, out *wire.RedeemResponse) error {
 	stored, err := render.ReadStoredOrder(nil, g, change)
 	if err == nil {
 		err = svc.renderStackedRedemption(nil, out, c, g, stored, replayed)
@@ -115,7 +116,7 @@ func (svc *Service) RecordOverLimit(ctx context.Context, c *core.Call, order []b
 
 	id, _ := svc.core.Secret.ParseID(coupon.PrefixRedemption, out.Parent.ID) // RenderChange has formatted it
 
-	var change shard.Record
+	var change journal.Record
 	if found, err := domain.Event(svc.core.ShardOf(id.Slot), id, &change); !found {
 		return core.AfterCommit(c, domain.HistoryError(c, err))
 	}

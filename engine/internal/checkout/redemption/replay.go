@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -136,7 +137,7 @@ func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
 
 // assumeRunning lifts the code's status, dates, stores and owner. Its schedules still apply.
 func (p *loadedCode) assumeRunning(in *requestState) {
-	p.Facts.CampaignOff, p.Facts.CampaignFrom, p.Facts.CampaignUntil = false, shard.AlwaysFrom, shard.AlwaysUntil
+	p.Facts.CampaignOff, p.Facts.CampaignFrom, p.Facts.CampaignUntil = false, tables.AlwaysFrom, tables.AlwaysUntil
 	p.Look.View.Holder, p.WrongStore = coupon.ID{}, false
 	if !p.Closed || len(p.Windows) == 0 {
 		return

@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,8 +25,8 @@ const supersededReason = "Replaced by the resent request"
 
 // resend is the state of a request on an order with reconciled redemptions.
 type resend struct {
-	superseded []shard.Record // to roll back before the commit
-	hidden     []coupon.ID    // those, and the ones that are already rolled back
+	superseded []journal.Record // to roll back before the commit
+	hidden     []coupon.ID      // those, and the ones that are already rolled back
 
 	// paid is the most that each card has paid according to reconciliation, by its requested name.
 	paid map[string]int64
@@ -32,8 +34,8 @@ type resend struct {
 	hasRolledBack bool // any further redemption of the same card belongs to another request
 }
 
-func (s *resend) supersedes(rec *shard.Record) bool {
-	return rec != nil && slices.ContainsFunc(s.superseded, func(red shard.Record) bool { return red.ID == rec.ID })
+func (s *resend) supersedes(rec *journal.Record) bool {
+	return rec != nil && slices.ContainsFunc(s.superseded, func(red journal.Record) bool { return red.ID == rec.ID })
 }
 
 // loadReconciled finds the redemptions that the request supersedes, and hides them from its evaluation.
@@ -72,7 +74,7 @@ func (r *Redemption) mayBeResent() bool {
 }
 
 // reconciledRedemptions returns the reconciled redemptions that the request may repeat, oldest first.
-func (r *Redemption) reconciledRedemptions() (found []shard.Record) {
+func (r *Redemption) reconciledRedemptions() (found []journal.Record) {
 	order := r.priorOrder.order
 	mayFindRecords := order != nil || r.isKeyedByOrder()
 	if !mayFindRecords || !r.mayBeResent() {
@@ -90,7 +92,7 @@ func (r *Redemption) reconciledRedemptions() (found []shard.Record) {
 	// One that has only a key cannot be replayed either, if the request keeps its key with its order.
 	for i := range r.named() {
 		look := r.Codes[i].Look
-		if look.HasReceipt && orderstate.IsReconciled(&look.Receipt) && r.isKeyedByOrder() && !shard.HasField(look.Receipt.Details, shard.TagOrderSource) {
+		if look.HasReceipt && orderstate.IsReconciled(&look.Receipt) && r.isKeyedByOrder() && !journal.HasField(look.Receipt.Details, journal.TagOrderSource) {
 			found = append(found, look.Receipt)
 		}
 	}
@@ -99,7 +101,7 @@ func (r *Redemption) reconciledRedemptions() (found []shard.Record) {
 }
 
 // hideRolledBack hides the redemptions that are rolled back, and returns the others.
-func (r *Redemption) hideRolledBack(reconciled []shard.Record) (active []shard.Record, err error) {
+func (r *Redemption) hideRolledBack(reconciled []journal.Record) (active []journal.Record, err error) {
 	for i := range reconciled {
 		red := &reconciled[i]
 
@@ -119,7 +121,7 @@ func (r *Redemption) hideRolledBack(reconciled []shard.Record) (active []shard.R
 }
 
 // selectSuperseded selects at most one of the active redemptions for each of the request's codes.
-func (r *Redemption) selectSuperseded(active, all []shard.Record) {
+func (r *Redemption) selectSuperseded(active, all []journal.Record) {
 	s := &r.resend
 	s.paid = map[string]int64{}
 
@@ -162,11 +164,11 @@ func (r *Redemption) capPayments() {
 
 // placeholderFor returns the active redemption that stands for the request's use of a code, or nil. A card
 // can have several, of which the one with the request's key or amount is preferred.
-func (r *Redemption) placeholderFor(code *loadedCode, active, all []shard.Record) *shard.Record {
+func (r *Redemption) placeholderFor(code *loadedCode, active, all []journal.Record) *journal.Record {
 	credits, hasCredits := code.Requested.Gift.Credits.Get()
 
 	var (
-		oldest, sameAmount *shard.Record
+		oldest, sameAmount *journal.Record
 		paid               int64
 	)
 
@@ -187,7 +189,7 @@ func (r *Redemption) placeholderFor(code *loadedCode, active, all []shard.Record
 
 	// An amount that was never reconciled, and that the order still needs, is an installment.
 	isWholeSale := r.req.Sold || r.automatic.enabled
-	wasReconciled := slices.ContainsFunc(all, func(red shard.Record) bool { return r.codeFor(&red) == code && red.Gift == credits })
+	wasReconciled := slices.ContainsFunc(all, func(red journal.Record) bool { return r.codeFor(&red) == code && red.Gift == credits })
 
 	if hasCredits && !isWholeSale && !wasReconciled && paid+credits <= ledger.OrderAmount(r.req.Order) {
 		return nil
@@ -222,13 +224,13 @@ func (r *Redemption) skipReconciledReceipt() error {
 }
 
 // isSuperseded reports whether this request or an earlier one supersedes a reconciled redemption.
-func (r *Redemption) isSuperseded(red *shard.Record) (bool, error) {
+func (r *Redemption) isSuperseded(red *journal.Record) (bool, error) {
 	// The receipt can also be the redemption that an order change had replaced.
 	if r.resend.supersedes(red) || len(r.resend.superseded) > 0 && slices.Contains(r.resend.hidden, red.ID) {
 		return true, nil
 	}
 
-	var rollback shard.Record
+	var rollback journal.Record
 
 	found, err := domain.NewestRollback(r.Group, red, &rollback)
 
@@ -306,17 +308,17 @@ func (r *Redemption) supersede(ctx context.Context) error {
 	return errReload
 }
 
-func (r *Redemption) supersedingRollback(red *shard.Record) ([]byte, error) {
+func (r *Redemption) supersedingRollback(red *journal.Record) ([]byte, error) {
 	q := shard.Rollback{Project: r.Project.Ordinal, Redemption: red.ID, Amount: shard.RollbackAll}
-	q.Details = shard.AppendDetail(nil, shard.TagReason, []byte(supersededReason))
+	q.Details = journal.AppendDetail(nil, journal.TagReason, []byte(supersededReason))
 
 	if ids, n := red.Former(); n > 0 {
-		q.Details = shard.AppendFormer(q.Details, ids[0])
+		q.Details = journal.AppendFormer(q.Details, ids[0])
 	}
 
 	// The customer keeps the goods, and is owed no cash.
 	if red.Order > 0 {
-		q.Details = shard.AppendDetail(shard.AppendRefund(q.Details, red.OrderName(), 0), shard.TagKeepsSale, []byte{1})
+		q.Details = journal.AppendDetail(journal.AppendRefund(q.Details, red.OrderName(), 0), journal.TagKeepsSale, []byte{1})
 	}
 
 	if err := orderstate.AttachArchived(r.Group, &q); err != nil {
@@ -324,8 +326,8 @@ func (r *Redemption) supersedingRollback(red *shard.Record) ([]byte, error) {
 	}
 
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
-	h := r.Service.core.Header(core.WithoutMessage(r.Call), shard.KindRollback, red.ID.Slot, id, r.View.Index())
-	h.ValidUntil, h.Seen, h.FingerprintVersion = shard.AlwaysUntil, r.journalPos, coupon.ListedFingerprintVersion
+	h := r.Service.core.Header(core.WithoutMessage(r.Call), journal.KindRollback, red.ID.Slot, id, r.View.Index())
+	h.ValidUntil, h.Seen, h.FingerprintVersion = tables.AlwaysUntil, r.journalPos, coupon.ListedFingerprintVersion
 
 	return shard.AppendRollback(core.StartCommand(&h), &q), nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -74,7 +75,7 @@ func (svc *Service) ReleaseSession(ctx context.Context, c core.Call, code, key s
 	}
 	q := shard.Release{Session: svc.SessionName(c.Caller.Project, key), OneCode: true, Ordinal: l.View.Ordinal}
 	reply, err := svc.domain.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
-		return shard.AppendRelease(svc.core.Command(&c, shard.KindRelease, l.View.Slot, core.Identity{}, index), &q)
+		return shard.AppendRelease(svc.core.Command(&c, journal.KindRelease, l.View.Slot, core.Identity{}, index), &q)
 	})
 	if err != nil || reply.Outcome == coupon.OK || reply.Outcome == coupon.NotFound {
 		return err
@@ -110,7 +111,7 @@ func (svc *Service) ReleaseOrder(ctx context.Context, c *core.Call, order []byte
 
 func (svc *Service) release(ctx context.Context, c *core.Call, g *core.ShardGroup, session coupon.Hash) error {
 	reply, err := svc.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-		return shard.AppendRelease(svc.core.Command(c, shard.KindRelease, svc.core.SlotIn(g, session.Lo), core.Identity{}, index), &shard.Release{Session: session})
+		return shard.AppendRelease(svc.core.Command(c, journal.KindRelease, svc.core.SlotIn(g, session.Lo), core.Identity{}, index), &shard.Release{Session: session})
 	})
 	if err != nil || reply.Outcome == coupon.OK || reply.Outcome == coupon.NotFound {
 		return err

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -57,7 +57,7 @@ func (co *checkout) checkCapturable() error {
 			return core.Field(co.Call, wire.KeyNotSupported, field, "is not a gift card: redeem it before the multi-capture reservation")
 		}
 		// The number and dates of the captures are unknown, so their usage cannot be reserved.
-		if v.Limit != shard.Unlimited || v.PerCustomer > 0 || slices.ContainsFunc(p.Limits, func(l *offerterms.Limit) bool { return l.Most != pricing.CountOnly }) {
+		if v.Limit != tables.Unlimited || v.PerCustomer > 0 || slices.ContainsFunc(p.Limits, func(l *offerterms.Limit) bool { return l.Most != pricing.CountOnly }) {
 			return core.Field(co.Call, wire.KeyNotSupported, field, "has a usage limit or budget that could decline a later capture: omit multi_capture")
 		}
 	}

@@ -6,10 +6,12 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
-// ReleaseReserved releases the reservations of a deleted code or, with shard.NoCode, of a whole
+// ReleaseReserved releases the reservations of a deleted code or, with journal.NoCode, of a whole
 // campaign. They would otherwise count against their customers until they expire.
 func (svc *Service) ReleaseReserved(ctx context.Context, c *core.Call, g *core.ShardGroup, campaign uint32, slot uint16, ordinal uint32) error {
 	held := g.State.ReservedCodes(nil, campaign, slot, ordinal)
@@ -17,7 +19,7 @@ func (svc *Service) ReleaseReserved(ctx context.Context, c *core.Call, g *core.S
 		n := min(len(held), node.EraseBatch)
 		cmds, replies := make([][]byte, n), make([]shard.Reply, n)
 		for i, h := range held[:n] {
-			cmds[i] = shard.AppendRelease(svc.core.Command(c, shard.KindRelease, h.Slot, core.Identity{}, svc.core.Catalog.View().Index()),
+			cmds[i] = shard.AppendRelease(svc.core.Command(c, journal.KindRelease, h.Slot, core.Identity{}, svc.core.Catalog.View().Index()),
 				&shard.Release{Session: h.Session, OneCode: true, Ordinal: h.Ordinal})
 		}
 		if _, err := svc.core.ProposeAll(ctx, g, cmds, replies); err != nil {
@@ -61,12 +63,12 @@ func (svc *Service) findReservedCode(ctx context.Context, c *core.Call, ref stri
 }
 
 // ReleaseCard releases all reservations on a card.
-func (svc *Service) ReleaseCard(ctx context.Context, c *core.Call, v *shard.CodeView) error {
+func (svc *Service) ReleaseCard(ctx context.Context, c *core.Call, v *tables.CodeView) error {
 	return svc.ReleaseReserved(ctx, c, svc.core.ShardOf(v.Slot), 0, v.Slot, v.Ordinal)
 }
 
 // ReservedUntil returns when a code's last reservation expires, or 0.
-func (svc *Service) ReservedUntil(code *shard.CodeView) (until int64) {
+func (svc *Service) ReservedUntil(code *tables.CodeView) (until int64) {
 	if code.Reserved == 0 && code.ReservedBalance == 0 {
 		return 0
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,7 +40,7 @@ func (co *checkout) takeOver(ctx context.Context) error {
 		}
 		co.session.tookOver = append(co.session.tookOver, i) // try once; the reload shows the result
 		_, err := co.Service.domain.ProposeChange(ctx, core.WithoutMessage(co.Call), co.Group, nil, func(index uint64) []byte {
-			return shard.AppendTakeOver(co.Service.core.Command(co.Call, shard.KindTakeOver, v.Slot, core.Identity{}, index), &q)
+			return shard.AppendTakeOver(co.Service.core.Command(co.Call, journal.KindTakeOver, v.Slot, core.Identity{}, index), &q)
 		})
 		if core.IsKey(err, wire.KeyOutcomeUnknown) { // nothing was redeemed
 			err = core.Fail(co.Call, wire.KeyUnavailable, "The reservation of another cart could not be taken over; try again")

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +43,7 @@ func (p *loadedCode) loadTerms(ld *loader) {
 		return
 	}
 	start := p.Look.View.Created
-	if p.Look.View.Mask&shard.SpecFrom != 0 {
+	if p.Look.View.Mask&tables.SpecFrom != 0 {
 		start = p.Look.View.From
 	}
 	p.addWindow(ld, pricing.Window{Schedule: terms.CompiledSchedule, Origin: start})

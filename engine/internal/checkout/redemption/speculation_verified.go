@@ -3,6 +3,7 @@ package redemption
 import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -33,7 +34,7 @@ type verifiedState interface {
 	Apart(customer coupon.ID, guests []coupon.ID) []coupon.ID
 
 	// The absence of a receipt. Apply looks for it again.
-	OrderReceipt(slot uint16, name uint64, key coupon.Hash, rec *shard.Record) bool
+	OrderReceipt(slot uint16, name uint64, key coupon.Hash, rec *journal.Record) bool
 	HasArchivedKeys() bool
 
 	// The absence of an order or an order history. Apply compares these bounds with Header.Seen.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Records before format 8 have no stored coverage, and must count alike.
@@ -38,8 +38,8 @@ func TestStoredCoverageEqualsTheDerivedOne(t *testing.T) {
 				s.Errorf("stored coverage = %v, want %v", stored, tc.want)
 			}
 
-			isCoverage := func(tag shard.Tag) bool { return tag == shard.TagCoverage }
-			redemption.Details = shard.ChangeDetails(redemption.Details, isCoverage, func(shard.Tag, []byte) []byte { return nil })
+			isCoverage := func(tag journal.Tag) bool { return tag == journal.TagCoverage }
+			redemption.Details = journal.ChangeDetails(redemption.Details, isCoverage, func(journal.Tag, []byte) []byte { return nil })
 
 			if derived := s.OrderState.NewItemReader(0).Sold(&redemption, sale.Parent.Details); derived != tc.want {
 				s.Errorf("derived coverage = %v, want %v", derived, tc.want)

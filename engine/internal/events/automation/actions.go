@@ -5,17 +5,17 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
-// An action (shard.Deed) is a message from the server to itself. The shard records it permanently
+// An action (journal.Deed) is a message from the server to itself. The shard records it permanently
 // and atomically with its change (S15), so a missing record means that it has not run. Concurrent
 // attempts share an idempotency key and fall within one command lifetime (P3).
 
 // recordedAction is an action found in the journal.
 type recordedAction struct {
-	rec shard.Record
-	shard.Deed
+	rec journal.Record
+	journal.Deed
 }
 
 // findAction returns the named action, or nil. It reads local state; see Core.Barrier.
@@ -30,10 +30,10 @@ func (p *project) findAction(name string) (*recordedAction, error) {
 
 // applyAction runs an action not yet recorded. do must use the given call for a command of the given
 // kind. A nil action emits no event beyond the change itself.
-func (p *project) applyAction(name string, action *shard.Deed, kind shard.Kind, do func(c core.Call) error) error {
+func (p *project) applyAction(name string, action *journal.Deed, kind journal.Kind, do func(c core.Call) error) error {
 	c, m := p.call, p.core.SystemMessage(p.ordinal, name)
 	if m.By = kind; action != nil {
-		m.Answer = shard.AppendDeed(nil, action)
+		m.Answer = journal.AppendDeed(nil, action)
 	}
 	// cannot collide with a key from a header
 	c.Key = fmt.Sprintf("\x00due %016x%016x", m.Key.Hi, m.Key.Lo)
@@ -43,13 +43,13 @@ func (p *project) applyAction(name string, action *shard.Deed, kind shard.Kind, 
 
 // recordAction records a new action that changes nothing. A nil action only reserves the name and emits no
 // event.
-func (p *project) recordAction(ctx context.Context, name string, action *shard.Deed) error {
+func (p *project) recordAction(ctx context.Context, name string, action *journal.Deed) error {
 	if err := p.core.CheckLeaderTerm(ctx); err != nil {
 		return err
 	}
 	var response []byte
 	if action != nil {
-		response = shard.AppendDeed(nil, action)
+		response = journal.AppendDeed(nil, action)
 	}
 	return p.domain.RecordMessage(ctx, &p.call, p.core.SystemMessage(p.ordinal, name), response)
 }

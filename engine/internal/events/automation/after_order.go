@@ -6,20 +6,20 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // paidFollower issues a code for each order that is still paid after the configured delay. Its cursor
 // trails the journal by that delay, so waiting orders need no state.
 func (p *project) paidFollower() *follower.Follower {
-	return follower.New(p.core, p.cursor(paidCursor, shard.KindSale), follower.Consumer{
-		Wants:     func(rec *shard.Record) bool { return rec.Project == p.ordinal && isNewPayment(rec) },
+	return follower.New(p.core, p.cursor(paidCursor, journal.KindSale), follower.Consumer{
+		Wants:     func(rec *journal.Record) bool { return rec.Project == p.ordinal && isNewPayment(rec) },
 		NotBefore: p.endOfDelay,
-		Keys: func(rec *shard.Record) ([]follower.Key, error) {
+		Keys: func(rec *journal.Record) ([]follower.Key, error) {
 			return append(follower.CustomerKeys(p.core, rec.Customer), follower.OrderKey(rec)), nil
 		},
-		Handle: p.inLane(func(lane *project, ctx context.Context, rec *shard.Record) error {
+		Handle: p.inLane(func(lane *project, ctx context.Context, rec *journal.Record) error {
 			return lane.notifyAfterOrder(ctx, p.roundSettings, rec)
 		}),
 		Lanes: recentMessagesMax - 1,
@@ -27,14 +27,14 @@ func (p *project) paidFollower() *follower.Follower {
 }
 
 // isNewPayment reports whether a sale marks a customer's order as paid, and was not imported.
-func isNewPayment(sale *shard.Record) bool {
+func isNewPayment(sale *journal.Record) bool {
 	becomesPaid := sale.Uses != 0 && sale.Before().Orders <= 0
 	isImported := sale.IsPast() || sale.IsEarlierOrders()
 
 	return becomesPaid && !isImported && sale.Customer != (coupon.ID{})
 }
 
-func (p *project) endOfDelay(sale *shard.Record) int64 {
+func (p *project) endOfDelay(sale *journal.Record) int64 {
 	days := p.roundSettings.Kinds[wire.AutomationAfterOrder].Days
 	if days <= 0 {
 		return 0
@@ -43,7 +43,7 @@ func (p *project) endOfDelay(sale *shard.Record) int64 {
 	return sale.Stamp + days*(24*time.Hour).Milliseconds()
 }
 
-func (p *project) notifyAfterOrder(ctx context.Context, a *automations, rec *shard.Record) error {
+func (p *project) notifyAfterOrder(ctx context.Context, a *automations, rec *journal.Record) error {
 	const kind = wire.AutomationAfterOrder
 
 	if err := p.core.Barrier(ctx, &p.call); err != nil {
@@ -60,5 +60,5 @@ func (p *project) notifyAfterOrder(ctx context.Context, a *automations, rec *sha
 		return err
 	}
 
-	return p.notify(ctx, a, kind, cust, string(o.Name), shard.Deed{Sale: o.ID})
+	return p.notify(ctx, a, kind, cust, string(o.Name), journal.Deed{Sale: o.ID})
 }

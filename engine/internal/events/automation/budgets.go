@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +38,7 @@ func (p *project) watchBudgets(ctx context.Context, a *automations) error {
 			return err
 		}
 		measure, limit := measureOf(l)
-		return p.recordAction(ctx, name, &shard.Deed{Event: wire.EventBudget, Channel: on.Channel, Campaign: m.Ordinal, Amount: l.Used, Most: limit, Text: measure})
+		return p.recordAction(ctx, name, &journal.Deed{Event: wire.EventBudget, Channel: on.Channel, Campaign: m.Ordinal, Amount: l.Used, Most: limit, Text: measure})
 	})
 	if err == nil {
 		p.budgets.at = at

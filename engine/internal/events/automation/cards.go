@@ -11,7 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,7 +27,7 @@ func (s *Service) SellsCards(ctx context.Context, project uint32) error {
 
 // card is a sold gift card with its action history.
 type card struct {
-	shard.SoldCard
+	journal.SoldCard
 	order       *orderstate.ShopOrder
 	number      int64 // from 0
 	transitions int
@@ -92,18 +93,18 @@ func (k *card) hasFailed() bool { return k.last != nil && k.last.Event == wire.E
 func (k *card) isActive() bool { return k.transitions%2 == 1 && !k.hasFailed() }
 
 // codeOf returns the card's code, or an empty view before it is issued.
-func (p *project) codeOf(k *card) (*shard.CodeView, error) {
+func (p *project) codeOf(k *card) (*tables.CodeView, error) {
 	if k.first == nil {
-		return new(shard.CodeView), nil
+		return new(tables.CodeView), nil
 	}
 	return p.reports.CodeOfAction(&k.first.rec, &k.first.Deed)
 }
 
 // newAction builds an action for the card. code is nil if the action creates it.
-func (k *card) newAction(event string, amount int64, code *shard.CodeView) *shard.Deed {
-	d := &shard.Deed{Event: event, Customer: k.order.Sale.Customer, Campaign: k.Campaign, Sale: k.order.Sale.ID, Card: k.number, Amount: amount}
+func (k *card) newAction(event string, amount int64, code *tables.CodeView) *journal.Deed {
+	d := &journal.Deed{Event: event, Customer: k.order.Sale.Customer, Campaign: k.Campaign, Sale: k.order.Sale.ID, Card: k.number, Amount: amount}
 	if code != nil && code.Found {
-		d.Code = []shard.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}
+		d.Code = []journal.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}
 	}
 	return d
 }
@@ -215,7 +216,7 @@ func isTransient(rejection *wire.Error) bool {
 
 // issue creates a card with a generated code.
 func (p *project) issue(ctx context.Context, k *card) error {
-	return p.applyAction(k.actionName(k.transitions), k.newAction(wire.EventCardSold, k.Amount, nil), shard.KindCreate, func(c core.Call) error {
+	return p.applyAction(k.actionName(k.transitions), k.newAction(wire.EventCardSold, k.Amount, nil), journal.KindCreate, func(c core.Call) error {
 		_, err := p.vouchers.AddVoucher(ctx, c, p.core.Catalog.View().Campaign(k.Campaign).ID, "",
 			&wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(k.Amount)}, ExpirationDate: wire.Time(k.Until)})
 		return err
@@ -224,7 +225,7 @@ func (p *project) issue(ctx context.Context, k *card) error {
 
 // load funds a physical card, unless another order has sold it.
 func (p *project) load(ctx context.Context, k *card) error {
-	code, err := p.reports.CodeOfAction(&shard.Record{Project: p.ordinal}, &shard.Deed{Code: k.Blank})
+	code, err := p.reports.CodeOfAction(&journal.Record{Project: p.ordinal}, &journal.Deed{Code: k.Blank})
 	if err != nil {
 		return err
 	}
@@ -252,7 +253,7 @@ func (p *project) unspent(k *card, code heldCard) int64 {
 // SpentOfCards returns the amount spent from the given cards.
 // For a canceled card it counts the amount that could not be
 // recovered.
-func (s *Service) SpentOfCards(o *orderstate.ShopOrder, cards []shard.SoldCard, which []int) (spent int64, err error) {
+func (s *Service) SpentOfCards(o *orderstate.ShopOrder, cards []journal.SoldCard, which []int) (spent int64, err error) {
 	p := s.project(o.Sale.Project)
 	for _, n := range which {
 		k := &card{SoldCard: cards[n], order: o, number: int64(n)}
@@ -273,7 +274,7 @@ func (s *Service) SpentOfCards(o *orderstate.ShopOrder, cards []shard.SoldCard, 
 }
 
 // renew restores a canceled balance, unless the physical card has since been resold.
-func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) error {
+func (p *project) renew(ctx context.Context, k *card, code *tables.CodeView) error {
 	if wasBlank := len(k.Blank) > 0 && k.last.Amount == k.Amount && k.last.rec.Balance == 0; wasBlank && code.Issued != 0 {
 		return core.Fail(&p.call, wire.KeyInvalidOrder, "The card was sold again while this order was unpaid")
 	}
@@ -297,11 +298,11 @@ func (p *project) cancel(ctx context.Context, k *card, held heldCard) error {
 }
 
 // move applies a transition to an existing card. The reason follows the order ID in the ledger.
-func (p *project) move(ctx context.Context, k *card, action *shard.Deed, amount int64, reason string) error {
+func (p *project) move(ctx context.Context, k *card, action *journal.Deed, amount int64, reason string) error {
 	if amount == 0 || len(action.Code) == 0 {
 		return p.recordAction(ctx, k.actionName(k.transitions), action)
 	}
-	return p.applyAction(k.actionName(k.transitions), action, shard.KindBalance, func(c core.Call) error {
+	return p.applyAction(k.actionName(k.transitions), action, journal.KindBalance, func(c core.Call) error {
 		_, err := p.vouchers.ChangeSoldBalance(ctx, c, p.domain.VoucherID(action.Code[0].Slot, action.Code[0].Ordinal),
 			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + reason}, k.order.ID)
 		return err

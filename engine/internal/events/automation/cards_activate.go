@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -60,7 +60,7 @@ func (s *Service) ActivateCard(ctx context.Context, c core.Call, ref string, req
 }
 
 // sellBlank creates the order with the caller's permissions.
-func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code *shard.CodeView, amount int64) error {
+func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code *tables.CodeView, amount int64) error {
 	m := p.core.Catalog.View().Campaign(code.Campaign)
 	var product string
 	var terms *wire.ProductGiftCard

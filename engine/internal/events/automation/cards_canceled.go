@@ -11,8 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +22,7 @@ import (
 // the shop really paid back, so it reports such a refund.
 
 // RefundsCanceledCard reports whether a rollback put money on a card whose sale was canceled.
-func (s *Service) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
+func (s *Service) RefundsCanceledCard(rollback *journal.Record) (bool, error) {
 	if _, sells := s.core.Catalog.View().DocumentByRef(rollback.Project, catalog.DocumentDueState, ordersCursor); !sells {
 		return false, nil
 	}
@@ -30,7 +31,7 @@ func (s *Service) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
 }
 
 // reportRefund emits one event if a rollback put money on a card whose sale was cancelled.
-func (p *project) reportRefund(ctx context.Context, rollback *shard.Record) error {
+func (p *project) reportRefund(ctx context.Context, rollback *journal.Record) error {
 	action, err := p.canceledRefund(rollback)
 	if action == nil || err != nil {
 		return err
@@ -44,7 +45,7 @@ func (p *project) reportRefund(ctx context.Context, rollback *shard.Record) erro
 
 // canceledRefund returns the event for a rollback, or nil unless it put money on a card whose sale
 // was cancelled at that time.
-func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
+func (p *project) canceledRefund(rollback *journal.Record) (*journal.Deed, error) {
 	amount, err := p.netRefund(rollback)
 	if amount <= 0 || err != nil {
 		return nil, err
@@ -62,7 +63,7 @@ func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
 		return nil, err
 	}
 	k := &card{SoldCard: *item, order: &orderstate.ShopOrder{Name: sale.OrderName(), Sale: sale}, number: sold.Card}
-	var action *shard.Deed
+	var action *journal.Deed
 	for turn := 0; ; turn++ {
 		d, err := p.findAction(k.actionName(turn))
 		switch {
@@ -79,12 +80,12 @@ func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
 }
 
 // netRefund returns the money of a rollback, minus what the same order change charged again.
-func (p *project) netRefund(rollback *shard.Record) (int64, error) {
+func (p *project) netRefund(rollback *journal.Record) (int64, error) {
 	by, _ := rollback.Replaced()
 	if rollback.Money() == 0 || by.Next == (coupon.ID{}) {
 		return rollback.Money(), nil
 	}
-	var next shard.Record
+	var next journal.Record
 	if ok, err := domain.Event(p.core.ShardOf(by.Next.Slot), by.Next, &next); !ok {
 		return 0, errors.Join(node.ErrHistory, err)
 	}
@@ -94,15 +95,15 @@ func (p *project) netRefund(rollback *shard.Record) (int64, error) {
 // saleBefore returns the action that last sold a card, or the card it replaced, before a journal
 // position. It is nil if no order sold the card. Only recent ledger entries are searched for a sale
 // after the card's creation.
-func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, error) {
+func (p *project) saleBefore(code *tables.CodeView, before uint64) (*journal.Deed, error) {
 	if code.Campaign == 0 { // sold cards belong to a campaign
 		return nil, nil
 	}
-	funding := &shard.Record{Seq: code.IssueSeq}
+	funding := &journal.Record{Seq: code.IssueSeq}
 	left := domain.LedgerScanMax
-	err := p.domain.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *shard.Record) bool {
+	err := p.domain.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *journal.Record) bool {
 		cause, _ := rec.Cause()
-		funds := rec.Seq < before && rec.Gift > 0 && (cause == shard.CauseSale || cause == shard.CauseReplacement)
+		funds := rec.Seq < before && rec.Gift > 0 && (cause == journal.CauseSale || cause == journal.CauseReplacement)
 		if funds {
 			funding = rec
 		}
@@ -120,7 +121,7 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 		return p.saleBefore(replaced, funding.Seq)
 	}
 	// The command that funds a sold card writes its action as the next record.
-	var next shard.Record
+	var next journal.Record
 	if ok, err := domain.Record(p.core.ShardOf(code.Slot), funding.Seq+1, &next); !ok {
 		return nil, err
 	}

@@ -5,42 +5,44 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // salesFollower processes card sales, returns and rollbacks.
 func (p *project) salesFollower() *follower.Follower {
-	return follower.New(p.core, p.cursor(ordersCursor, shard.KindSale, shard.KindReturn, shard.KindRollback, shard.KindOrderRollback), follower.Consumer{
-		Wants:  func(rec *shard.Record) bool { return rec.Project == p.ordinal && mayAffectSoldCards(rec) },
+	return follower.New(p.core, p.cursor(ordersCursor, journal.KindSale, journal.KindReturn, journal.KindRollback, journal.KindOrderRollback), follower.Consumer{
+		Wants:  func(rec *journal.Record) bool { return rec.Project == p.ordinal && mayAffectSoldCards(rec) },
 		Sync:   p.customers.AwaitViews,
 		Keys:   p.saleKeys,
 		Handle: p.inLane((*project).settleRecord),
 	})
 }
 
-func mayAffectSoldCards(rec *shard.Record) bool {
+func mayAffectSoldCards(rec *journal.Record) bool {
 	switch rec.Kind {
-	case shard.KindSale:
-		return shard.HasField(rec.Details, shard.TagCards)
-	case shard.KindRollback:
+	case journal.KindSale:
+		return journal.HasField(rec.Details, journal.TagCards)
+	case journal.KindRollback:
 		return isCardRefund(rec) || endsCards(rec)
-	case shard.KindOrderRollback:
+	case journal.KindOrderRollback:
 		return endsCards(rec)
 	default:
 		return true
 	}
 }
 
-func endsCards(rollback *shard.Record) bool {
-	return shard.HasField(rollback.Details, shard.TagCardsBack)
+func endsCards(rollback *journal.Record) bool {
+	return journal.HasField(rollback.Details, journal.TagCardsBack)
 }
 
 // isCardRefund reports whether rec pays money onto a card. That card's order sold no gift cards.
-func isCardRefund(rec *shard.Record) bool { return rec.Kind == shard.KindRollback && rec.Money() > 0 }
+func isCardRefund(rec *journal.Record) bool {
+	return rec.Kind == journal.KindRollback && rec.Money() > 0
+}
 
 // saleKeys returns a refunded card, or else the record's order with its customer and physical cards.
-func (p *project) saleKeys(rec *shard.Record) ([]follower.Key, error) {
+func (p *project) saleKeys(rec *journal.Record) ([]follower.Key, error) {
 	if isCardRefund(rec) {
 		return []follower.Key{follower.CardKey(rec.ID.Slot, rec.Ordinal)}, nil
 	}
@@ -70,7 +72,7 @@ func (p *project) saleKeys(rec *shard.Record) ([]follower.Key, error) {
 	return keys, err
 }
 
-func appendPhysicalCard(keys []follower.Key, sold *shard.SoldCard) []follower.Key {
+func appendPhysicalCard(keys []follower.Key, sold *journal.SoldCard) []follower.Key {
 	for _, blank := range sold.Blank {
 		keys = append(keys, follower.CardKey(blank.Slot, blank.Ordinal))
 	}
@@ -78,7 +80,7 @@ func appendPhysicalCard(keys []follower.Key, sold *shard.SoldCard) []follower.Ke
 	return keys
 }
 
-func (p *project) settleRecord(ctx context.Context, rec *shard.Record) error {
+func (p *project) settleRecord(ctx context.Context, rec *journal.Record) error {
 	if isCardRefund(rec) {
 		return p.reportRefund(ctx, rec)
 	}

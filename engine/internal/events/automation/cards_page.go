@@ -15,8 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/delivery/mails"
 	"github.com/scrip-engine/scrip/internal/encoding/codeimage"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,28 +29,28 @@ type filledTemplate struct {
 }
 
 // codeTemplate selects a template and fills in the shop, code and expiration date.
-func (p *project) codeTemplate(template, languages string, code *shard.CodeView) (*filledTemplate, error) {
+func (p *project) codeTemplate(template, languages string, code *tables.CodeView) (*filledTemplate, error) {
 	text, language, shop, err := p.mail.LocalizedTemplate(p.ordinal, template, languages)
 	if err != nil {
 		return nil, err
 	}
 	w := &filledTemplate{text, language, map[string]string{mails.Shop: shop, "code": string(code.Code)}}
-	if end := p.expiryOf(code); end != shard.AlwaysUntil {
+	if end := p.expiryOf(code); end != tables.AlwaysUntil {
 		w.values["ends"] = p.lastDay(language, code, end)
 	}
 	return w, nil
 }
 
-func (p *project) expiryOf(code *shard.CodeView) int64 {
+func (p *project) expiryOf(code *tables.CodeView) int64 {
 	return domain.CodeExpiry(code, p.core.Catalog.View().Campaign(code.Campaign))
 }
 
-func (p *project) lastDay(language string, code *shard.CodeView, end int64) string {
+func (p *project) lastDay(language string, code *tables.CodeView, end int64) string {
 	return p.core.Languages.Forms(language).DayOf(time.UnixMilli(end - 1).In(p.domain.ZoneOfCode(p.core.Catalog.View(), code)))
 }
 
 // cardTemplate fills the template for a card's email or page.
-func (p *project) cardTemplate(template, languages string, sold *shard.SoldCard, options *wire.CardWish, code *shard.CodeView) (*filledTemplate, error) {
+func (p *project) cardTemplate(template, languages string, sold *journal.SoldCard, options *wire.CardWish, code *tables.CodeView) (*filledTemplate, error) {
 	w, err := p.codeTemplate(template, cmp.Or(options.Language, languages), code)
 	if err != nil {
 		return nil, err
@@ -93,7 +94,7 @@ func (s *Service) CardPage(ctx context.Context, name, languages string) (html st
 	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(s.reports.CardPageName(id, n-1))) == 0 {
 		return "", missing
 	}
-	var first shard.Record
+	var first journal.Record
 	if ok, err := domain.Event(s.core.ShardOf(id.Slot), id, &first); !ok {
 		return "", cmp.Or(domain.WireError(&anonymous, err), error(missing))
 	}

@@ -7,7 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,8 +18,8 @@ import (
 
 // refundsFollower delivers store credit, and refunds to cards that were replaced or deleted, or have expired.
 func (p *project) refundsFollower() *follower.Follower {
-	return follower.New(p.core, p.cursor(refundsCursor, shard.KindRollback, shard.KindReturn), follower.Consumer{
-		Wants: func(rec *shard.Record) bool {
+	return follower.New(p.core, p.cursor(refundsCursor, journal.KindRollback, journal.KindReturn), follower.Consumer{
+		Wants: func(rec *journal.Record) bool {
 			return rec.Project == p.ordinal && (isCardRefund(rec) || paysStoreCredit(rec))
 		},
 		Keys:   p.refundKeys,
@@ -25,7 +27,7 @@ func (p *project) refundsFollower() *follower.Follower {
 	})
 }
 
-func (p *project) completeRefund(ctx context.Context, rec *shard.Record) error {
+func (p *project) completeRefund(ctx context.Context, rec *journal.Record) error {
 	if isCardRefund(rec) {
 		return p.deliverRefund(ctx, rec)
 	}
@@ -36,7 +38,7 @@ func (p *project) completeRefund(ctx context.Context, rec *shard.Record) error {
 }
 
 // refundKeys returns the cards that a refund may pass through.
-func (p *project) refundKeys(rollback *shard.Record) (keys []follower.Key, err error) {
+func (p *project) refundKeys(rollback *journal.Record) (keys []follower.Key, err error) {
 	if !isCardRefund(rollback) {
 		return follower.CustomerKeys(p.core, rollback.Customer), nil
 	}
@@ -76,7 +78,7 @@ func (p *project) consolidateBalance(ctx context.Context, k *card) error {
 
 // forwardBalance moves a replaced card's balance to its latest replacement, skipping deleted cards and
 // stopping at an enabled one.
-func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) error {
+func (p *project) forwardBalance(ctx context.Context, from *tables.CodeView) error {
 	for at := from; at.Found && p.isOutOfUse(at) && !p.domain.IsDeleted(from); {
 		all, err := p.successorsOf(at)
 		if err != nil || len(all) == 0 {
@@ -108,13 +110,13 @@ func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) erro
 }
 
 // isOutOfUse reports whether a card is disabled or deleted, so that its replacement gets its refunds.
-func (p *project) isOutOfUse(card *shard.CodeView) bool {
+func (p *project) isOutOfUse(card *tables.CodeView) bool {
 	return card.Disabled || p.domain.IsDeleted(card)
 }
 
 // wasReloaded reports whether a card was sold or topped up after its replacement, in which case it
 // may have a new owner.
-func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, error) {
+func (p *project) wasReloaded(ctx context.Context, card *tables.CodeView) (bool, error) {
 	for page := (queries.Page{Limit: coupon.ListLimitMax}); ; {
 		ledger, err := p.vouchers.Transactions(ctx, p.call, p.domain.VoucherID(card.Slot, card.Ordinal), page)
 		if err != nil {
@@ -134,7 +136,7 @@ func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, 
 	}
 }
 
-func (p *project) cardAt(slot uint16, ordinal uint32) (*shard.CodeView, error) {
+func (p *project) cardAt(slot uint16, ordinal uint32) (*tables.CodeView, error) {
 	var l shard.Look
 	err := p.core.ShardOf(slot).State.Lookup(&shard.Query{Project: p.ordinal, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l)
 

@@ -8,7 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +19,7 @@ import (
 
 // successor is a card that was made to replace another.
 type successor struct {
-	*shard.CodeView
+	*tables.CodeView
 	createdAt int64
 }
 
@@ -88,7 +89,7 @@ func (s *Service) authorizeReplacement(ctx context.Context, c *core.Call) error 
 
 // lostCard loads a gift card and its successors. The card is read last, so a concurrent transfer
 // shows it as empty.
-func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []successor, error) {
+func (p *project) lostCard(ctx context.Context, ref string) (*tables.CodeView, []successor, error) {
 	_, l, err := p.domain.FindCode(ctx, &p.call, ref)
 	if err != nil {
 		return nil, nil, err
@@ -110,7 +111,7 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 }
 
 // block disables a card and releases its reservations.
-func (p *project) block(ctx context.Context, card *shard.CodeView) error {
+func (p *project) block(ctx context.Context, card *tables.CodeView) error {
 	if !card.Disabled {
 		if _, err := p.vouchers.SetVoucherEnabled(ctx, p.call, p.domain.VoucherID(card.Slot, card.Ordinal), false); err != nil {
 			return err
@@ -120,9 +121,9 @@ func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 }
 
 // makeSuccessor creates the replacement with the given number. pin is nil if it has none.
-func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int, empty *wire.VoucherCreate) (next *successor, pin *string, err error) {
+func (p *project) makeSuccessor(ctx context.Context, lost *tables.CodeView, number int, empty *wire.VoucherCreate) (next *successor, pin *string, err error) {
 	var replacement *wire.Voucher
-	err = p.applyAction(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
+	err = p.applyAction(p.successorName(lost, number), nil, journal.KindCreate, func(c core.Call) (err error) {
 		replacement, err = p.vouchers.CreateVoucher(ctx, c, "", empty)
 		return err
 	})
@@ -136,12 +137,12 @@ func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, numbe
 	return &successor{CodeView: &l.View}, replacement.PIN, nil
 }
 
-func (p *project) successorName(lost *shard.CodeView, number int) string {
+func (p *project) successorName(lost *tables.CodeView, number int) string {
 	return fmt.Sprintf("successor %d of %s", number, p.domain.VoucherID(lost.Slot, lost.Ordinal))
 }
 
 // successorsOf returns a card's replacements, oldest first.
-func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error) {
+func (p *project) successorsOf(lost *tables.CodeView) (all []successor, err error) {
 	for {
 		d, err := p.findAction(p.successorName(lost, len(all)))
 		if d == nil {
@@ -157,7 +158,7 @@ func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error
 
 // heldCard is the code that currently holds a sold card's balance.
 type heldCard struct {
-	*shard.CodeView
+	*tables.CodeView
 	// forfeited is the last balance of its deleted predecessors, which was not spent either.
 	forfeited int64
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,17 +23,17 @@ func (s *Service) ExpectStoreCredit(ctx context.Context, project uint32) error {
 }
 
 // IssueStoreCredit returns the gift card of a return that pays store credit, and creates it if it does not exist.
-func (s *Service) IssueStoreCredit(ctx context.Context, refund *shard.Record) (*shard.CodeView, error) {
+func (s *Service) IssueStoreCredit(ctx context.Context, refund *journal.Record) (*tables.CodeView, error) {
 	return s.project(refund.Project).issueStoreCredit(ctx, refund)
 }
 
-func paysStoreCredit(rec *shard.Record) bool {
+func paysStoreCredit(rec *journal.Record) bool {
 	payout, err := orderstate.PayoutOf(rec)
 
 	return payout.StoreCredit > 0 || err != nil // the handler reports the error
 }
 
-func (p *project) issueStoreCredit(ctx context.Context, refund *shard.Record) (*shard.CodeView, error) {
+func (p *project) issueStoreCredit(ctx context.Context, refund *journal.Record) (*tables.CodeView, error) {
 	name := fmt.Sprintf("store credit %d %d", refund.ID.Slot, refund.ID.Seq)
 
 	switch issued, err := p.findAction(name); {
@@ -49,7 +50,7 @@ func (p *project) issueStoreCredit(ctx context.Context, refund *shard.Record) (*
 
 	var card *wire.Voucher
 
-	err = p.applyAction(name, nil, shard.KindCreate, func(c core.Call) (err error) {
+	err = p.applyAction(name, nil, journal.KindCreate, func(c core.Call) (err error) {
 		card, err = p.vouchers.CreateVoucher(ctx, c, "", request)
 
 		return err
@@ -67,7 +68,7 @@ func (p *project) issueStoreCredit(ctx context.Context, refund *shard.Record) (*
 }
 
 // storeCreditCard returns the card for a refund. The order's customer finds it in their wallet.
-func (p *project) storeCreditCard(refund *shard.Record) (*wire.VoucherCreate, error) {
+func (p *project) storeCreditCard(refund *journal.Record) (*wire.VoucherCreate, error) {
 	payout, err := orderstate.PayoutOf(refund)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -46,11 +47,11 @@ func (s *Service) ExpectRefunds(ctx context.Context, project uint32, redemptions
 }
 
 // cardThatPaid returns the gift card of a redemption, or nil if it has none.
-func (p *project) cardThatPaid(redemption coupon.ID) (*shard.CodeView, error) {
-	var rec shard.Record
+func (p *project) cardThatPaid(redemption coupon.ID) (*tables.CodeView, error) {
+	var rec journal.Record
 
 	found, err := domain.Event(p.core.ShardOf(redemption.Slot), redemption, &rec)
-	if !found || rec.Kind != shard.KindRedeem || rec.Money() == 0 {
+	if !found || rec.Kind != journal.KindRedeem || rec.Money() == 0 {
 		return nil, err
 	}
 
@@ -58,12 +59,12 @@ func (p *project) cardThatPaid(redemption coupon.ID) (*shard.CodeView, error) {
 }
 
 // needsDelivery reports whether a card is deleted, or has expired at a time.
-func (p *project) needsDelivery(card *shard.CodeView, at int64) bool {
+func (p *project) needsDelivery(card *tables.CodeView, at int64) bool {
 	return card.Found && (p.domain.IsDeleted(card) || p.expiryOf(card) <= at)
 }
 
 // DeliverRefund makes the money of a rollback spendable if its card was replaced or deleted, or has expired.
-func (s *Service) DeliverRefund(ctx context.Context, rollback *shard.Record) error {
+func (s *Service) DeliverRefund(ctx context.Context, rollback *journal.Record) error {
 	p := s.project(rollback.Project)
 
 	card, err := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
@@ -75,7 +76,7 @@ func (s *Service) DeliverRefund(ctx context.Context, rollback *shard.Record) err
 }
 
 // deliverRefund moves the money of a rollback to the card that the customer can use. It is idempotent.
-func (p *project) deliverRefund(ctx context.Context, rollback *shard.Record) error {
+func (p *project) deliverRefund(ctx context.Context, rollback *journal.Record) error {
 	amount, err := p.netRefund(rollback)
 	if err != nil {
 		return err
@@ -105,8 +106,8 @@ func (p *project) deliverRefund(ctx context.Context, rollback *shard.Record) err
 
 // wasDeletedAt reports whether a rollback's card was already deleted. A later deletion has been forced, and
 // forfeits the refund with the rest of the balance.
-func (p *project) wasDeletedAt(rollback *shard.Record) bool {
-	if rollback.Flags&shard.RecordGone != 0 {
+func (p *project) wasDeletedAt(rollback *journal.Record) bool {
+	if rollback.Flags&journal.RecordGone != 0 {
 		return true
 	}
 
@@ -119,12 +120,12 @@ func (p *project) wasDeletedAt(rollback *shard.Record) bool {
 	return rollback.CatalogIndex >= campaign.Version || rollback.Stamp > campaign.Deleted
 }
 
-func refundActionName(rollback *shard.Record) string {
+func refundActionName(rollback *journal.Record) string {
 	return fmt.Sprintf("replacement credit %d %d", rollback.ID.Slot, rollback.ID.Seq)
 }
 
 // ReplacementOf returns the card that was credited for a refund to a deleted card, or nil.
-func (s *Service) ReplacementOf(rollback *shard.Record) (*shard.CodeView, error) {
+func (s *Service) ReplacementOf(rollback *journal.Record) (*tables.CodeView, error) {
 	p := s.project(rollback.Project)
 
 	credit, err := p.findAction(refundActionName(rollback))
@@ -136,7 +137,7 @@ func (s *Service) ReplacementOf(rollback *shard.Record) (*shard.CodeView, error)
 }
 
 // creditReplacement adds a refund to the replacement of a deleted card, and returns that card.
-func (p *project) creditReplacement(ctx context.Context, deleted *shard.CodeView, rollback *shard.Record, amount int64) (*shard.CodeView, error) {
+func (p *project) creditReplacement(ctx context.Context, deleted *tables.CodeView, rollback *journal.Record, amount int64) (*tables.CodeView, error) {
 	if credited, err := p.ReplacementOf(rollback); credited != nil || err != nil {
 		return credited, err
 	}
@@ -154,7 +155,7 @@ func (p *project) creditReplacement(ctx context.Context, deleted *shard.CodeView
 
 	reason := "refund " + p.core.Secret.FormatID(coupon.PrefixRollback, rollback.ID) + " to a deleted card"
 
-	err = p.applyAction(refundActionName(rollback), nil, shard.KindBalance, func(c core.Call) error {
+	err = p.applyAction(refundActionName(rollback), nil, journal.KindBalance, func(c core.Call) error {
 		_, err := p.vouchers.ChangeBalance(ctx, c, p.domain.VoucherID(card.Slot, card.Ordinal),
 			&wire.BalanceChange{Amount: wire.Some(amount), Reason: reason})
 
@@ -168,7 +169,7 @@ func (p *project) creditReplacement(ctx context.Context, deleted *shard.CodeView
 }
 
 // ensureLiveReplacement gives a replaced card with a balance a new replacement, if its latest was deleted.
-func (p *project) ensureLiveReplacement(ctx context.Context, card *shard.CodeView, customer coupon.ID) error {
+func (p *project) ensureLiveReplacement(ctx context.Context, card *tables.CodeView, customer coupon.ID) error {
 	if card.Balance == 0 || p.domain.IsDeleted(card) {
 		return nil
 	}
@@ -184,7 +185,7 @@ func (p *project) ensureLiveReplacement(ctx context.Context, card *shard.CodeVie
 }
 
 // SuccessorOf returns the latest replacement of a disabled card, or nil if it has none.
-func (s *Service) SuccessorOf(card *shard.CodeView) (*shard.CodeView, error) {
+func (s *Service) SuccessorOf(card *tables.CodeView) (*tables.CodeView, error) {
 	latest, err := s.project(card.Project).latestReplacement(card)
 	if err != nil || latest == card {
 		return nil, err
@@ -194,7 +195,7 @@ func (s *Service) SuccessorOf(card *shard.CodeView) (*shard.CodeView, error) {
 }
 
 // latestReplacement follows a card's replacements up to one that is in use or has none.
-func (p *project) latestReplacement(card *shard.CodeView) (*shard.CodeView, error) {
+func (p *project) latestReplacement(card *tables.CodeView) (*tables.CodeView, error) {
 	for p.isOutOfUse(card) {
 		all, err := p.successorsOf(card)
 		if err != nil {
@@ -213,7 +214,7 @@ func (p *project) latestReplacement(card *shard.CodeView) (*shard.CodeView, erro
 
 // replaceDeleted creates an empty card with the terms of a deleted one, which has no replacement. If it has
 // no owner, it goes to the refund's customer, who then finds it in their wallet.
-func (p *project) replaceDeleted(ctx context.Context, deleted *shard.CodeView, customer coupon.ID) (*shard.CodeView, error) {
+func (p *project) replaceDeleted(ctx context.Context, deleted *tables.CodeView, customer coupon.ID) (*tables.CodeView, error) {
 	empty, err := p.vouchers.ReplacementCardRequest(deleted)
 	if err != nil {
 		return nil, err
@@ -221,7 +222,7 @@ func (p *project) replaceDeleted(ctx context.Context, deleted *shard.CodeView, c
 
 	empty.DrawPIN = false // nobody would receive it
 
-	hasCustomer := customer != coupon.ID{} && p.domain.FindCustomer(p.settings(), p.domain.CustomerID(customer), new(shard.CustomerView))
+	hasCustomer := customer != coupon.ID{} && p.domain.FindCustomer(p.settings(), p.domain.CustomerID(customer), new(tables.CustomerView))
 	if empty.HolderID == "" && hasCustomer {
 		empty.HolderID = p.domain.CustomerID(customer)
 	}
@@ -235,7 +236,7 @@ func (p *project) replaceDeleted(ctx context.Context, deleted *shard.CodeView, c
 }
 
 // extendExpired extends the card that holds a refund, if it had expired when the refund was made.
-func (p *project) extendExpired(ctx context.Context, refunded *shard.CodeView, rollback *shard.Record) error {
+func (p *project) extendExpired(ctx context.Context, refunded *tables.CodeView, rollback *journal.Record) error {
 	card, err := p.latestReplacement(refunded)
 	if err != nil || p.domain.IsDeleted(card) || p.expiryOf(card) > rollback.Stamp {
 		return err

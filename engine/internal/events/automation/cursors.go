@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Each task reads the journal with its own per-project cursor, stored in the catalog. A cursor is
@@ -49,11 +49,11 @@ func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) 
 }
 
 // cursor returns one of the project's cursors, over records of the given kinds.
-func (p *project) cursor(purpose string, kinds ...shard.Kind) *follower.JournalCursor {
+func (p *project) cursor(purpose string, kinds ...journal.Kind) *follower.JournalCursor {
 	return &follower.JournalCursor{Core: p.core, Kinds: kinds, Project: p.ordinal, Document: catalog.DocumentDueState, Key: purpose}
 }
 
 // inLane adapts a handler to concurrent calls, which must not share a project's call and caches.
-func (s *Service) inLane(handle func(*project, context.Context, *shard.Record) error) func(context.Context, *shard.Record) error {
-	return func(ctx context.Context, rec *shard.Record) error { return handle(s.project(rec.Project), ctx, rec) }
+func (s *Service) inLane(handle func(*project, context.Context, *journal.Record) error) func(context.Context, *journal.Record) error {
+	return func(ctx context.Context, rec *journal.Record) error { return handle(s.project(rec.Project), ctx, rec) }
 }

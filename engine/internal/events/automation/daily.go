@@ -13,8 +13,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -71,7 +73,7 @@ func (p *project) scanCustomers(ctx context.Context, a *automations) error {
 		return err
 	}
 	for _, ref := range page.Refs {
-		var creation shard.Record
+		var creation journal.Record
 		if ok, err := domain.Record(p.core.Shards[ref.Shard], ref.Seq, &creation); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
@@ -128,7 +130,7 @@ func (d *dailyScan) birthday(ctx context.Context, cust *customer) error {
 	this := time.UnixMilli(d.At).In(d.zone).Year()
 	for _, year := range [...]int{this - 1, this} {
 		if d.isDue(wire.AutomationBirthday, time.Date(year, born.Month(), born.Day(), int(d.a.Hour), 0, 0, 0, d.zone).UnixMilli()) {
-			return d.notify(ctx, d.a, wire.AutomationBirthday, cust, strconv.Itoa(year), shard.Deed{})
+			return d.notify(ctx, d.a, wire.AutomationBirthday, cust, strconv.Itoa(year), journal.Deed{})
 		}
 	}
 	return nil
@@ -147,7 +149,7 @@ func (d *dailyScan) absence(ctx context.Context, cust *customer) error {
 	if here, err := d.hasLiveOrder(cust); !here {
 		return err
 	}
-	return d.notify(ctx, d.a, wire.AutomationAbsence, cust, strconv.FormatInt(sums.LastOrderDate, 10), shard.Deed{})
+	return d.notify(ctx, d.a, wire.AutomationAbsence, cust, strconv.FormatInt(sums.LastOrderDate, 10), journal.Deed{})
 }
 
 // hasLiveOrder reports whether the customer has a non-historical order. Imported orders trigger
@@ -160,7 +162,7 @@ func (d *dailyScan) hasLiveOrder(cust *customer) (bool, error) {
 				return false, err
 			}
 			for _, ref := range page.Refs {
-				var rec shard.Record
+				var rec journal.Record
 				if ok, err := domain.Record(d.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 					return false, errors.Join(node.ErrHistory, err)
 				}
@@ -204,14 +206,14 @@ func (d *dailyScan) expirations(ctx context.Context, cust *customer) error {
 }
 
 // canBeUsed reports whether the holder can still use a code. Referral codes are for others.
-func (d *dailyScan) canBeUsed(code *shard.CodeView) bool {
+func (d *dailyScan) canBeUsed(code *tables.CodeView) bool {
 	m := d.core.Catalog.View().Campaign(code.Campaign)
 	return code.Found && !d.domain.IsDeleted(code) && !code.Disabled && !code.Referral && (m == nil || m.Active) &&
-		(code.Limit == shard.Unlimited || code.Used < code.Limit) && (!code.IsGift || code.Balance > 0)
+		(code.Limit == tables.Unlimited || code.Used < code.Limit) && (!code.IsGift || code.Balance > 0)
 }
 
 // remind sends one reminder per upcoming expiry of a code or its points.
-func (d *dailyScan) remind(ctx context.Context, cust *customer, code *shard.CodeView) error {
+func (d *dailyScan) remind(ctx context.Context, cust *customer, code *tables.CodeView) error {
 	last := d.expiryOf(code)
 	kind, ends := wire.AutomationCodeEnds, map[int64]int64{last: 0}
 	switch {
@@ -226,10 +228,10 @@ func (d *dailyScan) remind(ctx context.Context, cust *customer, code *shard.Code
 		kind, ends[last] = wire.AutomationBalanceEnds, code.Balance
 	}
 	for _, end := range slices.Sorted(maps.Keys(ends)) {
-		if end == shard.AlwaysUntil || end <= d.now() || code.IsGift && ends[end] <= 0 || !d.isDue(kind, d.hourOf(end-1, -d.a.Kinds[kind].Days)) {
+		if end == tables.AlwaysUntil || end <= d.now() || code.IsGift && ends[end] <= 0 || !d.isDue(kind, d.hourOf(end-1, -d.a.Kinds[kind].Days)) {
 			continue
 		}
-		action := shard.Deed{Campaign: code.Campaign, Code: []shard.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}, Amount: ends[end], At: end}
+		action := journal.Deed{Campaign: code.Campaign, Code: []journal.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}, Amount: ends[end], At: end}
 		if err := d.notify(ctx, d.a, kind, cust, fmt.Sprint(code.Slot, code.Ordinal, end), action); err != nil {
 			return err
 		}

@@ -14,7 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +31,7 @@ type customer struct {
 
 // customerOf returns nil for an erased customer.
 func (p *project) customerOf(id coupon.ID) (*customer, error) {
-	var v shard.CustomerView
+	var v tables.CustomerView
 	state := p.core.ShardOf(id.Slot).State
 	if !state.Customer(p.ordinal, id, &v) {
 		return nil, nil
@@ -53,7 +54,7 @@ func (c *customer) accepts(a *automations, kind, channel string) bool {
 
 // notify sends a message once per occasion, with a code if the automation has a campaign. The caller
 // fills in the action's kind-specific fields.
-func (p *project) notify(ctx context.Context, a *automations, kind string, cust *customer, occasion string, action shard.Deed) error {
+func (p *project) notify(ctx context.Context, a *automations, kind string, cust *customer, occasion string, action journal.Deed) error {
 	on := a.Kinds[kind]
 	if !cust.accepts(a, kind, on.Channel) {
 		return nil
@@ -78,11 +79,11 @@ func (p *project) notify(ctx context.Context, a *automations, kind string, cust 
 
 // publishCode publishes a code atomically with the message. If none is available, no message is sent and
 // the error appears in the settings.
-func (p *project) publishCode(ctx context.Context, kind, campaign, name string, action *shard.Deed) error {
+func (p *project) publishCode(ctx context.Context, kind, campaign, name string, action *journal.Deed) error {
 	if m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, campaign); ok {
 		action.Campaign = m.Ordinal
 	}
-	err := p.applyAction(name, action, shard.KindPublish, func(c core.Call) error {
+	err := p.applyAction(name, action, journal.KindPublish, func(c core.Call) error {
 		_, err := p.publications.Publish(ctx, c, &wire.PublicationCreate{Customer: &wire.Customer{ID: p.domain.CustomerID(action.Customer)},
 			Campaign: &wire.PublishedCampaign{ID: campaign}, Channel: wire.EventOfAutomation + kind})
 		return err

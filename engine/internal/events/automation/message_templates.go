@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -58,7 +58,7 @@ func (c *customer) languages(a *automations) string {
 }
 
 // formatValue formats a code's value, or returns "" if it is not a simple amount or percentage.
-func (p *project) formatValue(language string, code *shard.CodeView) string {
+func (p *project) formatValue(language string, code *tables.CodeView) string {
 	if code.IsGift {
 		if code.InPoints() {
 			return ""

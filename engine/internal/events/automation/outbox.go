@@ -6,8 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,16 +27,16 @@ type outbox struct {
 }
 
 func (p *project) outboxWorker() follower.Worker {
-	box := &outbox{JournalCursor: p.cursor(mailsCursor, shard.KindMessage), project: p}
+	box := &outbox{JournalCursor: p.cursor(mailsCursor, journal.KindMessage), project: p}
 
 	f := follower.New(p.core, box, follower.Consumer{
-		Wants: func(rec *shard.Record) bool {
+		Wants: func(rec *journal.Record) bool {
 			action, ok := rec.Deed()
 
 			return rec.Project == p.ordinal && ok && action.Channel == wire.ChannelMail
 		},
 		// With one lane, the checkpoint covers exactly the collected emails.
-		Keys: func(*shard.Record) ([]follower.Key, error) {
+		Keys: func(*journal.Record) ([]follower.Key, error) {
 			return []follower.Key{follower.ProjectKey(p.ordinal)}, nil
 		},
 		Handle:    box.collect,
@@ -47,7 +47,7 @@ func (p *project) outboxWorker() follower.Worker {
 }
 
 // collect adds all of an action's emails, or none.
-func (o *outbox) collect(_ context.Context, rec *shard.Record) error {
+func (o *outbox) collect(_ context.Context, rec *journal.Record) error {
 	p := o.project
 
 	if len(o.letters) == 0 {

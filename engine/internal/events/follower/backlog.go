@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // backlog holds the records that the cursor has returned and the window has yet to admit. That is at most
@@ -102,7 +102,7 @@ func (f *Follower) admit(ctx context.Context, limit int) error {
 	return nil
 }
 
-func (f *Follower) schedule(ctx context.Context, ref views.Ref, rec *shard.Record) error {
+func (f *Follower) schedule(ctx context.Context, ref views.Ref, rec *journal.Record) error {
 	f.isCaughtUp.Store(false)
 
 	dueSince := max(rec.Stamp, f.consumer.NotBefore(rec))

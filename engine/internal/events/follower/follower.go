@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 const (
@@ -54,17 +54,17 @@ type Cursor interface {
 // may retain its record.
 type Consumer struct {
 	// Wants filters records by their stored fields.
-	Wants func(rec *shard.Record) bool
+	Wants func(rec *journal.Record) bool
 	// NotBefore, if set, returns the end of a record's configured delay in Unix milliseconds, or 0.
 	// Until then, the rest of its journal waits as well.
-	NotBefore func(rec *shard.Record) int64
+	NotBefore func(rec *journal.Record) int64
 	// Sync, if set, makes earlier writes readable. It runs before the keys of new records are computed,
 	// and before a record that follows another with the same key.
 	Sync func(ctx context.Context) error
 	// Keys returns what a record's handler may read and change.
-	Keys func(rec *shard.Record) ([]Key, error)
+	Keys func(rec *journal.Record) ([]Key, error)
 	// Handle applies a record's effects. After an error, the record is retried with backoff.
-	Handle func(ctx context.Context, rec *shard.Record) error
+	Handle func(ctx context.Context, rec *journal.Record) error
 
 	// Lanes, if set, bounds the records in flight.
 	Lanes int
@@ -98,7 +98,7 @@ func New(co *core.Core, cursor Cursor, consumer Consumer) *Follower {
 	consumer.Lanes = cmp.Or(consumer.Lanes, defaultLanes)
 
 	if consumer.NotBefore == nil {
-		consumer.NotBefore = func(*shard.Record) int64 { return 0 }
+		consumer.NotBefore = func(*journal.Record) int64 { return 0 }
 	}
 	if consumer.Sync == nil {
 		consumer.Sync = func(context.Context) error { return nil }

@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 func TestRecordsWaitOnlyForThoseThatShareAKey(t *testing.T) {
@@ -132,7 +132,7 @@ func TestLagExcludesTheConfiguredDelay(t *testing.T) {
 
 	var result error
 	consumer := s.consumer(func(string) error { return result })
-	consumer.NotBefore = func(rec *shard.Record) int64 { return rec.Stamp + time.Hour.Milliseconds() }
+	consumer.NotBefore = func(rec *journal.Record) int64 { return rec.Stamp + time.Hour.Milliseconds() }
 	f := New(s.Core, s.cursor(), consumer)
 
 	for i, step := range []struct {

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func TestMain(m *testing.M) {
@@ -48,14 +48,14 @@ func (s *shop) put(orders ...string) {
 }
 
 func (s *shop) cursor() *JournalCursor {
-	return &JournalCursor{Core: s.Core, Kinds: []shard.Kind{shard.KindSale}, Project: s.Call.Caller.Project, Document: catalog.DocumentDueState, Key: "test"}
+	return &JournalCursor{Core: s.Core, Kinds: []journal.Kind{journal.KindSale}, Project: s.Call.Caller.Project, Document: catalog.DocumentDueState, Key: "test"}
 }
 
 // consumer records the orders for which handle succeeds.
 func (s *shop) consumer(handle func(order string) error) Consumer {
 	return Consumer{
-		Wants: func(rec *shard.Record) bool { return string(rec.OrderName()) != "ignored" },
-		Keys: func(rec *shard.Record) (keys []Key, _ error) {
+		Wants: func(rec *journal.Record) bool { return string(rec.OrderName()) != "ignored" },
+		Keys: func(rec *journal.Record) (keys []Key, _ error) {
 			lanes, _, _ := strings.Cut(string(rec.OrderName()), "-")
 			for _, lane := range lanes {
 				keys = append(keys, Key{order: string(lane)})
@@ -63,7 +63,7 @@ func (s *shop) consumer(handle func(order string) error) Consumer {
 
 			return keys, nil
 		},
-		Handle: func(_ context.Context, rec *shard.Record) error {
+		Handle: func(_ context.Context, rec *journal.Record) error {
 			if err := handle(string(rec.OrderName())); err != nil {
 				return err
 			}

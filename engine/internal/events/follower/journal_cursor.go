@@ -9,8 +9,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // checkpointRecords and checkpointInterval bound replay by the next leader.
@@ -42,7 +42,7 @@ func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) 
 // checkpoint document exists, and a write to that document overrides its position.
 type JournalCursor struct {
 	Core  *core.Core
-	Kinds []shard.Kind
+	Kinds []journal.Kind
 
 	// Project, Document and Key locate the checkpoint.
 	Project  uint32

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Key identifies an order, a customer, a card, or state that a whole project shares.
@@ -13,20 +13,20 @@ type Key struct {
 	project  uint32
 	order    string
 	customer coupon.ID
-	card     shard.CodePlace
+	card     journal.CodePlace
 }
 
 // ProjectKey returns the key of a project's shared state. It does not cover the project's other keys.
 func ProjectKey(project uint32) Key { return Key{project: project} }
 
 // OrderKey returns the key of the order of a record that OrderHead returned.
-func OrderKey(head *shard.Record) Key {
+func OrderKey(head *journal.Record) Key {
 	return Key{project: head.Project, order: string(head.OrderName())}
 }
 
 // CardKey returns the key of a card or another code.
 func CardKey(slot uint16, ordinal uint32) Key {
-	return Key{card: shard.CodePlace{Slot: slot, Ordinal: ordinal}}
+	return Key{card: journal.CodePlace{Slot: slot, Ordinal: ordinal}}
 }
 
 // CustomerKeys returns a key for each merged ID of a customer, and none for a guest. The canonical ID

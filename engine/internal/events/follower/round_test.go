@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/dev/await"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -133,7 +133,7 @@ func TestRecordWithoutKeysHoldsAllLaterOnes(t *testing.T) {
 	keysOf := consumer.Keys
 
 	consumer.Lanes = 1
-	consumer.Keys = func(rec *shard.Record) ([]Key, error) {
+	consumer.Keys = func(rec *journal.Record) ([]Key, error) {
 		keys, err := keysOf(rec)
 
 		return keys, errors.Join(err, failOn("b-2", &failure)(string(rec.OrderName())))
@@ -188,7 +188,7 @@ func TestRewindAppliesANewDelay(t *testing.T) {
 	failure := ErrLater
 
 	consumer := s.consumer(failOn("a", &failure))
-	consumer.NotBefore = func(rec *shard.Record) int64 { return rec.Stamp + delay.Milliseconds() }
+	consumer.NotBefore = func(rec *journal.Record) int64 { return rec.Stamp + delay.Milliseconds() }
 	f := New(s.Core, s.cursor(), consumer)
 	s.wantRound(f, nil)
 
@@ -206,7 +206,7 @@ func TestCheckpointStaysBelowADelayedRecord(t *testing.T) {
 	s := newShop(t, "a")
 
 	cursor, consumer := s.cursor(), s.consumer(succeed)
-	consumer.NotBefore = func(rec *shard.Record) int64 { return rec.Stamp + 1 }
+	consumer.NotBefore = func(rec *journal.Record) int64 { return rec.Stamp + 1 }
 
 	s.wantRound(New(s.Core, cursor, consumer), nil)
 	s.OK(cursor.Save(t.Context()))
@@ -226,7 +226,7 @@ func TestMergeOrdersTheWaitingRecords(t *testing.T) {
 	consumer := s.consumer(func(order string) error {
 		return errors.Join(failOn("ann-1", &annFails)(order), failOn("bob-2", &bobFails)(order))
 	})
-	consumer.Keys = func(rec *shard.Record) ([]Key, error) { return CustomerKeys(s.Core, rec.Customer), nil }
+	consumer.Keys = func(rec *journal.Record) ([]Key, error) { return CustomerKeys(s.Core, rec.Customer), nil }
 	f := New(s.Core, s.cursor(), consumer)
 
 	s.wantRound(f, errInjected)

@@ -6,13 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Stored reads a record that must exist, without decrypting it. Do not use its lines or metadata.
-func Stored(co *core.Core, ref views.Ref) (*shard.Record, error) {
-	rec := new(shard.Record)
+func Stored(co *core.Core, ref views.Ref) (*journal.Record, error) {
+	rec := new(journal.Record)
 	if found, err := domain.StoredRecord(co.Shards[ref.Shard], ref.Seq, rec); !found {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
@@ -21,7 +21,7 @@ func Stored(co *core.Core, ref views.Ref) (*shard.Record, error) {
 }
 
 // Scan is Stored for a record that is needed only until the scanner's next read.
-func Scan(scanner *domain.RecordScanner, co *core.Core, ref views.Ref) (*shard.Record, error) {
+func Scan(scanner *domain.RecordScanner, co *core.Core, ref views.Ref) (*journal.Record, error) {
 	rec, found, err := scanner.Read(co.Shards[ref.Shard], ref.Seq)
 	if !found {
 		return nil, errors.Join(node.ErrHistory, err)
@@ -32,9 +32,9 @@ func Scan(scanner *domain.RecordScanner, co *core.Core, ref views.Ref) (*shard.R
 
 // OrderHead returns the record that names rec's order: rec itself, or the stored request that it is part
 // of or reverses.
-func OrderHead(co *core.Core, rec *shard.Record) (*shard.Record, error) {
-	for IsReversal(rec) || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
-		g, parent := co.ShardOf(rec.Ref.Slot), new(shard.Record)
+func OrderHead(co *core.Core, rec *journal.Record) (*journal.Record, error) {
+	for IsReversal(rec) || rec.Kind == journal.KindRedeem && rec.Flags&journal.RecordChild != 0 {
+		g, parent := co.ShardOf(rec.Ref.Slot), new(journal.Record)
 
 		if !g.State.Event(rec.Ref, parent) {
 			if found, err := domain.ArchivedEvent(g, rec.Ref, parent); !found {
@@ -49,11 +49,11 @@ func OrderHead(co *core.Core, rec *shard.Record) (*shard.Record, error) {
 }
 
 // HasOrder reports whether a result of OrderHead is an order write, or a request with an order.
-func HasOrder(head *shard.Record) bool {
-	return head.Kind == shard.KindSale || shard.HasField(head.Details, shard.TagOrderStatus)
+func HasOrder(head *journal.Record) bool {
+	return head.Kind == journal.KindSale || journal.HasField(head.Details, journal.TagOrderStatus)
 }
 
 // IsReversal reports whether rec is a rollback or a return.
-func IsReversal(rec *shard.Record) bool {
-	return rec.Kind == shard.KindRollback || rec.Kind == shard.KindOrderRollback || rec.Kind == shard.KindReturn
+func IsReversal(rec *journal.Record) bool {
+	return rec.Kind == journal.KindRollback || rec.Kind == journal.KindOrderRollback || rec.Kind == journal.KindReturn
 }

@@ -3,7 +3,7 @@ package ledger
 import (
 	"cmp"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Moment orders records across journals.
@@ -12,7 +12,7 @@ type Moment struct {
 	seq   uint64
 }
 
-func MomentOf(rec *shard.Record) Moment { return Moment{rec.Stamp, rec.Seq} }
+func MomentOf(rec *journal.Record) Moment { return Moment{rec.Stamp, rec.Seq} }
 
 // Previous returns the last moment before the record.
 func (m Moment) Previous() Moment { return Moment{m.stamp, m.seq - 1} }
@@ -25,7 +25,7 @@ func (m Moment) Compare(o Moment) int {
 }
 
 // IsBefore reports whether rec was written after m. The zero Moment means the present.
-func (m Moment) IsBefore(rec *shard.Record) bool {
+func (m Moment) IsBefore(rec *journal.Record) bool {
 	return m != (Moment{}) && m.Compare(MomentOf(rec)) < 0
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,7 +53,7 @@ func format(items []wire.OrderItem) string {
 func (o *testOrder) tick() Moment {
 	o.seq++
 
-	return MomentOf(&shard.Record{Seq: o.seq})
+	return MomentOf(&journal.Record{Seq: o.seq})
 }
 
 func (o *testOrder) write(lines string) *Write {

@@ -9,7 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -237,7 +238,7 @@ func (ch *change) commit(ctx context.Context, priced *redemption.Repricing, reco
 		ch.orderState.DeliverRefunds(ctx, ch.Group, reply.Seq)
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(ch.Group, reply.Seq, &rec); !ok {
 		return true, domain.HistoryError(ch.call, err)
 	}
@@ -267,7 +268,7 @@ func (ch *change) changeableUntil() (until int64, err error) {
 		return 0, core.Declined(ch.call, coupon.AlreadyRolledBack, "")
 	}
 
-	until = shard.AlwaysUntil
+	until = tables.AlwaysUntil
 
 	for _, id := range ch.originals() {
 		end, err := ch.orderState.RollbackUntil(ch.call, ch.Group, id)
@@ -286,7 +287,7 @@ func (ch *change) changeableUntil() (until int64, err error) {
 }
 
 // render renders a change from its records.
-func (ch *change) render(ctx context.Context, rec *shard.Record, replayed bool, out *wire.RedeemResponse) (err error) {
+func (ch *change) render(ctx context.Context, rec *journal.Record, replayed bool, out *wire.RedeemResponse) (err error) {
 	due, ok := orderstate.DuesOf(rec)
 	if !ok {
 		return domain.HistoryError(ch.call, nil)

@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -293,12 +293,12 @@ func (ch *change) importedOrder() (recorded *render.StoredOrder, shortfall int64
 	if recorded == nil || sale == nil || recorded.Order.Amount >= sale.Order {
 		return nil, 0, nil
 	}
-	var first shard.Record
+	var first journal.Record
 	if ok, err := domain.Event(ch.core.ShardOf(ch.Order.ID.Slot), ch.Order.ID, &first); !ok {
 		return nil, 0, domain.HistoryError(ch.call, err)
 	}
 	switch {
-	case first.Kind == shard.KindSale && first.Order != sale.Order: // the shop has since set another amount
+	case first.Kind == journal.KindSale && first.Order != sale.Order: // the shop has since set another amount
 		return nil, 0, nil
 	case recorded.Order.Amount == 0:
 		return nil, 0, core.Declined(ch.call, coupon.OrderRules, "The imported order has no paid amount. Set its amount with PUT /v1/orders/{id}, then change it")

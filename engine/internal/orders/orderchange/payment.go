@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -69,16 +69,16 @@ func (ch *change) beforeAndAfter(priced *pricing.Result) (settlement.Order, sett
 
 // details returns the reason, the payment and the amounts due, as fields of the change's record.
 func (ch *change) details(priced *redemption.Repricing, due orderstate.AmountsDue) []byte {
-	details := shard.AppendDetail(nil, shard.TagReason, []byte(ch.Request.Reason))
+	details := journal.AppendDetail(nil, journal.TagReason, []byte(ch.Request.Reason))
 
 	if ch.cash.Reserved > 0 {
-		details = shard.AppendDetail(details, shard.TagUncaptured, binary.AppendUvarint(nil, uint64(due.Uncaptured)))
+		details = journal.AppendDetail(details, journal.TagUncaptured, binary.AppendUvarint(nil, uint64(due.Uncaptured)))
 	}
 
 	details = orderstate.PaymentAfterChange(priced.Result().Cart.Stack.Result(), due.Uncaptured).Append(details)
 
 	if refund, isStated := due.Refund.Get(); isStated {
-		details = shard.AppendRefund(details, ch.Order.Name, refund)
+		details = journal.AppendRefund(details, ch.Order.Name, refund)
 	}
 
 	return orderstate.AppendUnlistedGifts(due.Append(details), ch.unlisted)

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -185,7 +186,7 @@ func (rep *replaced) rollbacks() (*shard.Replace, error) {
 
 	for i := range rep.Offers {
 		rollback := shard.Rollback{Redemption: rep.Offers[i].Record.ID, Project: rep.Project.Ordinal, Amount: shard.RollbackAll,
-			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
+			Details: journal.AppendDetail(nil, journal.TagReason, []byte("order changed"))}
 		if err := orderstate.AttachArchived(rep.Group, &rollback); err != nil {
 			return nil, domain.HistoryError(rep.call, err)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // adoptPromotions decides which redemptions are the order's automatic promotions. So is every tier of an
@@ -74,7 +74,7 @@ func (rep *replaced) loadAlternatives() {
 		}
 
 		one := pricing.HeldOffer{Terms: offer, Discount: offer.Discount, Since: offer.At, Units: pricing.Uncounted, Automatic: true, IsAlternative: true}
-		one.Record = shard.Record{ID: coupon.ID{Slot: offer.Code.Slot}, Ordinal: offer.Code.Ordinal, Campaign: offer.Campaign}
+		one.Record = journal.Record{ID: coupon.ID{Slot: offer.Code.Slot}, Ordinal: offer.Code.Ordinal, Campaign: offer.Campaign}
 		one.Record.Details = render.AppendTierName(nil, offer.Name)
 
 		if sibling != nil {
@@ -94,7 +94,7 @@ func (rep *replaced) loadAlternatives() {
 			offer.Peak = rep.peakOf(offer.Covers)
 
 			if offer.Discount.IsSale() {
-				offer.CampaignPeak = rep.peakOf(func(rec *shard.Record) bool { return rec.Campaign == offer.Record.Campaign }).Total
+				offer.CampaignPeak = rep.peakOf(func(rec *journal.Record) bool { return rec.Campaign == offer.Record.Campaign }).Total
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func (rep *replaced) admitsAlternative(offer *saleterms.Offer, sibling *pricing.
 
 	// A campaign that was rolled back or removed does not return with another tier.
 	wasRemoved := slices.ContainsFunc(rep.Requests, func(request *orderstate.OrderRequest) bool {
-		isOfCampaign := func(rec shard.Record) bool { return rec.Campaign == offer.Campaign }
+		isOfCampaign := func(rec journal.Record) bool { return rec.Campaign == offer.Campaign }
 
 		return slices.ContainsFunc(request.Children, isOfCampaign) && request.Continues(rep.Requests)
 	})
@@ -121,7 +121,7 @@ func (rep *replaced) admitsAlternative(offer *saleterms.Offer, sibling *pricing.
 }
 
 // peakOf returns the peak of the redemptions that covers accepts.
-func (rep *replaced) peakOf(covers func(*shard.Record) bool) pricing.Peak {
+func (rep *replaced) peakOf(covers func(*journal.Record) bool) pricing.Peak {
 	var highest, current pricing.Peak
 
 	for _, request := range rep.Requests {

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,8 +38,8 @@ func (ch *change) identifyBy(fingerprint uint64) error {
 }
 
 // findReceipt returns the key's receipt or, without a key, the latest change if it was the same request.
-func (ch *change) findReceipt() (*shard.Record, error) {
-	rec := new(shard.Record)
+func (ch *change) findReceipt() (*journal.Record, error) {
+	rec := new(journal.Record)
 	if ch.call.Key != "" {
 		if found, err := ch.Group.Receipt(ch.key.Receipt(), rec); !found {
 			return nil, domain.WireError(ch.call, err)
@@ -48,7 +48,7 @@ func (ch *change) findReceipt() (*shard.Record, error) {
 		return rec, domain.SameRequest(ch.call, rec, ch.id.Fingerprint)
 	}
 	on := &ch.Order.Redemptions[len(ch.Order.Redemptions)-1]
-	if ch.Request.Dry || !shard.HasField(on.Rec.Details, shard.TagDue) || on.Rec.Fingerprint != ch.id.Fingerprint {
+	if ch.Request.Dry || !journal.HasField(on.Rec.Details, journal.TagDue) || on.Rec.Fingerprint != ch.id.Fingerprint {
 		return nil, nil
 	}
 	since, err := ch.changedSince(on)
@@ -61,12 +61,12 @@ func (ch *change) findReceipt() (*shard.Record, error) {
 // changedSince reports whether the order was modified after a change. An identical request is then
 // not a retry.
 func (ch *change) changedSince(on *orderstate.RedeemedOn) (bool, error) {
-	var back shard.Record
-	if returned, err := domain.NewestReversal(on.Group, shard.KindReturn, &on.Rec, &back); returned || err != nil {
+	var back journal.Record
+	if returned, err := domain.NewestReversal(on.Group, journal.KindReturn, &on.Rec, &back); returned || err != nil {
 		return returned, err
 	}
 	for _, id := range on.Rec.Members() {
-		var red shard.Record
+		var red journal.Record
 		if ok, err := domain.Event(on.Group, id, &red); !ok {
 			return false, errors.Join(node.ErrHistory, err)
 		}
@@ -88,7 +88,7 @@ func (ch *change) isStale(ctx context.Context) (bool, error) {
 	}
 	for _, s := range ch.Requests {
 		for _, member := range s.Members() {
-			var back shard.Record
+			var back journal.Record
 			if found, err := domain.NewestRollback(ch.Group, &member, &back); err != nil {
 				return false, domain.HistoryError(ch.call, err)
 			} else if found && back.Seq > ch.journalPos {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -32,7 +33,7 @@ func (ch *change) composeWrite() error {
 		return err
 	}
 
-	sale.Details = ch.Order.WithImportMark(shard.AppendChanged(sale.Details))
+	sale.Details = ch.Order.WithImportMark(journal.AppendChanged(sale.Details))
 	ch.write = &orderWrite{request: request, sale: sale, slot: ch.orderState.SlotOfOrder(ch.Project, request, ch.Order)}
 
 	return domain.WireError(ch.call, ch.readSpent())
@@ -47,20 +48,20 @@ func (ch *change) readSpent() error {
 
 	write := ch.write
 
-	after, err := (&shard.Record{Kind: shard.KindSale, Details: write.sale.Details}).Cards()
+	after, err := (&journal.Record{Kind: journal.KindSale, Details: write.sale.Details}).Cards()
 	if err != nil {
 		return err
 	}
 
-	write.endsCards = slices.ContainsFunc(after, func(card shard.SoldCard) bool { return card.Ended })
-	write.removedCards = slices.DeleteFunc(before.Held(), func(k int) bool { return after[k].Line != shard.NoLine })
+	write.endsCards = slices.ContainsFunc(after, func(card journal.SoldCard) bool { return card.Ended })
+	write.removedCards = slices.DeleteFunc(before.Held(), func(k int) bool { return after[k].Line != journal.NoLine })
 	write.spent, err = ch.orderState.Cards.SpentOfCards(ch.Order, before.Cards, write.removedCards)
 
 	return err
 }
 
 // cancelCards cancels those cards after the commit of rec. More may have been spent since readSpent.
-func (ch *change) cancelCards(ctx context.Context, rec *shard.Record, out *wire.RedeemResponse) error {
+func (ch *change) cancelCards(ctx context.Context, rec *journal.Record, out *wire.RedeemResponse) error {
 	if ch.write == nil || !ch.write.endsCards {
 		return nil
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +64,7 @@ func (svc *Service) DueOfWrite(c *core.Call, p *catalog.Project, order *ordersta
 		return nil, domain.WireError(c, err)
 	}
 
-	var receipt shard.Record
+	var receipt journal.Record
 	if found, err := group.Receipt(key.Receipt(), &receipt); !found {
 		return nil, domain.WireError(c, err)
 	}

@@ -7,7 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +17,7 @@ import (
 const refundValidity = 90 * 24 * time.Hour
 
 // ExtendedUntil returns the expiration that a rollback gives to an expired card.
-func ExtendedUntil(rollback *shard.Record) int64 {
+func ExtendedUntil(rollback *journal.Record) int64 {
 	return rollback.Stamp + refundValidity.Milliseconds()
 }
 
@@ -41,18 +43,18 @@ func (svc *Service) DeliverRefunds(ctx context.Context, g *core.ShardGroup, seq 
 }
 
 // rollbacksAt returns the rollbacks of the command whose receipt is at seq.
-func rollbacksAt(g *core.ShardGroup, seq uint64) ([]shard.Record, error) {
-	var rec shard.Record
+func rollbacksAt(g *core.ShardGroup, seq uint64) ([]journal.Record, error) {
+	var rec journal.Record
 	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return nil, err
 	}
 
 	switch rec.Kind {
-	case shard.KindRollback:
-		return []shard.Record{rec}, nil
-	case shard.KindOrderRollback, shard.KindReturn:
-		children := shard.Children(nil, &rec)
-		rollbacks := make([]shard.Record, len(children))
+	case journal.KindRollback:
+		return []journal.Record{rec}, nil
+	case journal.KindOrderRollback, journal.KindReturn:
+		children := journal.Children(nil, &rec)
+		rollbacks := make([]journal.Record, len(children))
 
 		for i, id := range children {
 			if ok, err := domain.Event(g, id, &rollbacks[i]); !ok {
@@ -67,9 +69,9 @@ func rollbacksAt(g *core.ShardGroup, seq uint64) ([]shard.Record, error) {
 }
 
 // rollbacksOfChange returns the rollbacks of an order change, which directly precede its record.
-func rollbacksOfChange(g *core.ShardGroup, change *shard.Record) (rollbacks []shard.Record, err error) {
+func rollbacksOfChange(g *core.ShardGroup, change *journal.Record) (rollbacks []journal.Record, err error) {
 	for seq := change.Seq - 1; seq > 0; seq-- {
-		var back shard.Record
+		var back journal.Record
 		if ok, err := domain.Record(g, seq, &back); !ok {
 			return rollbacks, err
 		}
@@ -92,7 +94,7 @@ type CardRefund struct {
 }
 
 // DescribeCardRefund reports a refund to a card that was replaced or deleted, had expired, or whose sale was canceled.
-func (svc *Service) DescribeCardRefund(rollback *shard.Record) (out CardRefund) {
+func (svc *Service) DescribeCardRefund(rollback *journal.Record) (out CardRefund) {
 	if rollback.Money() == 0 {
 		return out
 	}
@@ -132,7 +134,7 @@ func (svc *Service) DescribeCardRefund(rollback *shard.Record) (out CardRefund) 
 
 // describeForwarding adds that a refund follows a lost card to its replacement. It omits the new code, since
 // whoever paid may have stolen the old one.
-func (svc *Service) describeForwarding(out CardRefund, card *shard.CodeView, rollback *shard.Record) CardRefund {
+func (svc *Service) describeForwarding(out CardRefund, card *tables.CodeView, rollback *journal.Record) CardRefund {
 	isPreview := rollback.Seq == 0
 	if !card.Disabled || card.Balance > 0 && !isPreview {
 		return out

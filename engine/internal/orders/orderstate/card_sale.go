@@ -14,13 +14,15 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // The gift cards that an order sells are determined when it is written, from the current products
-// and the caller's permissions, and stored in its record (shard.SoldCard). The leader then issues
+// and the caller's permissions, and stored in its record (journal.SoldCard). The leader then issues
 // or cancels cards to match.
 //
 //   - A card stays with a line of its product and price, so correcting an address issues no new
@@ -39,10 +41,10 @@ type cardSale struct {
 	v        catalog.View
 	now      *wire.Order
 	sale     *shard.Sale
-	before   []wire.OrderItem // previous lines
-	sold     []shard.SoldCard // as stored
-	was      []shard.SoldCard
-	cards    []shard.SoldCard
+	before   []wire.OrderItem   // previous lines
+	sold     []journal.SoldCard // as stored
+	was      []journal.SoldCard
+	cards    []journal.SoldCard
 	free     []int64 // per line: units without a card
 	redirect bool    // an existing card's delivery changes
 	byCard   bool    // the order was paid with a gift card
@@ -58,13 +60,13 @@ func (s *cardSale) cancelReturned(was *ShopOrder) error {
 	now, err := s.e.AfterReturns(was)
 	for n := range s.was {
 		if err == nil && now.counted[n] {
-			s.was[n].Line, s.was[n].Ended = shard.NoLine, true
+			s.was[n].Line, s.was[n].Ended = journal.NoLine, true
 		}
 	}
 	return err
 }
 
-func (s *cardSale) addPayment(red *shard.Record, _ int64, active bool) error {
+func (s *cardSale) addPayment(red *journal.Record, _ int64, active bool) error {
 	s.byCard = s.byCard || active && red.Money() > 0
 	return nil
 }
@@ -84,7 +86,7 @@ func (s *cardSale) match(ch *OrderWrite, was *ShopOrder) error {
 }
 
 // sellCards returns the order's cards after a write, and sets ch.sells.
-func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder, before []wire.OrderItem, now *wire.Order, sale *shard.Sale) ([]shard.SoldCard, error) {
+func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder, before []wire.OrderItem, now *wire.Order, sale *shard.Sale) ([]journal.SoldCard, error) {
 	s := &cardSale{e: svc, c: c, p: p, v: svc.core.Catalog.View(), now: now, sale: sale, before: before}
 	s.hasBuyer = sale.Customer != (coupon.ID{}) || ch.assumesBuyer || core.CallerState(&c.Caller).DryRun
 
@@ -122,7 +124,7 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 	ch.sells = 0
 	for n := range s.cards {
 		card := &s.cards[n]
-		if card.Ended = !isPaid || card.Line == shard.NoLine; !card.Ended && (n >= len(s.was) || s.was[n].Ended) {
+		if card.Ended = !isPaid || card.Line == journal.NoLine; !card.Ended && (n >= len(s.was) || s.was[n].Ended) {
 			ch.sells += card.Amount
 		}
 	}
@@ -137,13 +139,13 @@ func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, 
 func (s *cardSale) matchExisting() error {
 	s.cards = slices.Clone(s.was)
 	for n := range s.cards {
-		s.cards[n].Line = shard.NoLine
+		s.cards[n].Line = journal.NoLine
 	}
 	var guessed []int
 	for _, sameDelivery := range [...]bool{true, false} {
 		for n := range s.cards {
 			card, had := &s.cards[n], s.was[n].Line
-			if card.Line != shard.NoLine || had == shard.NoLine {
+			if card.Line != journal.NoLine || had == journal.NoLine {
 				continue
 			}
 			i := s.lineOf(card, &s.before[had], sameDelivery)
@@ -175,7 +177,7 @@ func (s *cardSale) rejectAmbiguous(guessed []int) error {
 		stays := &s.was[n]
 		for k := range s.cards {
 			ends := &s.was[k]
-			if s.cards[k].Line == shard.NoLine && ends.Line != shard.NoLine && ends.Product == stays.Product && ends.Amount == stays.Amount &&
+			if s.cards[k].Line == journal.NoLine && ends.Line != journal.NoLine && ends.Product == stays.Product && ends.Amount == stays.Amount &&
 				!bytes.Equal(rawDelivery(&s.before[ends.Line]), rawDelivery(&s.before[stays.Line])) && !s.namesBlank(n) {
 				return s.reject(int(s.cards[n].Line), ".metadata."+wire.CardWishField, "has changed while another gift card at the same price was removed, so it is "+
 					"unclear which card to cancel: remove the item in one request and edit the others in the next")
@@ -191,7 +193,7 @@ func (s *cardSale) namesBlank(n int) bool {
 }
 
 // lineOf returns a line with a free unit for a card from the line had, or -1.
-func (s *cardSale) lineOf(card *shard.SoldCard, had *wire.OrderItem, sameDelivery bool) int {
+func (s *cardSale) lineOf(card *journal.SoldCard, had *wire.OrderItem, sameDelivery bool) int {
 	was, old := orderlines.ToItem(had), rawDelivery(had)
 	for i := range s.now.Items {
 		line := &s.now.Items[i]
@@ -215,16 +217,16 @@ func (svc *Service) productOrdinal(v catalog.View, project uint32, line *wire.Or
 }
 
 // isSameBlank reports whether card and line have the same physical card, or both have none.
-func (s *cardSale) isSameBlank(card *shard.SoldCard, line *wire.OrderItem) bool {
+func (s *cardSale) isSameBlank(card *journal.SoldCard, line *wire.OrderItem) bool {
 	delivery, _ := parseDelivery(line) // validated later
 	if delivery.Code == "" || len(card.Blank) == 0 {
 		return delivery.Code == "" && len(card.Blank) == 0
 	}
 	v := s.lookup(delivery.Code)
-	return v.Found && card.Blank[0] == shard.CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}
+	return v.Found && card.Blank[0] == journal.CodePlace{Slot: v.Slot, Ordinal: v.Ordinal}
 }
 
-func (s *cardSale) lookup(code string) *shard.CodeView {
+func (s *cardSale) lookup(code string) *tables.CodeView {
 	var l shard.Look
 	r := s.e.domain.ResolveText(s.p, code, nil)
 	s.lookupErr = cmp.Or(s.lookupErr, r.Lookup(&l))
@@ -233,7 +235,7 @@ func (s *cardSale) lookup(code string) *shard.CodeView {
 
 // updateDelivery applies a line's delivery options to its card. A line without any retains the previous
 // ones.
-func (s *cardSale) updateDelivery(card *shard.SoldCard, had *wire.OrderItem, i int) error {
+func (s *cardSale) updateDelivery(card *journal.SoldCard, had *wire.OrderItem, i int) error {
 	line := &s.now.Items[i]
 	switch old, requested := rawDelivery(had), rawDelivery(line); {
 	case bytes.Equal(old, requested):
@@ -312,14 +314,14 @@ func (s *cardSale) rejectDelivery(line int, bad *deliveryError) error {
 const soldCardYearsMin = 5
 
 // newCard returns the card that each unit of a line sells.
-func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, err error) {
+func (s *cardSale) newCard(i int, g *productindex.Item) (card journal.SoldCard, err error) {
 	it, terms, now := orderlines.ToItem(&s.now.Items[i]), g.Content.GiftCard, s.e.core.Clock.UnixMilli()
 	m, ok := s.v.CampaignByRef(s.p.Ordinal, terms.Campaign)
 	if !ok {
 		return card, s.reject(i, "", "is a gift card of a campaign that was deleted")
 	}
 	cost, currency := ledger.CostOf(&it), CurrencyOfCards(s.p, m)
-	card = shard.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
+	card = journal.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
 	switch {
 	case s.byCard:
 		return card, s.reject(i, "", "is a gift card, but the order was paid with another gift card. "+NoCardForCards)
@@ -353,7 +355,7 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card shard.SoldCard, er
 }
 
 // setDelivery sets a card's delivery channel and time from its line.
-func (s *cardSale) setDelivery(card *shard.SoldCard, i int) (wire.CardWish, error) {
+func (s *cardSale) setDelivery(card *journal.SoldCard, i int) (wire.CardWish, error) {
 	now := s.e.core.Clock.UnixMilli()
 	delivery, bad := parseDelivery(&s.now.Items[i])
 	if bad == nil {
@@ -375,12 +377,12 @@ func (s *cardSale) setDelivery(card *shard.SoldCard, i int) (wire.CardWish, erro
 }
 
 // assignBlank assigns a blank physical card to the sale.
-func (s *cardSale) assignBlank(card *shard.SoldCard, i int, code string) error {
+func (s *cardSale) assignBlank(card *journal.SoldCard, i int, code string) error {
 	v := s.lookup(code)
-	card.Blank = []shard.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
+	card.Blank = []journal.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
 	reason := s.e.NotBlankReason(v, card.Campaign)
-	taken := func(other shard.SoldCard) bool {
-		return other.Line != shard.NoLine && slices.Equal(other.Blank, card.Blank)
+	taken := func(other journal.SoldCard) bool {
+		return other.Line != journal.NoLine && slices.Equal(other.Blank, card.Blank)
 	}
 	if reason == "" && (s.now.Items[i].Quantity.Or(1) != 1 || slices.ContainsFunc(s.cards, taken)) {
 		reason = "is a single card and can be sold only once: use a separate item for each card"
@@ -392,7 +394,7 @@ func (s *cardSale) assignBlank(card *shard.SoldCard, i int, code string) error {
 }
 
 // NotBlankReason explains why a code is not a blank card of the campaign, or returns "".
-func (svc *Service) NotBlankReason(v *shard.CodeView, campaign uint32) string {
+func (svc *Service) NotBlankReason(v *tables.CodeView, campaign uint32) string {
 	switch {
 	case !v.Found || svc.domain.IsDeleted(v) || v.Campaign != campaign:
 		return "is not a card from the product's campaign"

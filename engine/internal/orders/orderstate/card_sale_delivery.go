@@ -14,7 +14,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +37,7 @@ func rawDelivery(it *wire.OrderItem) []byte {
 }
 
 // DeliveryOf returns a sold card's delivery options. They are empty if the buyer was erased.
-func DeliveryOf(sale *shard.Record, card *shard.SoldCard) (delivery wire.CardWish, err error) {
+func DeliveryOf(sale *journal.Record, card *journal.SoldCard) (delivery wire.CardWish, err error) {
 	items, err := render.StoredItems(sale)
 	if err != nil || card.Line < 0 || int(card.Line) >= len(items) {
 		return delivery, err

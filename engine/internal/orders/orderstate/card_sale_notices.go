@@ -5,14 +5,14 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 const refundOnCanceledCard = "The refund went to a gift card whose sale was canceled. " +
 	"If the buyer was refunded in full, remove it from the card."
 
 // canceledCardNotice reports a rollback that put money on a card whose sale was cancelled.
-func (svc *Service) canceledCardNotice(rollback *shard.Record) string {
+func (svc *Service) canceledCardNotice(rollback *journal.Record) string {
 	canceled, err := svc.Cards.RefundsCanceledCard(rollback)
 	if err != nil { // the refund has taken effect, and the worker still emits its event
 		svc.core.WarnThrottled("canceled_card", "cannot check the sale of a refunded card", "record", rollback.Seq, "error", err)
@@ -25,14 +25,14 @@ func (svc *Service) canceledCardNotice(rollback *shard.Record) string {
 
 // CancellationNotice describes the card refunds of a cancelled order.
 func (svc *Service) CancellationNotice(o *ShopOrder) (string, error) {
-	var rollbacks []shard.Record
+	var rollbacks []journal.Record
 
-	err := o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+	err := o.EachCode(func(red *journal.Record, _ int64, active bool) error {
 		if active || red.Money() == 0 {
 			return nil
 		}
 
-		var back shard.Record
+		var back journal.Record
 
 		found, err := domain.NewestRollback(svc.core.ShardOf(red.ID.Slot), red, &back)
 		if found {
@@ -46,13 +46,13 @@ func (svc *Service) CancellationNotice(o *ShopOrder) (string, error) {
 }
 
 // ChangeNotice describes the card refunds of an order change.
-func (svc *Service) ChangeNotice(g *core.ShardGroup, change *shard.Record) (string, error) {
+func (svc *Service) ChangeNotice(g *core.ShardGroup, change *journal.Record) (string, error) {
 	rollbacks, err := rollbacksOfChange(g, change)
 
 	return svc.noticeOfRefunds(rollbacks), err
 }
 
-func (svc *Service) noticeOfRefunds(rollbacks []shard.Record) (all string) {
+func (svc *Service) noticeOfRefunds(rollbacks []journal.Record) (all string) {
 	for i := range rollbacks {
 		if notice := svc.DescribeCardRefund(&rollbacks[i]).Notice; !strings.Contains(all, notice) {
 			all = domain.JoinSentences(all, notice)

@@ -3,18 +3,18 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A page can start an order with gift cards that the shop never charges for, and any later request
 // without items copies them. They are therefore withheld until another caller's request lists the order's
 // items. The lines and amounts stay as they are, so that confirming them later costs the customer nothing.
-// Each write carries the state in shard.TagWithheldCards (docs/adr/0078).
+// Each write carries the state in journal.TagWithheldCards (docs/adr/0078).
 
 // hasWithheldCards reports whether an order's gift cards await confirmation.
 func (svc *Service) hasWithheldCards(p *catalog.Project, o *ShopOrder) (bool, error) {
 	if o.Sale != nil {
-		return shard.HasField(o.Sale.Details, shard.TagWithheldCards), nil
+		return journal.HasField(o.Sale.Details, journal.TagWithheldCards), nil
 	}
 
 	// Only an order's first request can have the lines of a public key.
@@ -57,7 +57,7 @@ func (s *cardSale) addConfirmed(write *OrderWrite, was *ShopOrder) error {
 
 // WithheldCardsNotice returns the warning for a write with the given details, or "".
 func WithheldCardsNotice(details []byte) string {
-	if !shard.HasField(details, shard.TagWithheldCards) {
+	if !journal.HasField(details, journal.TagWithheldCards) {
 		return ""
 	}
 

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ type cardCancellation struct {
 	e       *Service
 	Project uint32
 	lines   []wire.OrderItem
-	Cards   []shard.SoldCard
+	Cards   []journal.SoldCard
 	counted []bool // cards matched to a returned unit
 }
 
@@ -42,7 +42,7 @@ func (svc *Service) NewCardCancellation(o *ShopOrder) (*cardCancellation, error)
 }
 
 // CardsOf returns an order's sold gift cards with returns and rollbacks applied.
-func (svc *Service) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
+func (svc *Service) CardsOf(o *ShopOrder) ([]journal.SoldCard, error) {
 	n, err := svc.AfterReturns(o)
 	if n == nil {
 		return nil, err
@@ -97,7 +97,7 @@ func (svc *Service) appendReturnedCards(details []byte, was *ShopOrder) ([]byte,
 			numbers = append(numbers, byte(k)) // coupon.SoldCardsMax fits in a byte
 		}
 	}
-	return shard.AppendDetail(details, shard.TagCameBack, numbers), nil
+	return journal.AppendDetail(details, journal.TagCameBack, numbers), nil
 }
 
 // Held returns the indexes of the cards that are part of the order's price: those neither removed nor
@@ -108,7 +108,7 @@ func (cc *cardCancellation) Held() (held []int) {
 	}
 
 	for k := range cc.Cards {
-		if cc.Cards[k].Line != shard.NoLine && !cc.counted[k] {
+		if cc.Cards[k].Line != journal.NoLine && !cc.counted[k] {
 			held = append(held, k)
 		}
 	}
@@ -122,11 +122,11 @@ func (cc *cardCancellation) CancelReturned(sold *ledger.Sale, position int, unit
 	isOfKind, delivery := cc.kindOf(&sold.Order.Items[position]), rawDelivery(&sold.Items[position])
 	removed := cc.removedUnits(sold, position)
 
-	for _, first := range [...]func(card *shard.SoldCard) bool{
-		func(card *shard.SoldCard) bool { return card.Line == shard.NoLine && int64(len(ended)) < removed },
-		func(card *shard.SoldCard) bool { return cc.hasDelivery(card, delivery) },
-		func(card *shard.SoldCard) bool { return card.Line == int64(position) },
-		func(card *shard.SoldCard) bool { return card.Line != shard.NoLine },
+	for _, first := range [...]func(card *journal.SoldCard) bool{
+		func(card *journal.SoldCard) bool { return card.Line == journal.NoLine && int64(len(ended)) < removed },
+		func(card *journal.SoldCard) bool { return cc.hasDelivery(card, delivery) },
+		func(card *journal.SoldCard) bool { return card.Line == int64(position) },
+		func(card *journal.SoldCard) bool { return card.Line != journal.NoLine },
 	} {
 		for k := len(cc.Cards) - 1; k >= 0 && int64(len(ended)) < units; k-- {
 			if card := &cc.Cards[k]; !cc.counted[k] && first(card) && isOfKind(card) {
@@ -142,7 +142,7 @@ func (cc *cardCancellation) CancelReturned(sold *ledger.Sale, position int, unit
 func (cc *cardCancellation) removedUnits(sold *ledger.Sale, position int) (removed int64) {
 	item, delivery := &sold.Order.Items[position], rawDelivery(&sold.Items[position])
 	isOfKind := cc.kindOf(item)
-	byDelivery := slices.ContainsFunc(cc.Cards, func(card shard.SoldCard) bool { return isOfKind(&card) && cc.hasDelivery(&card, delivery) })
+	byDelivery := slices.ContainsFunc(cc.Cards, func(card journal.SoldCard) bool { return isOfKind(&card) && cc.hasDelivery(&card, delivery) })
 
 	for i, other := range sold.Order.Items {
 		sameDelivery := !byDelivery || bytes.Equal(rawDelivery(&sold.Items[i]), delivery)
@@ -154,7 +154,7 @@ func (cc *cardCancellation) removedUnits(sold *ledger.Sale, position int) (remov
 	for k := range cc.Cards {
 		card := &cc.Cards[k]
 
-		isAccountedFor := card.Line != shard.NoLine || cc.counted[k]
+		isAccountedFor := card.Line != journal.NoLine || cc.counted[k]
 		if byDelivery {
 			isAccountedFor = cc.hasDelivery(card, delivery)
 		}
@@ -166,18 +166,18 @@ func (cc *cardCancellation) removedUnits(sold *ledger.Sale, position int) (remov
 	return removed
 }
 
-func (cc *cardCancellation) hasDelivery(card *shard.SoldCard, delivery []byte) bool {
-	return delivery != nil && card.Line != shard.NoLine && bytes.Equal(rawDelivery(&cc.lines[card.Line]), delivery)
+func (cc *cardCancellation) hasDelivery(card *journal.SoldCard, delivery []byte) bool {
+	return delivery != nil && card.Line != journal.NoLine && bytes.Equal(rawDelivery(&cc.lines[card.Line]), delivery)
 }
 
 // kindOf matches cards by the product and price of returned units.
-func (cc *cardCancellation) kindOf(item *discount.Item) func(card *shard.SoldCard) bool {
+func (cc *cardCancellation) kindOf(item *discount.Item) func(card *journal.SoldCard) bool {
 	product := cc.e.productOrdinal(cc.e.core.Catalog.View(), cc.Project, &wire.OrderItem{ProductID: item.ProductID, SKUID: item.SKUID, SourceID: item.SourceID})
-	return func(card *shard.SoldCard) bool {
+	return func(card *journal.SoldCard) bool {
 		if card.Amount != ledger.CostOf(item)/max(item.Quantity, 1) {
 			return false
 		}
-		if card.Product == product || card.Line == shard.NoLine {
+		if card.Product == product || card.Line == journal.NoLine {
 			return card.Product == product
 		}
 		it := orderlines.ToItem(&cc.lines[card.Line]) // the product may have been deleted
@@ -202,7 +202,7 @@ func (svc *Service) CancelCards(ctx context.Context, o *ShopOrder, which []int) 
 // already spent.
 func (svc *Service) CancelRemovedCards(ctx context.Context, c *core.Call, before, o *ShopOrder) (notice string, err error) {
 	cards, err := o.Sale.Cards()
-	if !slices.ContainsFunc(cards, func(card shard.SoldCard) bool { return card.Ended }) || core.CallerState(&c.Caller).DryRun {
+	if !slices.ContainsFunc(cards, func(card journal.SoldCard) bool { return card.Ended }) || core.CallerState(&c.Caller).DryRun {
 		return "", domain.WireError(c, err)
 	}
 	was, err := svc.CardsOf(before)

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ func (r Refund) Append(details, order []byte) []byte {
 		return details
 	}
 
-	return shard.AppendSpent(shard.AppendRefund(details, order, r.Cash.Value), r.Spent)
+	return journal.AppendSpent(journal.AppendRefund(details, order, r.Cash.Value), r.Spent)
 }
 
 // Excluding returns the refund for cards from which a total amount has been spent. It never grows.
@@ -50,7 +50,7 @@ func (svc *Service) RequireSpent(ctx context.Context, c *core.Call, spent int64)
 	return svc.RequireUndoneSales(ctx, c)
 }
 
-// RequireUndoneSales must precede a record with shard.TagSpent, shard.TagUndone or shard.TagKeepsCodes.
+// RequireUndoneSales must precede a record with journal.TagSpent, journal.TagUndone or journal.TagKeepsCodes.
 func (svc *Service) RequireUndoneSales(ctx context.Context, c *core.Call) error {
 	if core.CallerState(&c.Caller).DryRun {
 		return svc.core.CheckCommand(c, feature.UndoneSales.Format())
@@ -79,7 +79,7 @@ func (svc *Service) refundOfAll(o *ShopOrder, cash int64) (Refund, error) {
 
 // CancelRefundedCards cancels the gift cards of an order that a record has refunded as a whole. It returns
 // that record's final refund.
-func (svc *Service) CancelRefundedCards(ctx context.Context, c *core.Call, o *ShopOrder, rec *shard.Record) (Refund, error) {
+func (svc *Service) CancelRefundedCards(ctx context.Context, c *core.Call, o *ShopOrder, rec *journal.Record) (Refund, error) {
 	refund := Refund{Cash: RefundOf(rec), Spent: rec.Spent()}
 
 	n, err := svc.AfterReturns(o)

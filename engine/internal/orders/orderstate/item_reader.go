@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +33,7 @@ func (svc *Service) NewItemReader(shard int) views.ItemReader {
 }
 
 // Sold satisfies views.ItemReader.
-func (r *itemReader) Sold(red *shard.Record, parent []byte) discount.Volume {
+func (r *itemReader) Sold(red *journal.Record, parent []byte) discount.Volume {
 	if items, isStored := storedCoverage(red); isStored {
 		return items
 	}
@@ -46,8 +46,8 @@ func (r *itemReader) Sold(red *shard.Record, parent []byte) discount.Volume {
 	return items
 }
 
-func (r *itemReader) readSold(red *shard.Record, parent []byte) (items discount.Volume, err error) {
-	if red.Flags&shard.RecordChild == 0 {
+func (r *itemReader) readSold(red *journal.Record, parent []byte) (items discount.Volume, err error) {
+	if red.Flags&journal.RecordChild == 0 {
 		sale, err := ReadSingleSteps(red)
 		if err != nil {
 			return items, err
@@ -57,20 +57,20 @@ func (r *itemReader) readSold(red *shard.Record, parent []byte) (items discount.
 	}
 
 	if r.parent != red.Ref {
-		r.parent, r.stored = coupon.ID{}, shard.CopyDetail(r.stored, parent, shard.TagItems)
+		r.parent, r.stored = coupon.ID{}, journal.CopyDetail(r.stored, parent, journal.TagItems)
 		if r.lines, err = readVolumes(r.lines, r.stored); err != nil {
 			return items, err
 		}
 		r.parent = red.Ref
 	}
 
-	step, allocation := shard.DetailOf(red.Details, shard.TagStep), shard.DetailOf(red.Details, shard.TagAllocation)
+	step, allocation := journal.DetailOf(red.Details, journal.TagStep), journal.DetailOf(red.Details, journal.TagAllocation)
 
 	return discount.DecodeCoverage(step, allocation, red.Applied, r.lines)
 }
 
 // Kept satisfies views.ItemReader.
-func (r *itemReader) Kept(rec *shard.Record, visit func(*shard.Record, discount.Volume) error) error {
+func (r *itemReader) Kept(rec *journal.Record, visit func(*journal.Record, discount.Volume) error) error {
 	sold, kept, err := r.readKept(rec)
 	if isUndecodable(err) {
 		r.logUndecodable(rec, err)
@@ -90,12 +90,12 @@ func (r *itemReader) Kept(rec *shard.Record, visit func(*shard.Record, discount.
 }
 
 // readKept returns nothing for a sale without promotions.
-func (r *itemReader) readKept(rec *shard.Record) (*render.StoredOrder, []discount.Volume, error) {
-	if !shard.HasField(rec.Details, shard.TagReturn) {
+func (r *itemReader) readKept(rec *journal.Record) (*render.StoredOrder, []discount.Volume, error) {
+	if !journal.HasField(rec.Details, journal.TagReturn) {
 		return nil, nil, nil
 	}
 
-	isTier := func(red shard.Record) bool { return shard.HasField(red.Details, shard.TagTier) }
+	isTier := func(red journal.Record) bool { return journal.HasField(red.Details, journal.TagTier) }
 
 	sold, err := SaleOfReturn(r.group, rec)
 	if err != nil || sold == nil || !slices.ContainsFunc(sold.Children, isTier) {
@@ -118,7 +118,7 @@ func (r *itemReader) readKept(rec *shard.Record) (*render.StoredOrder, []discoun
 }
 
 // Refunded satisfies views.ItemReader.
-func (r *itemReader) Refunded(rec *shard.Record) (views.Refunded, error) {
+func (r *itemReader) Refunded(rec *journal.Record) (views.Refunded, error) {
 	refunded, err := r.readRefunded(rec)
 	if isUndecodable(err) {
 		r.logUndecodable(rec, err)
@@ -129,14 +129,14 @@ func (r *itemReader) Refunded(rec *shard.Record) (views.Refunded, error) {
 	return refunded, err
 }
 
-func (r *itemReader) readRefunded(rec *shard.Record) (out views.Refunded, err error) {
-	if rec.Kind != shard.KindReturn {
+func (r *itemReader) readRefunded(rec *journal.Record) (out views.Refunded, err error) {
+	if rec.Kind != journal.KindReturn {
 		unpaid, err := overLimitOf(rec)
 
 		return views.Refunded{Value: rec.Summed(unpaid.Of(ledger.Goodwill).Total())}, err
 	}
 
-	if !shard.HasField(rec.Details, shard.TagReturn) {
+	if !journal.HasField(rec.Details, journal.TagReturn) {
 		return out, nil
 	}
 
@@ -189,7 +189,7 @@ func isUndecodable(err error) bool {
 		errors.As(err, &invalidLine)
 }
 
-func (r *itemReader) logUndecodable(rec *shard.Record, err error) {
+func (r *itemReader) logUndecodable(rec *journal.Record, err error) {
 	r.core.WarnThrottled("promotion_results", "failed to decode a record; omitting its items from promotion results",
 		"record", rec.Seq, "error", err)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,9 +59,9 @@ type RequestStatus struct {
 
 // Append adds the status to the details of the request's record.
 func (s RequestStatus) Append(details []byte) []byte {
-	details = shard.AppendDetail(details, shard.TagOrderStatus, []byte(s.Shown))
+	details = journal.AppendDetail(details, journal.TagOrderStatus, []byte(s.Shown))
 	if s.IsProvisional {
-		details = shard.AppendDetail(details, shard.TagProvisional, []byte{1})
+		details = journal.AppendDetail(details, journal.TagProvisional, []byte{1})
 	}
 
 	return details
@@ -145,14 +145,14 @@ func (svc *Service) decidedStatus(o *ShopOrder) (string, error) {
 	return OrderCreated, nil
 }
 
-func statusOf(rec *shard.Record) string {
-	return string(shard.DetailOf(rec.Details, shard.TagOrderStatus))
+func statusOf(rec *journal.Record) string {
+	return string(journal.DetailOf(rec.Details, journal.TagOrderStatus))
 }
 
 // decidesStatus reports whether a write may inherit a request's status. Records before format 8 have
 // no mark, but name their key, whose permissions never change.
-func (svc *Service) decidesStatus(request *shard.Record) bool {
-	if shard.HasField(request.Details, shard.TagProvisional) {
+func (svc *Service) decidesStatus(request *journal.Record) bool {
+	if journal.HasField(request.Details, journal.TagProvisional) {
 		return false
 	}
 
@@ -167,11 +167,11 @@ func (svc *Service) decidesStatus(request *shard.Record) bool {
 }
 
 // keyOf returns the API key that wrote a record, or nil for any other actor.
-func (svc *Service) keyOf(rec *shard.Record) *catalog.Key {
+func (svc *Service) keyOf(rec *journal.Record) *catalog.Key {
 	return svc.core.Catalog.View().Key(rec.Actor)
 }
 
-func (svc *Service) isFromPublicKey(rec *shard.Record) bool {
+func (svc *Service) isFromPublicKey(rec *journal.Record) bool {
 	key := svc.keyOf(rec)
 
 	return key != nil && key.Role == core.RoleClient

@@ -3,6 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,14 +25,14 @@ func markCancellation(c *core.Call, req *wire.OrderPut, was *ShopOrder, sale *sh
 	}
 
 	if sale.GivesBack && keepsCodes {
-		sale.Details = shard.AppendDetail(sale.Details, shard.TagKeepsCodes, []byte{1})
+		sale.Details = journal.AppendDetail(sale.Details, journal.TagKeepsCodes, []byte{1})
 	}
 
 	return nil
 }
 
 // CancellationAfter returns the first cancellation that rolled back an order after a moment, or nil.
-func (svc *Service) CancellationAfter(c *core.Call, o *ShopOrder, at ledger.Moment) (*shard.Record, error) {
+func (svc *Service) CancellationAfter(c *core.Call, o *ShopOrder, at ledger.Moment) (*journal.Record, error) {
 	writes, err := svc.Writes(c, o)
 
 	for _, write := range writes {

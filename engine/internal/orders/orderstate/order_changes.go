@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,11 +23,11 @@ import (
 type AmountsDue struct {
 	Difference, Credits int64
 	Back                int64 // the part caused by earlier rollbacks
-	Spent               int64 // the part of Difference spent from removed gift cards; stored as shard.TagSpent
+	Spent               int64 // the part of Difference spent from removed gift cards; stored as journal.TagSpent
 	Unsettled           int64 // Spent of a change before format 9, whose Difference lacks it
 	Uncaptured          int64 // left to later captures; not part of TagDue
 
-	Refund wire.Opt[int64] // of a paid order; stored as shard.TagRefund
+	Refund wire.Opt[int64] // of a paid order; stored as journal.TagRefund
 }
 
 func (d AmountsDue) Fill(out *wire.RedeemResponse) {
@@ -54,13 +54,13 @@ func (d AmountsDue) Including(spent int64) AmountsDue {
 
 func (d AmountsDue) Append(details []byte) []byte {
 	b := binary.AppendVarint(binary.AppendVarint(nil, d.Difference), d.Credits)
-	details = shard.AppendDetail(details, shard.TagDue, binary.AppendVarint(binary.AppendVarint(b, d.Back), d.Unsettled))
+	details = journal.AppendDetail(details, journal.TagDue, binary.AppendVarint(binary.AppendVarint(b, d.Back), d.Unsettled))
 
-	return shard.AppendSpent(details, d.Spent)
+	return journal.AppendSpent(details, d.Spent)
 }
 
-func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
-	b := shard.DetailOf(rec.Details, shard.TagDue)
+func DuesOf(rec *journal.Record) (d AmountsDue, ok bool) {
+	b := journal.DetailOf(rec.Details, journal.TagDue)
 	difference, n := binary.Varint(b)
 	if n <= 0 {
 		return d, false
@@ -75,17 +75,17 @@ func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
 }
 
 // IsChange reports whether rec was written by an order change.
-func IsChange(rec *shard.Record) bool {
+func IsChange(rec *journal.Record) bool {
 	_, due := DuesOf(rec)
 	return due || rec.IsChanged()
 }
 
 func NextReplacement(g *core.ShardGroup, id coupon.ID, followOrder bool) (next coupon.ID, err error) {
-	var red, back shard.Record
+	var red, back journal.Record
 	if ok, err := domain.Event(g, id, &red); !ok {
 		return next, err
 	}
-	whole := red.Kind == shard.KindOrder
+	whole := red.Kind == journal.KindOrder
 	if whole {
 		codes := red.Members()
 		if len(codes) == 0 {
@@ -101,20 +101,20 @@ func NextReplacement(g *core.ShardGroup, id coupon.ID, followOrder bool) (next c
 		}
 		return next, nil
 	}
-	if red.Kind != shard.KindRedeem {
+	if red.Kind != journal.KindRedeem {
 		return next, nil
 	}
 	by, err := replacedBy(g, &red, &back)
 	switch {
 	case !followOrder || by.Next != (coupon.ID{}) || err != nil:
 		return by.Next, err
-	case by.By == (coupon.ID{}) && back.Flags&shard.RecordEnd != 0 && red.Flags&shard.RecordChild != 0:
+	case by.By == (coupon.ID{}) && back.Flags&journal.RecordEnd != 0 && red.Flags&journal.RecordChild != 0:
 		return NextReplacement(g, red.Ref, true) // rolled back alone; follow its siblings
 	}
 	return by.By, nil
 }
 
-func replacedBy(g *core.ShardGroup, red, back *shard.Record) (by shard.Replaced, err error) {
+func replacedBy(g *core.ShardGroup, red, back *journal.Record) (by journal.Replaced, err error) {
 	if found, err := domain.NewestRollback(g, red, back); !found {
 		return by, err
 	}
@@ -123,8 +123,8 @@ func replacedBy(g *core.ShardGroup, red, back *shard.Record) (by shard.Replaced,
 }
 
 // ParentID returns the ID of red's parent, or its own if it has none.
-func ParentID(red *shard.Record) coupon.ID {
-	if red.Flags&shard.RecordChild != 0 {
+func ParentID(red *journal.Record) coupon.ID {
+	if red.Flags&journal.RecordChild != 0 {
 		return red.Ref
 	}
 	return red.ID
@@ -163,10 +163,10 @@ func followReplacements(g *core.ShardGroup, id coupon.ID, followOrder bool) (cou
 }
 
 // OriginalRedemption returns the original redemption that red descends from, and its time.
-func OriginalRedemption(g *core.ShardGroup, red *shard.Record) (id coupon.ID, since int64, err error) {
+func OriginalRedemption(g *core.ShardGroup, red *journal.Record) (id coupon.ID, since int64, err error) {
 	id, since = red.ID, red.Stamp
 	for from := red.GoesOnFrom(); from != (coupon.ID{}); {
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Event(g, from, &rec); !ok {
 			return id, since, errors.Join(node.ErrHistory, err)
 		}
@@ -176,7 +176,7 @@ func OriginalRedemption(g *core.ShardGroup, red *shard.Record) (id coupon.ID, si
 }
 
 // BeforeChange returns an order whose ledger is the one that a change found. l is the present ledger.
-func (svc *Service) BeforeChange(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, change *shard.Record) (*ShopOrder, error) {
+func (svc *Service) BeforeChange(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, change *journal.Record) (*ShopOrder, error) {
 	start := ledger.MomentOf(change)
 
 	for i := range l.Requests { // the change's rollbacks precede its own record

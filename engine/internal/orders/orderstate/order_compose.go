@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -85,12 +86,12 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 		return nil, err
 	}
 	if was.Sale != nil {
-		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
+		sale.Details = journal.AppendBefore(sale.Details, was.Sale.Counted())
 	}
 	if err := markCancellation(c, ch.Req, was, sale); err != nil {
 		return nil, err
 	}
-	sale.Details, err = svc.appendCarried(shard.AppendCards(sale.Details, cards), ch, was, sale, now.Items)
+	sale.Details, err = svc.appendCarried(journal.AppendCards(sale.Details, cards), ch, was, sale, now.Items)
 	if err == nil {
 		err = svc.markReduced(p, sale, was)
 	}
@@ -105,11 +106,11 @@ func (svc *Service) appendCarried(details []byte, ch *OrderWrite, was *ShopOrder
 	}
 
 	if ch.withholdsCards {
-		details = shard.AppendDetail(details, shard.TagWithheldCards, []byte{1})
+		details = journal.AppendDetail(details, journal.TagWithheldCards, []byte{1})
 	}
 
 	if ch.followsUndo {
-		details = shard.AppendDetail(details, shard.TagUndone, []byte{1})
+		details = journal.AppendDetail(details, journal.TagUndone, []byte{1})
 	}
 
 	return was.appendWrittenOverLimit(details, ch, sale, items)
@@ -239,7 +240,7 @@ type OrderWrite struct {
 }
 
 // AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.
-func (o *ShopOrder) AmountMismatchNotice(sale *shard.Record) (notice string, err error) {
+func (o *ShopOrder) AmountMismatchNotice(sale *journal.Record) (notice string, err error) {
 	if sale.IsCancelled() || sale.IsChanged() {
 		return "", nil
 	}
@@ -252,7 +253,7 @@ func (o *ShopOrder) AmountMismatchNotice(sale *shard.Record) (notice string, err
 		}
 		fits[on.Rec.ID] = s.Order.Amount == sale.Order
 	}
-	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+	err = o.EachCode(func(red *journal.Record, _ int64, active bool) error {
 		if active && red.Order != 0 && red.Order != sale.Order && !fits[ParentID(red)] {
 			notice = "The order's redemptions were calculated for a different amount and have not changed. Use POST /v1/orders/{id}/changes to recalculate them."
 		}
@@ -274,7 +275,7 @@ func (svc *Service) SlotOfOrder(p *catalog.Project, ch *OrderWrite, o *ShopOrder
 }
 
 // HasSourceID reports whether the order has a source ID.
-func (o *ShopOrder) HasSourceID() bool { return !bytes.Equal(o.Name, shard.NameOfOrder(o.ID)) }
+func (o *ShopOrder) HasSourceID() bool { return !bytes.Equal(o.Name, journal.NameOfOrder(o.ID)) }
 
 // Clients send whole orders back, and a stale copy could mark a paid order as unpaid. It is
 // rejected like a stale copy of a code. The order's records provide its state at the time of the
@@ -287,7 +288,7 @@ type orderTerms struct {
 	Items            json.RawMessage
 }
 
-func (o *ShopOrder) TermsOf(rec *shard.Record) (t orderTerms, err error) {
+func (o *ShopOrder) TermsOf(rec *journal.Record) (t orderTerms, err error) {
 	items, err := render.StoredItems(rec)
 	head, _ := render.OrderHead(nil, rec)
 	t = orderTerms{Status: head.Status, Currency: head.Currency, Amount: rec.Order, Items: wire.AppendItems(nil, items)}

@@ -3,6 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -10,9 +11,9 @@ import (
 // every node and release lists the same events for a record. Imported history has one.
 func MarkCreatedPaid(c *core.Call, sale *shard.Sale) {
 	isCreatedPaid := sale.Order == coupon.ID{} && sale.Count > 0
-	if !isCreatedPaid || shard.HasField(sale.Details, shard.TagPast) || core.CallerState(&c.Caller).DryRun {
+	if !isCreatedPaid || journal.HasField(sale.Details, journal.TagPast) || core.CallerState(&c.Caller).DryRun {
 		return
 	}
 
-	sale.Details = shard.AppendDetail(sale.Details, shard.TagCreatedPaid, []byte{1})
+	sale.Details = journal.AppendDetail(sale.Details, journal.TagCreatedPaid, []byte{1})
 }

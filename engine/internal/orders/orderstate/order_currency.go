@@ -5,8 +5,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // Currency returns the currency of the order record or its redemptions. Any other currency
@@ -53,7 +53,7 @@ func (o *ShopOrder) IsRedeemed() (is bool, err error) {
 		return selection != nil, err
 	}
 
-	err = o.EachCode(func(_ *shard.Record, _ int64, active bool) error {
+	err = o.EachCode(func(_ *journal.Record, _ int64, active bool) error {
 		is = is || active
 		return nil
 	})

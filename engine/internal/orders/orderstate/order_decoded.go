@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,8 +17,8 @@ import (
 
 // requestRecords are the records of one redemption request, and their decoded forms.
 type requestRecords struct {
-	parent shard.Record   // or the only redemption
-	codes  []shard.Record // the children, or the only redemption
+	parent journal.Record   // or the only redemption
+	codes  []journal.Record // the children, or the only redemption
 
 	lines  *render.Lines       // nil until decoded
 	steps  []discount.Step     // of the children, if the caller has them
@@ -27,7 +27,7 @@ type requestRecords struct {
 }
 
 // readRequest reads the request to which a record belongs.
-func readRequest(g *core.ShardGroup, rec *shard.Record) (*requestRecords, error) {
+func readRequest(g *core.ShardGroup, rec *journal.Record) (*requestRecords, error) {
 	request := new(requestRecords)
 
 	if id := rec.OrderID(); id == rec.ID {
@@ -36,13 +36,13 @@ func readRequest(g *core.ShardGroup, rec *shard.Record) (*requestRecords, error)
 		return nil, errors.Join(node.ErrHistory, err)
 	}
 
-	if request.parent.Kind != shard.KindOrder {
-		request.codes = []shard.Record{*rec}
+	if request.parent.Kind != journal.KindOrder {
+		request.codes = []journal.Record{*rec}
 		return request, nil
 	}
 
-	ids := shard.Children(nil, &request.parent)
-	request.codes = make([]shard.Record, len(ids))
+	ids := journal.Children(nil, &request.parent)
+	request.codes = make([]journal.Record, len(ids))
 
 	for i, id := range ids {
 		if id == rec.ID {
@@ -81,7 +81,7 @@ func (r *RedeemedOn) load() (err error) {
 		return nil
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Event(r.Group, r.Rec.ID, &rec); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
@@ -92,7 +92,7 @@ func (r *RedeemedOn) load() (err error) {
 }
 
 // codes returns the children of a parent, or else the redemption itself.
-func (r *RedeemedOn) codes() ([]shard.Record, error) {
+func (r *RedeemedOn) codes() ([]journal.Record, error) {
 	if err := r.load(); err != nil {
 		return nil, err
 	}
@@ -107,10 +107,10 @@ func (r *RedeemedOn) codes() ([]shard.Record, error) {
 	return all, nil
 }
 
-// members returns the records of shard.Record.Members.
-func (r *RedeemedOn) members() ([]shard.Record, error) {
+// members returns the records of journal.Record.Members.
+func (r *RedeemedOn) members() ([]journal.Record, error) {
 	if r.Rec.IsEmptySelection() {
-		return []shard.Record{r.Rec}, nil
+		return []journal.Record{r.Rec}, nil
 	}
 
 	return r.codes()
@@ -133,7 +133,7 @@ func (r *RedeemedOn) sale() (*render.StoredOrder, error) {
 	}
 
 	s := &render.StoredOrder{Parent: &request.parent, Children: request.codes}
-	if s.Parent.Kind == shard.KindOrder {
+	if s.Parent.Kind == journal.KindOrder {
 		s.OrderSteps, err = lines.Steps(request.memory, s.Parent, s.Children, request.steps)
 	} else {
 		s.OrderSteps, err = singleSteps(s.Parent, lines.Items)

@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,20 +23,20 @@ func (svc *Service) detailsOfSale(c *core.Call, sale *shard.Sale, order wire.Ord
 	}
 
 	if domain.OrderHasStrings(&order) {
-		if details, err = svc.encryptFor(shard.KindSale, sale.Project, sale.Customer, details, order.Items, was); err != nil {
+		if details, err = svc.encryptFor(journal.KindSale, sale.Project, sale.Customer, details, order.Items, was); err != nil {
 			return nil, domain.HistoryError(c, err)
 		}
 	}
 
 	if keepsLines {
-		details = shard.AppendLinesOf(details, holder)
+		details = journal.AppendLinesOf(details, holder)
 	}
 
 	return details, nil
 }
 
 // encryptFor encrypts the strings in the details of an order's record. lines are those that the details contain.
-func (svc *Service) encryptFor(kind shard.Kind, project uint32, customer coupon.ID, details []byte, lines []wire.OrderItem, was *ShopOrder) ([]byte, error) {
+func (svc *Service) encryptFor(kind journal.Kind, project uint32, customer coupon.ID, details []byte, lines []wire.OrderItem, was *ShopOrder) ([]byte, error) {
 	cipher := svc.domain.Cipher(kind, project)
 	cipher.Lines = lines
 
@@ -74,11 +75,11 @@ func (svc *Service) encodeOrder(c *core.Call, o *wire.Order) ([]byte, error) {
 	const otherFieldsBytes = 128 // typically
 
 	b := make([]byte, 0, len(items)+len(o.Metadata)+otherFieldsBytes)
-	b = shard.AppendDetail(b, shard.TagOrderSource, []byte(o.SourceID))
+	b = journal.AppendDetail(b, journal.TagOrderSource, []byte(o.SourceID))
 	if string(o.Metadata) != "{}" {
-		b = shard.AppendLong(b, shard.TagOrderMetadata, o.Metadata)
+		b = journal.AppendLong(b, journal.TagOrderMetadata, o.Metadata)
 	}
 	b = append(b, items...)
 
-	return shard.AppendDetail(b, shard.TagOrderStatus, []byte(o.Status)), nil
+	return journal.AppendDetail(b, journal.TagOrderStatus, []byte(o.Status)), nil
 }

@@ -3,6 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -27,7 +28,7 @@ func (svc *Service) MarkImported(c *core.Call, ch *OrderWrite, was *ShopOrder, s
 	} else if placed > svc.core.Clock.UnixMilli() {
 		return core.Field(c, wire.KeyInvalidOrder, "created_at", "must not be in the future for a past order")
 	}
-	sale.Details = shard.AppendPast(sale.Details, placed)
+	sale.Details = journal.AppendPast(sale.Details, placed)
 	return nil
 }
 
@@ -45,7 +46,7 @@ func (o *ShopOrder) WithImportMark(details []byte) []byte {
 		return details
 	}
 	placed, _ := o.importedAt()
-	return shard.AppendPast(details, placed)
+	return journal.AppendPast(details, placed)
 }
 
 // WithImportDefaults defaults the status of an imported order to paid.

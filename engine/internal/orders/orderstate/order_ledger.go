@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Ledger reads the order's rollbacks and returns, and folds its records. The ledger's requests have
@@ -107,12 +107,12 @@ func (o *ShopOrder) changeWithoutCodes(g *core.ShardGroup, replaced ledger.Redem
 		return nil, nil
 	}
 
-	change := new(shard.Record)
+	change := new(journal.Record)
 	if ok, err := domain.Event(g, id, change); !ok {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
 
-	if change.Kind != shard.KindOrder || len(change.Members()) > 0 {
+	if change.Kind != journal.KindOrder || len(change.Members()) > 0 {
 		return nil, nil
 	}
 
@@ -120,7 +120,7 @@ func (o *ShopOrder) changeWithoutCodes(g *core.ShardGroup, replaced ledger.Redem
 }
 
 // OrderAsOf returns an order whose ledger is that of a past moment. write was then the latest, or nil.
-func (svc *Service) OrderAsOf(o *ShopOrder, write *shard.Record, at ledger.Moment) *ShopOrder {
+func (svc *Service) OrderAsOf(o *ShopOrder, write *journal.Record, at ledger.Moment) *ShopOrder {
 	isLater := func(on RedeemedOn) bool { return at.IsBefore(&on.Rec) }
 	earlier := slices.DeleteFunc(slices.Clone(o.Redemptions), isLater)
 
@@ -133,7 +133,7 @@ type cutoff struct {
 	history *domain.Service
 }
 
-func (c cutoff) readRedemptions(g *core.ShardGroup, members []shard.Record) (all ledger.Redemptions, err error) {
+func (c cutoff) readRedemptions(g *core.ShardGroup, members []journal.Record) (all ledger.Redemptions, err error) {
 	all = make(ledger.Redemptions, len(members))
 
 	for i := range members {
@@ -146,14 +146,14 @@ func (c cutoff) readRedemptions(g *core.ShardGroup, members []shard.Record) (all
 }
 
 // readRedemption returns the status of a redemption or an empty selection.
-func (c cutoff) readRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Redemption, error) {
+func (c cutoff) readRedemption(g *core.ShardGroup, red *journal.Record) (ledger.Redemption, error) {
 	status := ledger.Redemption{
-		ID: red.ID, IsDiscount: red.IsDiscount(), IsPayment: red.Flags&shard.RecordIsGift != 0, Deduction: render.DeductionOf(red),
+		ID: red.ID, IsDiscount: red.IsDiscount(), IsPayment: red.Flags&journal.RecordIsGift != 0, Deduction: render.DeductionOf(red),
 	}
 
-	var rollback shard.Record
+	var rollback journal.Record
 
-	found, err := domain.StoredReversal(g, shard.KindRollback, red, &rollback)
+	found, err := domain.StoredReversal(g, journal.KindRollback, red, &rollback)
 	if found && c.at.IsBefore(&rollback) {
 		rollback, found, err = c.earlierRollback(red)
 	}
@@ -163,7 +163,7 @@ func (c cutoff) readRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Re
 
 	status.LastRollback, status.Refunded = rollback.ID, rollback.Applied
 
-	if rollback.Flags&shard.RecordEnd != 0 {
+	if rollback.Flags&journal.RecordEnd != 0 {
 		change, _ := rollback.Replaced()
 		status.EndedAt, status.ReplacedBy, status.IsRetained = ledger.MomentOf(&rollback), change.By, change.Next != coupon.ID{}
 	}
@@ -172,7 +172,7 @@ func (c cutoff) readRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Re
 }
 
 // earlierRollback returns the last partial rollback before the cutoff.
-func (c cutoff) earlierRollback(red *shard.Record) (rollback shard.Record, found bool, err error) {
+func (c cutoff) earlierRollback(red *journal.Record) (rollback journal.Record, found bool, err error) {
 	if !red.IsEmptySelection() {
 		found, err = c.history.RollbackAsOf(red, c.at, &rollback)
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Outline is Ledger for a reader of the order's amount, totals and status. Decoding lines and steps is most
@@ -31,9 +31,9 @@ func (o *ShopOrder) Outline() (*ledger.Ledger, error) {
 	}
 
 	// A return writes rollbacks too, so it is looked up after them.
-	var last shard.Record
+	var last journal.Record
 
-	hasReturn, err := domain.StoredReversal(on.Group, shard.KindReturn, &on.Rec, &last)
+	hasReturn, err := domain.StoredReversal(on.Group, journal.KindReturn, &on.Rec, &last)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func (o *ShopOrder) totalsNeedLines() (bool, error) {
 
 	on := &o.Redemptions[0]
 
-	isCheckout := on.Rec.Kind == shard.KindOrder && !IsChange(&on.Rec) && shard.HasField(on.Rec.Details, shard.TagOrderStatus)
+	isCheckout := on.Rec.Kind == journal.KindOrder && !IsChange(&on.Rec) && journal.HasField(on.Rec.Details, journal.TagOrderStatus)
 	if !isCheckout || isOverLimit(&on.Rec) || isOverLimit(o.Sale) {
 		return true, nil
 	}
@@ -70,10 +70,10 @@ func (o *ShopOrder) totalsNeedLines() (bool, error) {
 	return slices.ContainsFunc(codes, mayAddUnits), err
 }
 
-func isOverLimit(rec *shard.Record) bool {
-	return rec != nil && shard.HasField(rec.Details, shard.TagOverLimit)
+func isOverLimit(rec *journal.Record) bool {
+	return rec != nil && journal.HasField(rec.Details, journal.TagOverLimit)
 }
 
-func mayAddUnits(redemption shard.Record) bool {
-	return discount.MayAddUnits(shard.DetailOf(redemption.Details, shard.TagStep))
+func mayAddUnits(redemption journal.Record) bool {
+	return discount.MayAddUnits(journal.DetailOf(redemption.Details, journal.TagStep))
 }

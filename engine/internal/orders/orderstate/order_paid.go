@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -95,7 +96,7 @@ func (svc *Service) ComposeAmendment(c *core.Call, p *catalog.Project, write *Or
 }
 
 // PendingRequest returns a request from the results of shard.Order.Preview. steps may be nil.
-func PendingRequest(g *core.ShardGroup, parent *shard.Record, codes []shard.Record, lines *render.Lines, steps []discount.Step) RedeemedOn {
+func PendingRequest(g *core.ShardGroup, parent *journal.Record, codes []journal.Record, lines *render.Lines, steps []discount.Step) RedeemedOn {
 	return RedeemedOn{Group: g, Rec: *parent, request: &requestRecords{parent: *parent, codes: codes, lines: lines, steps: steps}}
 }
 

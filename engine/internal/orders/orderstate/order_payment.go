@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +21,7 @@ type OrderRequest struct {
 	Remaining    []int64         // per member, net of rollbacks
 	replacedBy   coupon.ID       // an order change, or zero
 
-	LastReturn  *shard.Record    // with this request as its parent, or nil
+	LastReturn  *journal.Record  // with this request as its parent, or nil
 	ReturnBasis []render.PaidUse // the redemptions used to compute that return
 }
 
@@ -119,8 +119,8 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 		}
 	}
 
-	back := new(shard.Record)
-	found, err := domain.NewestReversal(g, shard.KindReturn, stored.Parent, back)
+	back := new(journal.Record)
+	found, err := domain.NewestReversal(g, journal.KindReturn, stored.Parent, back)
 	if err != nil || !found {
 		return s, err
 	}
@@ -135,15 +135,15 @@ func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderReq
 // orderMilestones records when an order became paid, and its last cancellation and change.
 type orderMilestones struct {
 	Paid, cancelled, changed ledger.Moment
-	As                       *shard.Record // the order when paid; nil if unpaid
-	lastPaid                 *shard.Record // like As, but kept after a cancellation
+	As                       *journal.Record // the order when paid; nil if unpaid
+	lastPaid                 *journal.Record // like As, but kept after a cancellation
 	reservations             []lateReservation
 }
 
 func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones, err error) {
 	refs, _, err := svc.domain.Views.OrderChanges(project, name)
 	for _, ref := range refs {
-		rec := new(shard.Record)
+		rec := new(journal.Record)
 		if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, rec); !ok {
 			return m, errors.Join(node.ErrHistory, err)
 		}

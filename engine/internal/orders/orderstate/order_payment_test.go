@@ -6,16 +6,16 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func TestContinuesWithRequestsThatLeadToEachOther(t *testing.T) {
 	t.Parallel()
 	request := func(redeemed, rolledBack uint64) *OrderRequest {
-		parent := &shard.Record{Seq: redeemed, ID: coupon.ID{Seq: redeemed}}
+		parent := &journal.Record{Seq: redeemed, ID: coupon.ID{Seq: redeemed}}
 		return &OrderRequest{
-			StoredOrder:  &render.StoredOrder{Parent: parent, Children: make([]shard.Record, 1)},
-			RolledBackAt: []ledger.Moment{ledger.MomentOf(&shard.Record{Seq: rolledBack})},
+			StoredOrder:  &render.StoredOrder{Parent: parent, Children: make([]journal.Record, 1)},
+			RolledBackAt: []ledger.Moment{ledger.MomentOf(&journal.Record{Seq: rolledBack})},
 		}
 	}
 	original, replacement := request(1, 5), request(2, 3)

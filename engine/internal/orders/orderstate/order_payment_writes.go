@@ -3,14 +3,14 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // paymentWrites are the writes that began and ended an order's payment. A paid status after a cancellation
 // may be a resent write, so only a new redemption shows that the customer has paid again.
 type paymentWrites struct {
-	firstPaid *shard.Record // or nil
-	refunded  *shard.Record // a cancellation that rolled back the paid order after its last request, or nil
+	firstPaid *journal.Record // or nil
+	refunded  *journal.Record // a cancellation that rolled back the paid order after its last request, or nil
 }
 
 // paidAt returns when the order was first paid, or zero.

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,7 +62,7 @@ func (svc *Service) placedOrder(p *catalog.Project, o *ShopOrder) (*PlacedOrder,
 		out.Customer = svc.domain.CanonicalCustomerID(customer)
 	}
 
-	err = o.EachCode(func(_ *shard.Record, _ int64, active bool) error {
+	err = o.EachCode(func(_ *journal.Record, _ int64, active bool) error {
 		if active {
 			out.Redemptions++
 		}
@@ -89,7 +89,7 @@ func (o *ShopOrder) AsPlaced(l *ledger.Ledger) wire.Order {
 }
 
 // headRecord returns the record that has the order's status, currency and metadata.
-func (o *ShopOrder) headRecord(l *ledger.Ledger) *shard.Record {
+func (o *ShopOrder) headRecord(l *ledger.Ledger) *journal.Record {
 	if o.Sale != nil {
 		return o.Sale
 	}

@@ -12,23 +12,23 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
-// An order consists of the shop's latest write (shard.KindSale) and its redemptions; either may be
+// An order consists of the shop's latest write (journal.KindSale) and its redemptions; either may be
 // missing. The views index them by the order's name, which is its source ID if it has one.
 
 // ShopOrder holds an order's journal records.
 type ShopOrder struct {
 	Name        []byte
-	ID          coupon.ID     // of its first record
-	Sale        *shard.Record // the latest write, or nil
+	ID          coupon.ID       // of its first record
+	Sale        *journal.Record // the latest write, or nil
 	Redemptions []RedeemedOn
 
-	writes    []*shard.Record     // cached by Writes
+	writes    []*journal.Record   // cached by Writes
 	saleLines *render.Lines       // see linesOfSale
-	draft     *shard.Record       // see markDraft
+	draft     *journal.Record     // see markDraft
 	memory    *render.OrderMemory // see UseMemory
 	until     cutoff
 }
@@ -36,7 +36,7 @@ type ShopOrder struct {
 // RedeemedOn is a single or stacked redemption on an order.
 type RedeemedOn struct {
 	Group *core.ShardGroup
-	Rec   shard.Record
+	Rec   journal.Record
 
 	request *requestRecords // nil until loaded
 }
@@ -119,14 +119,14 @@ func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 
 func (svc *Service) loadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, known *RedeemedOn, found views.OrderRecords) error {
 	if found.Sale != (views.Ref{}) {
-		o.Sale = new(shard.Record)
+		o.Sale = new(journal.Record)
 		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, o.Sale); !ok {
 			return domain.HistoryError(c, err)
 		}
 		o.ID = o.Sale.OrderID()
 	}
 	seen := map[coupon.ID]bool{}
-	if k := known.Rec.Kind; k == shard.KindRedeem || k == shard.KindOrder {
+	if k := known.Rec.Kind; k == journal.KindRedeem || k == journal.KindOrder {
 		o.Redemptions, seen[known.Rec.ID] = append(o.Redemptions, *known), true
 	} else if o.Sale != nil && !o.saleHasSourceID() {
 		if err := svc.addFirstRedemption(o, seen); err != nil {
@@ -155,7 +155,7 @@ func (o *ShopOrder) nameIfWritten() []byte {
 }
 
 func (o *ShopOrder) saleHasSourceID() bool {
-	return shard.HasField(o.Sale.Details, shard.TagOrderSource)
+	return journal.HasField(o.Sale.Details, journal.TagOrderSource)
 }
 
 // addFirstRedemption adds the redemption, if any, that created an order without a source ID.
@@ -165,7 +165,7 @@ func (svc *Service) addFirstRedemption(o *ShopOrder, seen map[coupon.ID]bool) er
 	if !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
-	if r.Rec.Kind != shard.KindSale {
+	if r.Rec.Kind != journal.KindSale {
 		o.Redemptions, seen[r.Rec.ID] = append(o.Redemptions, r), true
 	}
 	return nil
@@ -186,7 +186,7 @@ func (svc *Service) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]
 		}
 	}
 
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Record(g, ref.Seq, &rec); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
@@ -206,12 +206,12 @@ func (svc *Service) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]
 }
 
 // firstRecord returns the record with the order's ID.
-func (svc *Service) firstRecord(o *ShopOrder) (*shard.Record, error) {
+func (svc *Service) firstRecord(o *ShopOrder) (*journal.Record, error) {
 	if len(o.Redemptions) > 0 && o.Redemptions[0].Rec.ID == o.ID {
 		return &o.Redemptions[0].Rec, nil
 	}
 
-	first := new(shard.Record)
+	first := new(journal.Record)
 	if ok, err := domain.Event(svc.core.ShardOf(o.ID.Slot), o.ID, first); !ok {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
@@ -220,7 +220,7 @@ func (svc *Service) firstRecord(o *ShopOrder) (*shard.Record, error) {
 }
 
 // Writes returns the shop's writes up to o.Sale, oldest first.
-func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*shard.Record, error) {
+func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*journal.Record, error) {
 	if o.Sale == nil || len(o.writes) > 0 {
 		return o.writes, nil
 	}
@@ -231,7 +231,7 @@ func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*shard.Record, error) 
 	}
 
 	for _, ref := range refs {
-		rec := new(shard.Record)
+		rec := new(journal.Record)
 		if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, rec); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
@@ -249,7 +249,7 @@ func (svc *Service) Writes(c *core.Call, o *ShopOrder) ([]*shard.Record, error) 
 }
 
 // WriteAsOf returns the shop's latest write at a moment, or nil.
-func (svc *Service) WriteAsOf(c *core.Call, o *ShopOrder, at ledger.Moment) (found *shard.Record, err error) {
+func (svc *Service) WriteAsOf(c *core.Call, o *ShopOrder, at ledger.Moment) (found *journal.Record, err error) {
 	if o.Sale == nil || !at.IsBefore(o.Sale) {
 		return o.Sale, nil
 	}

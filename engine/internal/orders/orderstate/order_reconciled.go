@@ -4,15 +4,15 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A reconciled redemption only holds the place of a request that a restore has lost. Once it is rolled
 // back and the shop has sent a request of its own, it is no longer part of the order (docs/adr/0096).
 
 // IsReconciled reports whether reconciliation wrote a redemption.
-func IsReconciled(rec *shard.Record) bool {
-	return rec.Kind == shard.KindRedeem && rec.FPVersion == coupon.ListedFingerprintVersion
+func IsReconciled(rec *journal.Record) bool {
+	return rec.Kind == journal.KindRedeem && rec.FPVersion == coupon.ListedFingerprintVersion
 }
 
 // DropRedemptions removes the requests with the given IDs. The order keeps its ID.

@@ -4,10 +4,11 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// markReduced adds shard.TagReduced to a payment that may lower its customer's total. An order that was
+// markReduced adds journal.TagReduced to a payment that may lower its customer's total. An order that was
 // redeemed on for 100.00 and is paid for 60.00 lowers it by 40.00, which the sale alone does not show.
 func (svc *Service) markReduced(p *catalog.Project, sale *shard.Sale, was *ShopOrder) error {
 	wasSettled := was.Sale != nil && was.Sale.Counted().Settled
@@ -24,7 +25,7 @@ func (svc *Service) markReduced(p *catalog.Project, sale *shard.Sale, was *ShopO
 
 	redeemed, err := was.largestRedeemedAmount()
 	if err == nil && counted < redeemed {
-		sale.Details = shard.AppendDetail(sale.Details, shard.TagReduced, []byte{1})
+		sale.Details = journal.AppendDetail(sale.Details, journal.TagReduced, []byte{1})
 	}
 
 	return err

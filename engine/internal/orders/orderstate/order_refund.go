@@ -8,22 +8,22 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// From format 8, each record that moves the cash of a paid order states its refund (shard.Record.Refund).
+// From format 8, each record that moves the cash of a paid order states its refund (journal.Record.Refund).
 // Responses, events and the order's sums all read that amount.
 
 // RefundOf returns the refund that a record states.
-func RefundOf(rec *shard.Record) wire.Opt[int64] {
+func RefundOf(rec *journal.Record) wire.Opt[int64] {
 	amount, isStated := rec.Refund()
 
 	return wire.Opt[int64]{Value: amount, Set: isStated}
 }
 
 // IsCancelledAfter reports whether a cancellation rolls back a request. That may still be pending.
-func (o *ShopOrder) IsCancelledAfter(request *shard.Record) bool {
+func (o *ShopOrder) IsCancelledAfter(request *journal.Record) bool {
 	return o.Sale != nil && o.Sale.GivesBack() && ledger.MomentOf(request).IsBefore(o.Sale)
 }
 
@@ -122,7 +122,7 @@ func (svc *Service) isRefundedByRollback(l *ledger.Ledger) (bool, error) {
 		return false, err
 	}
 
-	return RefundOf(rollback).Set && !shard.HasField(rollback.Details, shard.TagKeepsSale), nil
+	return RefundOf(rollback).Set && !journal.HasField(rollback.Details, journal.TagKeepsSale), nil
 }
 
 func (svc *Service) cashOfOrder(p *catalog.Project, o *ShopOrder) (HeldCash, error) {

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -186,10 +186,10 @@ func (svc *Service) renderRequests(o *ShopOrder, l *ledger.Ledger, out *wire.Ord
 	}
 }
 
-func (svc *Service) renderRequest(rec *shard.Record, members ledger.Redemptions) wire.OrderRedemption {
+func (svc *Service) renderRequest(rec *journal.Record, members ledger.Redemptions) wire.OrderRedemption {
 	out := wire.OrderRedemption{Date: wire.Time(domain.HappenedAt(rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.domain.PublicID(rec)}
 
-	if rec.Kind == shard.KindOrder && !rec.IsEmptySelection() {
+	if rec.Kind == journal.KindOrder && !rec.IsEmptySelection() {
 		out.Stacked = slices.Grow(out.Stacked, len(members))
 	}
 

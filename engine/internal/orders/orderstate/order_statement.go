@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -57,7 +57,7 @@ func (svc *Service) RenderStatement(o *ShopOrder, out *wire.OrderCalculated) err
 }
 
 // offerShare identifies a redemption by names that reveal no code.
-func (svc *Service) offerShare(redemption *shard.Record) wire.OfferShare {
+func (svc *Service) offerShare(redemption *journal.Record) wire.OfferShare {
 	offer := wire.OfferShare{Type: wire.ShareDiscount, RedemptionID: svc.domain.RedemptionID(redemption.ID)}
 	if isCardPayment(*redemption) {
 		offer.Type = wire.SharePayment

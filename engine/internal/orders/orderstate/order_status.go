@@ -3,7 +3,7 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // HasMember reports whether the current state of any of the request's members meets a condition.
@@ -35,7 +35,7 @@ func (o *ShopOrder) HasMember(meets func(ledger.Redemption) bool) (bool, error) 
 
 // EachCode visits each code's redemption with its rolled back amount and whether it is active. Of a
 // code that changes have retained, it visits only the newest redemption.
-func (o *ShopOrder) EachCode(visit func(red *shard.Record, back int64, active bool) error) error {
+func (o *ShopOrder) EachCode(visit func(red *journal.Record, back int64, active bool) error) error {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
 
@@ -59,13 +59,13 @@ func (o *ShopOrder) EachCode(visit func(red *shard.Record, back int64, active bo
 }
 
 // ReadRedemption reads the current state of a redemption or an empty selection.
-func ReadRedemption(g *core.ShardGroup, red *shard.Record) (ledger.Redemption, error) {
+func ReadRedemption(g *core.ShardGroup, red *journal.Record) (ledger.Redemption, error) {
 	return cutoff{}.readRedemption(g, red)
 }
 
 // NotRefundedNotice warns that a cancelled order's card payments were not refunded.
 func (o *ShopOrder) NotRefundedNotice() (notice string, err error) {
-	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+	err = o.EachCode(func(red *journal.Record, _ int64, active bool) error {
 		if active && red.Gift != 0 {
 			notice = "The cancellation did not refund this order's card payments. If you have not credited a card yourself, " +
 				"refund it with POST /v1/redemptions/{id}/rollback."

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,7 +45,7 @@ func (svc *Service) RenderCash(c *core.Call, p *catalog.Project, o *ShopOrder, o
 // credit or spent from sold cards.
 type refundSum struct{ refunded, kept int64 }
 
-func (s *refundSum) add(refunded int64, rec *shard.Record) {
+func (s *refundSum) add(refunded int64, rec *journal.Record) {
 	s.refunded, s.kept = s.refunded+refunded, s.kept+rec.Spent()
 }
 
@@ -97,7 +97,7 @@ func (s *refundSum) addReturns(on *RedeemedOn) error {
 
 // refundedByChange returns the refund of a request that is a change. Before format 8, only its difference
 // was recorded.
-func refundedByChange(request *shard.Record, paid ledger.Moment) int64 {
+func refundedByChange(request *journal.Record, paid ledger.Moment) int64 {
 	if stated, isStated := request.Refund(); isStated || !paid.IsBefore(request) {
 		return stated
 	}

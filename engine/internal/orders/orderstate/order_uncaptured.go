@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,8 +26,8 @@ func (s *OrderRequest) leftToCapture() (amount int64, recorded bool) {
 	return uncapturedOf(s.Parent)
 }
 
-func uncapturedOf(rec *shard.Record) (amount int64, recorded bool) {
-	left, n := binary.Uvarint(shard.DetailOf(rec.Details, shard.TagUncaptured))
+func uncapturedOf(rec *journal.Record) (amount int64, recorded bool) {
+	left, n := binary.Uvarint(journal.DetailOf(rec.Details, journal.TagUncaptured))
 
 	return int64(left), n > 0
 }
@@ -56,7 +57,7 @@ func (svc *Service) ComposeReservation(c *core.Call, p *catalog.Project, o *Shop
 		return nil, err
 	}
 
-	sale.Details = shard.AppendDetail(sale.Details, shard.TagUncaptured, binary.AppendUvarint(nil, uint64(reserved)))
+	sale.Details = journal.AppendDetail(sale.Details, journal.TagUncaptured, binary.AppendUvarint(nil, uint64(reserved)))
 
 	return sale, nil
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // The rollback that refunds a paid order takes back its sold gift cards and earned points. The order keeps
@@ -27,7 +27,7 @@ func (svc *Service) AppendUndone(ctx context.Context, c *core.Call, o *ShopOrder
 		return details, nil
 	}
 
-	var back shard.CardsBack
+	var back journal.CardsBack
 
 	for _, card := range cards {
 		if !card.Ended {
@@ -35,7 +35,7 @@ func (svc *Service) AppendUndone(ctx context.Context, c *core.Call, o *ShopOrder
 		}
 	}
 
-	return shard.AppendCardsBack(shard.AppendDetail(details, shard.TagUndone, []byte{1}), back), svc.RequireUndoneSales(ctx, c)
+	return journal.AppendCardsBack(journal.AppendDetail(details, journal.TagUndone, []byte{1}), back), svc.RequireUndoneSales(ctx, c)
 }
 
 // IsUndone reports whether a rollback has undone an order, and the customer has not paid again. A new
@@ -130,7 +130,7 @@ func (s *cardSale) applyRollbacks(ch *OrderWrite, was *ShopOrder) (isUndone bool
 	return s.e.IsUndone(s.c, was, l)
 }
 
-func endAll(cards []shard.SoldCard) {
+func endAll(cards []journal.SoldCard) {
 	for k := range cards {
 		cards[k].Ended = true
 	}

@@ -1,7 +1,7 @@
 package orderstate
 
 import (
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -11,11 +11,11 @@ func AppendUnlistedGifts(details []byte, gifts []wire.OrderItem) []byte {
 		return details
 	}
 
-	return shard.AppendLong(details, shard.TagUnlisted, wire.AppendItems(nil, gifts))
+	return journal.AppendLong(details, journal.TagUnlisted, wire.AppendItems(nil, gifts))
 }
 
-func unlistedGiftsOf(change *shard.Record) ([]wire.OrderItem, error) {
-	field := shard.DetailOf(change.Details, shard.TagUnlisted)
+func unlistedGiftsOf(change *journal.Record) ([]wire.OrderItem, error) {
+	field := journal.DetailOf(change.Details, journal.TagUnlisted)
 	if field == nil {
 		return nil, nil
 	}

@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // WriteReason is the reason of a change that an order write has made.
@@ -61,7 +61,7 @@ func (svc *Service) readVersions(c *core.Call, p *catalog.Project, o *ShopOrder,
 }
 
 // versionsBefore returns the current versions that a change found.
-func (svc *Service) versionsBefore(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, change *shard.Record) (found orderVersions, err error) {
+func (svc *Service) versionsBefore(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, change *journal.Record) (found orderVersions, err error) {
 	before, err := svc.BeforeChange(c, p, o, l, change)
 	if err != nil {
 		return found, err
@@ -103,12 +103,12 @@ func (o *ShopOrder) versionsOf(l *ledger.Ledger) ([]ledger.Version, error) {
 	return l.Versions(quoted), nil
 }
 
-func isMadeByWrite(change *shard.Record) bool {
-	return string(shard.DetailOf(change.Details, shard.TagReason)) == WriteReason
+func isMadeByWrite(change *journal.Record) bool {
+	return string(journal.DetailOf(change.Details, journal.TagReason)) == WriteReason
 }
 
 // changeAt returns the change without codes that has replaced a request, the request if it is a change, or nil.
-func (o *ShopOrder) changeAt(l *ledger.Ledger, request int) (*shard.Record, error) {
+func (o *ShopOrder) changeAt(l *ledger.Ledger, request int) (*journal.Record, error) {
 	on := &o.Redemptions[request]
 
 	if l.Requests[request].Successor != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -285,7 +285,7 @@ func (r *writeReading) cashOfSale() (cash int64, isSale bool, err error) {
 	}
 
 	held, err := r.heldCash(r.call, r.project, o)
-	isLatePayment := slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return shard.HasField(on.Rec.Details, shard.TagQuoted) })
+	isLatePayment := slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return journal.HasField(on.Rec.Details, journal.TagQuoted) })
 
 	return held.Value, held.Set || isLatePayment, err
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // HasOverLimit reports whether a request or the latest write has over-limit amounts, without decoding
@@ -17,7 +17,7 @@ func (o *ShopOrder) HasOverLimit() bool {
 	}
 
 	for i := range o.Redemptions {
-		if shard.HasField(o.Redemptions[i].Rec.Details, shard.TagOverLimit) {
+		if journal.HasField(o.Redemptions[i].Rec.Details, journal.TagOverLimit) {
 			return true
 		}
 	}

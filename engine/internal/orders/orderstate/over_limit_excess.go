@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +24,7 @@ func (o *ShopOrder) Excess() (all []shard.Excess) {
 }
 
 // RestateExcess applies the statements of a record to earlier ones, which it modifies.
-func RestateExcess(all []shard.Excess, rec *shard.Record) []shard.Excess {
+func RestateExcess(all []shard.Excess, rec *journal.Record) []shard.Excess {
 	for _, stated := range shard.ExcessOf(rec.Details) {
 		all = slices.DeleteFunc(all, func(earlier shard.Excess) bool { return earlier.Code == stated.Code })
 
@@ -37,9 +38,9 @@ func RestateExcess(all []shard.Excess, rec *shard.Record) []shard.Excess {
 
 // AppendExcessOfRollback releases the over-limit discounts of a request in the details of its rollback. The order's
 // last active request releases all of them.
-func (o *ShopOrder) AppendExcessOfRollback(details []byte, request *shard.Record) ([]byte, error) {
+func (o *ShopOrder) AppendExcessOfRollback(details []byte, request *journal.Record) ([]byte, error) {
 	all := o.Excess()
-	if len(all) == 0 || request.Kind != shard.KindOrder {
+	if len(all) == 0 || request.Kind != journal.KindOrder {
 		return details, nil
 	}
 

@@ -7,14 +7,15 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // Both fields are uvarints, and need format 7:
 //
-//	shard.TagOverLimit: for each code, its hash and its shares of the record's own lines
-//	shard.TagWithheld:  total, remaining, shares
+//	journal.TagOverLimit: for each code, its hash and its shares of the record's own lines
+//	journal.TagWithheld:  total, remaining, shares
 //
 // Shares are a count, followed by the amounts.
 
@@ -25,7 +26,7 @@ type Withheld struct {
 	Remaining int64   // on the kept goods
 	Shares    []int64 // of this return, like discount.Refund.Lines; nil if the order has no such amount
 
-	// Excess restates the order's over-limit discounts. It is written as shard.TagExcess, and not read back.
+	// Excess restates the order's over-limit discounts. It is written as journal.TagExcess, and not read back.
 	Excess []shard.Excess
 }
 
@@ -36,11 +37,11 @@ func AppendOverLimit(details []byte, all ledger.OverLimits) []byte {
 		field = appendShares(binary.AppendUvarint(field, one.Code), one.Shares)
 	}
 
-	return shard.AppendLong(details, shard.TagOverLimit, field)
+	return journal.AppendLong(details, journal.TagOverLimit, field)
 }
 
-func overLimitOf(rec *shard.Record) (all ledger.OverLimits, err error) {
-	r := binread.New(shard.DetailOf(rec.Details, shard.TagOverLimit))
+func overLimitOf(rec *journal.Record) (all ledger.OverLimits, err error) {
+	r := binread.New(journal.DetailOf(rec.Details, journal.TagOverLimit))
 	for r.Ok() && r.Len() > 0 {
 		all = append(all, ledger.OverLimit{Code: r.Uvarint(), Shares: readShares(&r)})
 	}
@@ -60,11 +61,11 @@ func (w Withheld) Append(details []byte) []byte {
 
 	field := binary.AppendUvarint(binary.AppendUvarint(nil, uint64(w.Total)), uint64(w.Remaining))
 
-	return shard.AppendExcess(shard.AppendLong(details, shard.TagWithheld, appendShares(field, w.Shares)), w.Excess)
+	return shard.AppendExcess(journal.AppendLong(details, journal.TagWithheld, appendShares(field, w.Shares)), w.Excess)
 }
 
-func withheldOf(rec *shard.Record) (Withheld, error) {
-	r := binread.New(shard.DetailOf(rec.Details, shard.TagWithheld))
+func withheldOf(rec *journal.Record) (Withheld, error) {
+	r := binread.New(journal.DetailOf(rec.Details, journal.TagWithheld))
 	if r.Len() == 0 {
 		return Withheld{}, nil
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -39,7 +40,7 @@ func (o *ShopOrder) appendWrittenOverLimit(details []byte, write *OrderWrite, sa
 
 	var earlier ledger.OverLimits
 
-	if o.Sale != nil && (shard.HasField(o.Sale.Details, shard.TagOverLimit) || shard.HasField(o.Sale.Details, shard.TagRestated)) {
+	if o.Sale != nil && (journal.HasField(o.Sale.Details, journal.TagOverLimit) || journal.HasField(o.Sale.Details, journal.TagRestated)) {
 		previous, err := o.decodeWrite()
 		if err != nil {
 			return nil, err
@@ -59,9 +60,9 @@ func (o *ShopOrder) hasOnlyEmptyReports() bool {
 
 // isEmptyReport reports whether a request is a report of the shop's own amounts that redeemed nothing. A late
 // payment has those of its quote, which the shop need not know.
-func isEmptyReport(rec *shard.Record) bool {
-	isReport := shard.HasField(rec.Details, shard.TagKeepsSale) || shard.HasField(rec.Details, shard.TagOverLimit)
-	isOfScrip := shard.HasField(rec.Details, shard.TagOpened) || shard.HasField(rec.Details, shard.TagQuoted)
+func isEmptyReport(rec *journal.Record) bool {
+	isReport := journal.HasField(rec.Details, journal.TagKeepsSale) || journal.HasField(rec.Details, journal.TagOverLimit)
+	isOfScrip := journal.HasField(rec.Details, journal.TagOpened) || journal.HasField(rec.Details, journal.TagQuoted)
 
 	return rec.IsEmptySelection() && isReport && !isOfScrip && !IsChange(rec)
 }
@@ -111,11 +112,11 @@ func appendRestated(details []byte, requests int) []byte {
 		return details
 	}
 
-	return shard.AppendDetail(details, shard.TagRestated, binary.AppendUvarint(nil, uint64(requests)))
+	return journal.AppendDetail(details, journal.TagRestated, binary.AppendUvarint(nil, uint64(requests)))
 }
 
-func restatedBy(write *shard.Record) int {
-	requests, _ := binary.Uvarint(shard.DetailOf(write.Details, shard.TagRestated))
+func restatedBy(write *journal.Record) int {
+	requests, _ := binary.Uvarint(journal.DetailOf(write.Details, journal.TagRestated))
 
 	return int(requests)
 }

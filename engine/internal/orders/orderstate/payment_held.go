@@ -3,8 +3,8 @@ package orderstate
 import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 // HeldCash is what the shop holds for an order, other than by card.
@@ -41,9 +41,9 @@ func (svc *Service) CashOf(project uint32, name []byte, l *ledger.Ledger, reques
 }
 
 // PayerOf returns the source of a redemption's amount.
-func PayerOf(red *shard.Record) settlement.Payer {
+func PayerOf(red *journal.Record) settlement.Payer {
 	switch {
-	case red.Flags&shard.RecordIsGift == 0:
+	case red.Flags&journal.RecordIsGift == 0:
 		return settlement.Budget
 	case red.Currency == money.Points.Numeric():
 		return settlement.Points

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // paymentHistory holds the records that determine an order's payment.
@@ -17,8 +17,8 @@ type paymentHistory struct {
 
 // paymentEvent fixes the payment: the status PAID, an order change or a return.
 type paymentEvent struct {
-	record  *shard.Record // nil if the order has had none
-	request *OrderRequest // that was changed to or returned from; nil for the status
+	record  *journal.Record // nil if the order has had none
+	request *OrderRequest   // that was changed to or returned from; nil for the status
 }
 
 func (s paymentEvent) at() ledger.Moment {
@@ -76,7 +76,7 @@ func (h *paymentHistory) latestEvent() paymentEvent {
 	}
 
 	status := paymentEvent{record: h.lastPaid}
-	if shard.HasField(h.lastPaid.Details, shard.TagPayment) || h.wasRedeemedAt(status.at()) {
+	if journal.HasField(h.lastPaid.Details, journal.TagPayment) || h.wasRedeemedAt(status.at()) {
 		consider(status)
 	}
 
@@ -86,11 +86,11 @@ func (h *paymentHistory) latestEvent() paymentEvent {
 // impliesStatus reports whether s is a return to which the order's paid status adds nothing. Such a
 // status records no payment, so it does not count after the order is placed again either.
 func (h *paymentHistory) impliesStatus(s paymentEvent) bool {
-	if s.record == nil || s.record.Kind != shard.KindReturn {
+	if s.record == nil || s.record.Kind != journal.KindReturn {
 		return false
 	}
 
-	return h.isCurrent(s.request) || !shard.HasField(h.lastPaid.Details, shard.TagPayment)
+	return h.isCurrent(s.request) || !journal.HasField(h.lastPaid.Details, journal.TagPayment)
 }
 
 // isCoveredBy reports whether a payment that was recorded at a moment is that of exactly these
@@ -167,4 +167,4 @@ func (h *paymentHistory) sortUses(p *Payment) {
 }
 
 // isCardPayment reports whether a redemption spent a gift card's balance or points.
-func isCardPayment(red shard.Record) bool { return red.Flags&shard.RecordIsGift != 0 }
+func isCardPayment(red journal.Record) bool { return red.Flags&journal.RecordIsGift != 0 }

@@ -13,14 +13,15 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// shard.TagPayment is a list of varints: the order's amount, the cash and the uncaptured amount. An
+// journal.TagPayment is a list of varints: the order's amount, the cash and the uncaptured amount. An
 // order write continues with the slot, sequence number and amount of each redemption. Order changes and
 // returns list their redemptions anyway. A redemption that is committed together with the write has
-// pendingSlot, and its index in the write's shard.TagChildren.
+// pendingSlot, and its index in the write's journal.TagChildren.
 const (
 	paymentTotals = 3
 	numbersPerUse = 3
@@ -123,14 +124,14 @@ func (p *Payment) appendWithUses(details []byte, uses []render.PaidUse) []byte {
 		field = binary.AppendVarint(field, n)
 	}
 
-	return shard.AppendDetail(details, shard.TagPayment, field)
+	return journal.AppendDetail(details, journal.TagPayment, field)
 }
 
 // DecodePayment returns the payment that a record states, or nil if it has none.
-func DecodePayment(rec *shard.Record) (*Payment, error) {
+func DecodePayment(rec *journal.Record) (*Payment, error) {
 	var numbers []int64
 
-	for field := shard.DetailOf(rec.Details, shard.TagPayment); len(field) > 0; {
+	for field := journal.DetailOf(rec.Details, journal.TagPayment); len(field) > 0; {
 		n, size := binary.Varint(field)
 		if size <= 0 {
 			return nil, errPaymentRecord
@@ -146,7 +147,7 @@ func DecodePayment(rec *shard.Record) (*Payment, error) {
 	}
 
 	p := &Payment{amount: numbers[0], cash: numbers[1], Uncaptured: numbers[2]}
-	committedWith := shard.Children(nil, rec)
+	committedWith := journal.Children(nil, rec)
 
 	for use := range slices.Chunk(numbers[paymentTotals:], numbersPerUse) {
 		id := coupon.ID{Slot: uint16(use[0]), Seq: uint64(use[1])}
@@ -177,9 +178,9 @@ func (s paymentEvent) payment() (*Payment, error) {
 	}
 
 	switch s.record.Kind {
-	case shard.KindReturn:
+	case journal.KindReturn:
 		p.Uses, p.Returned = slices.Clone(s.request.ReturnBasis), s.request
-	case shard.KindOrder:
+	case journal.KindOrder:
 		p.Uses = s.request.Uses()
 	}
 

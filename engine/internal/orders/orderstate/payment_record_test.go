@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/settlement"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 func TestPaymentRecordRoundTrip(t *testing.T) {
@@ -26,13 +26,13 @@ func TestPaymentRecordRoundTrip(t *testing.T) {
 		}
 
 		details := want.appendWithUses(nil, want.Uses)
-		if got, err := DecodePayment(&shard.Record{Details: details}); err != nil || !reflect.DeepEqual(got, want) {
+		if got, err := DecodePayment(&journal.Record{Details: details}); err != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("payment = %+v (%v), want %+v", got, err, want)
 		}
 
-		field := shard.DetailOf(details, shard.TagPayment)
-		truncated := shard.AppendDetail(nil, shard.TagPayment, field[:len(field)-1])
-		if _, err := DecodePayment(&shard.Record{Details: truncated}); !errors.Is(err, node.ErrHistory) {
+		field := journal.DetailOf(details, journal.TagPayment)
+		truncated := journal.AppendDetail(nil, journal.TagPayment, field[:len(field)-1])
+		if _, err := DecodePayment(&journal.Record{Details: truncated}); !errors.Is(err, node.ErrHistory) {
 			t.Fatalf("error for a truncated payment = %v, want %v", err, node.ErrHistory)
 		}
 	}

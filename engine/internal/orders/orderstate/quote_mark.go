@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// QuoteMark is the value of shard.TagQuoted: the facts of a late payment's quote that the rest of its record
+// QuoteMark is the value of journal.TagQuoted: the facts of a late payment's quote that the rest of its record
 // does not show. It is a list of uvarints: the total, the number of item offers, those offers, and then a line
 // and a quantity per gift.
 type QuoteMark struct {
@@ -41,14 +41,14 @@ func AppendQuoteMark(details []byte, quote *wire.OrderCalculated, itemOffers []u
 		mark = binary.AppendUvarint(mark, number)
 	}
 
-	return shard.AppendLong(details, shard.TagQuoted, mark)
+	return journal.AppendLong(details, journal.TagQuoted, mark)
 }
 
 // ReadQuoteMark returns the zero value for a record without a mark.
-func ReadQuoteMark(rec *shard.Record) (QuoteMark, error) {
+func ReadQuoteMark(rec *journal.Record) (QuoteMark, error) {
 	var numbers []uint64
 
-	for rest := shard.DetailOf(rec.Details, shard.TagQuoted); len(rest) > 0; {
+	for rest := journal.DetailOf(rec.Details, journal.TagQuoted); len(rest) > 0; {
 		number, size := binary.Uvarint(rest)
 		if size <= 0 {
 			return QuoteMark{}, errQuoteMark

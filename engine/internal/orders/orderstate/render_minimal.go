@@ -6,12 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // RenderMinimal renders the fields that wire's AppendMinimal writes.
-func (svc *Service) RenderMinimal(b *render.Buffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, order *wire.OrderCalculated, code *shard.CodeView, replayed bool) error {
+func (svc *Service) RenderMinimal(b *render.Buffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *journal.Record, order *wire.OrderCalculated, code *tables.CodeView, replayed bool) error {
 	*out = wire.Redemption{ID: svc.render.IDAndOrder(b, rec, order), Object: "redemption", Result: wire.ResultSuccess, Status: wire.StatusSucceeded, Order: order}
 	render.FillAmount(out, rec)
 	if replayed { // a new redemption cannot have been rolled back yet
@@ -22,7 +23,7 @@ func (svc *Service) RenderMinimal(b *render.Buffer, out *wire.Redemption, c *cor
 	if rec.Customer != (coupon.ID{}) {
 		out.CustomerID = wire.Nullable(b.ID(svc.render, coupon.PrefixCustomer, rec.Customer))
 	}
-	if rec.Kind == shard.KindOrder {
+	if rec.Kind == journal.KindOrder {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.ID
 		return nil
 	}
@@ -60,7 +61,7 @@ func (svc *Service) RenderParent(b *render.Buffer, c *core.Call, g *core.ShardGr
 			out.Status = wire.StatusSucceeded
 		}
 		if rendered.ReplacedBy != "" {
-			by, err := replacedBy(g, &s.Children[i], new(shard.Record))
+			by, err := replacedBy(g, &s.Children[i], new(journal.Record))
 			if err != nil {
 				return nil, err
 			}

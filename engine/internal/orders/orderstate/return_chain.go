@@ -6,19 +6,19 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // StoredReturn is a return, with totals that include the earlier returns of its sale.
 type StoredReturn struct {
-	Record shard.Record
+	Record journal.Record
 	Totals ReturnTotals
 }
 
 // EachReturnOf calls yield with a sale's returns, newest first, until it returns false.
-func EachReturnOf(g *core.ShardGroup, sale *shard.Record, yield func(*StoredReturn) bool) (err error) {
-	var newest shard.Record
-	if found, err := domain.NewestReversal(g, shard.KindReturn, sale, &newest); !found {
+func EachReturnOf(g *core.ShardGroup, sale *journal.Record, yield func(*StoredReturn) bool) (err error) {
+	var newest journal.Record
+	if found, err := domain.NewestReversal(g, journal.KindReturn, sale, &newest); !found {
 		return err
 	}
 

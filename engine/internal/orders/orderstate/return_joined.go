@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // JoinSales applies the redemptions to base's order, each with its amount at payment time.
@@ -106,7 +106,7 @@ func paysCardsLast(s *render.StoredOrder) bool {
 		return false
 	}
 
-	return slices.ContainsFunc(s.Children[firstCard:], func(red shard.Record) bool { return !isCardPayment(red) })
+	return slices.ContainsFunc(s.Children[firstCard:], func(red journal.Record) bool { return !isCardPayment(red) })
 }
 
 // stepOnBase moves a step of a request to the lines of base. An order-level discount is otherwise
@@ -121,8 +121,8 @@ func stepOnBase(step *discount.Step, request, base *render.StoredOrder) (discoun
 }
 
 // returnedWith decodes AppendJoined. nil means the parent's own redemptions.
-func returnedWith(rec *shard.Record) (with []render.PaidUse, err error) {
-	ids, took := shard.DetailOf(rec.Details, shard.TagWhole), shard.DetailOf(rec.Details, shard.TagWholeTook)
+func returnedWith(rec *journal.Record) (with []render.PaidUse, err error) {
+	ids, took := journal.DetailOf(rec.Details, journal.TagWhole), journal.DetailOf(rec.Details, journal.TagWholeTook)
 	for len(ids) > 0 {
 		slot, n := binary.Uvarint(ids)
 		seq, m := binary.Uvarint(ids[max(n, 0):])
@@ -137,7 +137,7 @@ func returnedWith(rec *shard.Record) (with []render.PaidUse, err error) {
 }
 
 // SaleOfReturn reconstructs the order that a return was computed from.
-func SaleOfReturn(g *core.ShardGroup, rec *shard.Record) (*render.StoredOrder, error) {
+func SaleOfReturn(g *core.ShardGroup, rec *journal.Record) (*render.StoredOrder, error) {
 	s, err := SaleOf(g, rec.Ref, rec.Project)
 	if err != nil || s == nil {
 		return nil, err
@@ -147,7 +147,7 @@ func SaleOfReturn(g *core.ShardGroup, rec *shard.Record) (*render.StoredOrder, e
 }
 
 // joinAsReturned is SaleOfReturn for a return whose parent is already read.
-func joinAsReturned(g *core.ShardGroup, s *render.StoredOrder, rec *shard.Record) (*render.StoredOrder, error) {
+func joinAsReturned(g *core.ShardGroup, s *render.StoredOrder, rec *journal.Record) (*render.StoredOrder, error) {
 	with, err := returnedWith(rec)
 	if err != nil || with == nil {
 		return s, err

@@ -8,10 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
-// Payout is the content of shard.TagPayout: how the cash of a return differs from that of its goods. Every return
+// Payout is the content of journal.TagPayout: how the cash of a return differs from that of its goods. Every return
 // from format 9 has it. It is a list of uvarints, in the order of the fields.
 type Payout struct {
 	Fee, StoreCredit int64
@@ -34,12 +34,12 @@ func (p Payout) Append(details []byte) []byte {
 		field = binary.AppendUvarint(field, uint64(amount))
 	}
 
-	return shard.AppendLong(details, shard.TagPayout, appendShares(appendShares(field, p.Goodwill), p.AllGoodwill))
+	return journal.AppendLong(details, journal.TagPayout, appendShares(appendShares(field, p.Goodwill), p.AllGoodwill))
 }
 
 // PayoutOf returns the zero value for a record without one.
-func PayoutOf(rec *shard.Record) (Payout, error) {
-	r := binread.New(shard.DetailOf(rec.Details, shard.TagPayout))
+func PayoutOf(rec *journal.Record) (Payout, error) {
+	r := binread.New(journal.DetailOf(rec.Details, journal.TagPayout))
 	if r.Len() == 0 {
 		return Payout{}, nil
 	}
@@ -72,9 +72,9 @@ func (o *ShopOrder) HasUnpaidAmounts() (bool, error) {
 }
 
 // hasGoodwill reports whether a sale has had a refund without a return.
-func hasGoodwill(g *core.ShardGroup, sale *shard.Record) (bool, error) {
-	var last shard.Record
-	if found, err := domain.StoredReversal(g, shard.KindReturn, sale, &last); !found {
+func hasGoodwill(g *core.ShardGroup, sale *journal.Record) (bool, error) {
+	var last journal.Record
+	if found, err := domain.StoredReversal(g, journal.KindReturn, sale, &last); !found {
 		return false, err
 	}
 

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // A refund is computed only from stored records, never from amounts in the request.
@@ -18,20 +18,20 @@ import (
 // SaleOf reads the order of a single, parent or child redemption. It returns nil if the project has
 // no such redemption.
 func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*render.StoredOrder, error) {
-	rec := new(shard.Record)
+	rec := new(journal.Record)
 	ok, err := domain.Event(g, id, rec)
-	if ok && rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
+	if ok && rec.Kind == journal.KindRedeem && rec.Flags&journal.RecordChild != 0 {
 		order := rec.Ref
-		rec = new(shard.Record)
+		rec = new(journal.Record)
 		ok, err = domain.Event(g, order, rec)
 	}
 	switch {
 	case !ok || rec.Project != project:
 		return nil, err
-	case rec.Kind == shard.KindOrder:
+	case rec.Kind == journal.KindOrder:
 		return render.ReadStoredOrder(nil, g, rec)
-	case rec.Kind == shard.KindRedeem:
-		s := &render.StoredOrder{Parent: rec, Children: []shard.Record{*rec}}
+	case rec.Kind == journal.KindRedeem:
+		s := &render.StoredOrder{Parent: rec, Children: []journal.Record{*rec}}
 		s.OrderSteps, err = ReadSingleSteps(rec)
 		return s, err
 	}
@@ -52,24 +52,24 @@ type ReturnTotals struct {
 
 func (r *ReturnTotals) Append(details []byte) []byte {
 	b := binary.AppendUvarint([]byte{byte(r.Policy)}, r.Before)
-	return shard.AppendLong(details, shard.TagReturn, discount.AppendRefund(b, &r.Sum))
+	return journal.AppendLong(details, journal.TagReturn, discount.AppendRefund(b, &r.Sum))
 }
 
-// RenumberRecord implements shard.Revise. A return refers to its predecessor by sequence number.
-func RenumberRecord(rec *shard.Record, seqOf func(uint64) uint64) error {
-	if rec.Kind != shard.KindReturn || !shard.HasField(rec.Details, shard.TagReturn) {
+// RenumberRecord implements tables.Revise. A return refers to its predecessor by sequence number.
+func RenumberRecord(rec *journal.Record, seqOf func(uint64) uint64) error {
+	if rec.Kind != journal.KindReturn || !journal.HasField(rec.Details, journal.TagReturn) {
 		return nil
 	}
 	r, err := DecodeReturn(rec)
 	if err == nil && r.Before != 0 {
 		r.Before = seqOf(r.Before)
-		rec.Details = shard.WithField(rec.Details, r.Append(nil))
+		rec.Details = journal.WithField(rec.Details, r.Append(nil))
 	}
 	return err
 }
 
-func DecodeReturn(rec *shard.Record) (r ReturnTotals, err error) {
-	b := shard.DetailOf(rec.Details, shard.TagReturn)
+func DecodeReturn(rec *journal.Record) (r ReturnTotals, err error) {
+	b := journal.DetailOf(rec.Details, journal.TagReturn)
 	if len(b) == 0 {
 		return r, fmt.Errorf("a return without goods: %w", node.ErrHistory)
 	}
@@ -91,8 +91,8 @@ func DecodeReturn(rec *shard.Record) (r ReturnTotals, err error) {
 
 // ReturnedBefore returns the latest return's sequence number and the cumulative refund.
 func ReturnedBefore(g *core.ShardGroup, s *render.StoredOrder) (before uint64, sum discount.Refund, err error) {
-	var rec shard.Record
-	if ok, err := domain.NewestReversal(g, shard.KindReturn, s.Parent, &rec); !ok {
+	var rec journal.Record
+	if ok, err := domain.NewestReversal(g, journal.KindReturn, s.Parent, &rec); !ok {
 		return 0, sum, err
 	}
 	r, err := DecodeReturn(&rec)

@@ -3,7 +3,7 @@ package orderstate
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 func TestRenumberedReturnNamesItsPredecessor(t *testing.T) {
@@ -11,7 +11,7 @@ func TestRenumberedReturnNamesItsPredecessor(t *testing.T) {
 
 	for before, want := range map[uint64]uint64{0: 0, 7: 107} {
 		totals := ReturnTotals{Before: before}
-		rec := shard.Record{Kind: shard.KindReturn, Details: totals.Append(nil)}
+		rec := journal.Record{Kind: journal.KindReturn, Details: totals.Append(nil)}
 
 		if err := RenumberRecord(&rec, func(seq uint64) uint64 { return seq + 100 }); err != nil {
 			t.Fatal(err)

@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // AttachArchived attaches an archived redemption and its newest rollback to q. An ID that is missing from
@@ -16,25 +18,25 @@ func AttachArchived(g *core.ShardGroup, q *shard.Rollback) error {
 	if !g.State.IsArchived(q.Redemption) {
 		return nil
 	}
-	var red shard.Record
+	var red journal.Record
 	ok, err := domain.ArchivedEvent(g, q.Redemption, &red)
 	if err != nil {
 		return err
 	}
-	if !ok || red.Kind != shard.KindRedeem {
-		q.Archived = shard.AppendArchived(nil, &shard.Record{Kind: shard.KindRedeem, ID: q.Redemption})
+	if !ok || red.Kind != journal.KindRedeem {
+		q.Archived = journal.AppendArchived(nil, &journal.Record{Kind: journal.KindRedeem, ID: q.Redemption})
 		return nil
 	}
 	return attach(g, q, &red)
 }
 
-func attach(g *core.ShardGroup, q *shard.Rollback, red *shard.Record) error {
-	q.Archived = shard.AppendArchived(nil, red)
+func attach(g *core.ShardGroup, q *shard.Rollback, red *journal.Record) error {
+	q.Archived = journal.AppendArchived(nil, red)
 
-	var back shard.Record
+	var back journal.Record
 	found, err := domain.NewestRollback(g, red, &back)
 	if found {
-		q.Back = shard.AppendArchived(nil, &back)
+		q.Back = journal.AppendArchived(nil, &back)
 	}
 	return err
 }
@@ -43,18 +45,18 @@ func attach(g *core.ShardGroup, q *shard.Rollback, red *shard.Record) error {
 // replicated time after checking for a receipt (P3, P9).
 func (svc *Service) RollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.ID) (int64, error) {
 	window := domain.ProjectOf(c, svc.core.Catalog.View()).RollbackWindow
-	var rec shard.Record
+	var rec journal.Record
 	if window == 0 || core.CallerState(&c.Caller).Reconciled != nil {
-		return shard.AlwaysUntil, nil
+		return tables.AlwaysUntil, nil
 	}
 	if ok, err := domain.Event(g, red, &rec); !ok {
-		return shard.AlwaysUntil, err
+		return tables.AlwaysUntil, err
 	}
 	return soldAt(&rec) + window, nil
 }
 
 // soldAt returns when the rollback window of a request began.
-func soldAt(request *shard.Record) int64 {
+func soldAt(request *journal.Record) int64 {
 	if origin, isOpened := request.Opened(); isOpened {
 		return origin.SoldAt
 	}
@@ -64,16 +66,16 @@ func soldAt(request *shard.Record) int64 {
 
 // ReversalOf finds the parent of a child rollback. Only the parent stores the reason, and the same
 // command writes it just before its children.
-func ReversalOf(g *core.ShardGroup, rec, whole *shard.Record) (bool, error) {
-	if rec.Kind != shard.KindRollback || rec.Flags&shard.RecordChild == 0 {
+func ReversalOf(g *core.ShardGroup, rec, whole *journal.Record) (bool, error) {
+	if rec.Kind != journal.KindRollback || rec.Flags&journal.RecordChild == 0 {
 		return false, nil
 	}
 	for seq := rec.Seq - 1; ; seq-- {
 		if ok, err := domain.Record(g, seq, whole); !ok || whole.Stamp != rec.Stamp {
 			return false, err
 		}
-		if whole.Kind == shard.KindReturn || whole.Kind == shard.KindOrderRollback {
-			return slices.Contains(shard.Children(nil, whole), rec.ID), nil
+		if whole.Kind == journal.KindReturn || whole.Kind == journal.KindOrderRollback {
+			return slices.Contains(journal.Children(nil, whole), rec.ID), nil
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,7 +43,7 @@ func (r *requestRecords) forLedger() ledger.Sale {
 
 // purchasedLines is s.PurchasedLines without a copy of lines that stay the same.
 func purchasedLines(s *render.StoredOrder) []wire.OrderItem {
-	if isSingle := s.Parent.Kind != shard.KindOrder; isSingle && (s.IsJoined || hasFreeUnits(s.Steps)) {
+	if isSingle := s.Parent.Kind != journal.KindOrder; isSingle && (s.IsJoined || hasFreeUnits(s.Steps)) {
 		return s.PurchasedLines()
 	}
 
@@ -61,7 +61,7 @@ func hasFreeUnits(steps []discount.Step) bool {
 }
 
 // ReadSingleSteps is render.ReadSteps for a single-code redemption.
-func ReadSingleSteps(rec *shard.Record) (s render.OrderSteps, err error) {
+func ReadSingleSteps(rec *journal.Record) (s render.OrderSteps, err error) {
 	items, err := render.StoredItems(rec)
 	if err != nil {
 		return s, err
@@ -70,9 +70,9 @@ func ReadSingleSteps(rec *shard.Record) (s render.OrderSteps, err error) {
 	return singleSteps(rec, items)
 }
 
-func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps, err error) {
+func singleSteps(rec *journal.Record, items []wire.OrderItem) (s render.OrderSteps, err error) {
 	s.Head, s.HasOrder = render.OrderHead(nil, rec)
-	s.Before, s.Pays = render.PriorDeduction(rec), render.PaymentsOf([]shard.Record{*rec})
+	s.Before, s.Pays = render.PriorDeduction(rec), render.PaymentsOf([]journal.Record{*rec})
 
 	step := discount.Step{Order: rec.Money()} // zero for points
 	if s.HasOrder {
@@ -80,7 +80,7 @@ func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps
 		s.Items = items[:len(s.Order.Items)]
 	}
 
-	if raw := shard.DetailOf(rec.Details, shard.TagDiscount); raw != nil {
+	if raw := journal.DetailOf(rec.Details, journal.TagDiscount); raw != nil {
 		discount, _, err := discount.DecodeRecordedDiscount(raw)
 		if err != nil {
 			return s, err
@@ -88,7 +88,7 @@ func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps
 		step.Discount = &discount
 	}
 
-	if err := step.DecodeAllocation(shard.DetailOf(rec.Details, shard.TagAllocation)); err != nil {
+	if err := step.DecodeAllocation(journal.DetailOf(rec.Details, journal.TagAllocation)); err != nil {
 		return s, err
 	}
 	s.Steps, s.Order.IsByLine = []discount.Step{step}, !step.ByUnit
@@ -97,7 +97,7 @@ func singleSteps(rec *shard.Record, items []wire.OrderItem) (s render.OrderSteps
 }
 
 // splitSingle separates the discounted lines of a single-code record into its cart and its step.
-func splitSingle(rec *shard.Record, items []wire.OrderItem) (discount.Order, discount.Step) {
+func splitSingle(rec *journal.Record, items []wire.OrderItem) (discount.Order, discount.Step) {
 	var sold discount.Result
 	if rec.IsDiscount() {
 		render.DiscountLines(rec, items, &sold)

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -51,7 +52,7 @@ func (svc *Service) tryOpenSale(ctx context.Context, c *core.Call, order coupon.
 	}
 
 	body := pending.body
-	if body.Details, err = svc.encryptFor(shard.KindRedeem, p.Ordinal, body.Customer, body.Details, pending.lines, o); err != nil {
+	if body.Details, err = svc.encryptFor(journal.KindRedeem, p.Ordinal, body.Customer, body.Details, pending.lines, o); err != nil {
 		return coupon.OK, domain.HistoryError(c, err)
 	}
 
@@ -71,7 +72,7 @@ func (svc *Service) tryOpenSale(ctx context.Context, c *core.Call, order coupon.
 	}
 
 	server := core.SystemCall(p.Ordinal)
-	header := svc.core.Header(&server, shard.KindOrder, pending.slot, id, view.Index())
+	header := svc.core.Header(&server, journal.KindOrder, pending.slot, id, view.Index())
 	header.Seen = seen[pending.group.Index]
 
 	reply, err := svc.domain.ProposeOnce(ctx, c, pending.group, shard.AppendOrder(core.StartCommand(&header), &body))

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,7 +30,7 @@ type PendingSale struct {
 	// Order is the order as it is with the selection, which is its last request.
 	Order *ShopOrder
 
-	origin shard.SaleOrigin
+	origin journal.SaleOrigin
 	group  *core.ShardGroup
 	slot   uint16
 	body   shard.Order // not encrypted
@@ -49,7 +50,7 @@ func (r *RedeemedOn) ReadSale() (*render.StoredOrder, error) {
 }
 
 // continuedBy returns the rolled-back request whose sale a request takes over, or zero.
-func continuedBy(request *shard.Record) coupon.ID {
+func continuedBy(request *journal.Record) coupon.ID {
 	origin, _ := request.Opened()
 
 	return origin.Continues
@@ -116,9 +117,9 @@ func endsWithoutCodes(l *ledger.Ledger) bool {
 // soldOrder is what a pending sale holds.
 type soldOrder struct {
 	wire.Order
-	origin   shard.SaleOrigin
-	source   *shard.Record // the write or request that has the lines
-	discount int64         // the shop's own
+	origin   journal.SaleOrigin
+	source   *journal.Record // the write or request that has the lines
+	discount int64           // the shop's own
 }
 
 // soldOrder returns the purchase of a paid order without an active request, or nil if it was undone.
@@ -130,7 +131,7 @@ func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l 
 
 	last, endedAt := lastEnded(l)
 
-	var rollback *shard.Record
+	var rollback *journal.Record
 	if last != ledger.None {
 		if rollback, err = svc.EndOf(&l.Requests[last]); err != nil {
 			return nil, err
@@ -145,7 +146,7 @@ func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l 
 		return soldAsWritten(o, l, domain.HappenedAt(writes.firstPaid)), nil
 	}
 
-	keepsSale := rollback != nil && shard.HasField(rollback.Details, shard.TagKeepsSale)
+	keepsSale := rollback != nil && journal.HasField(rollback.Details, journal.TagKeepsSale)
 	if !keepsSale || !o.HasSourceID() && !o.IsPaid() {
 		return nil, nil
 	}
@@ -167,11 +168,11 @@ func lastEnded(l *ledger.Ledger) (last int, at ledger.Moment) {
 }
 
 // EndOf returns the rollback that ended a request: that of its parent, or else of its last code.
-func (svc *Service) EndOf(request *ledger.Request) (*shard.Record, error) {
+func (svc *Service) EndOf(request *ledger.Request) (*journal.Record, error) {
 	last := slices.MaxFunc(request.Redemptions, func(a, b ledger.Redemption) int { return a.EndedAt.Compare(b.EndedAt) })
 	g := svc.core.ShardOf(last.LastRollback.Slot)
 
-	rollback, parent := new(shard.Record), new(shard.Record)
+	rollback, parent := new(journal.Record), new(journal.Record)
 	if found, err := domain.Event(g, last.LastRollback, rollback); !found {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
@@ -185,7 +186,7 @@ func (svc *Service) EndOf(request *ledger.Request) (*shard.Record, error) {
 
 // soldAsWritten returns the order as the shop last wrote it.
 func soldAsWritten(o *ShopOrder, l *ledger.Ledger, paidAt int64) *soldOrder {
-	sold := &soldOrder{source: o.Sale, origin: shard.SaleOrigin{SoldAt: paidAt}}
+	sold := &soldOrder{source: o.Sale, origin: journal.SaleOrigin{SoldAt: paidAt}}
 	sold.Items, sold.Amount = l.Write.Items, wire.Some(l.Write.Amount)
 
 	if len(l.Requests) == 0 { // the write's discount includes its over-limit amounts
@@ -199,7 +200,7 @@ func soldAsWritten(o *ShopOrder, l *ledger.Ledger, paidAt int64) *soldOrder {
 // a payment. last is the request that ended last.
 func (svc *Service) soldAsRedeemed(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, last int) (*soldOrder, error) {
 	sold := &soldOrder{source: o.Stored(last).Parent}
-	sold.origin = shard.SaleOrigin{SoldAt: soldAt(&o.Redemptions[l.PlacedBy()].Rec), Continues: sold.source.ID}
+	sold.origin = journal.SaleOrigin{SoldAt: soldAt(&o.Redemptions[l.PlacedBy()].Rec), Continues: sold.source.ID}
 
 	// A payment applies only while the sale continues. A selection without goods adds nothing to it.
 	continued, err := svc.newPendingSale(c, p, o, sold)
@@ -244,7 +245,7 @@ func (svc *Service) newPendingSale(c *core.Call, p *catalog.Project, o *ShopOrde
 	pending := &PendingSale{origin: sold.origin, slot: sold.source.ID.Slot, group: svc.core.ShardOf(sold.source.ID.Slot), lines: sold.Items}
 	pending.body = shard.Order{
 		Project: p.Ordinal, Customer: svc.ExistingCustomer(o.Customer()), Currency: currency.Numeric(), Amount: sold.Amount.Value, Details: details,
-		Anchor: shard.NoCode, Name: shard.NameOf(svc.core.Secret.Hash(p.ID, coupon.DomainOrder, o.Name)),
+		Anchor: journal.NoCode, Name: shard.NameOf(svc.core.Secret.Hash(p.ID, coupon.DomainOrder, o.Name)),
 	}
 
 	state := pending.group.State
@@ -264,9 +265,9 @@ func (svc *Service) detailsOfPendingSale(c *core.Call, p *catalog.Project, o *Sh
 		return nil, err
 	}
 
-	details = shard.AppendDetail(details, shard.TagOrderID, []byte(svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)))
+	details = journal.AppendDetail(details, journal.TagOrderID, []byte(svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)))
 	if !o.HasSourceID() {
-		details = shard.AppendDetail(details, shard.TagOrderName, o.Name)
+		details = journal.AppendDetail(details, journal.TagOrderName, o.Name)
 	}
 
 	// Like an over-limit amount, the shop's own discount was never paid and has no redemption.
@@ -276,9 +277,9 @@ func (svc *Service) detailsOfPendingSale(c *core.Call, p *catalog.Project, o *Sh
 	}
 
 	terms := saleterms.Record{At: sold.origin.SoldAt, Settings: svc.core.Catalog.View().Index()}
-	details = shard.AppendLong(details, shard.TagTerms, terms.Append(nil, sold.Items))
+	details = journal.AppendLong(details, journal.TagTerms, terms.Append(nil, sold.Items))
 
-	return shard.AppendOpened(details, sold.origin), nil
+	return journal.AppendOpened(details, sold.origin), nil
 }
 
 // ExistingCustomer returns a customer's current ID, or zero if they were erased.

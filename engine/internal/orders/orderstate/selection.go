@@ -4,27 +4,28 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
 // Selection returns the order's current request for which Scrip selected the promotions, or nil if
 // there is none or it is completely rolled back. After an order change, that is the change.
-func (o *ShopOrder) Selection() (*RedeemedOn, error) { return o.currentWith(shard.TagAutomatic) }
+func (o *ShopOrder) Selection() (*RedeemedOn, error) { return o.currentWith(journal.TagAutomatic) }
 
 // IsPricedInStages reports whether a current request was priced like a checkout with promotions.
 func (o *ShopOrder) IsPricedInStages() (bool, error) {
 	request, err := o.Selection()
 	if request == nil && err == nil {
-		request, err = o.currentWith(shard.TagStaged)
+		request, err = o.currentWith(journal.TagStaged)
 	}
 
 	return request != nil, err
 }
 
-func (o *ShopOrder) currentWith(tag shard.Tag) (*RedeemedOn, error) {
+func (o *ShopOrder) currentWith(tag journal.Tag) (*RedeemedOn, error) {
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		if !shard.HasField(on.Rec.Details, tag) || shard.HasField(on.Rec.Details, shard.TagKeepsSale) {
+		if !journal.HasField(on.Rec.Details, tag) || journal.HasField(on.Rec.Details, journal.TagKeepsSale) {
 			continue
 		}
 
@@ -73,7 +74,7 @@ func (s *OrderRequest) Origin(all []*OrderRequest) *OrderRequest {
 }
 
 // NameEmptySelection returns the entry by which a command refers to an empty selection.
-func NameEmptySelection(g *core.ShardGroup, selection *shard.Record) (shard.Rollback, error) {
+func NameEmptySelection(g *core.ShardGroup, selection *journal.Record) (shard.Rollback, error) {
 	q := shard.Rollback{Redemption: selection.ID, Project: selection.Project, Amount: shard.RollbackAll}
 	if !g.State.IsArchived(selection.ID) {
 		return q, nil

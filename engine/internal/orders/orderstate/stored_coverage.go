@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/encoding/binread"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // The results of a promotion count the items that each redemption covers. A checkout has them at hand,
@@ -17,12 +17,12 @@ func AppendCoverage(details []byte, covered discount.Volume) []byte {
 	value = binary.AppendUvarint(value, uint64(covered.Units))
 	value = binary.AppendUvarint(value, uint64(covered.Amount))
 
-	return shard.AppendDetail(details, shard.TagCoverage, value)
+	return journal.AppendDetail(details, journal.TagCoverage, value)
 }
 
 // storedCoverage returns false for a redemption without a valid result of AppendCoverage.
-func storedCoverage(redemption *shard.Record) (covered discount.Volume, isStored bool) {
-	in := binread.New(shard.DetailOf(redemption.Details, shard.TagCoverage))
+func storedCoverage(redemption *journal.Record) (covered discount.Volume, isStored bool) {
+	in := binread.New(journal.DetailOf(redemption.Details, journal.TagCoverage))
 	covered = discount.Volume{Units: int64(in.Uvarint()), Amount: int64(in.Uvarint())}
 
 	return covered, in.End() == ""

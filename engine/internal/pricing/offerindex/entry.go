@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +64,7 @@ func (ix *Index) newEntry(id uint32) (*Entry, *discount.Discount) {
 			return nil, nil
 		}
 
-		discount, _ := ix.domain.Discounts.Of(c, new(shard.CodeView))
+		discount, _ := ix.domain.Discounts.Of(c, new(tables.CodeView))
 
 		return &Entry{Campaign: c, id: id, kind: Campaign}, discount
 	}

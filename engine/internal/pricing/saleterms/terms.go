@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -33,7 +33,7 @@ type Sale struct {
 	Terms    []byte           // an encoded Record
 	Items    []wire.OrderItem // as stored
 	Currency string
-	Children []shard.Record
+	Children []journal.Record
 }
 
 // Terms are the terms on which an order was sold. They are immutable.
@@ -104,7 +104,7 @@ func Read(c Catalog, active, replaced []Sale) (*Terms, error) {
 }
 
 // Of returns the recorded terms of one of the order's redemptions, or nil; see Infer.
-func (t *Terms) Of(rec *shard.Record) *Offer { return t.redeemed[rec.ID] }
+func (t *Terms) Of(rec *journal.Record) *Offer { return t.redeemed[rec.ID] }
 
 // IsRecorded reports whether any active request of the order has a record.
 func (t *Terms) IsRecorded() bool { return t.At != 0 }

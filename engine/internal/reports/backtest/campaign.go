@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,9 +23,9 @@ type campaign struct {
 	live  bool // a running automatic promotion that the request does not name
 
 	codes      int64 // 0 is unlimited
-	usesEach   int64 // of a code, or shard.Unlimited
+	usesEach   int64 // of a code, or tables.Unlimited
 	sharedCode string
-	sharedSpec shard.Spec // what sharedCode overrides
+	sharedSpec tables.Spec // what sharedCode overrides
 }
 
 func (c *campaign) isPromotion() bool { return c.tiers != nil }
@@ -101,7 +102,7 @@ func (r *run) loadSharedCode(c *campaign) error {
 	}
 	v := &look.View
 	c.sharedCode, c.usesEach = string(v.Code), v.Limit
-	c.sharedSpec = shard.Spec{Mask: v.Mask & (shard.SpecLimit | shard.SpecPerCustomer | shard.SpecDiscount | shard.SpecCategory),
+	c.sharedSpec = tables.Spec{Mask: v.Mask & (tables.SpecLimit | tables.SpecPerCustomer | tables.SpecDiscount | tables.SpecCategory),
 		Limit: v.Limit, PerCustomer: v.PerCustomer, Discount: v.Discount, Category: v.Category}
 	r.addOwnRule(c, c.sharedCode)
 	return nil

@@ -7,7 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // recordsKept is how many records accumulate before they are discarded.
@@ -28,11 +30,11 @@ func newLedger() *ledger {
 	return l
 }
 
-func header(kind shard.Kind, slot uint16) shard.Header {
-	return shard.Header{Kind: kind, Slot: slot, NotAfter: shard.AlwaysUntil, ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil}
+func header(kind journal.Kind, slot uint16) shard.Header {
+	return shard.Header{Kind: kind, Slot: slot, NotAfter: tables.AlwaysUntil, ValidFrom: tables.AlwaysFrom, ValidUntil: tables.AlwaysUntil}
 }
 
-func (l *ledger) begin(kind shard.Kind, slot uint16) []byte {
+func (l *ledger) begin(kind journal.Kind, slot uint16) []byte {
 	h := header(kind, slot)
 	return shard.AppendHeader(l.command[0][:0], &h)
 }
@@ -50,25 +52,25 @@ func (l *ledger) apply(command []byte) error {
 }
 
 func (l *ledger) addCampaign(c *catalog.Campaign) error {
-	q := shard.Campaign{Ordinal: c.Ordinal, Project: c.Project, Limit: c.Voucher.Quantity, PerCustomer: c.Voucher.PerCustomer}
-	return l.apply(shard.AppendCampaign(l.begin(shard.KindCampaign, 0), &q))
+	q := tables.Campaign{Ordinal: c.Ordinal, Project: c.Project, Limit: c.Voucher.Quantity, PerCustomer: c.Voucher.PerCustomer}
+	return l.apply(shard.AppendCampaign(l.begin(journal.KindCampaign, 0), &q))
 }
 
 // addCode issues a code and returns its location. Consecutive codes share a slot, because every
 // slot in use allocates its own tables.
-func (l *ledger) addCode(c *catalog.Campaign, text string, spec *shard.Spec) (slot uint16, ordinal uint32, err error) {
+func (l *ledger) addCode(c *catalog.Campaign, text string, spec *tables.Spec) (slot uint16, ordinal uint32, err error) {
 	const codesPerSlot = 1 << 14
 	slot = uint16(l.Issued() / codesPerSlot)
 	hash := coupon.Hash{Lo: xxhash.Sum64String(text)}.In(slot)
 	q := shard.Create{Project: c.Project, Campaign: c.Ordinal, Rules: coupon.CodeRules{Version: coupon.CodeRulesVersion},
-		Code: shard.NewCode{Hash: hash, Issued: []byte(text), Spec: *spec}}
-	err = l.apply(shard.AppendCreate(l.begin(shard.KindCreate, slot), &q))
+		Code: tables.NewCode{Hash: hash, Issued: []byte(text), Spec: *spec}}
+	err = l.apply(shard.AppendCreate(l.begin(journal.KindCreate, slot), &q))
 	return slot, l.reply[0].Ordinal, err
 }
 
 // redeem counts a redemption, and discards old records so that only counters accumulate.
 func (l *ledger) redeem(q *shard.Order) error {
-	h := header(shard.KindOrder, q.Parts[0].Slot)
+	h := header(journal.KindOrder, q.Parts[0].Slot)
 	if err := l.apply(shard.AppendUse(l.command[0][:0], &h, q)); err != nil {
 		return err
 	}
@@ -76,5 +78,5 @@ func (l *ledger) redeem(q *shard.Order) error {
 		return nil
 	}
 	l.discarded = l.ArchiveStep(l.reply[0].Seq)
-	return l.apply(shard.AppendArchive(l.begin(shard.KindArchive, 0), &shard.Archive{Seq: l.discarded, Early: true}))
+	return l.apply(shard.AppendArchive(l.begin(journal.KindArchive, 0), &shard.Archive{Seq: l.discarded, Early: true}))
 }

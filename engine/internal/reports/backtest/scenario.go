@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,7 +80,7 @@ func (s *scenario) issueTiers(e *entrant) (err error) {
 	for _, ids := range e.tiers {
 		if len(ids) == 1 {
 			code := &redemption.ReplayCode{Redeemable: wire.Redeemable{Object: wire.ObjectPromotionTier, ID: ids[0]}}
-			if code.Slot, code.Ordinal, err = s.ledger.addCode(e.Campaign, code.ID, new(shard.Spec)); err != nil {
+			if code.Slot, code.Ordinal, err = s.ledger.addCode(e.Campaign, code.ID, new(tables.Spec)); err != nil {
 				return err
 			}
 			enabled[code.ID] = code

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -129,7 +130,7 @@ func TestLedgerDiscardsRecords(t *testing.T) {
 	defer l.Close()
 	c := &catalog.Campaign{Ordinal: 1, Project: 1, Voucher: catalog.VoucherSpec{Quantity: catalog.Unlimited}}
 	err := l.addCampaign(c)
-	_, _, codeErr := l.addCode(c, "code", new(shard.Spec))
+	_, _, codeErr := l.addCode(c, "code", new(tables.Spec))
 	for range 4 * recordsKept {
 		err = errors.Join(err, l.redeem(&shard.Order{Project: 1, Parts: []shard.Part{{Campaign: 1}}}))
 	}

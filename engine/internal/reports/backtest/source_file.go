@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -170,7 +170,7 @@ func withUnitPrices(items []wire.OrderItem) []wire.OrderItem {
 
 // identify returns the ID of a stored customer, or else one that no stored customer has.
 func (f *fileSource) identify(person *wire.Person) (coupon.ID, error) {
-	var buf [domain.RequestIdentifiersMax]shard.Name
+	var buf [domain.RequestIdentifiersMax]tables.Name
 	names := f.base.Domain.RequestIdentifiers(buf[:0], f.project, &wire.Customer{SourceID: person.SourceID, Email: person.Email, Phone: person.Phone})
 	if len(names) == 0 {
 		return coupon.ID{}, nil

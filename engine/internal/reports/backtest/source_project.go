@@ -5,8 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
-	"github.com/scrip-engine/scrip/shard"
 )
 
 const projectPageOrders = 1000
@@ -52,14 +52,14 @@ func (r *run) projectOrders(ctx context.Context, yield func(*order) error) error
 // earlierOrders returns the totals that were stored for a customer's time before Scrip.
 func (r *run) earlierOrders(customer coupon.ID) (total history, err error) {
 	for _, id := range r.core.ShardOf(customer.Slot).State.Persons(customer) {
-		found, err := r.base.Domain.Views.Order(r.project.Ordinal, shard.NameOfEarlierOrders(id))
+		found, err := r.base.Domain.Views.Order(r.project.Ordinal, journal.NameOfEarlierOrders(id))
 		if err != nil {
 			return total, err
 		}
 		if found.Sale == (views.Ref{}) {
 			continue
 		}
-		var rec shard.Record
+		var rec journal.Record
 		if ok, err := domain.Record(r.core.Shards[found.Sale.Shard], found.Sale.Seq, &rec); !ok {
 			return total, domain.HistoryError(r.call, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -57,9 +58,9 @@ func (p *Pools) HasFree(g *core.ShardGroup, campaign uint32, shared bool, reserv
 // Pool holds free codes of one campaign on one shard.
 type Pool struct {
 	mu      sync.Mutex
-	search  shard.FreeCodes   // guarded by mu
-	free    []shard.CodePlace // guarded by mu; not yet offered, next one last
-	offered int               // guarded by mu; offered and undecided
+	search  shard.FreeCodes     // guarded by mu
+	free    []journal.CodePlace // guarded by mu; not yet offered, next one last
+	offered int                 // guarded by mu; offered and undecided
 	// since is the journal position when the scan began. again is set if scanned codes may have
 	// become free.
 	since   uint64        // guarded by mu
@@ -69,7 +70,7 @@ type Pool struct {
 
 // Take fills codes up to want, or as far as possible. If wait is set, it waits for codes that other
 // callers may return.
-func (p *Pool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlace, want int, wait bool) error {
+func (p *Pool) Take(ctx context.Context, s *shard.Shard, codes *[]journal.CodePlace, want int, wait bool) error {
 	for {
 		p.mu.Lock()
 		if err := p.find(s, want-len(*codes)); err != nil {
@@ -105,7 +106,7 @@ func (p *Pool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.CodePlac
 // while any are on offer, since it would find those again.
 func (p *Pool) find(s *shard.Shard, n int) error {
 	for len(p.free) < n {
-		var found []shard.CodePlace
+		var found []journal.CodePlace
 		found, done := p.search.Find(s, found, CodesMax)
 		slices.Reverse(found)
 		p.free = append(found, p.free...)
@@ -141,16 +142,16 @@ func (p *Pool) hasFree(s *shard.Shard) bool {
 }
 
 // MarkUsed reports that the codes were assigned.
-func (p *Pool) MarkUsed(codes *[]shard.CodePlace) {
+func (p *Pool) MarkUsed(codes *[]journal.CodePlace) {
 	if p != nil {
 		p.settle(codes, nil)
 	}
 }
 
 // Return returns unused codes. An unknown outcome is safe, because the shard checks them again.
-func (p *Pool) Return(codes *[]shard.CodePlace) { p.settle(codes, *codes) }
+func (p *Pool) Return(codes *[]journal.CodePlace) { p.settle(codes, *codes) }
 
-func (p *Pool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
+func (p *Pool) settle(codes *[]journal.CodePlace, back []journal.CodePlace) {
 	if len(*codes) == 0 {
 		return
 	}
@@ -165,11 +166,11 @@ func (p *Pool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
 }
 
 // MarkTaken reports that code is not free.
-func (p *Pool) MarkTaken(codes *[]shard.CodePlace, code shard.CodePlace) {
+func (p *Pool) MarkTaken(codes *[]journal.CodePlace, code journal.CodePlace) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.rescan = true // its reservation may expire
-	*codes = slices.DeleteFunc(slices.Clone(*codes), func(c shard.CodePlace) bool { return c == code })
+	*codes = slices.DeleteFunc(slices.Clone(*codes), func(c journal.CodePlace) bool { return c == code })
 	if p.search.Shared {
 		p.free = nil
 		return

@@ -5,7 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,7 +31,7 @@ func (pub *Request) generate(missing int) error {
 		if pub.has(h) {
 			continue
 		}
-		pub.body.New = append(pub.body.New, shard.NewCode{Hash: h, Issued: []byte(code.Issued), Spec: pub.spec})
+		pub.body.New = append(pub.body.New, tables.NewCode{Hash: h, Issued: []byte(code.Issued), Spec: pub.spec})
 		if len(pub.body.New) == missing {
 			return nil
 		}

@@ -10,15 +10,17 @@ import (
 	"github.com/scrip-engine/scrip/internal/api/queries"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // channelAPI is the default channel.
 const channelAPI = "API"
 
-func (svc *Service) voucherIDs(codes []shard.CodePlace) []string {
+func (svc *Service) voucherIDs(codes []journal.CodePlace) []string {
 	ids := make([]string, len(codes))
 	for i, place := range codes {
 		ids[i] = svc.domain.VoucherID(place.Slot, place.Ordinal)
@@ -28,18 +30,18 @@ func (svc *Service) voucherIDs(codes []shard.CodePlace) []string {
 }
 
 // renderPublication renders a publication record with the current state of its codes.
-func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) (*wire.Publication, error) {
+func (svc *Service) renderPublication(g *core.ShardGroup, rec *journal.Record) (*wire.Publication, error) {
 	out := &wire.Publication{
 		ID: svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID), Object: "publication", CreatedAt: wire.Time(rec.Stamp),
 		CustomerID: svc.domain.CustomerID(rec.Customer), Customer: &wire.PublishedTo{SimpleCustomer: *svc.render.SimpleCustomer(rec.Project, rec.Customer)},
-		SourceID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)), Channel: string(shard.DetailOf(rec.Details, shard.TagChannel)),
-		Metadata: domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)), Result: wire.ResultSuccess,
+		SourceID: wire.Nullable(journal.DetailOf(rec.Details, journal.TagTracking)), Channel: string(journal.DetailOf(rec.Details, journal.TagChannel)),
+		Metadata: domain.MetadataOr(journal.DetailOf(rec.Details, journal.TagMetadata)), Result: wire.ResultSuccess,
 	}
 	if out.TrackingID = out.Customer.SourceID; out.Channel == "" {
 		out.Channel = channelAPI
 	}
 	v := svc.core.Catalog.View()
-	codes := shard.Published(nil, rec)
+	codes := journal.Published(nil, rec)
 	out.VouchersID = svc.voucherIDs(codes)
 	var l shard.Look
 	for _, place := range codes {
@@ -92,7 +94,7 @@ func (svc *Service) Publications(ctx context.Context, c core.Call, q queries.Pub
 	if q.Result == wire.ResultFailure || !canMatch {
 		return lists.EmptyList[wire.Publication](wire.ListPublications), nil
 	}
-	return lists.ListRecords(svc.lists, &c, &lq, q.Page, PublicationShape(), w, func(g *core.ShardGroup, rec *shard.Record) (*wire.Publication, error) {
+	return lists.ListRecords(svc.lists, &c, &lq, q.Page, PublicationShape(), w, func(g *core.ShardGroup, rec *journal.Record) (*wire.Publication, error) {
 		out, err := svc.renderPublication(g, rec)
 		return out, domain.WireError(&c, err)
 	})
@@ -196,7 +198,7 @@ func statusOf(code *wire.Voucher, l *shard.Look) string {
 		return wire.HeldNotActiveYet
 	case code.ExpirationDate != 0 && l.Now >= int64(code.ExpirationDate):
 		return wire.HeldExpired
-	case v.Limit != shard.Unlimited && v.Used >= v.Limit:
+	case v.Limit != tables.Unlimited && v.Used >= v.Limit:
 		return wire.HeldUsed
 	case v.IsGift && v.Balance == 0:
 		return wire.HeldNoBalance

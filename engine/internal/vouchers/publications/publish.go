@@ -15,7 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/vouchers/codepool"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,17 +36,17 @@ type Request struct {
 	id         core.Identity
 	pool       *codepool.Pool // nil if the request specifies the code
 	want       int
-	reserved   shard.Spans       // codes reserved for exports
-	issued     int64             // creation time of the specified code, if unassigned
-	candidates []shard.CodePlace // candidates taken from the pool
+	reserved   shard.Spans         // codes reserved for exports
+	issued     int64               // creation time of the specified code, if unassigned
+	candidates []journal.CodePlace // candidates taken from the pool
 	body       shard.Publish
-	spec       shard.Spec        // of new codes
-	registered bool              // the campaign was registered with the shard
-	declined   []shard.CodePlace // declined by the shard
-	Paid       bool              // bought with points, so the campaign's join_once does not apply
-	Joins      bool              // enrollment in a program whose cards start empty
-	OnlyIDs    bool              // the caller reads only VouchersID from the result
-	collisions int               // collisions of generated codes
+	spec       tables.Spec         // of new codes
+	registered bool                // the campaign was registered with the shard
+	declined   []journal.CodePlace // declined by the shard
+	Paid       bool                // bought with points, so the campaign's join_once does not apply
+	Joins      bool                // enrollment in a program whose cards start empty
+	OnlyIDs    bool                // the caller reads only VouchersID from the result
+	collisions int                 // collisions of generated codes
 }
 
 // Publish assigns one or more codes to a customer.
@@ -101,7 +103,7 @@ func (pub *Request) identify() (err error) {
 
 // keyRef locates the receipt of the key. Its slot follows from the key and the shard.
 func (pub *Request) keyRef() (k shard.KeyRef, err error) {
-	k = shard.KeyRef{Kind: shard.KindPublish, Slot: pub.Service.core.SlotIn(pub.Group, pub.id.Key.Lo), Key: pub.id.Key}
+	k = shard.KeyRef{Kind: journal.KindPublish, Slot: pub.Service.core.SlotIn(pub.Group, pub.id.Key.Lo), Key: pub.id.Key}
 	k.Slot, err = pub.Service.core.ReceiptSlot(pub.Group, pub.id.Key.Lo, k)
 	return k, domain.WireError(pub.Call, err)
 }
@@ -115,7 +117,7 @@ func (pub *Request) replay() (*wire.Publication, error) {
 	if err != nil {
 		return nil, err
 	}
-	var rec shard.Record
+	var rec journal.Record
 	if found, err := pub.Group.Receipt(k, &rec); !found {
 		return nil, domain.WireError(pub.Call, err)
 	}
@@ -159,9 +161,9 @@ func (pub *Request) prepare(ctx context.Context) error {
 	if pub.Req.SourceID != "" {
 		pub.body.Source = pub.Source(scope, pub.Req.SourceID)
 	}
-	d := shard.AppendDetail(nil, shard.TagTracking, []byte(pub.Req.SourceID))
-	d = shard.AppendDetail(d, shard.TagMetadata, pub.Req.Metadata)
-	pub.body.Details = shard.AppendDetail(d, shard.TagChannel, []byte(pub.Req.Channel))
+	d := journal.AppendDetail(nil, journal.TagTracking, []byte(pub.Req.SourceID))
+	d = journal.AppendDetail(d, journal.TagMetadata, pub.Req.Metadata)
+	pub.body.Details = journal.AppendDetail(d, journal.TagChannel, []byte(pub.Req.Channel))
 	return core.CheckBytes(pub.Call, wire.KeyInvalidPublishParams, "metadata", len(pub.body.Details), coupon.MetadataBytesMax)
 }
 
@@ -192,8 +194,8 @@ func (pub *Request) resolveCode(ctx context.Context) error {
 		pub.issued = v.Created
 	}
 	pub.want, pub.body.Once, pub.body.Named = 1, false, true
-	pub.body.Codes = []shard.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
-	pub.body.Shared = v.Holder == (coupon.ID{}) && !v.IsGift && v.Limit != 1 && v.Mask&shard.SpecHolderOnly == 0 &&
+	pub.body.Codes = []journal.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
+	pub.body.Shared = v.Holder == (coupon.ID{}) && !v.IsGift && v.Limit != 1 && v.Mask&tables.SpecHolderOnly == 0 &&
 		(pub.campaign == nil || domain.IsShared(pub.campaign))
 	return pub.setLifetime()
 }
@@ -279,9 +281,9 @@ func (pub *Request) propose(ctx context.Context) (shard.Reply, error) {
 	}
 	body := pub.body
 	if domain.HasStrings(pub.Req.Metadata) {
-		body.Details = pub.Service.domain.EncryptMetadata(shard.KindPublish, pub.Project.Ordinal, body.Customer, body.Details, coupon.TailBytesMax)
+		body.Details = pub.Service.domain.EncryptMetadata(journal.KindPublish, pub.Project.Ordinal, body.Customer, body.Details, coupon.TailBytesMax)
 	}
-	return pub.Service.domain.ProposeOnce(ctx, pub.Call, pub.Group, shard.AppendPublish(pub.Service.core.Command(pub.Call, shard.KindPublish, k.Slot, pub.id, v.Index()), &body))
+	return pub.Service.domain.ProposeOnce(ctx, pub.Call, pub.Group, shard.AppendPublish(pub.Service.core.Command(pub.Call, journal.KindPublish, k.Slot, pub.id, v.Index()), &body))
 }
 
 // handleReply handles a reply. If done is false and err is nil, the caller retries.
@@ -341,7 +343,7 @@ func (pub *Request) exhaustedError() error {
 }
 
 func (pub *Request) render(ctx context.Context, r *shard.Reply) (*wire.Publication, error) {
-	var rec shard.Record
+	var rec journal.Record
 	if ok, err := domain.Event(pub.Group, r.ID, &rec); !ok {
 		return nil, domain.HistoryError(pub.Call, err)
 	}
@@ -349,7 +351,7 @@ func (pub *Request) render(ctx context.Context, r *shard.Reply) (*wire.Publicati
 		pub.Service.vouchers.AuditIssuedCards(ctx, pub.Call, &rec)
 	}
 	if pub.OnlyIDs {
-		return &wire.Publication{VouchersID: pub.Service.voucherIDs(shard.Published(nil, &rec))}, nil
+		return &wire.Publication{VouchersID: pub.Service.voucherIDs(journal.Published(nil, &rec))}, nil
 	}
 	out, err := pub.Service.renderPublication(pub.Group, &rec)
 	if err != nil {
