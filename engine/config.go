@@ -79,7 +79,7 @@ type Config struct {
 	Webhooks WebhookSender
 
 	// Queues opens event sinks, typically a sinks.Opener. Nil disables them.
-	Queues SinkOpener
+	Queues QueueOpener
 
 	// Cluster enables clustering. Nil means standalone.
 	Cluster *Cluster

@@ -28,8 +28,8 @@ type Mailer = access.Mailer
 // WebhookSender delivers webhooks. *webhooks.Sender implements it.
 type WebhookSender = events.WebhookSender
 
-// SinkOpener validates sink addresses and connects to them.
-type SinkOpener = events.SinkOpener
+// QueueOpener validates the addresses of sinks and sources, and connects to them.
+type QueueOpener = events.QueueOpener
 
 // ErrMember means that a cluster member's directory was opened standalone. The message names its
 // peers.

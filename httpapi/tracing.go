@@ -18,8 +18,8 @@ func (x *exchange) startSpan() {
 	}
 
 	x.span = x.server.tracer.StartRequest(string(h.Method()), x.route.path, parent, string(state))
-	if span, ok := x.span.(tracing.SchemeSetter); ok {
-		span.SetScheme(x.scheme())
+	if x.span != nil {
+		x.span.SetScheme(x.scheme())
 	}
 }
 

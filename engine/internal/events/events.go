@@ -36,8 +36,8 @@ type Events struct {
 	access     accessService
 	loyalty    loyaltyService
 
-	// queues opens sinks, and sources if it implements sourceOpener. Nil disables both.
-	queues SinkOpener
+	// queues opens sinks and sources. Nil disables both.
+	queues QueueOpener
 
 	webhookQueue webhookQueue
 	sinks        sinkQueue
@@ -63,7 +63,7 @@ type loyaltyService interface {
 }
 
 // New returns the event service. A nil sender disables webhooks.
-func New(b *bootstrap.Base, access accessService, loyalty loyaltyService, to WebhookSender, queues SinkOpener) *Events {
+func New(b *bootstrap.Base, access accessService, loyalty loyaltyService, to WebhookSender, queues QueueOpener) *Events {
 	e := &Events{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, redemption: b.Redemption, orderState: b.OrderState, vouchers: b.Vouchers,
 		campaigns: b.Campaigns, reports: b.Reports, access: access, loyalty: loyalty, queues: queues}

@@ -116,15 +116,12 @@ func (e *Events) lagAt(project uint32, cursor string) (time.Duration, error) {
 }
 
 // measureLag counts the messages just received and those still in the broker.
-func (l *sourceWorker) measureLag(ctx context.Context, received int) (err error) {
-	var unread int64
-	if from, ok := l.from.(interface {
-		Backlog(context.Context) (int64, error)
-	}); ok {
-		if unread, err = from.Backlog(ctx); err != nil {
-			return err
-		}
+func (l *sourceWorker) measureLag(ctx context.Context, received int) error {
+	unread, err := l.from.Backlog(ctx)
+	if err != nil {
+		return err
 	}
+
 	l.setLag(unread + int64(received))
 	return nil
 }

@@ -17,13 +17,17 @@ import (
 // A sink publishes a project's events, in order, to an external queue. The journal serves as the
 // outbox.
 
-// SinkOpener validates sink addresses and connects to them.
-type SinkOpener interface {
+// QueueOpener validates the addresses of sinks and sources, and connects to them.
+type QueueOpener interface {
 	// CheckSink validates a sink's settings.
 	CheckSink(s *queues.Settings) error
 	OpenSink(ctx context.Context, s *queues.Settings) (queues.Sink, error)
 	// OpenTables is OpenSink for a database, whose tables belong to one sink.
 	OpenTables(ctx context.Context, s *queues.Settings, sink string) (queues.Tables, error)
+
+	// CheckSource validates a source's settings.
+	CheckSource(s *queues.Settings) error
+	OpenSource(ctx context.Context, s *queues.Settings, from queues.From) (queues.Source, error)
 }
 
 type sinkBody struct {

@@ -16,11 +16,6 @@ const (
 	pipelineMin = 8
 )
 
-// batchPublisher is an optional interface of queues.Sink. Package queues documents its contract.
-type batchPublisher interface {
-	PublishBatch(ctx context.Context, batch []*queues.Message, confirmed []bool, mayReorder bool) error
-}
-
 // publish sends a batch. It returns the messages to retry and the error of one of them.
 func (l *sinkWorker) publish(ctx context.Context, batch []*queues.Message) (left []*queues.Message, err error) {
 	if l.to == nil {
@@ -44,12 +39,11 @@ func (l *sinkWorker) publish(ctx context.Context, batch []*queues.Message) (left
 // pipeline sends what the broker allows without waiting for each confirmation, and returns the
 // rest. Retries are not pipelined, because a broker that keeps rejecting would reorder them further.
 func (l *sinkWorker) pipeline(ctx context.Context, batch []*queues.Message) (left []*queues.Message, err error) {
-	to, ok := l.to.(batchPublisher)
-	if !ok || len(batch) < pipelineMin || l.state.Failing != 0 {
+	if len(batch) < pipelineMin || l.state.Failing != 0 {
 		return batch, nil
 	}
 
-	confirmed, err := l.publishTogether(ctx, to, batch, l.body.Pipeline)
+	confirmed, err := l.publishTogether(ctx, batch, l.body.Pipeline)
 	for i, m := range batch {
 		if !confirmed[i] {
 			left = append(left, m)
@@ -61,16 +55,16 @@ func (l *sinkWorker) pipeline(ctx context.Context, batch []*queues.Message) (lef
 		return left, err
 	}
 
-	return l.publishInRounds(ctx, to, left)
+	return l.publishInRounds(ctx, left)
 }
 
 // publishTogether calls PublishBatch, and counts the confirmed messages.
-func (l *sinkWorker) publishTogether(ctx context.Context, to batchPublisher, batch []*queues.Message, mayReorder bool) ([]bool, error) {
+func (l *sinkWorker) publishTogether(ctx context.Context, batch []*queues.Message, mayReorder bool) ([]bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
 	defer cancel()
 
 	confirmed := make([]bool, len(batch))
-	err := to.PublishBatch(ctx, batch, confirmed, mayReorder)
+	err := l.to.PublishBatch(ctx, batch, confirmed, mayReorder)
 
 	sent := 0
 	for _, isConfirmed := range confirmed {

@@ -10,7 +10,7 @@ import (
 // publishInRounds sends the first message of every key together, then the second, and so on. No round
 // has two messages with one key, so a rejection cannot reorder them. It returns the messages of keys
 // that had a rejection, and those that remain when a round would be too small.
-func (l *sinkWorker) publishInRounds(ctx context.Context, to batchPublisher, batch []*queues.Message) (left []*queues.Message, err error) {
+func (l *sinkWorker) publishInRounds(ctx context.Context, batch []*queues.Message) (left []*queues.Message, err error) {
 	byKey := queuesByKey(batch)
 
 	for len(byKey) >= pipelineMin && err == nil {
@@ -20,7 +20,7 @@ func (l *sinkWorker) publishInRounds(ctx context.Context, to batchPublisher, bat
 		}
 
 		var confirmed []bool
-		confirmed, err = l.publishTogether(ctx, to, round, true)
+		confirmed, err = l.publishTogether(ctx, round, true)
 
 		remaining := byKey[:0]
 		for i, queue := range byKey {

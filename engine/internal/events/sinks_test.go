@@ -20,8 +20,21 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// plainBroker has no sources, and leaves every message of a batch to Publish.
+type plainBroker struct{}
+
+func (plainBroker) PublishBatch(context.Context, []*queues.Message, []bool, bool) error { return nil }
+
+func (plainBroker) CheckSource(*queues.Settings) error { return errors.ErrUnsupported }
+
+func (plainBroker) OpenSource(context.Context, *queues.Settings, queues.From) (queues.Source, error) {
+	return nil, errors.ErrUnsupported
+}
+
 // queue keeps what comes, like one of the shop's, and fails as one does.
 type queue struct {
+	plainBroker
+
 	mu      sync.Mutex // guards the fields below
 	away    bool
 	flaky   *rand.Rand // takes some messages and loses the answer, and loses others

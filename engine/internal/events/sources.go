@@ -15,13 +15,6 @@ import (
 
 // A source is an external queue whose messages are commands.
 
-// sourceOpener validates source addresses and connects to them.
-type sourceOpener interface {
-	// CheckSource validates a source's settings.
-	CheckSource(s *queues.Settings) error
-	OpenSource(ctx context.Context, s *queues.Settings, from queues.From) (queues.Source, error)
-}
-
 type sourceBody struct {
 	Name string `json:"name"`
 	queues.Settings
@@ -120,8 +113,7 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 }
 
 func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePut) error {
-	opener, ok := e.queues.(sourceOpener)
-	if !ok {
+	if e.queues == nil {
 		return core.Fail(c, wire.KeyNotSupported, "Sources are disabled on this server")
 	}
 	// Renaming and disabling give no access.
@@ -139,7 +131,7 @@ func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePu
 	if req.Active.Or(false) {
 		body.Generation = e.generation()
 	}
-	if err := opener.CheckSource(&body.Settings); err != nil {
+	if err := e.queues.CheckSource(&body.Settings); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "address", err.Error())
 	}
 	if err := queues.CheckSubject(body.Subject); err != nil {

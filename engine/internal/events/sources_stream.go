@@ -98,20 +98,13 @@ func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []stri
 	return false, nil
 }
 
-// gapReporter is a queues.Source that notices when its stream removes unread messages.
-type gapReporter interface{ TakeGaps() []string }
-
 // messageGap is the dead letter type and the metric outcome for a gap.
 const messageGap = "gap"
 
 // reportGaps records each gap as a dead letter, which stays visible until an operator drops it.
 func (l *sourceWorker) reportGaps(ctx context.Context) error {
-	reporter, ok := l.from.(gapReporter)
-	if !ok {
-		return nil
-	}
 	c := core.SystemCall(l.d.Project)
-	for _, gap := range reporter.TakeGaps() {
+	for _, gap := range l.from.TakeGaps() {
 		m := &inMessage{dedupKey: dedupByGap + queues.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
 		cause := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and raise the stream's retention limits", gap)
 		outcome, err := l.e.storeDeadLetter(ctx, &c, l.d, m, cause)

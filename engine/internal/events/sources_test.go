@@ -73,6 +73,10 @@ func (r *inboxReader) Done(context.Context) (string, error) {
 	return fmt.Sprint(r.at), nil
 }
 
+func (*inboxReader) Backlog(context.Context) (int64, error) { return 0, nil }
+
+func (*inboxReader) TakeGaps() []string { return nil }
+
 func (*inboxReader) Close() {}
 
 // newInbox is a world that takes commands from a queue.

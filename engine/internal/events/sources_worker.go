@@ -52,8 +52,7 @@ func (e *Events) carrier() carrier {
 }
 
 func (e *Events) runSources(ctx context.Context) {
-	opener, ok := e.queues.(sourceOpener)
-	if !ok {
+	if e.queues == nil {
 		return
 	}
 	e.serveAll(ctx, catalog.DocumentSource, func(d *catalog.Document) func() {
@@ -61,18 +60,17 @@ func (e *Events) runSources(ctx context.Context) {
 		if !ok || !body.Active || e.carrier() == nil || e.node.Recovery != nil || body.Generation != e.generation() {
 			return nil
 		}
-		return func() { e.serveSource(ctx, opener, d, body) }
+		return func() { e.serveSource(ctx, d, body) }
 	})
 }
 
 // sourceWorker consumes one source on the leader. It is owned by one goroutine.
 type sourceWorker struct {
-	e      *Events
-	d      *catalog.Document
-	body   *sourceBody
-	opener sourceOpener
-	state  *sourceState
-	from   queues.Source // nil while there is no connection
+	e     *Events
+	d     *catalog.Document
+	body  *sourceBody
+	state *sourceState
+	from  queues.Source // nil while there is no connection
 	// pending holds received messages that are not yet processed.
 	pending []*inMessage
 	lag     int64 // see setLag
@@ -82,8 +80,8 @@ type sourceWorker struct {
 }
 
 // serveSource consumes messages until ctx ends or the source changes.
-func (e *Events) serveSource(ctx context.Context, opener sourceOpener, d *catalog.Document, body *sourceBody) {
-	l := &sourceWorker{e: e, d: d, body: body, opener: opener, state: e.sourceState(d), written: time.Now()}
+func (e *Events) serveSource(ctx context.Context, d *catalog.Document, body *sourceBody) {
+	l := &sourceWorker{e: e, d: d, body: body, state: e.sourceState(d), written: time.Now()}
 	l.state.Next = 0 // retry immediately after a configuration change
 	defer l.close()
 	defer l.setLag(0)
@@ -130,7 +128,7 @@ func (l *sourceWorker) step(ctx context.Context) error {
 		}
 		opening, cancel := context.WithTimeout(ctx, sinkTimeout)
 		defer cancel()
-		from, err := l.opener.OpenSource(opening, &l.body.Settings, queues.From{Name: l.d.ID, Place: l.state.Place})
+		from, err := l.e.queues.OpenSource(opening, &l.body.Settings, queues.From{Name: l.d.ID, Place: l.state.Place})
 		if err != nil {
 			return err
 		}

@@ -105,7 +105,11 @@ func TestListenersHearTestEvents(t *testing.T) {
 }
 
 // trialQueue takes everything.
-type trialQueue struct{ got []*queues.Message }
+type trialQueue struct {
+	plainBroker
+
+	got []*queues.Message
+}
 
 func (*trialQueue) CheckSink(*queues.Settings) error { return nil }
 

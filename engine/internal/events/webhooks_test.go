@@ -85,7 +85,7 @@ type world struct {
 	*bootstraptest.World
 	events *Events
 	access *fakeAccess
-	queues SinkOpener
+	queues QueueOpener
 
 	mu   sync.Mutex
 	told []string // the mails to the admins; guarded by mu

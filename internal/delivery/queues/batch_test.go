@@ -1,7 +1,6 @@
 package queues
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"testing"
@@ -22,9 +21,7 @@ func hotBatch(n int) (batch []*Message) {
 func publishBatch(t *testing.T, sink Sink, batch []*Message, mayReorder bool) (ids []string) {
 	t.Helper()
 	confirmed := make([]bool, len(batch))
-	must(t, sink.(interface {
-		PublishBatch(context.Context, []*Message, []bool, bool) error
-	}).PublishBatch(t.Context(), batch, confirmed, mayReorder))
+	must(t, sink.PublishBatch(t.Context(), batch, confirmed, mayReorder))
 	for i, m := range batch {
 		if confirmed[i] {
 			ids = append(ids, m.ID)
@@ -36,9 +33,7 @@ func publishBatch(t *testing.T, sink Sink, batch []*Message, mayReorder bool) (i
 func wantBacklog(t *testing.T, in Source, read int, want int64) {
 	t.Helper()
 	next(t, in, read)
-	got, err := in.(interface {
-		Backlog(context.Context) (int64, error)
-	}).Backlog(t.Context())
+	got, err := in.Backlog(t.Context())
 	if err != nil || got != want {
 		t.Errorf("backlog %d, %v; want %d", got, err, want)
 	}

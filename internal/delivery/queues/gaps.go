@@ -13,7 +13,7 @@ func (g *gaps) addGap(unit string, expected, actual int64) {
 }
 
 // TakeGaps describes the gaps found since the last call. Every connection uses the same text for
-// the same gap. It is an optional method of Source.
+// the same gap.
 func (g *gaps) TakeGaps() []string {
 	ranges := g.ranges
 	g.ranges = nil

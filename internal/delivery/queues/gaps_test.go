@@ -15,11 +15,7 @@ import (
 func readWithGaps(t *testing.T, in Source, n int, want ...string) string {
 	t.Helper()
 	_, messages := next(t, in, n)
-	var got []string
-	if reporter, ok := in.(interface{ TakeGaps() []string }); ok {
-		got = reporter.TakeGaps()
-	}
-	if !slices.Equal(got, want) {
+	if got := in.TakeGaps(); !slices.Equal(got, want) {
 		t.Errorf("gaps %q, want %q", got, want)
 	}
 	position, err := in.Done(t.Context())

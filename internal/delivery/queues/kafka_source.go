@@ -150,7 +150,7 @@ func (k *kafkaSource) Receive(ctx context.Context, limit int) (all []Received, e
 	return all, ctx.Err()
 }
 
-// Backlog counts the unread offsets of the partitions fetched so far. It is an optional method of Source.
+// Backlog counts the unread offsets of the partitions fetched so far.
 func (k *kafkaSource) Backlog(context.Context) (unread int64, err error) {
 	for partition, end := range k.highWatermarks {
 		unread += max(0, end-k.next[partition])

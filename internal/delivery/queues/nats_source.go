@@ -151,7 +151,7 @@ func (n *natsSource) Receive(ctx context.Context, limit int) (all []Received, er
 	return all, errors.Join(err, ctx.Err())
 }
 
-// Backlog counts the messages after the last Receive. It is an optional method of Source.
+// Backlog counts the messages after the last Receive.
 func (n *natsSource) Backlog(context.Context) (int64, error) { return int64(n.unread), nil }
 
 func (n *natsSource) Done(ctx context.Context) (position string, err error) {

@@ -195,7 +195,7 @@ func (r *rabbitSource) accept(m *amqp.Delivery) Received {
 }
 
 // Backlog counts the queue's undelivered messages, at most once a second. It is zero for a stream,
-// whose length includes messages already read. It is an optional method of Source.
+// whose length includes messages already read.
 func (r *rabbitSource) Backlog(ctx context.Context) (int64, error) {
 	if r.position != "" || r.newest == 0 { // a stream, or nothing was received
 		return 0, nil

@@ -30,6 +30,11 @@ type Sink interface {
 	// Publish returns nil once the broker has stored the message. A *Refusal is permanent; after
 	// other errors the outcome is unknown and retrying is safe. It may be called concurrently.
 	Publish(ctx context.Context, m *Message) error
+	// PublishBatch sends a non-empty batch without waiting for each confirmation, and sets confirmed[i] if the
+	// broker has stored batch[i]. Unless mayReorder is set, it sends only messages that cannot overtake
+	// a rejected one with the same key, possibly none. The caller passes the rest to Publish, which
+	// reports the cause of a rejection. After an error, close the sink. Calls must not overlap.
+	PublishBatch(ctx context.Context, batch []*Message, confirmed []bool, mayReorder bool) error
 	Close()
 }
 

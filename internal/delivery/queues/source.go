@@ -30,6 +30,10 @@ type Source interface {
 	// Done acknowledges all messages received so far. It returns the position to resume from, or ""
 	// if the broker tracks it. Messages whose acknowledgment fails are redelivered.
 	Done(ctx context.Context) (position string, err error)
+	// Backlog counts the messages that the broker has not delivered yet.
+	Backlog(ctx context.Context) (int64, error)
+	// TakeGaps describes the unread messages that the stream has removed since the last call.
+	TakeGaps() []string
 	Close()
 }
 

@@ -1,4 +1,3 @@
-// Package messages holds text that several public packages share. It is internal because the value
-// of an exported constant is part of the API and cannot be reworded. It also defines the keyed
-// messages that the console translates.
+// Package messages holds text that several packages share, and the keyed messages that the console
+// translates. The messages for shoppers are in engine/internal/checkout/declines.
 package messages

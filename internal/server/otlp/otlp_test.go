@@ -51,7 +51,7 @@ func TestSpansAreBoundedAndSanitized(t *testing.T) {
 	recorder := tracetest.NewSpanRecorder()
 	tracer := newTracer(sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder), sdk.WithSampler(sdk.AlwaysSample())))
 	request := tracer.StartRequest("SECRET", "", "malformed", "")
-	request.(tracing.SchemeSetter).SetScheme("https")
+	request.SetScheme("https")
 	for range stageSpansMax + 1 {
 		tracing.End(request.Start(tracing.Evaluate), nil)
 	}

@@ -67,7 +67,7 @@ func (r *request) startChild(parent trace.Span, name tracing.Stage) tracing.Span
 	return &stage{request: r, span: span}
 }
 
-// SetScheme implements tracing.SchemeSetter.
+// SetScheme implements tracing.Request.
 func (r *request) SetScheme(scheme string) {
 	r.span.SetAttributes(attribute.String("url.scheme", scheme))
 }

@@ -22,12 +22,6 @@ type Tracer interface {
 	StartRequest(method, route, traceparent, tracestate string) Request
 }
 
-// SchemeSetter is a Request that records the URL scheme. It is separate because Tracer and Request are
-// reachable from the released API of httpapi.
-type SchemeSetter interface {
-	SetScheme(scheme string)
-}
-
 // Parent is a span that can have children. It is safe for concurrent use, also after it ends.
 type Parent interface {
 	// Start returns nil once the request has too many spans of this stage.
@@ -37,6 +31,8 @@ type Parent interface {
 // Request is the span of an HTTP request.
 type Request interface {
 	Parent
+	// SetScheme records the URL scheme.
+	SetScheme(scheme string)
 	// End records the response. errorKey is empty on success.
 	End(status int, errorKey string)
 }
