@@ -16,7 +16,7 @@ See [Monitoring](../operations/monitoring.md) for setup and the key metrics.
 
 ## Alerts
 
-These rules are defined in [alerts.yaml](../../monitoring/alerts.yaml). Each links to its runbook.
+These rules are defined in [alerts.yaml](../../packaging/monitoring/alerts.yaml). Each links to its runbook.
 
 | alert | severity | condition | first step |
 | --- | --- | --- | --- |
