@@ -26,6 +26,11 @@ func TestLintersReportOnlyNewCode(t *testing.T) {
 			sed -i s/12/new.12/ old.go && commit move && git rev-parse HEAD >.git-blame-ignore-revs
 			sed -i s/15/new.15/ old.go && commit edit
 		}
+		rewrite_and_move() {
+			export LINT_BASE=$(git rev-parse HEAD)
+			seq 31 39 >old.go && commit rewrite
+			git mv old.go moved.go && commit move && git rev-parse HEAD >.git-blame-ignore-revs
+		}
 		`
 
 	for _, c := range []struct {
@@ -44,6 +49,7 @@ func TestLintersReportOnlyNewCode(t *testing.T) {
 		{"edit after a package move", "requalify; report 'old.go:5: errcheck'", "old.go:5: errcheck", 1},
 		{"linter error", "report 'errcheck crashed'", "errcheck crashed", 1},
 		{"added files", "tools/scripts/new-code.sh added '*.go'", "untracked.go", 0},
+		{"added files after a move", "rewrite_and_move; tools/scripts/new-code.sh added '*.go'", "untracked.go", 0},
 		{"changed files", "tools/scripts/new-code.sh changed '*.go'", "edited.go\nrenamed.go\nuntracked.go", 0},
 		{"missing base", "LINT_BASE=missing tools/scripts/new-code.sh added", "", 2},
 	} {

@@ -14,17 +14,28 @@ if ! git cat-file -e "$base^{commit}" 2>/dev/null; then
 	exit 2
 fi
 
-diff_base() { git -c core.quotePath=false diff --no-color --no-ext-diff --find-renames "$base" "$@"; }
+diff_base() { git -c core.quotePath=false diff --no-color --no-ext-diff --find-renames -l0 "$base" "$@"; }
 
 files() {
 	diff_base --name-only --diff-filter="$1" -- "${@:2}"
 	git -c core.quotePath=false ls-files --others --exclude-standard -- "${@:2}"
 }
 
+moves=.git-blame-ignore-revs
+
+# moved_files prints the files of the base that the listed commits have moved. A diff takes one for a new
+# file if most of it was edited before.
+moved_files() {
+	[ -f "$moves" ] || return 0
+
+	sed '/^#/d; /^$/d' "$moves" | git diff-tree --stdin --no-commit-id -r -M -l0 --diff-filter=R --name-status |
+		awk -F'\t' 'NR == FNR { isOld[$0] = 1; next } $2 in isOld { print $3; isOld[$3] = 1 }' <(git ls-tree -r --name-only "$base") -
+}
+
 # was_only_moved FILE LINE reports whether a line is from the base, apart from the commits that moved packages.
 # A diff cannot see that if they changed its qualifiers.
 was_only_moved() {
-	local origin moves=.git-blame-ignore-revs
+	local origin
 	[ -f "$moves" ] || return 1
 
 	origin=$(git blame --porcelain --ignore-revs-file "$moves" -L "$2,$2" "^$base" -- "$1") || return 1
@@ -72,7 +83,7 @@ findings() {
 }
 
 case ${1:-} in
-added) files A "${@:2}" ;;
+added) files A "${@:2}" | awk 'moved { isMoved[$0] = 1; next } !($0 in isMoved)' moved=1 <(moved_files) moved=0 - ;;
 changed) files AMR "${@:2}" ;;
 findings) findings "${2:-.}" ;;
 *)
