@@ -1,1 +1,1 @@
-../../monitoring/alerts.yaml
+../monitoring/alerts.yaml
