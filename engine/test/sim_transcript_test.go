@@ -18,7 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
-// tools/scripts/compare-shops.sh copies this file into other revisions, so it uses only what v1.5.0 has.
+// tools/scripts/compare-shops.sh compares these transcripts with those of other revisions, so keep their format.
 
 var simTranscripts = flag.String("sim.transcripts", "", "directory for the files of TestTranscripts")
 

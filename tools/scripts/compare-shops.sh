@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Runs the same simulated shops on a revision (v1.5.0 or later) and on the working tree, and compares all
+# Runs the same simulated shops on a revision (v1.7.0 or later) and on the working tree, and compares all
 # responses and journal records. Use it to check that a refactoring changes no behavior.
 #
 #   [SEED=0] [SHOPS=10] [OUT=bin/compare-shops] tools/scripts/compare-shops.sh REVISION
 #
-# OUT keeps the test binaries and transcripts. v1.5.0 supports only seeds below 2000.
+# OUT keeps the test binaries and transcripts.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -13,8 +13,8 @@ out=${OUT:-bin/compare-shops}
 mkdir -p "$out"
 out=$(cd "$out" && pwd -P)
 
-# Both sides run the working tree's shops.
-driver=(internal/dev/shopsim engine/test/sim_transcript_test.go)
+# Both sides run the working tree's shops. Each writes its own transcripts, because that needs its packages.
+driver=(internal/dev/shopsim)
 driver_sum=$(find "${driver[@]}" tools/scripts/compare-shops.sh -type f | LC_ALL=C sort | xargs cat | cksum | cut -d' ' -f1)
 old=$out/$commit-$driver_sum
 new=$out/tree
