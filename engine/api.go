@@ -18,6 +18,11 @@ func (e *Engine) Default() Call { return e.campaigns.Default() }
 
 // CreateVoucher issues a voucher, generating the code if it is empty.
 func (e *Engine) CreateVoucher(ctx context.Context, c Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
+	req, err := asReceived(&c, req, decodeByTags)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Voucher, error) {
 		return e.vouchers.CreateVoucher(ctx, c, code, req)
 	})
@@ -26,11 +31,21 @@ func (e *Engine) CreateVoucher(ctx context.Context, c Call, code string, req *wi
 // Validate returns the result that redeeming the request would have now. It guarantees nothing for
 // later unless the request has a session, which reserves the applicable codes.
 func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	req, err := asReceived(&c, req, (*wire.RedeemRequest).Decode)
+	if err != nil {
+		return err
+	}
+
 	return e.redemption.Validate(ctx, c, req, out) // waits for the barrier itself
 }
 
 // Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	req, err := asReceived(&c, req, (*wire.RedeemRequest).Decode)
+	if err != nil {
+		return err
+	}
+
 	return e.redemption.Redeem(ctx, c, req, out) // waits for the barrier unless the shard verifies what it read
 }
 
@@ -50,6 +65,11 @@ func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalc
 
 // PutOrder creates an order, or changes the one that has the id or source id of the request.
 func (e *Engine) PutOrder(ctx context.Context, c Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	req, err := asReceived(&c, req, (*wire.OrderPut).Decode)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.OrderCalculated, error) {
 		return e.orders.PutOrder(ctx, c, req)
 	})
@@ -58,6 +78,11 @@ func (e *Engine) PutOrder(ctx context.Context, c Call, req *wire.OrderPut) (*wir
 // UpdateOrder applies a partial update. Metadata is merged by key. The status CANCELED cancels the
 // order.
 func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	req, err := asReceived(&c, req, (*wire.OrderPut).Decode)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.OrderCalculated, error) {
 		return e.orders.UpdateOrder(ctx, c, ref, req)
 	})
@@ -66,6 +91,11 @@ func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.
 // ChangeOrder changes a redeemed or paid order's items, amount or codes, without releasing its usage to
 // other orders in between. ref is an ID or source ID. It fills out on success.
 func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	// The original is passed on, because encoding drops an empty list of items or codes that was decoded.
+	if _, err := asReceived(&c, req, decodeByTags); err != nil {
+		return err
+	}
+
 	return e.services.Request(ctx, &c, func(ctx context.Context) error {
 		return e.orderchange.ChangeOrder(ctx, c, ref, req, out)
 	})
@@ -78,6 +108,11 @@ func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.
 // Amounts are computed from stored records, and the shard accepts them only if no other return has
 // intervened.
 func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
+	req, err := asReceived(&c, req, decodeByTags)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Return, error) {
 		return e.orders.Return(ctx, c, id, req)
 	})
@@ -85,6 +120,11 @@ func (e *Engine) Return(ctx context.Context, c Call, id string, req *wire.Return
 
 // ReturnFromOrder is Return for an order's ID or source ID.
 func (e *Engine) ReturnFromOrder(ctx context.Context, c Call, ref string, req *wire.ReturnRequest) (*wire.Return, error) {
+	req, err := asReceived(&c, req, decodeByTags)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Return, error) {
 		return e.orders.ReturnFromOrder(ctx, c, ref, req)
 	})
@@ -94,6 +134,11 @@ func (e *Engine) ReturnFromOrder(ctx context.Context, c Call, ref string, req *w
 // back a parent reverses all its children. Without an idempotency key, a retry fails with
 // already_rolled_back, unless the order's cancellation made the rollback.
 func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
+	req, err := asReceived(&c, req, (*wire.RollbackRequest).Decode)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.Rollback, error) {
 		return e.orders.Rollback(ctx, c, id, req)
 	})
@@ -102,6 +147,11 @@ func (e *Engine) Rollback(ctx context.Context, c Call, id string, req *wire.Roll
 // Rollbacks is Rollback with a result for each reversed redemption. For a redemption without a parent, it
 // undoes the purchase like the rollback of a parent.
 func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	req, err := asReceived(&c, req, (*wire.RollbackRequest).Decode)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.RollbacksResponse, error) {
 		return e.orders.Rollbacks(ctx, c, id, req)
 	})
@@ -110,6 +160,11 @@ func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.Rol
 // RollBackOrder is Rollbacks for all active redemptions of an order, given its ID or source ID. Each
 // redemption request is rolled back atomically, the newest first. A retry continues with the rest.
 func (e *Engine) RollBackOrder(ctx context.Context, c Call, ref string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	req, err := asReceived(&c, req, (*wire.RollbackRequest).Decode)
+	if err != nil {
+		return nil, err
+	}
+
 	return afterBarrier(ctx, e, &c, func(ctx context.Context) (*wire.RollbacksResponse, error) {
 		return e.orders.RollBackOrder(ctx, c, ref, req)
 	})

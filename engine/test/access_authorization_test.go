@@ -29,6 +29,8 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 		"AssignValidationRule": bootstraptest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
 		"CreateReward":         bootstraptest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
 		"Prices":               &wire.PricesRequest{Order: &wire.Order{Items: []wire.OrderItem{{SourceID: "x"}}}},
+		"Redeem":               &wire.RedeemRequest{Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: "x"}}},
+		"Validate":             &wire.RedeemRequest{Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: "x"}}},
 		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
 	}
 	for name, method := range calledMethods(t, w.Engine.Engine) {

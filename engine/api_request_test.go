@@ -1,0 +1,66 @@
+package engine_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/datadir"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func jacket(price int64) *wire.Order {
+	return &wire.Order{SourceID: "o", Status: wire.OrderPaid, Items: []wire.OrderItem{{ProductID: "jacket", Price: wire.Some(price)}}}
+}
+
+func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
+	t.Parallel()
+
+	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t)})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	t.Cleanup(func() {
+		if err := e.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+
+	ctx, c := t.Context(), e.Default()
+
+	if _, err := e.PutOrder(ctx, c, &wire.OrderPut{Order: *jacket(6000)}); err != nil {
+		t.Fatal(err)
+	}
+
+	returned := []wire.ReturnItem{{ProductID: "jacket"}}
+	negative := &wire.RedeemRequest{Order: jacket(-1), Options: wire.Options{AutomaticPromotions: true}}
+
+	for name, test := range map[string]struct {
+		err   error
+		field string
+	}{
+		"fee":        {second(e.ReturnFromOrder(ctx, c, "o", &wire.ReturnRequest{Items: returned, Fee: -1000})), "fee"},
+		"policy":     {second(e.ReturnFromOrder(ctx, c, "o", &wire.ReturnRequest{Items: returned, Policy: "recompute"})), "policy"},
+		"status":     {second(e.UpdateOrder(ctx, c, "o", &wire.OrderPut{Order: wire.Order{Status: "CANCELLED"}})), "status"},
+		"rollback":   {second(e.RollBackOrder(ctx, c, "o", &wire.RollbackRequest{Amount: wire.Some[int64](-1)})), "amount"},
+		"change":     {e.ChangeOrder(ctx, c, "o", &wire.OrderChange{Order: jacket(-1)}, new(wire.RedeemResponse)), "order.items[0].price"},
+		"validation": {e.Validate(ctx, c, negative, new(wire.ValidationResponse)), "order.items[0].price"},
+		"redemption": {e.Redeem(ctx, c, negative, new(wire.RedeemResponse)), "order.items[0].price"},
+	} {
+		if failure, ok := errors.AsType[*wire.Error](test.err); !ok || failure.Field != test.field {
+			t.Errorf("%s: error = %v, want one for the field %s", name, test.err, test.field)
+		}
+	}
+
+	order, err := e.Order(ctx, c, "o")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if order.Status != wire.OrderPaid || order.RefundedAmount.Value != 0 {
+		t.Errorf("the order is %s with %d refunded, want PAID with 0", order.Status, order.RefundedAmount.Value)
+	}
+}
+
+func second[T any](_ T, err error) error { return err }
