@@ -111,7 +111,7 @@ func TestOtherEncodingsAreRejected(t *testing.T) {
 func TestCentralEuropeanCodesAreRejected(t *testing.T) {
 	t.Parallel()
 
-	for code := range strings.FieldsSeq("ŚWIĘTA MIKOŁAJ KOŃCÓWKA MIŁOŚĆ ŁÓDŹ TYDZIEŃ RĘKA MIĘTA ČTENÍ KVĚTEN DOBŘE ŘÍJEN ŻÓŁW10") {
+	for code := range strings.FieldsSeq("ŚWIĘTA MIKOŁAJ KOŃCÓWKA MIŁOŚĆ ŁÓDŹ TYDZIEŃ RĘKA MIĘTA ČTENÍ KVĚTEN DOBŘE ŘÍJEN ŻÓŁW10 ŁAP20 ŻAR ŚLUB łap") {
 		rows, _ := readBy(t, encode(t, charmap.Windows1250, "Code;Balance\r\n"+code+";5\r\n"), Options{}, 0)
 		if last := rows[len(rows)-1]; !strings.HasPrefix(last, "line 2: ") || !strings.HasSuffix(last, "save it as CSV UTF-8") {
 			t.Errorf("%s: rows = %q, want a rejection", code, rows)

@@ -30,8 +30,8 @@ var garbledWord = regexp.MustCompile(strings.Join([]string{
 	`(?i:[aeiouüý]þ)`,                               // Turkish: müþteri
 }, "|"))
 
-// ambiguousKey matches letters that are as likely in Windows-1250: Ę, an initial Č, and ŘE.
-var ambiguousKey = regexp.MustCompile(`(?i)ê|^è|øe`)
+// ambiguousKey matches letters that are as likely in Windows-1250: Ę, ŘE, and an initial Č, Ł, Ż or Ś.
+var ambiguousKey = regexp.MustCompile(`(?i)ê|øe|^è|^[£¯³œ]\pL`)
 
 // wordBytesMax limits the part of a word that is checked.
 const wordBytesMax = 256
