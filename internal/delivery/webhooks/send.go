@@ -131,7 +131,7 @@ func (s *Sender) CheckURL(text string) error {
 	case u.User != nil:
 		return errors.New("must not contain a password: verify the signature instead")
 	case u.Scheme != "https" && (u.Scheme != "http" || len(allowed) == 0):
-		return errors.New("must begin with https://")
+		return errors.New("must begin with https://, unless --webhook-networks includes its address")
 	}
 	addr, err := netip.ParseAddr(u.Hostname())
 	switch {
