@@ -72,7 +72,11 @@ func (a *Accountant) CheckPaidOrders() {
 		o.evidence.equal(refundsAgree, "refund_amount of the events", events.takeRefunds(), o.refunded)
 	}
 
-	a.checkSoldCards(&s, events)
+	// The server of a transcript runs no worker that would issue the cards.
+	if _, isTranscript := a.server.(*Transcript); !isTranscript {
+		a.checkSoldCards(&s, events)
+	}
+
 	a.checkNothingHeld()
 }
 
