@@ -265,3 +265,17 @@ func TestOverruledRowStaysOffItsUnitsAfterARollback(t *testing.T) {
 	s.changes(tea+","+hat, 200)
 	s.changes(tea, -500)
 }
+
+func TestOverruledMultibuyFormsNoSetWithTheNewerListsUnits(t *testing.T) {
+	const tea = `{"source_id":"TEA"}`
+
+	s := startListShop(t)
+	s.apply("SKU,type,value,quantity\nTEA|MUG,bundle_price,24.00,3\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01")
+
+	sale := s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
+		"order":{"source_id":"o","status":"PAID","items":[`+tea+`,{"source_id":"MUG","quantity":3}]}}`, jsonFields{"order.total_amount": "3200"})
+	s.post("/v1/redemptions/"+sale["redemptions.0.id"]+"/rollback", `{}`, jsonFields{"result": "SUCCESS"})
+
+	// Without the sale price and the set, three units cost 30.00.
+	s.changes(tea+`,{"source_id":"MUG","quantity":2}`, -200)
+}
