@@ -266,16 +266,29 @@ func TestOverruledRowStaysOffItsUnitsAfterARollback(t *testing.T) {
 	s.changes(tea, -500)
 }
 
-func TestOverruledMultibuyFormsNoSetWithTheNewerListsUnits(t *testing.T) {
-	const tea = `{"source_id":"TEA"}`
+func TestOverruledMultibuyKeepsItsSetsInAChange(t *testing.T) {
+	lines := func(teas, mugs int) string {
+		return fmt.Sprintf(`{"source_id":"TEA","quantity":%d},{"source_id":"MUG","quantity":%d}`, teas, mugs)
+	}
 
-	s := startListShop(t)
-	s.apply("SKU,type,value,quantity\nTEA|MUG,bundle_price,24.00,3\n", "SKU,Sale price,To\nTEA,8.00,2090-01-01")
+	sell := func(t *testing.T) (listShop, jsonFields) {
+		s := startListShop(t)
+		s.apply("SKU,type,value,quantity\nTEA|MUG,bundle_price,12.00,2\n", "SKU,Discount %,To\nTEA,30,2090-01-01")
 
-	sale := s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
-		"order":{"source_id":"o","status":"PAID","items":[`+tea+`,{"source_id":"MUG","quantity":3}]}}`, jsonFields{"order.total_amount": "3200"})
-	s.post("/v1/redemptions/"+sale["redemptions.0.id"]+"/rollback", `{}`, jsonFields{"result": "SUCCESS"})
+		return s, s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
+			"order":{"source_id":"o","status":"PAID","items":[`+lines(2, 3)+`]}}`, jsonFields{"order.total_amount": "3600"})
+	}
 
-	// Without the sale price and the set, three units cost 30.00.
-	s.changes(tea+`,{"source_id":"MUG","quantity":2}`, -200)
+	t.Run("a unit outside the set stays", func(t *testing.T) {
+		s, _ := sell(t)
+		s.changes(lines(2, 1), -1200)
+	})
+
+	t.Run("the newer row is rolled back", func(t *testing.T) {
+		s, sale := sell(t)
+		s.post("/v1/redemptions/"+sale["redemptions.1.id"]+"/rollback", `{}`, jsonFields{"result": "SUCCESS"})
+
+		// The teas cost 20.00 and form no set.
+		s.changes(lines(2, 2), -400)
+	})
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/selection"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/internal/money"
 )
 
@@ -23,7 +24,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	use.Competes = p.stage() == discount.StageItems // its terms alone do not identify a shop's own shipping
 
 	if keepsItsUnits(use) {
-		use.Excluded = change.allButLast(change.heldOrAdded(p.Held.Record.ID))
+		use.Excluded = change.unheldBy(p)
 	}
 
 	p.Selection.offer = selection.Offer{
@@ -40,9 +41,9 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 // keepsItsUnits reports whether a promotion must not move to other old units of a changed order.
 func keepsItsUnits(use discount.Use) bool { return use.Late || use.Confined }
 
-// heldOrAdded returns, per line, the added units and those that took part in a redemption before.
-func (c *cartChange) heldOrAdded(redemption coupon.ID) []int64 {
-	return c.addHeld(slices.Clone(c.added), redemption)
+// unheldBy returns the old units that took no part in a promotion before.
+func (c *cartChange) unheldBy(p *Verdict) units.Set {
+	return c.allButLast(c.addHeld(slices.Clone(c.added), p.Held.Record.ID))
 }
 
 // addHeld adds to counts the units of each line that took part in a redemption.

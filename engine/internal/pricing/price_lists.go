@@ -27,6 +27,9 @@ type listedRow struct {
 	// isNew marks a row that a changed order does not have, and that can therefore take only the added units.
 	isNew bool
 
+	// unheld are the units of a changed order that the row may not move to, so its sets cannot include them.
+	unheld units.Set
+
 	ruling
 }
 
@@ -183,6 +186,10 @@ func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) unit
 
 	if change := cart.cartChange(); row.isNew && !isPerUnit && change.Held.IsPaid() {
 		open = open.In(change.lastUnits(change.added))
+	}
+
+	if !isPerUnit {
+		open = open.NotIn(row.unheld)
 	}
 
 	switch claim := row.claim(cart, open); {

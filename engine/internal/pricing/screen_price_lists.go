@@ -41,6 +41,10 @@ func (s screener) screenRow(row *listedRow, p, trial *Verdict) {
 	switch {
 	case p.Held != nil && (p.IsRunning() || !p.Discount.IsPerUnit()):
 		row.discount, row.budget = p.Discount, money.AmountMax
+
+		if keepsItsUnits(p.Discount.Use()) {
+			row.unheld = s.cart.cartChange().unheldBy(p)
+		}
 	case p.Held == nil && p.IsAutomaticTier():
 		trial.reset()
 		trial.copyFrom(&p.Offer)
