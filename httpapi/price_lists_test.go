@@ -289,7 +289,7 @@ func TestOverruledMultibuyKeepsItsSetsInAChange(t *testing.T) {
 		s.post("/v1/redemptions/"+sale["redemptions.1.id"]+"/rollback", `{}`, jsonFields{"result": "SUCCESS"})
 
 		// The teas cost 20.00 and form no set.
-		s.changes(lines(2, 2), -400)
+		s.changes(lines(2, 1), -600)
 	})
 }
 
