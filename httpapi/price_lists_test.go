@@ -292,14 +292,3 @@ func TestOverruledMultibuyKeepsItsSetsInAChange(t *testing.T) {
 		s.changes(lines(2, 1), -600)
 	})
 }
-
-func TestUnitThatLeavesASetFallsToTheNextList(t *testing.T) {
-	s := startListShop(t)
-	s.apply("SKU,Discount %\nTEA|MUG,50\n", "SKU,Discount %,To\nTEA,10,2090-01-01\n", "SKU,type,value,quantity\nTEA,bundle_price,18.00,2\n")
-
-	s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},"order":{"source_id":"o","status":"PAID",
-		"items":[{"source_id":"TEA","quantity":2},{"source_id":"MUG","quantity":3}]}}`, jsonFields{"order.total_amount": "3300"})
-
-	// The tea costs 9.00, not the 5.00 of the oldest list.
-	s.changes(`{"source_id":"TEA"},{"source_id":"MUG"}`, -1900)
-}

@@ -171,8 +171,6 @@ func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) unit
 		return nil
 	}
 
-	open = row.within(cart, open)
-
 	isPerUnit := row.discount.IsPerUnit()
 	if isPerUnit && row.budget == money.AmountMax {
 		return open.Set()
@@ -186,6 +184,14 @@ func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) unit
 		return slices.DeleteFunc(open.Set(), exceedsBudget)
 	}
 
+	if change := cart.cartChange(); row.isNew && !isPerUnit && change.Held.IsPaid() {
+		open = open.In(change.lastUnits(change.added))
+	}
+
+	if !isPerUnit {
+		open = open.NotIn(row.unheld)
+	}
+
 	switch claim := row.claim(cart, open); {
 	case claim.Saving > row.budget:
 		return nil
@@ -196,21 +202,6 @@ func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) unit
 	default:
 		return claim.Units
 	}
-}
-
-// within returns those of some units that a changed order lets the row cover.
-func (row *listedRow) within(cart *Cart, open units.Runs) units.Runs {
-	isPerUnit := row.discount.IsPerUnit()
-
-	if change := cart.cartChange(); row.isNew && (isPerUnit || change.Held.IsPaid()) {
-		open = open.In(change.lastUnits(change.added))
-	}
-
-	if !isPerUnit && len(row.unheld) > 0 {
-		open = open.NotIn(row.unheld)
-	}
-
-	return open
 }
 
 // savingOfSales returns what the sales of older lists take off some units, as their product pages show.

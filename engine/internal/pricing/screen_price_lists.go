@@ -2,7 +2,6 @@ package pricing
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerterms"
-	"github.com/scrip-engine/scrip/internal/discount/units"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,10 +28,9 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 		row, p := &rows[i], tiers[rows[i].position]
 		p.Selection.ruling = row.ruling
 
-		// The units that a row had keep the prices of their sale.
+		// A changed order keeps the prices of its sale.
 		if change := r.Cart.cartChange(); p.Held != nil {
-			others := units.Union(change.unheldBy(p), change.lastUnits(change.added))
-			p.Selection.overruled = r.Cart.Stack.Runs().In(p.Selection.overruled).In(others).Set()
+			p.Selection.overruled = r.Cart.Stack.Runs().In(p.Selection.overruled).NotIn(change.allButLast(change.added)).Set()
 		}
 	}
 }
