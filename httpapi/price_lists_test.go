@@ -292,3 +292,53 @@ func TestOverruledMultibuyKeepsItsSetsInAChange(t *testing.T) {
 		s.changes(lines(2, 1), -600)
 	})
 }
+
+func TestGoodsThatStayFallToTheListsOfTheirSale(t *testing.T) {
+	const multibuy = "SKU,type,value,quantity\n%s,bundle_price,%s,%d\n"
+
+	lines := func(counts [3]int) string {
+		var items []string
+
+		for i, sku := range []string{"TEA", "MUG", "CAP"} {
+			if counts[i] > 0 {
+				items = append(items, fmt.Sprintf(`{"source_id":%q,"quantity":%d}`, sku, counts[i]))
+			}
+		}
+
+		return strings.Join(items, ",")
+	}
+
+	for name, c := range map[string]struct {
+		lists      []string
+		sold, kept [3]int
+		paid, cost int
+	}{
+		"a unit that leaves a set gets the next list's price": {
+			lists: []string{"SKU,Discount %\nTEA|MUG,50\n", "SKU,Discount %,To\nTEA,10,2090-01-01\n", fmt.Sprintf(multibuy, "TEA", "18.00", 2)},
+			sold:  [3]int{2, 3, 0}, paid: 3300,
+			kept: [3]int{1, 1, 0}, cost: 1400,
+		},
+		"a row that is overruled elsewhere takes such a unit": {
+			lists: []string{"SKU,Discount %\nTEA|MUG,10\n", "SKU,Sale price,To\nMUG,8.00,2090-01-01\n", fmt.Sprintf(multibuy, "TEA", "12.00", 2)},
+			sold:  [3]int{2, 1, 0}, paid: 2000,
+			kept: [3]int{1, 1, 0}, cost: 1700,
+		},
+		"a set moves to a line that was never overruled": {
+			lists: []string{fmt.Sprintf(multibuy, "TEA|MUG|CAP", "12.00", 3), "SKU,Sale price,To\nMUG,4.00,2090-01-01\n"},
+			sold:  [3]int{3, 3, 1}, paid: 3400,
+			kept: [3]int{2, 0, 1}, cost: 1200,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startListShop(t)
+			s.apply(c.lists...)
+
+			s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},"order":{"source_id":"o","status":"PAID","items":[`+lines(c.sold)+`]}}`,
+				jsonFields{"order.total_amount": strconv.Itoa(c.paid)})
+
+			// The terms must survive a change that keeps everything.
+			s.changes(lines(c.sold), 0)
+			s.changes(lines(c.kept), c.cost-c.paid)
+		})
+	}
+}

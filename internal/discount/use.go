@@ -29,8 +29,8 @@ type Use struct {
 	// because it was edited after the sale. Its allocation then has their savings.
 	Revised bool
 
-	// Confined marks a row of a price list that another list has kept off some units. Like a late promotion, it never
-	// moves to other units of its sale.
+	// Confined marks a row of a price list that another list has kept off some units. It moves to other units of its
+	// sale only where the terms of the sale allow that.
 	Confined bool
 
 	// Excluded units take no part. They are not recorded.

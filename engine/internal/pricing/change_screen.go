@@ -23,9 +23,7 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	use := p.Discount.Use()
 	use.Competes = p.stage() == discount.StageItems // its terms alone do not identify a shop's own shipping
 
-	if keepsItsUnits(use) {
-		use.Excluded = change.unheldBy(p)
-	}
+	use.Confined, use.Excluded = change.isConfined(p), s.cart.closedTo(p)
 
 	p.Selection.offer = selection.Offer{
 		Discount: s.limiter.limitUnits(p, p.Discount.WithUse(use)),
@@ -38,12 +36,34 @@ func (s screener) screenRetained(p *Verdict, change *cartChange) {
 	withholdGifts(s.cart, p)
 }
 
-// keepsItsUnits reports whether a promotion must not move to other old units of a changed order.
-func keepsItsUnits(use discount.Use) bool { return use.Late || use.Confined }
+// isConfined reports whether a newer price list has kept a held row off some units of the order.
+func (c *Change) isConfined(p *Verdict) bool {
+	return p.Discount.Use().Confined || p.sold() != nil && c.Terms.IsConfined(p.sold().Tier)
+}
 
-// unheldBy returns the old units that took no part in a promotion before.
-func (c *cartChange) unheldBy(p *Verdict) units.Set {
-	return c.allButLast(c.addHeld(slices.Clone(c.added), p.Held.Record.ID))
+// closedTo returns the old units of a changed order that a held promotion must not move to. A late one keeps
+// its own units. A confined row may also take the lines that were open to it.
+func (c *Cart) closedTo(p *Verdict) units.Set {
+	change, isLate := c.cartChange(), p.Discount.Use().Late
+	if !isLate && !change.isConfined(p) {
+		return nil
+	}
+
+	counts := change.addHeld(slices.Clone(change.added), p.Held.Record.ID)
+
+	for line := range counts {
+		if !isLate && p.sold() != nil && c.wasOpenTo(p.sold().Tier, line) {
+			counts[line] = change.items[line].Quantity
+		}
+	}
+
+	return change.allButLast(counts)
+}
+
+func (c *Cart) wasOpenTo(tier uint32, line int) bool {
+	sold := c.soldLine(line)
+
+	return sold != nil && sold.IsOpenTo(tier)
 }
 
 // addHeld adds to counts the units of each line that took part in a redemption.

@@ -27,8 +27,8 @@ type listedRow struct {
 	// isNew marks a row that a changed order does not have, and that can therefore take only the added units.
 	isNew bool
 
-	// unheld are the units of a changed order that the row may not move to, so its sets cannot include them.
-	unheld units.Set
+	// closed are the units of a changed order that the row may not move to, so its sets cannot include them.
+	closed units.Set
 
 	ruling
 }
@@ -139,7 +139,8 @@ func overrule(cart *Cart, rows []listedRow) {
 
 		all := cart.Stack.Runs().In(unitsOn(cart, row.lines))
 		open := all.NotIn(taken.byUnit)
-		covered := row.cover(cart, open.NotIn(taken.bySets), rows[i+1:])
+		outsideSets := open.NotIn(taken.bySets)
+		covered := row.cover(cart, outsideSets, rows[i+1:])
 
 		// A row that does not hold on its own must not apply on top of an older one either.
 		row.isOverruled = len(covered) == 0
@@ -155,6 +156,11 @@ func overrule(cart *Cart, rows []listedRow) {
 
 		row.inSets = open.NotIn(covered).Set()
 		row.overruled = all.NotIn(units.Union(covered, row.inSets)).Set()
+
+		// A unit that later leaves its set falls to this row, and not to an older one.
+		if holds := len(covered) > 0 || len(outsideSets) == 0; holds && row.discount.IsPerUnit() {
+			covered = units.Union(covered, row.inSets)
+		}
 
 		sofar[0].add(row, covered)
 
@@ -189,7 +195,7 @@ func (row *listedRow) cover(cart *Cart, open units.Runs, older []listedRow) unit
 	}
 
 	if !isPerUnit {
-		open = open.NotIn(row.unheld)
+		open = open.NotIn(row.closed)
 	}
 
 	switch claim := row.claim(cart, open); {

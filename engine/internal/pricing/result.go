@@ -36,6 +36,8 @@ type resultState struct {
 	FollowsQuote bool         // the result and its terms are those of the session's quote
 	brokenQuote  *Verdict     // an offer of that quote that is now declined
 	report       *reportMatch // set if a reported sale matches a quote
+
+	hasContestedRows bool // rows of several price lists share a line
 }
 
 // Unpriced returns the input's order, completed from the catalog, before any offer. The caller must

@@ -13,6 +13,8 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 		return
 	}
 
+	r.hasContestedRows = true
+
 	s := newScreener(r)
 	s.limiter.pendingUsage.Reset()
 
@@ -40,11 +42,7 @@ func (r *Result) rankPriceLists(tiers []*Verdict) {
 func (s screener) screenRow(row *listedRow, p, trial *Verdict) {
 	switch {
 	case p.Held != nil && (p.IsRunning() || !p.Discount.IsPerUnit()):
-		row.discount, row.budget = p.Discount, money.AmountMax
-
-		if keepsItsUnits(p.Discount.Use()) {
-			row.unheld = s.cart.cartChange().unheldBy(p)
-		}
+		row.discount, row.budget, row.closed = p.Discount, money.AmountMax, s.cart.closedTo(p)
 	case p.Held == nil && p.IsAutomaticTier():
 		trial.reset()
 		trial.copyFrom(&p.Offer)
@@ -77,11 +75,4 @@ func applyPrecedence(in *Input, p *Verdict) {
 	case !state.isEmpty():
 		state.offer.Discount = state.restrict(state.offer.Discount)
 	}
-}
-
-// mayBeAlternative is false for a row that an order change could otherwise apply without the list that overruled it.
-func mayBeAlternative(p *Verdict) bool {
-	isOverruled := p.Selection != nil && len(p.Selection.overruled) > 0
-
-	return !isOverruled && !offerterms.IsRegularPrice(p.Campaign, p.Discount)
 }

@@ -20,9 +20,9 @@ type termsBuffers struct {
 func (r *Result) hasQuotedTerms() bool { return r.report != nil && r.report.terms != nil }
 
 // RecordTerms sets r.SaleTerms. siblings returns the other tiers of the automatic campaigns whose tier the
-// request names.
-func (r *Result) RecordTerms(siblings func() []*Offer) {
-	t := termsRecorder{result: r, in: &r.Input, cart: &r.Cart, termsBuf: &r.termsBuf}
+// request names. withConfinedRows is false while the cluster cannot store those.
+func (r *Result) RecordTerms(siblings func() []*Offer, withConfinedRows bool) {
+	t := termsRecorder{result: r, in: &r.Input, cart: &r.Cart, termsBuf: &r.termsBuf, withConfinedRows: withConfinedRows}
 
 	record := &r.termsBuf.record
 	defer record.Reset()
@@ -45,6 +45,8 @@ type termsRecorder struct {
 	in       *Input
 	cart     *Cart
 	termsBuf *termsBuffers
+
+	withConfinedRows bool
 }
 
 func (t termsRecorder) record(r *saleterms.Record, siblings []*Offer) {
@@ -61,6 +63,10 @@ func (t termsRecorder) record(r *saleterms.Record, siblings []*Offer) {
 
 	t.recordAlternatives(r, siblings)
 	t.recordLines(r)
+
+	if t.withConfinedRows {
+		t.recordConfinedRows(r)
+	}
 }
 
 // recordRedeemed adds a discount that the order gets.

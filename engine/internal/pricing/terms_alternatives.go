@@ -31,7 +31,7 @@ func (t termsRecorder) recordAlternatives(r *saleterms.Record, siblings []*Offer
 
 	for i := range t.result.Verdicts {
 		switch p := &t.result.Verdicts[i]; {
-		case !p.isOptional() || !p.IsAutomaticTier() || slices.Contains(t.result.Applied, p) || !mayBeAlternative(p):
+		case !p.isOptional() || !p.IsAutomaticTier() || slices.Contains(t.result.Applied, p) || !t.mayBeAlternative(p):
 		case t.joinsCampaign(p.Campaign):
 			candidates = append(candidates, p)
 		case recordsLosers:
@@ -76,7 +76,7 @@ func (t termsRecorder) keepAlternatives(r *saleterms.Record) {
 		leaves := p.IsAutomatic() && p.Held != nil && !slices.Contains(t.result.Applied, p)
 		wasRedeemed := p.sold() != nil && !p.sold().IsAlternative
 
-		if !leaves || !wasRedeemed || keepsItsUnits(p.Held.Discount.Use()) {
+		if !leaves || !wasRedeemed || !t.mayReturn(p) {
 			continue
 		}
 

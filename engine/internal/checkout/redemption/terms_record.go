@@ -3,6 +3,7 @@ package redemption
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/offerindex"
 	"github.com/scrip-engine/scrip/shard"
@@ -17,7 +18,7 @@ func (co *checkout) recordTerms() {
 	storesNewOrderPrice := storesPrice && ev.Cart.HasOrder && !ev.FollowsQuote
 
 	if storesNewOrderPrice && ev.Applies() {
-		ev.RecordTerms(co.loadSiblings)
+		ev.RecordTerms(co.loadSiblings, co.Service.core.Features().Has(feature.ConfinedRows))
 	}
 }
 

@@ -11,6 +11,7 @@ const (
 	NewestPriceList
 	Payouts
 	SpreadMultibuys
+	ConfinedRows
 
 	count
 )

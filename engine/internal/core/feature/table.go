@@ -42,6 +42,11 @@ var table = [count]Row{
 		Title:  "Refunds without a return, return fees and refunds as store credit",
 		Before: "They return 503 `unavailable`",
 	},
+	ConfinedRows: {
+		Format: 9,
+		Title:  "Returns and changes that move a price list's row to the other lines on which no newer list overruled it",
+		Before: "A row that was overruled on any line keeps its units, also later",
+	},
 	SpreadMultibuys: {
 		Format: 9,
 		Title:  "Refunds that spread a multibuy's discount over its set",

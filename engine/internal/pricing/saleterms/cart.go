@@ -188,6 +188,28 @@ func (r *Record) membership(name string) *Membership {
 	return nil
 }
 
+// IsOpenTo reports whether the line was sold with no newer price list above a confined row.
+func (l *Line) IsOpenTo(tier uint32) bool {
+	for _, sold := range l.sold {
+		if row := sold.confinedRow(tier); row != nil {
+			return row.Open[sold.position] == discount.Yes
+		}
+	}
+
+	return false
+}
+
+// confinedRow returns nil unless r has confined a tier.
+func (r *Record) confinedRow(tier uint32) *ConfinedRow {
+	for i := range r.ConfinedRows {
+		if row := &r.ConfinedRows[i]; row.Tier == tier {
+			return row
+		}
+	}
+
+	return nil
+}
+
 // Product returns some fields of the metadata of the line's product, and its unit price.
 func (l *Line) Product(fields []string) (metadata wire.Raw, price int64, priced bool) {
 	metadata = objectOf(fields, func(key string) wire.Raw {

@@ -22,6 +22,7 @@ import (
 //	             [family]
 //	collections: count, then flags u8, name, answers
 //	fields:      count, then key
+//	[confined rows: count, then tier, answers]
 //
 // Answers are a count, and then two bits each.
 const recordVersion = 1
@@ -30,6 +31,7 @@ const (
 	recordAsSold = 1 << iota // always set, and read only by v1.7.0
 	recordReported
 	recordFamilies
+	recordConfinedRows // needs format 9
 )
 
 const (
@@ -79,13 +81,18 @@ func (r *Record) Append(dst []byte, items []wire.OrderItem) []byte {
 		return out
 	}
 
-	short.Lines, short.Collections, short.Fields = nil, nil, nil
+	short.Lines, short.Collections, short.Fields, short.ConfinedRows = nil, nil, nil, nil
 
 	return short.appendAll(dst, items)
 }
 
 func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
-	dst = append(dst, recordVersion, recordAsSold|flag(r.IsReported, recordReported)|flag(r.HasFamilies, recordFamilies))
+	flags := recordAsSold |
+		flag(r.IsReported, recordReported) |
+		flag(r.HasFamilies, recordFamilies) |
+		flag(len(r.ConfinedRows) > 0, recordConfinedRows)
+
+	dst = append(dst, recordVersion, flags)
 	dst = appendNumbers(dst, uint64(r.At), r.Settings, uint64(len(r.Offers)))
 
 	for i := range r.Offers {
@@ -106,6 +113,14 @@ func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
 	dst = appendNumbers(dst, uint64(len(r.Fields)))
 	for _, key := range r.Fields {
 		dst = appendText(dst, key)
+	}
+
+	if flags&recordConfinedRows != 0 {
+		dst = appendNumbers(dst, uint64(len(r.ConfinedRows)))
+	}
+
+	for _, row := range r.ConfinedRows {
+		dst = appendAnswers(appendNumbers(dst, uint64(row.Tier)), row.Open)
 	}
 
 	return dst
@@ -136,6 +151,12 @@ func decodeRecord(src []byte, items []wire.OrderItem) (*Record, error) {
 
 	for range in.Count(in.Len()) {
 		r.Fields = append(r.Fields, in.text())
+	}
+
+	if flags&recordConfinedRows != 0 {
+		for range in.Count(in.Len()) {
+			r.ConfinedRows = append(r.ConfinedRows, in.confinedRow(len(r.Lines)))
+		}
 	}
 
 	if fault := in.End(); fault != "" {
@@ -304,6 +325,15 @@ func (in *decoder) membership(lines int) Membership {
 	}
 
 	return m
+}
+
+func (in *decoder) confinedRow(lines int) ConfinedRow {
+	row := ConfinedRow{Tier: uint32(in.Uvarint()), Open: in.answers()}
+	if len(row.Open) != lines {
+		in.Fail("a confined row does not fit the lines")
+	}
+
+	return row
 }
 
 func appendAnswers(dst []byte, answers []discount.Answer) []byte {

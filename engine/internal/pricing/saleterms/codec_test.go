@@ -63,6 +63,10 @@ func drawRecord(t *rapid.T) (r *Record, items []wire.OrderItem) {
 		r.Collections = append(r.Collections, Membership{text(), flag(), drawAnswers(t, len(r.Lines))})
 	}
 
+	for range oneOf(t, 0, 2) {
+		r.ConfinedRows = append(r.ConfinedRows, ConfinedRow{uint32(number()), drawAnswers(t, len(r.Lines))})
+	}
+
 	return r, items
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,6 +37,11 @@ func (q *Quoted) Record(positions []int, addLines func(*Record)) *Record {
 
 	addLines(&r)
 
+	r.ConfinedRows = slices.Clone(r.ConfinedRows)
+	for i := range r.ConfinedRows {
+		r.ConfinedRows[i].Open = slices.Repeat([]discount.Answer{discount.No}, len(r.Lines))
+	}
+
 	for line, quoted := range q.record.Lines {
 		position := positions[line]
 		if position < 0 {
@@ -51,6 +57,10 @@ func (q *Quoted) Record(positions []int, addLines func(*Record)) *Record {
 
 		for i := range r.Collections {
 			r.Collections[i].Lines[position] = q.record.Collections[i].Lines[line]
+		}
+
+		for i := range r.ConfinedRows {
+			r.ConfinedRows[i].Open[position] = q.record.ConfinedRows[i].Open[line]
 		}
 	}
 

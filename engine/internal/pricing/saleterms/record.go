@@ -26,6 +26,14 @@ type Record struct {
 	Collections []Membership
 	Fields      []string // the keys of product metadata that rules read
 	HasFamilies bool     // an offer counts per product, so the lines have their Family
+
+	ConfinedRows []ConfinedRow
+}
+
+// ConfinedRow is an offer from a price list that a newer list has kept off some units.
+type ConfinedRow struct {
+	Tier uint32
+	Open []discount.Answer // parallel to Record.Lines; Yes if that is not so for any unit of the line
 }
 
 // Code locates a voucher, or the hidden code of a promotion tier.

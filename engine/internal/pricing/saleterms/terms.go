@@ -106,6 +106,11 @@ func Read(c Catalog, active, replaced []Sale) (*Terms, error) {
 // Of returns the recorded terms of one of the order's redemptions, or nil; see Infer.
 func (t *Terms) Of(rec *journal.Record) *Offer { return t.redeemed[rec.ID] }
 
+// IsConfined reports whether the order has recorded a ConfinedRow for a tier.
+func (t *Terms) IsConfined(tier uint32) bool {
+	return slices.ContainsFunc(t.requests, func(r *request) bool { return r.confinedRow(tier) != nil })
+}
+
 // IsRecorded reports whether any active request of the order has a record.
 func (t *Terms) IsRecorded() bool { return t.At != 0 }
 
