@@ -91,8 +91,8 @@ func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.
 // ChangeOrder changes a redeemed or paid order's items, amount or codes, without releasing its usage to
 // other orders in between. ref is an ID or source ID. It fills out on success.
 func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
-	// The original is passed on, because encoding drops an empty list of items or codes that was decoded.
-	if _, err := asReceived(&c, req, decodeByTags); err != nil {
+	req, err := asReceived(&c, req, decodeByTags)
+	if err != nil {
 		return err
 	}
 

@@ -1,5 +1,7 @@
 package wire
 
+import "encoding/json"
+
 // OrderChange is the body of POST /v1/orders/{orderId}/changes, which amends an order with
 // redemptions.
 type OrderChange struct {
@@ -22,6 +24,28 @@ type OrderChange struct {
 	Sold         bool     `json:"sold,omitempty"` // as in RedeemRequest
 
 	Options ChangeOptions `json:"options,omitzero"`
+}
+
+// MarshalJSON keeps a list of items that is empty but not nil, since that removes the order's goods.
+func (c OrderChange) MarshalJSON() ([]byte, error) {
+	type fields OrderChange
+
+	type emptiedOrder struct {
+		*Order
+
+		Items [0]OrderItem `json:"items"`
+	}
+
+	isEmptied := c.Order != nil && len(c.Order.Items) == 0 && (c.Order.Items != nil || c.Order.ListsNoItems())
+	if !isEmptied {
+		return json.Marshal(fields(c))
+	}
+
+	return json.Marshal(struct {
+		fields
+
+		Order emptiedOrder `json:"order"`
+	}{fields(c), emptiedOrder{Order: c.Order}})
 }
 
 // OrderChanged is an entry of GET /v1/orders/{id}/changes, with the amounts of the original
