@@ -13,8 +13,8 @@ func jacket(price int64) *wire.Order {
 	return &wire.Order{SourceID: "o", Status: wire.OrderPaid, Items: []wire.OrderItem{{ProductID: "jacket", Price: wire.Some(price)}}}
 }
 
-func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
-	t.Parallel()
+func openInMemory(t *testing.T) *engine.Engine {
+	t.Helper()
 
 	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t)})
 	if err != nil {
@@ -27,6 +27,13 @@ func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
 		}
 	})
 
+	return e
+}
+
+func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
+	t.Parallel()
+
+	e := openInMemory(t)
 	ctx, c := t.Context(), e.Default()
 
 	if _, err := e.PutOrder(ctx, c, &wire.OrderPut{Order: *jacket(6000)}); err != nil {
@@ -64,3 +71,24 @@ func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
 }
 
 func second[T any](_ T, err error) error { return err }
+
+func TestEmbeddedChangeCanRemoveAllItems(t *testing.T) {
+	t.Parallel()
+
+	e := openInMemory(t)
+
+	if _, err := e.PutOrder(t.Context(), e.Default(), &wire.OrderPut{Order: *jacket(6000)}); err != nil {
+		t.Fatal(err)
+	}
+
+	var out wire.RedeemResponse
+
+	change := &wire.OrderChange{Order: &wire.Order{Items: []wire.OrderItem{}, Amount: wire.Some[int64](0)}}
+	if err := e.ChangeOrder(t.Context(), e.Default(), "o", change, &out); err != nil {
+		t.Fatal(err)
+	}
+
+	if out.RefundAmount.Value != 6000 || len(out.Order.Items) != 0 {
+		t.Errorf("refund = %d with %d items left, want 6000 and none", out.RefundAmount.Value, len(out.Order.Items))
+	}
+}
