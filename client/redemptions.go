@@ -44,8 +44,8 @@ func ForCode(code, customer string, order *wire.Order) *wire.RedeemRequest {
 
 // ForCart builds a request that applies automatic promotions and any codes to an order. customer, a
 // source ID, is optional. To redeem it, the order needs a SourceID; set ExpectedTotal to reject a
-// price that has changed since validation. If the customer has already paid, set Sold, and Quote to the
-// validation's Order, to record the sale at that price.
+// price that has changed since validation. If the customer has already paid, redeem ForQuote
+// instead.
 func ForCart(customer string, order *wire.Order, codes ...string) *wire.RedeemRequest {
 	req := &wire.RedeemRequest{Order: order}
 	req.Options.AutomaticPromotions = true
@@ -56,6 +56,18 @@ func ForCart(customer string, order *wire.Order, codes ...string) *wire.RedeemRe
 
 	if customer != "" {
 		req.Customer = &wire.Customer{SourceID: customer}
+	}
+
+	return req
+}
+
+// ForQuote builds the request that records the payment of a valid validation with a paying session, at its price.
+// token is that validation's QuoteToken. number is the order's source ID, and may be empty if the validation had it.
+// Unless you set Options.Expand, the response is minimal, and its Order has only the totals.
+func ForQuote(token, number string) *wire.RedeemRequest {
+	req := &wire.RedeemRequest{QuoteToken: token}
+	if number != "" {
+		req.Order = &wire.Order{SourceID: number}
 	}
 
 	return req

@@ -8814,6 +8814,7 @@ components:
         expected_total: {type: integer, minimum: 0, description: 'The `order.total_amount` that you have authorized. If the redemption has another total, it fails with `outdated_copy` and changes nothing. Validations ignore it. *Scrip extension.*'}
         sold: {type: boolean, description: 'Reports a completed sale, with its `quote` or the amount granted for each redeemable. Declined redeemables are returned in `beyond_limit`. Requires `order.source_id` and the `sold` scope. *Scrip extension.*'}
         quote: {anyOf: [{$ref: '#/components/schemas/OrderCalculated'}, {$ref: '#/components/schemas/OrderMinimal'}], description: 'With `sold`, the unchanged `order` of the validation that the customer has paid for. Send it with that validation''s request, which needs `automatic_promotions`. A minimal response must expand the order. The sale is recorded as quoted, even if its offers have changed. *Scrip extension.*'}
+        quote_token: {type: string, maxLength: 1048576, description: 'Records the payment of the validation that returned it, at its price. It replaces the cart: `order` can have only `source_id`, `status` and `metadata`. The response is minimal unless `options.expand` is set. Requires permission to write orders. *Scrip extension.*'}
     Identifiers:
       description: 'The values by which `per_identifier` limits are counted, such as `{"device": "a81f"}`. Empty values are ignored. *Scrip extension.*'
       type: object
@@ -9320,6 +9321,7 @@ components:
         order: {$ref: '#/components/schemas/OrderCalculated'}
         tracking_id: {type: string, description: 'Your own reference for the request or visitor.'}
         session: {$ref: '#/components/schemas/SessionGranted'}
+        quote_token: {type: string, description: 'Pays this quote in `POST /v1/redemptions`, for 35 days. Set if the request is valid and has a `paying` session, except for public keys. *Scrip extension.*'}
         as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         near_redeemables: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/NearRedeemable'}, description: 'With `near_misses`: promotions that a higher order amount would unlock, closest first. *Scrip extension.*'}
@@ -12842,6 +12844,7 @@ components:
         rollback_window_seconds: {type: [integer, 'null']}
         time_zone: {type: [string, 'null'], maxLength: 64}
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
+        revoke_quote_tokens: {type: boolean, description: 'Invalidates the `quote_token` of every earlier validation.'}
         goodwill_a_day: {type: [integer, 'null'], minimum: 1}
         questions_stop_imports: {type: [boolean, 'null'], description: 'Must be `true`.'}
         display_name: {type: [string, 'null'], maxLength: 255}
@@ -13950,7 +13953,7 @@ components:
         parent_redemption: {$ref: '#/components/schemas/RedemptionMinimal'}
         inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut'}
-        order: {$ref: '#/components/schemas/OrderCalculated', description: 'Included if `options.expand` has `order`.'}
+        order: {$ref: '#/components/schemas/OrderCalculated', description: 'Included if `options.expand` has `order`. A payment with `quote_token` otherwise has its totals.'}
         beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty, and `order` is omitted unless the report is stored as a sale. *Scrip extension.*'}
         paid: {type: boolean, description: 'Confirms that the order is marked as paid, as `order.status` asked. Needs permission to write orders. *Scrip extension.*'}
     BatchResponseMinimal:
@@ -13994,6 +13997,7 @@ components:
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut'}
         order: {$ref: '#/components/schemas/OrderMinimal'}
         session: {$ref: '#/components/schemas/SessionGranted'}
+        quote_token: {type: string, description: 'Pays this quote in `POST /v1/redemptions`, for 35 days. Set if the request is valid and has a `paying` session, except for public keys. *Scrip extension.*'}
     CSVUpload:
       type: object
       required: [file]

@@ -87,7 +87,7 @@ func (x *exchange) contentType() (string, error) {
 
 // bodyLimit returns the size of the largest body that the caller may send.
 func (x *exchange) bodyLimit() int {
-	if x.route.takesQuote && x.call.Caller.May(staff.Sold, staff.Change) {
+	if x.route.takesQuote && (x.call.Caller.May(staff.Sold, staff.Change) || x.call.Caller.MayWriteOrders()) {
 		return quotedBodyBytesMax
 	}
 

@@ -14,7 +14,7 @@ import (
 func redeem(x *exchange) error {
 	x.pair = fromPool[redeemPair](&x.server.pools.redeem)
 	err := x.checkDecoded(&x.pair.req, x.pair.req.Decode(x.body))
-	if x.received > x.route.limit && x.pair.req.Quote == nil {
+	if x.received > x.route.limit && x.pair.req.Quote == nil && x.pair.req.QuoteToken == "" {
 		err = tooLarge(x.route.limit)
 	}
 	if err == nil {
@@ -49,12 +49,23 @@ func (x *exchange) finishRedeem(err error) error {
 		pair.echoKey(x.call.Key)
 		x.redactRedemptions(&pair.req, &pair.out)
 		x.setReplayedHeader(&pair.out)
-		err = x.writeCart(&pair.req, &pair.out)
+		err = x.writeRedemption(&pair.req, &pair.out)
 	}
 	pair.reset()
 	x.pair = nil
 	x.server.pools.redeem.Put(pair)
 	return err
+}
+
+func (x *exchange) writeRedemption(req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	if !req.PaysBriefly() {
+		return x.writeCart(req, out)
+	}
+
+	x.http.Response.Header.SetContentType(contentJSON)
+	x.http.Response.SwapBody(out.AppendBrief(x.http.Response.SwapBody(nil)[:0]))
+
+	return nil
 }
 
 // echoKey adds the idempotency key to the response, on the parent for a stack. Later reads lack it,

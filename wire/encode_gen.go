@@ -397,6 +397,9 @@ func (v *ValidationResponse) append(w *writer) {
 		v.Session.append(w)
 		b = w.buf
 	}
+	if v.QuoteToken != "" {
+		b = appendString(append(b, `,"quote_token":`...), v.QuoteToken)
+	}
 	if v.AsOf != 0 {
 		b = appendQuotedTime(append(b, `,"as_of":`...), v.AsOf)
 	}
@@ -932,6 +935,9 @@ func (v *RedeemRequest) append(w *writer) {
 		w.buf = append(b, `,"quote":`...)
 		w.appendOrderCalculated(v.Quote)
 		b = w.buf
+	}
+	if v.QuoteToken != "" {
+		b = appendString(append(b, `,"quote_token":`...), v.QuoteToken)
 	}
 	if v.ExpectedTotal.Set {
 		b = appendOptInt(append(b, `,"expected_total":`...), v.ExpectedTotal)

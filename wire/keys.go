@@ -33,6 +33,7 @@ const (
 	KeyInvalidRedemptionParent        = "invalid_redemption_parent"
 	KeyDuplicateFound                 = "duplicate_found"
 	KeyDuplicateResourceKey           = "duplicate_resource_key"
+	KeyInvalidQuoteToken              = "invalid_quote_token"
 	KeyOutdatedCopy                   = "outdated_copy"
 	KeyVoucherInUse                   = "voucher_in_use"
 	KeyIdempotencyKeyConflict         = "idempotency_key_conflict"

@@ -108,6 +108,7 @@ var otherKeys = [...]KeyInfo{
 	{KeyInvalidQueryParams, 400, FamilyRequest, "A query parameter is not valid."},
 	{KeyQueryTooLarge, 400, FamilyRequest, "The query is too large."},
 	{KeyInvalidIdempotencyKey, 400, FamilyRequest, "The idempotency key is not valid."},
+	{KeyInvalidQuoteToken, 400, FamilyRequest, "The quote token is not valid."},
 	{KeyInvalidCode, 400, FamilyRequest, "The code is not valid."},
 	{KeyInvalidCodeConfig, 400, FamilyRequest, "The code configuration is not valid."},
 	{KeyInvalidVoucher, 400, FamilyRequest, "The voucher is not valid."},

@@ -102,6 +102,8 @@ type ProjectUpdate struct {
 	Repricing     Opt[string] `json:"repricing,omitzero" null:"keep"`
 	SessionTTLMax Opt[int64]  `json:"session_ttl_max,omitzero" null:"keep"`
 	PriceLists    Opt[string] `json:"price_lists,omitzero" null:"keep"`
+	// RevokeQuoteTokens invalidates the tokens of all earlier quotes.
+	RevokeQuoteTokens bool `json:"revoke_quote_tokens,omitempty"`
 }
 
 // NotGoods identifies non-merchandise lines by product, SKU or source ID.

@@ -45,6 +45,9 @@ type RedeemRequest struct {
 	// Quote is the order of the validation that priced a Sold request, which is otherwise unchanged.
 	// The sale is recorded as quoted, even if its offers have changed since. Scrip extension.
 	Quote *OrderCalculated `json:"quote,omitempty"`
+	// QuoteToken pays the quote of a paying validation, in place of its cart. Order may then have only a
+	// source ID, a paid status and metadata. Scrip extension.
+	QuoteToken string `json:"quote_token,omitempty"`
 	// ExpectedTotal makes a redemption fail with outdated_copy, and change nothing, unless the order's
 	// total_amount has this value. Scrip extension.
 	ExpectedTotal Opt[int64] `json:"expected_total,omitzero"`
@@ -65,7 +68,7 @@ type (
 
 var requestFields = fieldNames{"redeemables", "order", "customer", "tracking_id", "metadata", "options",
 	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned", "sold",
-	"expected_total", "quote"}
+	"expected_total", "quote", "quote_token"}
 
 // Reset empties r and keeps its memory. The next Decode overwrites
 // everything that was decoded before.
@@ -87,7 +90,7 @@ func (r *RedeemRequest) Decode(body []byte) error {
 		return err
 	}
 	if len(r.Redeemables) == 0 {
-		if r.Options.AutomaticPromotions || r.Sold {
+		if r.Options.AutomaticPromotions || r.Sold || r.QuoteToken != "" {
 			return nil
 		}
 		return fieldErr(KeyInvalidPayload, "redeemables", "must specify a voucher")
@@ -160,6 +163,9 @@ func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 	if r.Sold {
 		return fieldErr(KeyNotSupported, "sold", "is only supported by POST /v1/redemptions")
 	}
+	if r.QuoteToken != "" {
+		return fieldErr(KeyNotSupported, "quote_token", "is only supported by POST /v1/redemptions")
+	}
 	if r.Options.AutomaticPromotions {
 		return fieldErr(KeyNotSupported, "options.automatic_promotions", "is only supported by POST /v1/redemptions and /v1/validations")
 	}
@@ -196,6 +202,7 @@ func (r *RedeemRequest) decodeBody(body []byte) error {
 func (r *RedeemRequest) decode(in *reader) *FieldError {
 	f, customerID, placed, dated := in.object(requestFields), "", Opt[Time]{}, false
 	f.object = "RedeemRequest"
+	hasToken := false
 	for f.next() {
 		switch f.index {
 		case 0:
@@ -248,6 +255,9 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 			f.done(in.amount(&r.ExpectedTotal))
 		case quoteField:
 			f.done(in.quote(&r.Quote, &r.space))
+		case quoteTokenField:
+			hasToken = true
+			f.done(in.text(&r.QuoteToken, QuoteTokenBytesMax))
 		}
 	}
 	if f.err == nil {
@@ -266,6 +276,9 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 		r.Customer = &r.customer
 	}
 	r.adoptOrderCustomer(in)
+	if f.err == nil && (hasToken || f.null&(1<<quoteTokenField) != 0) {
+		return r.checkQuoteToken()
+	}
 	return f.err
 }
 

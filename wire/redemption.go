@@ -137,7 +137,10 @@ func (v *Redemption) AppendMinimal(dst []byte) []byte {
 	return w.buf
 }
 
-func (v *Redemption) appendMinimal(w *writer) {
+func (v *Redemption) appendMinimal(w *writer) { v.appendMinimalWith(w, v.Order) }
+
+// appendMinimalWith accepts a nil order.
+func (v *Redemption) appendMinimalWith(w *writer, order *OrderCalculated) {
 	w.open()
 	w.str("id", v.ID)
 	w.str("object", v.Object)
@@ -145,9 +148,9 @@ func (v *Redemption) appendMinimal(w *writer) {
 	w.optInt("amount", v.Amount)
 	w.str("result", v.Result)
 	w.str("status", v.Status)
-	if v.Order != nil {
+	if order != nil {
 		w.name("order")
-		v.Order.appendMinimal(w)
+		order.appendMinimal(w)
 	}
 	w.str("related_object_type", v.RelatedObjectType)
 	w.str("related_object_id", v.RelatedObjectID)
@@ -204,14 +207,7 @@ func (a *RedeemResponse) appendMinimal(dst []byte, withOrder bool) []byte {
 	}
 	w.ifTrue("paid", a.Paid)
 	w.leftOut(a.Inapplicable, a.Skipped)
-	if len(a.BeyondLimit) > 0 {
-		w.openList("beyond_limit")
-		for i := range a.BeyondLimit {
-			w.comma()
-			a.BeyondLimit[i].append(&w)
-		}
-		w.closeList()
-	}
+	w.beyondLimit(a.BeyondLimit)
 	w.close()
 	return w.buf
 }

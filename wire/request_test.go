@@ -191,6 +191,7 @@ func TestRequestEncodingRoundTrip(t *testing.T) {
 			Gift: *randomValue[GiftUse](rng), Reward: *randomValue[RewardUse](rng), PIN: in.PIN, Scanned: in.Scanned}}
 		in.Gift, in.Reward, in.PIN, in.Scanned = GiftUse{}, RewardUse{}, "", false // which a body without redeemables has
 		in.Quote = nil                                                             // only a part of it is read; see TestQuoteEncodingRoundTrip
+		in.QuoteToken = ""                                                         // it excludes a cart
 		in.Options.Expand = expandOptions[:1+rng.IntN(len(expandOptions))]
 		if in.Session != nil {
 			in.Session.TTLUnit = unitHours // a ttl has one, and a session asks for something

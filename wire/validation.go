@@ -16,6 +16,9 @@ type ValidationResponse struct {
 	TrackingID string           `json:"tracking_id,omitempty"`
 	// Session is set if a reservation was made.
 	Session *SessionGranted `json:"session,omitempty"`
+	// QuoteToken pays this quote; see RedeemRequest. A valid request with a paying session gets one, unless it
+	// comes from a public key. Scrip extension.
+	QuoteToken string `json:"quote_token,omitempty"`
 	// AsOf is the evaluation time. Scrip extension.
 	AsOf          Time          `json:"as_of,omitzero"`
 	StackingRules StackingRules `json:"stacking_rules"`
@@ -74,6 +77,7 @@ func (a *ValidationResponse) appendMinimal(dst []byte, withOrder bool) []byte {
 		w.name("session")
 		a.Session.append(&w)
 	}
+	w.optStr("quote_token", a.QuoteToken)
 	w.close()
 	return w.buf
 }

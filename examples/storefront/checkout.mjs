@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto'
  * @typedef {{ id: string, object: string, name?: string, level: string, amount: number }} Offer
  * @typedef {{ total_amount: number, items: Line[], offers?: Offer[] }} PricedOrder
  * @typedef {{ id: string, status: string, result: { details?: { shopper_message?: string } } }} CodeResult
- * @typedef {{ valid: boolean, order: PricedOrder, redeemables: CodeResult[] }} Quote
+ * @typedef {{ valid: boolean, order: PricedOrder, redeemables: CodeResult[], quote_token?: string }} Quote
  */
 
 /**
@@ -47,7 +47,7 @@ export function price(api, cart) {
 }
 
 /**
- * Quotes a cart, charges the customer and redeems the cart as paid.
+ * Quotes a cart, charges the customer and pays the quote.
  *
  * @param {Api} api
  * @param {Cart} cart
@@ -69,11 +69,8 @@ export async function checkOut(api, cart, shownTotal, charge) {
     return isAgreed ? 'failed' : 'changed'
   }
 
-  // With its quote, the sale is recorded as charged even if an offer has changed during the payment.
-  await api('/v1/redemptions', {
-    body: { ...request, order: { ...request.order, status: 'PAID' }, sold: true, quote: quote.order },
-    key: `${cart.number}-payment`,
-  })
+  // The sale is recorded as charged, even if an offer has changed during the payment.
+  await api('/v1/redemptions', { body: { quote_token: quote.quote_token }, key: `${cart.number}-payment` })
 
   return 'paid'
 }

@@ -96,6 +96,8 @@ type Project struct {
 	NewestPriceList bool `json:"newest_price_list,omitempty"`
 	// SessionSeconds limits reservations of offers without a maximum of their own; 0 means unset.
 	SessionSeconds int64 `json:"session_ttl_max,omitempty"`
+	// QuoteTokensRevoked is the time of the last revocation, or 0. A token is valid if it has seen that.
+	QuoteTokensRevoked int64 `json:"quote_tokens_revoked,omitempty" since:"9"`
 	// Shipping and Fees identify order lines that are not merchandise.
 	Shipping []string `json:"shipping,omitempty"`
 	Fees     []string `json:"fees,omitempty"`

@@ -63,6 +63,8 @@ type UpdateProject struct {
 	ImportCompatibility  Patch[string] `json:"import_compatibility,omitzero"`
 	NewestPriceList      Patch[bool]   `json:"newest_price_list,omitzero"`
 
+	RevokeQuoteTokens bool `json:"revoke_quote_tokens,omitempty" since:"9"`
+
 	// Currency is rejected with Reevaluate if View.HasData. The proposer checks the shards.
 	Currency Patch[string] `json:"currency,omitzero"`
 }
@@ -207,6 +209,9 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.ImportCompatibility.applyTo(&p.ImportCompatibility, "import_compatibility", &changed)
 	b.NewestPriceList.applyTo(&p.NewestPriceList, "newest_price_list", &changed)
 	b.Currency.applyTo(&p.Currency, "currency", &changed)
+	if b.RevokeQuoteTokens {
+		p.QuoteTokensRevoked, changed = max(x.next.now, p.QuoteTokensRevoked+1), append(changed, "revoke_quote_tokens")
+	}
 	switches := len(changed)
 	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)
 	b.Shipping.applyTo(&p.Shipping, "not_goods.shipping", &changed)

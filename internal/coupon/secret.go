@@ -1,13 +1,16 @@
 package coupon
 
-import "log/slog"
+import (
+	"crypto/sha256"
+	"log/slog"
+)
 
 // SecretBytes is the size of the cluster's secret.
 const SecretBytes = 32
 
 // Secret holds a cluster's hashing keys. It is generated once, included in backups and never
 // rotated, since it determines each code's slot. It prevents outsiders from targeting a slot,
-// forging IDs or computing customer hashes. It encrypts nothing.
+// forging IDs or computing customer hashes. It encrypts only quote tokens.
 //
 // The first half keys placement. Every other purpose has its own subkey, derived from the second
 // half. A Secret is immutable and safe for concurrent use.
@@ -19,6 +22,8 @@ type Secret struct {
 	idCheck     sipKey // the check that makes an id unforgeable
 	images      sipKey // image URLs, which need no API key
 	pins        sipKey // PINs of cards
+
+	quoteTokens [sha256.Size]byte
 }
 
 // The labels are part of every stored hash and every id: never change one.
@@ -29,6 +34,7 @@ const (
 	labelIDCheck     = "scrip/1/id-check"
 	labelImages      = "scrip/1/image"
 	labelPINs        = "scrip/1/pin"
+	labelQuoteTokens = "scrip/1/quote-token"
 )
 
 // NewSecret prepares the keys of a cluster's secret.
@@ -42,8 +48,12 @@ func NewSecret(b [SecretBytes]byte) *Secret {
 		idCheck:     rest.derive(labelIDCheck),
 		images:      rest.derive(labelImages),
 		pins:        rest.derive(labelPINs),
+		quoteTokens: sha256.Sum256(append([]byte(labelQuoteTokens), b[16:]...)),
 	}
 }
+
+// QuoteTokenKey returns the key that seals quote tokens.
+func (s *Secret) QuoteTokenKey() [sha256.Size]byte { return s.quoteTokens }
 
 const secretText = "[secret]"
 

@@ -36,7 +36,7 @@ func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.Proj
 	if err := checkFixed(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req); err != nil {
 		return nil, err
 	}
-	body := &catalog.UpdateProject{Project: c.Caller.Project}
+	body := &catalog.UpdateProject{Project: c.Caller.Project, RevokeQuoteTokens: req.RevokeQuoteTokens}
 	if err := p.patchCurrency(ctx, &c, req.Currency, body); err != nil {
 		return nil, err
 	}

@@ -132,6 +132,8 @@ type Call struct {
 	// SingleRedemption limits the response to the redemption of the request's only code, even if it
 	// replays one that was stacked with others.
 	SingleRedemption bool
+	// BuyerIsErased makes a redemption use a stand-in, because the customer of its quote no longer exists.
+	BuyerIsErased bool
 	// Stale allows reading local state without contacting other nodes. Core.DataAge estimates its
 	// age. It applies to reads, and to validations without a session.
 	Stale bool

@@ -94,6 +94,8 @@ const (
 	OpRegister Operation = 91
 
 	OpPlan Operation = 92
+
+	opQuoteToken Operation = 93 // the order that it pays
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

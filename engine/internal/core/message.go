@@ -28,6 +28,11 @@ func (co *Core) MessageOf(project uint32, name string, input []byte) *Message {
 	return &Message{Key: co.KeyHash(project, opMessage, name), Fingerprint: co.FingerprintOf(opMessage, input)}
 }
 
+// BindingOf returns an internal message that binds a quote token to the number of an order.
+func (co *Core) BindingOf(project uint32, token, order string) *Message {
+	return &Message{Key: co.KeyHash(project, opQuoteToken, token), Fingerprint: co.FingerprintOf(opQuoteToken, []byte(order))}
+}
+
 // For returns the envelope of m for g's log.
 func (m *Message) For(e *Core, g *ShardGroup, project uint32) *shard.Message {
 	return &shard.Message{Project: project, Slot: e.SlotIn(g, m.Key.Hi), Key: m.Key, Fingerprint: m.Fingerprint, Answer: m.Answer}

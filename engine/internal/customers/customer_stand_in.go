@@ -65,9 +65,9 @@ func (svc *Service) orderKey(c *core.Call, number string) coupon.Hash {
 	return svc.core.OrderKey(c.Caller.Project, number)
 }
 
-// NeedsStandIn reports whether an order is that of a customer who was erased before a restore.
+// NeedsStandIn reports whether an order is that of a customer who was erased before a restore, or since its quote.
 func (svc *Service) NeedsStandIn(c *core.Call, order string) bool {
-	return svc.node.HasErasedOrders() && svc.node.IsOrderOfErased(svc.orderKey(c, order))
+	return c.BuyerIsErased || svc.node.HasErasedOrders() && svc.node.IsOrderOfErased(svc.orderKey(c, order))
 }
 
 // IdentifyBuyer is IdentifyCustomer for a request that writes an order. If NeedsStandIn is true, the

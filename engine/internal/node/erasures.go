@@ -168,6 +168,29 @@ type erasureList struct {
 	seen    []uint32           // erasures already written, per shard
 	revoked map[coupon.ID]bool // keys, secrets and orders that are in the file
 	err     error
+
+	lastErased [coupon.Slots]int64 // the stamp of each slot's newest erasure
+}
+
+// note must be called for each entry of the list.
+func (l *erasureList) note(f tables.Forgotten) {
+	if isErasure(f) {
+		l.lastErased[f.ID.Slot] = max(l.lastErased[f.ID.Slot], f.Stamp)
+	}
+}
+
+// MayBeErased reports whether a customer who existed at a Unix millisecond may have been erased since. That
+// includes one whom a restore has lost: created again, they get another ID in the same slot.
+func (n *Node) MayBeErased(customer coupon.ID, since int64) (bool, error) {
+	l := n.Erasures
+	if err := l.CatchUp(n.Shards); err != nil {
+		return false, err
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	return l.lastErased[customer.Slot] >= since, nil
 }
 
 // CatchUp durably appends the shards' new erasures. Concurrent callers share one write. After a
@@ -187,6 +210,7 @@ func (l *erasureList) CatchUp(shards []*core.ShardGroup) error {
 				l.err = fmt.Errorf("shard %d: erasure %d of %d is not in the journal", i, next[i], n)
 				return l.err
 			}
+			l.note(f)
 			b = appendErasure(b, f, len(b)/erasureBytes)
 			if len(b) == erasureAppendMax*erasureBytes {
 				next[i]++

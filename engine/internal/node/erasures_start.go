@@ -49,6 +49,7 @@ func (n *Node) OpenErasures(ctx context.Context, finder orderFinder) error {
 	}
 	l.count = len(all)
 	for _, f := range all {
+		l.note(f)
 		if !isErasure(f) {
 			l.revoked[f.ID] = true
 		}

@@ -55,6 +55,18 @@ const typicalStackSize = 5
 
 // ReadStoredOrder loads the children and steps of a parent record.
 func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *journal.Record) (*StoredOrder, error) {
+	s, err := ReadChildren(b, g, parent)
+	if err != nil {
+		return nil, err
+	}
+
+	s.OrderSteps, err = ReadSteps(b, parent, s.Children)
+
+	return s, err
+}
+
+// ReadChildren is ReadStoredOrder without the lines and steps.
+func ReadChildren(b *Buffer, g *core.ShardGroup, parent *journal.Record) (*StoredOrder, error) {
 	ids := journal.Children(make([]coupon.ID, 0, typicalStackSize), parent)
 	s := &StoredOrder{Parent: parent, Children: b.newChildren(len(ids))}
 	for i, id := range ids {
@@ -62,9 +74,7 @@ func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *journal.Record) (*St
 			return nil, fmt.Errorf("a redemption of an order: %w", errors.Join(node.ErrHistory, err))
 		}
 	}
-	var err error
-	s.OrderSteps, err = ReadSteps(b, parent, s.Children)
-	return s, err
+	return s, nil
 }
 
 // OrderFor returns the order as it was after rec's code, and the request details. For a stacked

@@ -34,7 +34,7 @@ var layers = [][]string{
 	{"engine/internal/lists"},
 	{"engine/internal/customers"},
 	{"engine/internal/orders/orderstate"},
-	{"engine/internal/checkout/declines"},
+	{"engine/internal/checkout/declines", "engine/internal/checkout/quotetoken"},
 	{"engine/internal/checkout/redemption"},
 	{"engine/internal/orders/orderchange"},
 	{"engine/internal/orders", "engine/internal/checkout/qualification"},

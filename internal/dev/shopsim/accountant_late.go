@@ -25,6 +25,7 @@ type latePayment struct {
 	checkout object
 	quote    pricedOrder
 	echo     json.RawMessage // the quote as it was returned
+	token    string
 }
 
 // cardBalances is what the two cards of a late payment hold.
@@ -38,9 +39,18 @@ func (a *Accountant) CheckLatePayments() {
 
 		p.createOffers()
 		p.reserve()
-		p.delay()
 
-		sale := p.pay()
+		// The last payment is on time, and every other one uses the token.
+		if i < latePayments-1 {
+			p.delay()
+		}
+
+		request := p.withQuote()
+		if i%2 == 0 {
+			request = p.withToken()
+		}
+
+		sale := p.pay(request)
 		p.repeat(sale)
 		p.resend()
 
@@ -121,12 +131,15 @@ func (p *latePayment) reserve() {
 
 	x := p.send(kindReserve, post("/v1/validations", p.checkout))
 
-	var response struct{ Order json.RawMessage }
+	var response struct {
+		Order json.RawMessage
+		Token string `json:"quote_token"`
+	}
 
 	err := json.Unmarshal(x.body, &response)
 	p.evidence.require(validResponses, err == nil, "%v", err)
 
-	p.quote, p.echo = x.reply.Order, response.Order
+	p.quote, p.echo, p.token = x.reply.Order, response.Order, response.Token
 }
 
 // delay makes some of the changes that can come between a quote and its payment.
@@ -167,6 +180,13 @@ func (p *latePayment) payment(fields object) Request {
 
 func (p *latePayment) withQuote() Request { return p.payment(object{"sold": true, "quote": p.echo}) }
 
+func (p *latePayment) withToken() Request {
+	request := post("/v1/redemptions", object{"quote_token": p.token, "options": object{"expand": []string{"order"}}})
+	request.Key = p.cart.id + "-payment"
+
+	return request
+}
+
 func (p *latePayment) balances() cardBalances {
 	var card, club struct {
 		Gift    struct{ Balance int }
@@ -179,9 +199,9 @@ func (p *latePayment) balances() cardBalances {
 	return cardBalances{gift: card.Gift.Balance, points: club.Loyalty.Balance}
 }
 
-// pay sends the quote back, and compares the sale with it.
-func (p *latePayment) pay() *exchange {
-	sale := p.send(kindRedeem, p.withQuote())
+// pay sends a payment, and compares the sale with its quote.
+func (p *latePayment) pay(payment Request) *exchange {
+	sale := p.send(kindRedeem, payment)
 	p.evidence.equal(lateIsQuoted, "total_amount", sale.reply.Order.Total, p.quote.Total)
 
 	want := cardBalances{gift: lateBalance, points: lateBalance}
@@ -210,7 +230,7 @@ func (p *latePayment) pay() *exchange {
 	return sale
 }
 
-// repeat sends both requests of the payment again. Each is replayed, unless the sale was rolled back.
+// repeat sends each request of the payment again. Each is replayed, unless the sale was rolled back.
 func (p *latePayment) repeat(sale *exchange) {
 	status := func() string {
 		var order struct{ Status string }
@@ -221,7 +241,7 @@ func (p *latePayment) repeat(sale *exchange) {
 
 	before := status()
 
-	for _, request := range []Request{p.withQuote(), p.payment(object{"expected_total": p.quote.Total})} {
+	for _, request := range []Request{p.withToken(), p.withQuote(), p.payment(object{"expected_total": p.quote.Total})} {
 		x := p.try(kindRedeem, request)
 		p.evidence.note(x)
 

@@ -16,6 +16,9 @@ const firstCode = ".first"
 // orderTotal extends the name of a validation to that of its total, which is a number.
 const orderTotal = ".total"
 
+// quoteToken extends the name of a paying validation to that of its token.
+const quoteToken = ".quote_token"
+
 // returnedOrder extends the name of a validation or redemption to the order in its response, which is
 // an object.
 const returnedOrder = ".order"
@@ -76,6 +79,7 @@ func (ids IDs) Bind(op Operation, r Response) {
 
 	ids.bind(op.Binds, cmp.Or(r.Fields["parent_redemption.id"], r.Fields["id"], r.Fields["async_action_id"]), r.Fields["redemptions.0.id"])
 	ids[placeholder(op.Binds+orderTotal)] = r.Fields["order.total_amount"]
+	ids[placeholder(op.Binds+quoteToken)] = r.Fields["quote_token"]
 	ids.bindOrder(op.Binds, r.Body)
 
 	if op.Path == keysPath {

@@ -149,6 +149,7 @@ const (
 	kindUnusableCard Kind = "unusable card"
 	kindSpentCard    Kind = "spent card"
 	kindPayout       Kind = "payout"
+	kindQuoteToken   Kind = "quote-token"
 )
 
 // object is a JSON object under construction.

@@ -60,6 +60,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, payouts(fmt.Sprint("payout-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, quoteTokens(fmt.Sprint("token-", start)))
+	}
+
 	return w
 }
 

@@ -6,11 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"strings"
 )
 
 var (
-	// unstableField matches a random ID, and the time that the views have reached.
-	unstableField = regexp.MustCompile(`"(request_id|as_of)":"[^"]*"`)
+	// unstableField matches a random ID or token, and the time that the views have reached.
+	unstableField = regexp.MustCompile(`"(request_id|as_of|quote_token)":"[^"]*"`)
 	actualField   = regexp.MustCompile(`,"(actual|missing)":\d+`)
 )
 
@@ -66,7 +67,12 @@ func (t *Transcript) record(r Request) (status int, body []byte) {
 		stable = t.withoutSkippedCounts(stable)
 	}
 
-	fmt.Fprintf(&t.text, "%s %s %s\n\t%d %s\n", r.Method, r.Path, r.Body, status, stable)
+	sent := r.Body
+	if strings.Contains(sent, `"quote_token"`) {
+		sent = unstableField.ReplaceAllString(sent, `"$1":""`)
+	}
+
+	fmt.Fprintf(&t.text, "%s %s %s\n\t%d %s\n", r.Method, r.Path, sent, status, stable)
 
 	return status, body
 }

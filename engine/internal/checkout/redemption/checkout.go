@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/scrip-engine/scrip/engine/internal/checkout/quotetoken"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
@@ -45,12 +46,13 @@ type checkout struct {
 	blamed  *pricing.Verdict // the code that a decline refers to
 
 	payment     payment
-	cardsToHold int64            // see checkCardSale
-	copiesFrom  coupon.ID        // see loadCopiesOwner
-	storedLines []wire.OrderItem // the order lines in the last command
-	storedSteps []discount.Step  // its steps, or nil; see stepsForResponse
-	proposed    time.Time        // start of the last commit
-	committing  time.Duration    // total of all commits
+	cardsToHold int64              // see checkCardSale
+	copiesFrom  coupon.ID          // see loadCopiesOwner
+	storedLines []wire.OrderItem   // the order lines in the last command
+	storedSteps []discount.Step    // its steps, or nil; see stepsForResponse
+	token       *quotetoken.Buffer // the contents of a validation's token, or nil
+	proposed    time.Time          // start of the last commit
+	committing  time.Duration      // total of all commits
 }
 
 func (svc *Service) newCheckout(c *core.Call, req *wire.RedeemRequest) *checkout {
@@ -69,6 +71,7 @@ func (co *checkout) Release() {
 func (co *checkout) reset() {
 	co.setResult(nil)
 	co.releaseCarts()
+	co.dropToken()
 	buf := co.buf
 	buf.reset()
 	*co = checkout{}

@@ -103,7 +103,7 @@ func (co *checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, 
 
 // settleDecline records in the evaluation why the shard declined the command.
 func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
-	if co.automatic.enabled || co.isEmptyReport {
+	if co.automatic.enabled || co.isEmptyReport || co.isQuotedCheckout() {
 		return co.settleCartDecline(reply)
 	}
 	if co.result == nil {

@@ -34,6 +34,9 @@ func (ld *loader) resolveAnchor() {
 	}
 	if ld.isKeyedByOrder() {
 		ld.anchor = ld.orderAnchor()
+		if !ld.automatic.enabled && ld.late == nil { // its codes are still searched for the order's redemptions
+			ld.anchor.part = &ld.Codes[0]
+		}
 		return
 	}
 	if !ld.stackID.IsZero() && ld.Group != nil {
@@ -124,6 +127,10 @@ func (ld *loader) loadOlderReceipts(ctx context.Context) error {
 	}
 	if err := ld.loadClaimedReceipt(); err != nil || ld.priorOrder.replayed {
 		return err
+	}
+	if sale := ld.saleOfToken(); sale != nil {
+		ld.receipt = sale
+		return nil
 	}
 	if ld.automatic.enabled {
 		return ld.loadOrderReceipt(ctx)

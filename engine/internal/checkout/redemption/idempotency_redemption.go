@@ -114,6 +114,9 @@ func (ld *loader) checkReplayable(rec *journal.Record) (bool, error) {
 		return false, nil
 	}
 	details := "To redeem again, send the request with a new Idempotency-Key"
+	if ld.paidQuote.hasToken() {
+		details = "A quote_token pays once. To sell the cart again, validate it again"
+	}
 	if back != len(ids) {
 		details = "Some of the vouchers of this request were rolled back, the others are still redeemed. Roll back the rest before you redeem all of them again"
 	}

@@ -112,6 +112,9 @@ func (ld *loader) load(ctx context.Context) error {
 	if err := ld.loadCatalog(); err != nil {
 		return err
 	}
+	if err := ld.checkToken(); err != nil {
+		return err
+	}
 	if ld.Group != nil {
 		ld.applied = ld.Group.Log.Applied()
 	}

@@ -120,7 +120,7 @@ func (ld *loader) resolveCodes() error {
 		ld.requested, ld.automatic.candidates = ld.automatic.withoutRedeemed(ld.expanded), 0
 		ld.Group = ld.Service.core.Shards[0]
 	}
-	if ld.req.Sold {
+	if ld.req.Sold || ld.paidQuote != nil {
 		ld.Group = ld.Service.core.Shards[0]
 	}
 	if ld.isSpeculating() && !ld.namesVerifiableCodes() {

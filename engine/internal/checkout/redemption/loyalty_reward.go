@@ -62,7 +62,7 @@ func (ld *loader) checkPointsHaveUse() error {
 
 		order := ld.effectiveOrder()
 		hasPrice := order != nil && (order.Amount.Set || len(order.Items) > 0)
-		isRecorded := ld.req.Sold || ld.isPaid || ld.replaces != nil
+		isRecorded := ld.req.Sold || ld.paidQuote != nil || ld.replaces != nil
 
 		if hasPrice && !isRecorded && !ld.namesDiscountCode() && len(ld.paymentRewards(code)) > 0 {
 			return core.Field(ld.Call, wire.KeyInvalidPayload, "reward.id", "is required to pay an order with points. To only spend them, omit the order")

@@ -48,7 +48,9 @@ func (svc *Service) releaseOfflineSession(ctx context.Context, c *core.Call, req
 func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wire.RedeemRequest, late *latePayment, out *wire.RedeemResponse, first bool) (again bool, err error) {
 	r := svc.NewRedemption(c, req)
 	defer r.Release()
-	r.late = late
+	if r.late = late; late != nil {
+		r.paidQuote = late.paidQuote
+	}
 	reply, err := r.runOffline(ctx)
 	if err == errOrderRedeemed {
 		return false, err
@@ -170,7 +172,7 @@ func (ld *loader) checkOfflineSale() error {
 	case req.Order == nil || wire.Unnamed(req.Order.SourceID):
 		return core.Field(c, wire.KeyInvalidPayload, "order.source_id", "must identify the sold order, so that it is recorded only once")
 	}
-	if err := authorizeOfflineSale(c); err != nil {
+	if err := authorizeOfflineSale(c); err != nil && ld.late == nil { // admitQuote has authorized a late payment
 		return err
 	}
 	if err := checkOfflineCount(c, req.Redeemables); err != nil {

@@ -68,7 +68,7 @@ func (co *checkout) priceAfterOwnDiscount(ctx context.Context) error {
 
 // checkOwnDiscount rejects a checkout whose discount_amount the price leaves out.
 func (co *checkout) checkOwnDiscount() error {
-	isBeforePayment := !co.req.Sold && !co.isPaid && co.replaces == nil
+	isBeforePayment := !co.req.Sold && co.paidQuote == nil && co.replaces == nil
 	if co.req.Order == nil || !isBeforePayment || co.explains {
 		return nil
 	}

@@ -54,6 +54,8 @@ func (ld *loader) needsPIN(p *loadedCode) bool {
 	switch {
 	case ld.reconciled() != nil: // reconciliation has no PIN
 		return false
+	case ld.paidQuote.hasToken(): // its validation has checked them
+		return false
 	case prompt == wire.AskPINTyped:
 		// a browser's claim to have scanned is not trusted
 		isOffline := ld.req.Sold && ld.late == nil // the shop could not have a PIN checked

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/checkout/quotetoken"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
@@ -18,38 +19,78 @@ import (
 // the same path. The quote supplies only lines and amounts. The customer, the codes and their PINs come
 // from the request.
 
-// reportOfQuote returns the report of a request with an order and a quote.
-func reportOfQuote(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) (*wire.RedeemRequest, error) {
-	quote, order := req.Quote, *req.Order
-
-	order.Items, order.Amount, order.InitialAmount = nil, wire.Some(quote.Amount), wire.Opt[int64]{}
-	order.Currency = cmp.Or(order.Currency, quote.Currency)
-
-	for i := range quote.Items {
-		order.Items = append(order.Items, quote.Items[i].OrderItem)
-	}
-
-	if err := cmp.Or(checkQuotedOrder(c, req, order.Items), checkQuotedTotals(c, req)); err != nil {
+// reportOfSentQuote returns the report of a request with an order and a quote.
+func reportOfSentQuote(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) (*wire.RedeemRequest, error) {
+	if err := checkQuotedLines(c, req); err != nil {
 		return nil, err
 	}
+
+	report, err := reportOfQuote(c, p, req, req.Quote)
+	if err != nil {
+		return nil, err
+	}
+
+	if !addShares(report.Redeemables, req.Quote.Items) {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "quote.items", "have discounts that do not add up to the offers; send the quote unchanged")
+	}
+
+	return report, nil
+}
+
+// reportOfToken returns the report of a token's checkout, and its quoted order.
+func reportOfToken(c *core.Call, p *catalog.Project, checkout *wire.RedeemRequest, token *quotetoken.Token) (*wire.RedeemRequest, *wire.OrderCalculated, error) {
+	sale, err := token.Sale(checkout.Order.Items)
+	if err != nil {
+		return nil, nil, core.AsWire(c, err)
+	}
+
+	report, err := reportOfQuote(c, p, checkout, sale.Order)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	for _, entry := range report.Redeemables {
+		if entry.Given == nil {
+			continue
+		}
+
+		// The split of a discount that is partly on no line is left to its terms.
+		if given := (wire.Given{Amount: entry.Given.Amount, Lines: sale.Shares[entry.ID]}); addsUp(&given) {
+			*entry.Given = given
+		}
+	}
+
+	return report, sale.Order, nil
+}
+
+// reportOfQuote returns a report without line shares.
+func reportOfQuote(c *core.Call, p *catalog.Project, req *wire.RedeemRequest, quote *wire.OrderCalculated) (*wire.RedeemRequest, error) {
+	order := *req.Order
+	order.Items, order.Amount, order.InitialAmount = linesOf(quote), wire.Some(quote.Amount), wire.Opt[int64]{}
+	order.Currency = cmp.Or(order.Currency, quote.Currency)
 
 	for i := range order.Items {
 		clearCalculated(&order.Items[i])
 	}
 
-	redeemables, err := quotedRedeemables(c, p, req)
+	redeemables, err := quotedRedeemables(c, p, req, quote)
 	if err != nil {
 		return nil, err
 	}
 
-	if !addShares(redeemables, quote.Items) {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "quote.items", "have discounts that do not add up to the offers; send the quote unchanged")
-	}
-
 	report := *req
-	report.Order, report.Redeemables, report.Quote, report.ExpectedTotal = &order, redeemables, nil, wire.Opt[int64]{}
+	report.Sold, report.Order, report.Redeemables = true, &order, redeemables
+	report.Quote, report.ExpectedTotal = nil, wire.Opt[int64]{}
 
 	return &report, nil
+}
+
+func linesOf(quote *wire.OrderCalculated) (lines []wire.OrderItem) {
+	for i := range quote.Items {
+		lines = append(lines, quote.Items[i].OrderItem)
+	}
+
+	return lines
 }
 
 // withFreeLinesMarked returns a request whose quote shows all gifts. If no line has a discount, a response
@@ -78,29 +119,37 @@ func clearCalculated(line *wire.OrderItem) {
 	line.DiscountQuantity, line.DiscountAmount = none, none
 }
 
-// checkQuotedOrder rejects the quote of another order. lines are those of the quote.
-func checkQuotedOrder(c *core.Call, req *wire.RedeemRequest, lines []wire.OrderItem) error {
-	quote, order := req.Quote, req.Order
-
+// checkQuotedHeader rejects the quote of another order.
+func checkQuotedHeader(c *core.Call, req *wire.RedeemRequest) error {
 	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
 
-	var field string
-
 	switch {
-	case differ(quote.SourceID, order.SourceID):
-		field = "source_id"
-	case differ(quote.Currency, order.Currency):
-		field = "currency"
-	case len(lines) == 0 && len(order.Items) > 0, compareGoods(order.Items, ledger.WithoutAdded(lines)) != sameGoods:
-		field = "items"
-	case hasOtherPrices(order, lines):
-		field = "items"
-	case hasOtherAmount(order, quote, lines):
-		field = "amount"
-	default:
-		return nil
+	case differ(req.Quote.SourceID, req.Order.SourceID):
+		return errOtherQuote(c, "source_id")
+	case differ(req.Quote.Currency, req.Order.Currency):
+		return errOtherQuote(c, "currency")
 	}
 
+	return nil
+}
+
+// checkQuotedLines rejects the quote of another cart.
+func checkQuotedLines(c *core.Call, req *wire.RedeemRequest) error {
+	order, lines := req.Order, linesOf(req.Quote)
+
+	switch {
+	case len(lines) == 0 && len(order.Items) > 0, compareGoods(order.Items, ledger.WithoutAdded(lines)) != sameGoods:
+		return errOtherQuote(c, "items")
+	case hasOtherPrices(order, lines):
+		return errOtherQuote(c, "items")
+	case hasOtherAmount(order, req.Quote, lines):
+		return errOtherQuote(c, "amount")
+	}
+
+	return nil
+}
+
+func errOtherQuote(c *core.Call, field string) error {
 	return core.Field(c, wire.KeyInvalidPayload, "quote."+field, "does not match the order; send the quote of this cart")
 }
 
@@ -152,13 +201,13 @@ func earlierDeduction(quote *wire.OrderCalculated) int64 {
 }
 
 // quotedRedeemables returns an entry for each offer of the quote, without line shares.
-func quotedRedeemables(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) ([]wire.Redeemable, error) {
+func quotedRedeemables(c *core.Call, p *catalog.Project, req *wire.RedeemRequest, quote *wire.OrderCalculated) ([]wire.Redeemable, error) {
 	var (
 		entries []wire.Redeemable
 		listed  = map[string]bool{}
 	)
 
-	for i, offer := range req.Quote.Offers {
+	for i, offer := range quote.Offers {
 		code := pricing.FoldedCode(p, offer.ID)
 		named := slices.IndexFunc(req.Redeemables, func(r wire.Redeemable) bool { return pricing.FoldedCode(p, r.ID) == code })
 

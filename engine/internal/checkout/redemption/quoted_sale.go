@@ -10,19 +10,33 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A request with a quote is a checkout that the customer has already paid for. It is first decided as
-// that checkout, which replays or rejects a repetition, and commits if it still has the quoted amounts.
+// A request with a quote or its token is a checkout that the customer has already paid for. It is first decided
+// as that checkout, which replays or rejects a repetition, and commits if it still has the quoted amounts.
 // Otherwise the payment is late, and the quote is reported under the checkout's identity
 // (docs/adr/0082).
 
+// paidQuote is the quote of such a request. Instances are pooled.
+type paidQuote struct {
+	checkout *wire.RedeemRequest // as the shop would have sent it before the payment
+	total    int64
+	isLate   bool // the last attempt had other amounts, or was declined
+
+	// The request has either the quote's order, or a token.
+	sent  *wire.RedeemRequest
+	token openedToken
+}
+
 // latePayment is what a report inherits from the checkout that it replaces.
 type latePayment struct {
+	paidQuote *paidQuote
+
 	id    core.Identity
 	quote *wire.OrderCalculated
 	seen  uint64 // the journal position up to which the checkout has examined the order
@@ -32,41 +46,52 @@ type latePayment struct {
 // never reaches a client.
 var errOrderRedeemed = errors.New("the order was redeemed concurrently")
 
-// redeemSold is Redeem for a completed sale.
-func (svc *Service) redeemSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	if req.Quote == nil {
-		return svc.redeemOffline(ctx, c, withEchoedShares(req), nil, out)
+// admitQuote returns the checkout that a request pays, with its quote. It returns any other request unchanged.
+// The caller must release the quote.
+func (svc *Service) admitQuote(ctx context.Context, c *core.Call, req *wire.RedeemRequest) (*wire.RedeemRequest, *paidQuote, error) {
+	if req.QuoteToken == "" && (req.Quote == nil || !req.Sold) {
+		return req, nil, nil
 	}
 
-	if err := svc.admitQuote(c, req); err != nil {
-		return err
+	if err := svc.core.MayEvaluate(c, core.RoleUser); err != nil {
+		return nil, nil, err
 	}
 
-	req = withFreeLinesMarked(req)
+	paid := fromPool[paidQuote](&svc.paidQuotes)
 
-	report, err := reportOfQuote(c, domain.ProjectOf(c, svc.core.Catalog.View()), req)
+	var err error
+	if req.QuoteToken != "" {
+		err = svc.admitToken(ctx, c, req, paid)
+	} else {
+		err = paid.admitSent(c, svc.withOrderNumber(c, req))
+	}
+
 	if err != nil {
-		return err
+		svc.releasePaidQuote(paid)
+		return nil, nil, err
 	}
 
-	for range domain.AttemptsMax {
-		late, err := svc.redeemAsQuoted(ctx, c, req, report, out)
-		if late == nil {
-			return err
-		}
-
-		if err := svc.redeemOffline(ctx, c, report, late, out); !errors.Is(err, errOrderRedeemed) {
-			return err
-		}
-	}
-
-	return core.Fail(c, wire.KeyUnavailable, "Too many concurrent requests for this order; try again")
+	return paid.checkout, paid, nil
 }
 
-// admitQuote checks that the caller may send a quote.
-func (svc *Service) admitQuote(c *core.Call, req *wire.RedeemRequest) error {
-	if err := svc.core.MayEvaluate(c, core.RoleUser); err != nil {
-		return err
+// releasePaidQuote accepts nil.
+func (svc *Service) releasePaidQuote(paid *paidQuote) {
+	if paid == nil {
+		return
+	}
+
+	paid.checkout, paid.sent, paid.isLate = nil, nil, false
+
+	if paid.token.reset() {
+		svc.paidQuotes.Put(paid)
+	}
+}
+
+// admitSent checks that the caller may send the order of a quote. Its amounts are checked only if the checkout
+// does not confirm them.
+func (q *paidQuote) admitSent(c *core.Call, req *wire.RedeemRequest) error {
+	if req.Dry || req.Now != 0 {
+		return errOfflineDryRun(c)
 	}
 
 	if err := authorizeOfflineSale(c); err != nil {
@@ -77,61 +102,46 @@ func (svc *Service) admitQuote(c *core.Call, req *wire.RedeemRequest) error {
 		return core.Field(c, wire.KeyInvalidPayload, "quote", "needs the validation's order and options.automatic_promotions, without which it lists no offers")
 	}
 
-	return nil
+	checkout := *req
+	checkout.Sold, checkout.Quote, checkout.ExpectedTotal = false, nil, wire.Opt[int64]{}
+
+	q.checkout, q.sent, q.total = &checkout, withFreeLinesMarked(req), req.Quote.TotalAmount
+
+	return cmp.Or(checkQuotedHeader(c, req), checkQuotedTotals(c, req))
 }
 
-// redeemAsQuoted decides the request as a checkout. It returns a late payment, and leaves out unchanged,
-// if the quote must be reported instead.
-func (svc *Service) redeemAsQuoted(ctx context.Context, c *core.Call, req, report *wire.RedeemRequest, out *wire.RedeemResponse) (*latePayment, error) {
-	ordinary := *req
-	ordinary.Sold, ordinary.Quote, ordinary.ExpectedTotal = false, nil, wire.Opt[int64]{}
-
-	r := &quotedCheckout{Redemption: svc.NewRedemption(c, &ordinary), quoted: req.Quote}
-	defer r.Release()
-
-	r.isPaid = true
-
-	if err := r.Begin(ctx); err != nil {
-		return nil, r.failed(err)
+// report returns the request that records the sale as quoted, with the quoted order.
+func (q *paidQuote) report(c *core.Call, p *catalog.Project) (*wire.RedeemRequest, *wire.OrderCalculated, error) {
+	if q.hasToken() {
+		return reportOfToken(c, p, q.checkout, &q.token.Token)
 	}
 
-	reply, err := r.run(ctx, r)
-	if err == nil && r.isLate {
-		return &latePayment{id: r.id, quote: req.Quote, seen: r.journalPos}, nil
-	}
+	report, err := reportOfSentQuote(c, p, q.sent)
 
-	if err := r.declineError(&reply, err); err != nil {
-		return nil, r.failed(err)
-	}
-
-	wasLate, err := r.checkRepeatedPayment(&reply)
-	if err == nil {
-		err = r.complete(ctx, &reply)
-	}
-
-	if err := r.finish(nil, &reply, err, out); err != nil || !wasLate {
-		return nil, err
-	}
-
-	// The first response listed the excess, or failed to.
-	_, err = r.listOverLimit(ctx, report, &reply, out)
-
-	return nil, err
+	return report, q.sent.Quote, err
 }
 
-// quotedCheckout is a redemption that commits only with the amounts of a quote.
-type quotedCheckout struct {
-	*Redemption
-	quoted *wire.OrderCalculated
-	isLate bool // the last attempt had other amounts, or was declined
+// errorOr returns the fault of a quote that the shop has sent, which explains more than the result of its checkout.
+// Otherwise it returns err. q and p may be nil.
+func (q *paidQuote) errorOr(c *core.Call, p *catalog.Project, err error) error {
+	if q == nil || q.sent == nil || p == nil || !core.IsClientError(err) {
+		return err
+	}
+
+	_, _, invalid := q.report(c, p)
+
+	return cmp.Or(invalid, err)
 }
 
-// Attempt loads and evaluates the request once.
-func (r *quotedCheckout) Attempt(ctx context.Context) (Action, error) {
-	r.isLate = false
+// isQuotedCheckout reports whether the request commits only with the amounts of a quote.
+func (in *requestState) isQuotedCheckout() bool { return in.paidQuote != nil && in.late == nil }
+
+// attemptAsQuoted is Attempt for such a request.
+func (r *Redemption) attemptAsQuoted(ctx context.Context) (Action, error) {
+	r.paidQuote.isLate = false
 	r.setResult(nil)
 
-	action, err := r.Redemption.Attempt(ctx)
+	action, err := r.attemptRequest(ctx)
 	if err == nil && action != actionReplay {
 		err = r.checkFirstPayment()
 	}
@@ -146,14 +156,64 @@ func (r *quotedCheckout) Attempt(ctx context.Context) (Action, error) {
 		}
 	}
 
-	r.isLate = true
+	r.paidQuote.isLate = true
 
 	return actionReport, nil
 }
 
+// endPayment is end for a request with a quote.
+func (r *Redemption) endPayment(ctx context.Context, b *render.Buffer, reply shard.Reply, err error) error {
+	for attempt := 0; err == nil && r.paidQuote.isLate; attempt++ {
+		if attempt == domain.AttemptsMax {
+			return core.Fail(r.Call, wire.KeyUnavailable, "Too many concurrent requests for this order; try again")
+		}
+
+		if err := r.reportLatePayment(ctx); !errors.Is(err, errOrderRedeemed) {
+			return err
+		}
+
+		reply, err = r.run(ctx, r)
+	}
+
+	if err == nil && reply.Replayed {
+		return r.repeatPayment(ctx, &reply)
+	}
+
+	return r.finish(b, &reply, r.paidQuote.errorOr(r.Call, r.Project, r.complete(ctx, &reply, err)), r.Async.Out)
+}
+
+func (r *Redemption) reportLatePayment(ctx context.Context) error {
+	report, quote, err := r.paidQuote.report(r.Call, r.Project)
+	if err != nil {
+		return r.failed(err)
+	}
+
+	late := &latePayment{paidQuote: r.paidQuote, id: r.id, quote: quote, seen: r.journalPos}
+
+	return r.Service.redeemOffline(ctx, r.Call, report, late, r.Async.Out)
+}
+
+// repeatPayment responds to a request that replays the sale of its order.
+func (r *Redemption) repeatPayment(ctx context.Context, reply *shard.Reply) error {
+	report, _, err := r.paidQuote.report(r.Call, r.Project)
+	if err != nil {
+		return r.failed(err)
+	}
+
+	wasLate, err := r.checkRepeatedPayment(reply)
+	if err := r.finish(nil, reply, r.complete(ctx, reply, err), r.Async.Out); err != nil || !wasLate {
+		return err
+	}
+
+	// The first response listed the excess, or failed to.
+	_, err = r.listOverLimit(ctx, report, reply, r.Async.Out)
+
+	return err
+}
+
 // checkFirstPayment rejects a request that repeats nothing, although another one has paid the order. The
 // customer has then paid twice. Each parcel has a payment of its own.
-func (r *quotedCheckout) checkFirstPayment() error {
+func (r *Redemption) checkFirstPayment() error {
 	order := cmp.Or(r.priorOrder.order, r.paid.order)
 	if order == nil || !r.payment.isRequested || r.isCapture() {
 		return nil
@@ -175,8 +235,12 @@ func (r *quotedCheckout) checkFirstPayment() error {
 }
 
 // isAsQuoted reports whether the evaluation has the offers, lines and amounts of the quote.
-func (r *quotedCheckout) isAsQuoted() (bool, error) {
-	steps := r.steps()
+func (r *Redemption) isAsQuoted() (bool, error) {
+	if r.paidQuote.hasToken() {
+		return r.paidQuote.token.hasAmountsOf(r.result, r.req.Order), nil
+	}
+
+	steps, quoted := r.steps(), r.paidQuote.sent.Quote
 
 	now, err := steps.RenderFinal()
 	if err != nil {
@@ -185,9 +249,9 @@ func (r *quotedCheckout) isAsQuoted() (bool, error) {
 
 	validation{&r.checkout}.renderOffers(steps, now)
 
-	sameTotals := now.Amount == r.quoted.Amount && now.TotalAmount == r.quoted.TotalAmount
+	sameTotals := now.Amount == quoted.Amount && now.TotalAmount == quoted.TotalAmount
 
-	return sameTotals && slices.EqualFunc(now.Offers, r.quoted.Offers, isQuotedOffer) && slices.EqualFunc(now.Items, r.quoted.Items, isQuotedLine), nil
+	return sameTotals && slices.EqualFunc(now.Offers, quoted.Offers, isQuotedOffer) && slices.EqualFunc(now.Items, quoted.Items, isQuotedLine), nil
 }
 
 func isQuotedOffer(now, quoted wire.AppliedOffer) bool {
@@ -206,11 +270,7 @@ func isQuotedLine(now, quoted wire.OrderItemCalculated) bool {
 
 // checkRepeatedPayment rejects the replay of a sale with another total than the quote's, because the
 // customer has then paid twice. wasLate is set if the sale is the report of a quote.
-func (r *quotedCheckout) checkRepeatedPayment(reply *shard.Reply) (wasLate bool, err error) {
-	if !reply.Replayed {
-		return false, nil
-	}
-
+func (r *Redemption) checkRepeatedPayment(reply *shard.Reply) (wasLate bool, err error) {
 	sale := new(journal.Record)
 	if found, err := domain.Record(r.Group, reply.Seq, sale); !found {
 		return false, domain.HistoryError(r.Call, err)
@@ -221,7 +281,7 @@ func (r *quotedCheckout) checkRepeatedPayment(reply *shard.Reply) (wasLate bool,
 		return false, domain.HistoryError(r.Call, err)
 	}
 
-	if total != r.quoted.TotalAmount {
+	if total != r.paidQuote.total {
 		return false, r.errKeyConflict(sale, "That sale has another total than the quote, so refund any surplus payment")
 	}
 
@@ -291,4 +351,4 @@ func (b *commandBuilder) quotedItemOffers() (codes []uint64) {
 }
 
 // isKeyedByOrder reports whether the order, and not a code, anchors the request's idempotency key.
-func (in *requestState) isKeyedByOrder() bool { return in.automatic.enabled || in.late != nil }
+func (in *requestState) isKeyedByOrder() bool { return in.automatic.enabled || in.paidQuote != nil }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/sys/prefetch"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -41,28 +40,95 @@ func (r *Redemption) Release() {
 
 // Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	req = svc.withOrderNumber(&c, req)
-	if svc.needsStandIn(&c, req) {
-		return svc.redeemForStandIn(ctx, c, req, out)
-	}
+	_, err := svc.RedeemLater(ctx, c, req, out, nil)
 
-	return svc.redeem(ctx, &c, req, out)
+	return err
 }
 
-func (svc *Service) redeem(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	if req.Dry || req.Now != 0 {
-		return svc.dryRun(ctx, c, req, out)
+// RedeemLater is an asynchronous Redeem that avoids parking a goroutine, whose stack and buffers
+// would go cold in the CPU cache.
+//
+// If isLater is false, the result is in out or err and the callback is not called; that is always
+// so when no log write is needed, or to is nil. Otherwise the engine owns req and out until it calls the
+// callback.
+func (svc *Service) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
+	req, paid, err := svc.admitQuote(ctx, &c, req)
+	if err != nil {
+		return false, svc.Metrics.countError(err)
 	}
-	if req.Sold {
-		return svc.redeemSold(ctx, c, req, out)
+
+	req = svc.withOrderNumber(&c, req)
+
+	needsStandIn := svc.needsStandIn(&c, req)
+	if needsStandIn {
+		to = nil // the stand-in must be erased before the response
 	}
-	r := svc.NewRedemption(c, req)
-	defer r.Release()
+
+	switch {
+	case req.Dry || req.Now != 0:
+		err = svc.dryRun(ctx, &c, req, out)
+	case req.Sold:
+		err = svc.redeemOffline(ctx, &c, withEchoedShares(req), nil, out)
+	default:
+		r := svc.NewRedemption(&c, req)
+		r.paidQuote, r.Async = paid, async{ctx, out, to}
+
+		if isLater, err = r.start(ctx); isLater {
+			return true, nil // the callback owns r
+		}
+
+		r.Release()
+	}
+
+	if needsStandIn {
+		err = svc.customers.EraseStandIn(&c, orderNumber(req), err)
+	}
+
+	svc.releasePaidQuote(paid)
+
+	return false, err
+}
+
+// A redemption passes these stages, whether it waits for its commit or not:
+//
+//	Begin     resolves its codes, customer and key
+//	decide    loads and evaluates it; a decline or replay skips to end
+//	prepare   encodes the command, which is then committed
+//	settle    reads the shard's reply, and returns to decide if the state had changed
+//	end       records a late payment or makes the writes that are owed, and renders the response
+
+// start runs the stages, or only those up to the commit if there is a callback to continue them.
+func (r *Redemption) start(ctx context.Context) (isLater bool, err error) {
 	if err := r.Begin(ctx); err != nil {
-		return r.failed(err)
+		return false, r.failed(r.paidQuote.errorOr(r.Call, r.Project, err))
 	}
-	reply, err := r.Run(ctx)
-	return r.finish(nil, &reply, err, out)
+
+	var reply shard.Reply
+
+	if r.Async.To != nil {
+		var isDecided bool
+		if reply, isDecided, err = r.decide(ctx, r); !isDecided {
+			if err = r.submit(ctx); err == nil {
+				return true, nil
+			}
+		}
+	}
+
+	if r.Async.To == nil || err == errReload {
+		reply, err = r.run(ctx, r)
+	}
+
+	return false, r.end(ctx, nil, reply, err)
+}
+
+// end follows the last attempt. It renders into b unless that is nil, and does not block after a commit that has
+// also paid the order.
+func (r *Redemption) end(ctx context.Context, b *render.Buffer, reply shard.Reply, err error) error {
+	if r.paidQuote != nil {
+		return r.endPayment(ctx, b, reply, err)
+	}
+
+	return r.finish(b, &reply, r.complete(ctx, &reply, err), r.Async.Out)
 }
 
 // Begin resolves the codes, the customer and the idempotency key.
@@ -94,7 +160,11 @@ func (r *Redemption) identify() error {
 	if err := r.resolveCustomer(); err != nil {
 		return err
 	}
-	r.encodeOrder()
+	if r.paidQuote.hasToken() && r.late == nil {
+		r.boundOrderSize() // its fingerprint covers only the order's amount
+	} else {
+		r.encodeOrder()
+	}
 	r.setIdentity()
 	r.prepareQueries()
 	if err := r.checkSchemas(); err != nil {
@@ -110,6 +180,10 @@ func (r *Redemption) setIdentity() {
 	}
 
 	id := r.Service.identifyRedemption(r.Call, r.Project, r.req)
+	if r.paidQuote.hasToken() && !r.req.Options.AutomaticPromotions {
+		id.Flags |= shard.FlagOrder | shard.FlagOnce // as selection does, whatever the project's idempotency_source
+	}
+
 	if keepsGeneratedKey := r.id.Flags&id.Flags&shard.FlagMinted != 0; !keepsGeneratedKey { // see restart
 		r.id = id
 	}
@@ -119,6 +193,14 @@ func (r *Redemption) setIdentity() {
 
 // Attempt loads and evaluates the request once.
 func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
+	if r.isQuotedCheckout() {
+		return r.attemptAsQuoted(ctx)
+	}
+
+	return r.attemptRequest(ctx)
+}
+
+func (r *Redemption) attemptRequest(ctx context.Context) (Action, error) {
 	r.setEmptyReport(false)
 	if err := r.load(ctx); err != nil {
 		return 0, err
@@ -226,14 +308,16 @@ func (r *Redemption) hasReceipt() bool {
 // Run decides the request, committing it if necessary. A decline is returned as an error.
 func (r *Redemption) Run(ctx context.Context) (shard.Reply, error) {
 	reply, err := r.run(ctx, r)
-	if err == nil && reply.Outcome == coupon.OK {
-		err = r.complete(ctx, &reply)
-	}
-	return reply, r.declineError(&reply, err)
+
+	return reply, r.complete(ctx, &reply, err)
 }
 
-// complete makes the writes that a successful request owes before its response.
-func (r *Redemption) complete(ctx context.Context, reply *shard.Reply) error {
+// complete converts a decline to an error, or makes the writes that a successful request owes before its response.
+func (r *Redemption) complete(ctx context.Context, reply *shard.Reply, err error) error {
+	if err := r.declineError(reply, err); err != nil {
+		return err
+	}
+
 	if err := r.claimReplay(ctx, reply); err != nil {
 		return err
 	}

@@ -78,9 +78,12 @@ func (r *Redemption) respond(b *render.Buffer, reply *shard.Reply, out *wire.Red
 	if !ok {
 		return domain.HistoryError(r.Call, err)
 	}
-	if rec.Kind == journal.KindOrder {
+	switch {
+	case r.respondsBriefly() && !reply.Replayed:
+		err = r.respondBriefly(b, rec, out)
+	case rec.Kind == journal.KindOrder:
 		err = r.respondStacked(b, rec, reply.Replayed, out)
-	} else {
+	default:
 		out.Redemptions = slices.Grow(out.Redemptions[:0], 1)[:1]
 		err = r.render(b, rec, reply.Replayed, &out.Redemptions[0])
 		out.Order = out.Redemptions[0].Order

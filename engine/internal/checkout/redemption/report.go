@@ -30,9 +30,13 @@ func (co *checkout) priceReport(ctx context.Context, in *pricing.Input) (err err
 	return domain.WireError(co.Call, err)
 }
 
-// quoteReport returns a new quote of the reported order, or nil. A report without an
-// automatic promotion gets none, because the shop may not use those.
+// quoteReport returns the quote in the report's token, a new quote of the reported order, or nil. A report
+// without an automatic promotion gets no new one, because the shop may not use those.
 func (co *checkout) quoteReport(ctx context.Context) (*pricing.Quote, error) {
+	if quoted, err := co.stepsOfToken(); quoted != nil || err != nil {
+		return quoted, err
+	}
+
 	hasPromotion := slices.ContainsFunc(co.Codes, func(code loadedCode) bool { return code.IsPromotion })
 	if !hasPromotion {
 		return nil, nil

@@ -22,8 +22,8 @@ type requestState struct {
 	quote bool
 	// explains marks a quote whose checks are the response.
 	explains bool
-	// isPaid marks a reported sale that is decided as a checkout.
-	isPaid bool
+	// paidQuote is set if the customer has already paid for a quote of the request.
+	paidQuote *paidQuote
 
 	View    catalog.View
 	Project *catalog.Project

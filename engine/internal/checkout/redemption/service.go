@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/engine/internal/checkout/declines"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/quotetoken"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -40,7 +41,10 @@ type Service struct {
 	Rules     ruleCache
 
 	checkouts, redemptions, builders, searches sync.Pool
+	paidQuotes, tokenBuffers                   sync.Pool
 	pricing                                    pricing.Pool
+
+	sealer func() (*quotetoken.Sealer, error) // the secret is loaded after New
 
 	slowRebuild atomic.Bool // a request timed out while the views were being built
 }
@@ -52,6 +56,7 @@ func New(c *core.Core, n *node.Node, d *domain.Service, r *render.Service, l *li
 	svc.Metrics = newMetrics(c.Registerer)
 	svc.Declines = declines.New(c, d, r)
 	svc.Rules.Most, svc.Rules.Weigh = rulesBytesMax, ruleBytes
+	svc.sealer = sync.OnceValues(func() (*quotetoken.Sealer, error) { return quotetoken.NewSealer(c.Secret) })
 	svc.offers = offerindex.NewCache(d, svc.Rules.Of)
 	return svc
 }

@@ -125,7 +125,7 @@ func (co *checkout) restartWith(ctx context.Context, req *wire.RedeemRequest, re
 
 	co.reset()
 	co.init(previous.Service, &previous.call, req)
-	co.quote, co.id = previous.quote, previous.id
+	co.quote, co.paidQuote, co.id = previous.quote, previous.paidQuote, previous.id
 	co.viewsTimedOut, co.committing = previous.viewsTimedOut, previous.committing
 
 	return co.beginAfterBarrier(ctx, request)

@@ -1,17 +1,10 @@
 package redemption
 
 import (
-	"context"
-
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// redeemForStandIn is Redeem for the resent order of an erased customer.
-func (svc *Service) redeemForStandIn(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	return svc.customers.EraseStandIn(&c, orderNumber(req), svc.redeem(ctx, &c, req, out))
-}
 
 func (svc *Service) needsStandIn(c *core.Call, req *wire.RedeemRequest) bool {
 	return svc.customers.NeedsStandIn(c, orderNumber(req))
@@ -30,6 +23,10 @@ func orderNumber(req *wire.RedeemRequest) string {
 func (ld *loader) identifyCustomer() (customers.CustomerRef, error) {
 	if ld.quote || ld.readOnly || ld.replaces != nil {
 		return ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
+	}
+
+	if ld.paidQuote.hasCustomer() {
+		return ld.identifyQuotedCustomer()
 	}
 
 	return ld.Service.customers.IdentifyBuyer(ld.Call, ld.Project, ld.req.Customer, orderNumber(ld.req))

@@ -37,6 +37,8 @@ func (val validation) render(b *render.Buffer, out *wire.ValidationResponse) err
 		return nil
 	}
 
+	val.draftToken(out.Valid)
+
 	if out.Valid && val.session.until != 0 {
 		out.Session = val.session.requested.Granted(val.session.key, val.sessionTTL(), wire.Time(val.session.until))
 	}

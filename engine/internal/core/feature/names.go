@@ -12,6 +12,7 @@ const (
 	Payouts
 	SpreadMultibuys
 	ConfinedRows
+	QuoteTokens
 
 	count
 )

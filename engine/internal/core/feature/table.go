@@ -47,6 +47,11 @@ var table = [count]Row{
 		Title:  "Returns and changes that move a price list's row to the other lines on which no newer list overruled it",
 		Before: "A row that was overruled on any line keeps its units, also later",
 	},
+	QuoteTokens: {
+		Format: 9,
+		Title:  "`quote_token`",
+		Before: "A validation has none, so pay with `sold` and `quote`",
+	},
 	SpreadMultibuys: {
 		Format: 9,
 		Title:  "Refunds that spread a multibuy's discount over its set",
