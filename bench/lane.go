@@ -61,7 +61,7 @@ func (a *lane) begin(op *Op, now int64) (due int64, ok bool) {
 	} else if now >= int64(a.load.WarmUp+a.load.Duration) || a.left == 0 {
 		return 0, false
 	}
-	*op = Op{ID: op.ID[:0]}
+	*op = Op{ID: op.ID[:0], payment: op.payment[:0]}
 	if !a.script.Next(op) {
 		a.ranOut, a.tally.RanOut = true, true
 		if a.pacer != nil && a.tally.measured(due) {

@@ -1,6 +1,10 @@
 package bench
 
-import "github.com/cespare/xxhash/v2"
+import (
+	"bytes"
+
+	"github.com/cespare/xxhash/v2"
+)
 
 // Ledger records a lane's acknowledged redemptions and unknown outcomes for the audit. It is not
 // safe for concurrent use.
@@ -38,7 +42,7 @@ func (l *Ledger) pending(op Op) {
 		return
 	}
 	p := Pending{Op: op, ID: string(op.ID)}
-	p.Op.ID = nil
+	p.Op.ID, p.Op.payment = nil, bytes.Clone(op.payment)
 	l.Unknowns = append(l.Unknowns, p)
 }
 

@@ -69,7 +69,8 @@ type Op struct {
 	// Step is the script's position in a multi-request flow.
 	Step uint8
 
-	quote int64 // the total of a visit's reservation for payment
+	quote   int64  // the total of a visit's reservation for payment
+	payment []byte // see shopload.Visit; the bytes belong to the connection
 }
 
 // Class is the outcome of a request (B2).

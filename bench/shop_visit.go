@@ -99,6 +99,7 @@ func (s *visitScript) record(op *Op, v *Verdict) {
 // fillVisit describes op in v, reusing its buffers.
 func (s *Shape) fillVisit(v *shopload.Visit, op *Op) {
 	v.Number, v.Quote, v.Reservation = op.Key, op.quote, s.reservation
+	v.Payment = op.payment
 	v.ID = s.AppendKey(v.ID[:0], op.Key)
 	v.Customer = s.AppendCustomer(v.Customer[:0], op.Customer)
 	v.Code = s.Codes.Append(v.Code[:0], op.Code)
@@ -154,5 +155,9 @@ func (p *shopProtocol) judgeTotal(op *Op, r *Reply, v *Verdict) {
 		v.Class, v.Name = Failed, []byte(reasonForeign)
 	default:
 		v.total = total
+
+		if op.Kind == kindReserveForPayment && p.shape.paysInRedemption {
+			op.payment = shopload.KeepQuote(op.payment[:0], r.Body)
+		}
 	}
 }

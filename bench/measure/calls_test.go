@@ -102,7 +102,17 @@ func TestServiceResponsesAreValidJSON(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	for _, body := range [][]byte{cart.appendValidation(nil, r), cart.appendRedemptions(nil, r, "key")} {
+	sealer, err := newQuoteSealer()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	reserved, err := (&shopService{sealer: sealer}).addToken(cart.appendValidation(nil, r), r, cart, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, body := range [][]byte{cart.appendValidation(nil, r), reserved, appendPayment(nil, "1", hotCode, "o", "1219", []string{p.ID})} {
 		if total, _ := shopload.TotalOf(body); !json.Valid(body) || total != 1219 {
 			t.Errorf("want valid JSON with a total of 1219: %s", body)
 		}

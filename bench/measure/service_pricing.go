@@ -76,7 +76,7 @@ type serviceCart struct {
 
 	offers []serviceOffer
 	// The result of the code's script.
-	serial, codePercent, codeDiscount int64
+	codePercent, codeDiscount int64
 }
 
 type serviceLine struct {
@@ -124,14 +124,14 @@ func (index productIndex) price(order *checkoutOrder) *serviceCart {
 
 // applyCode applies a script's result: the redemption's number and the discount in basis points.
 func (c *serviceCart) applyCode(result string) error {
-	serialText, pointsText, _ := strings.Cut(result, " ")
-	serial, serialErr := strconv.ParseInt(serialText, 10, 64)
-	points, pointsErr := strconv.ParseInt(pointsText, 10, 64)
-	if serialErr != nil || pointsErr != nil {
+	_, pointsText, _ := strings.Cut(result, " ")
+
+	points, err := strconv.ParseInt(pointsText, 10, 64)
+	if err != nil {
 		return fmt.Errorf("declined: %s", result)
 	}
 
-	c.serial, c.codePercent = serial, points/100
+	c.codePercent = points / 100
 	c.codeDiscount = ((c.Amount-c.ItemsDiscount)*points + 5000) / 10000
 
 	return nil

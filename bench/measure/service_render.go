@@ -129,34 +129,3 @@ func (c *serviceCart) appendValidation(b []byte, r *shopRequest) []byte {
 
 	return appendTexts(b, `,"as_of":"`, now.Format(time.RFC3339), `","stacking_rules":`+stackingRulesJSON+`}`)
 }
-
-func (c *serviceCart) appendRedemptions(b []byte, r *shopRequest, key string) []byte {
-	code, now := r.Redeemables[0].ID, time.Now().UTC().Format(time.RFC3339)
-	id := strconv.FormatInt(1<<62+c.serial, 16)
-
-	begin := func(before string, part int, relatedType, relatedID string) {
-		b = appendTexts(b, before, `{"id":"r_`, id, strconv.Itoa(part), `","object":"redemption","date":"`, now, `","customer_id":"cust_`, id,
-			`","tracking_id":null,"metadata":{},"redemption":"r_`, id, `0","result":"SUCCESS","status":"SUCCEEDED","order":`)
-		b = appendTexts(c.appendTotals(b, wire.OrderPaid), `,"id":"ord_`, id, `"},"channel":{"channel_id":"app","channel_type":"API"},`,
-			`"customer":{"id":"cust_`, id, `","source_id":"`, r.Customer.SourceID, `","email":"`, r.Customer.Email,
-			`","metadata":{},"object":"customer"},"related_object_type":"`, relatedType, `","related_object_id":"`, relatedID, `",`)
-	}
-
-	begin(`{"redemptions":[`, 1, "voucher", code)
-	b = appendTexts(b, `"voucher":{"code":"`, code, `","type":"DISCOUNT_VOUCHER","active":true,"metadata":{},"is_referral_code":false,`)
-	b = appendNumber(b, `"discount":{"type":"PERCENT","effect":"APPLY_TO_ORDER","percent_off":`, c.codePercent)
-	b = appendNumber(b, `},"redemption":{"object":"list","quantity":null,"per_customer":1,"redeemed_quantity":`, c.serial)
-	b = append(b, `},"validation_rules_assignments":`+emptyListJSON+`,"object":"voucher"}}`...)
-
-	for i, offer := range c.offers {
-		begin(",", i+2, "promotion_tier", offer.ID)
-		b = appendTexts(b, `"promotion_tier":{"id":"`, offer.ID, `","name":"`, offer.Name, `","banner":"","action":`, offer.discountJSON,
-			`,"metadata":{},"hierarchy":1,"campaign_id":"`, offer.ID, `","campaign":{"id":"`, offer.ID, `","active":true,"object":"campaign"},`,
-			`"category_id":null,"active":true,"validation_rule_assignments":`+emptyListJSON+`,"object":"promotion_tier","categories":[]}}`)
-	}
-
-	begin(`],"parent_redemption":`, 0, "redemption", id)
-	b = appendTexts(b, `"idempotency_key":"`, key, `"},"paid":true`)
-
-	return append(c.appendOrder(b, code, wire.OrderPaid), '}')
-}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/cipher"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -9,8 +10,6 @@ import (
 
 	"github.com/redis/rueidis"
 	"github.com/valyala/fasthttp"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 // peerShop is the Redis service with automatic promotions, reservations and paid orders.
@@ -43,7 +42,7 @@ return result`
 	redeemLua = `
 local stored = redis.call('GET', KEYS[6])
 if stored then return stored end` + checkCodeLua + `
-if ARGV[4] ~= '0' and tonumber(ARGV[4]) ~= total then return 'outdated_copy' end
+if tonumber(ARGV[4]) ~= total then return 'outdated_copy' end
 redis.call('ZREM', KEYS[3], ARGV[2])
 redis.call('DEL', KEYS[4], KEYS[5])
 redis.call('HSET', KEYS[2], ARGV[1], 1)
@@ -63,15 +62,15 @@ type shopRequest struct {
 		SourceID string `json:"source_id"`
 		Email    string
 	}
-	Order         checkoutOrder
-	Session       struct{ Key string }
-	ExpectedTotal int64 `json:"expected_total"`
+	Order   checkoutOrder
+	Session struct{ Key string }
 }
 
 // shopService prices carts in memory, and makes one call to Redis per request.
 type shopService struct {
 	redis                  rueidis.Client
 	index                  productIndex
+	sealer                 cipher.AEAD
 	price, reserve, redeem *rueidis.Lua
 }
 
@@ -87,8 +86,13 @@ func serveShop(addr, redisAddr string) error {
 		return err
 	}
 
+	sealer, err := newQuoteSealer()
+	if err != nil {
+		return err
+	}
+
 	s := &shopService{
-		redis: redis, index: index,
+		redis: redis, index: index, sealer: sealer,
 		price: rueidis.NewLuaScript(priceLua), reserve: rueidis.NewLuaScript(reserveLua),
 		redeem: rueidis.NewLuaScript(redeemLua),
 	}
@@ -102,7 +106,12 @@ func (s *shopService) handle(c *fasthttp.RequestCtx) {
 		return
 	}
 
-	body, err := s.handleCart(c, c.Response.SwapBody(nil)[:0])
+	respond := s.handleCart
+	if string(c.Path()) == "/v1/redemptions" {
+		respond = s.handlePayment
+	}
+
+	body, err := respond(c, c.Response.SwapBody(nil)[:0])
 	if err != nil {
 		c.Error(err.Error(), http.StatusBadRequest)
 		return
@@ -112,7 +121,7 @@ func (s *shopService) handle(c *fasthttp.RequestCtx) {
 	c.Response.SwapBody(body)
 }
 
-// handleCart prices a cart, reserves it, or redeems it as paid, and appends the response.
+// handleCart prices or reserves a cart, and appends the response.
 func (s *shopService) handleCart(c *fasthttp.RequestCtx, dst []byte) ([]byte, error) {
 	var r shopRequest
 	if err := json.Unmarshal(c.PostBody(), &r); err != nil {
@@ -123,33 +132,15 @@ func (s *shopService) handleCart(c *fasthttp.RequestCtx, dst []byte) ([]byte, er
 	}
 
 	cart := s.index.price(&r.Order)
-	code, customer, key := r.Redeemables[0].ID, r.Customer.SourceID, string(c.Request.Header.Peek("Idempotency-Key"))
-	keys := []string{"v:" + code, "c:" + code, "r:" + code, "h:" + code + ":" + customer, "s:" + r.Session.Key}
+	code, customer := r.Redeemables[0].ID, r.Customer.SourceID
 	args := []string{customer, r.Session.Key, strconv.FormatInt(cart.Amount-cart.ItemsDiscount, 10)}
 
 	script := s.price
-	switch {
-	case string(c.Path()) == "/v1/redemptions":
-		if r.Order.Status != wire.OrderPaid {
-			return nil, errors.New("the order must be paid")
-		}
-
-		stored, err := json.Marshal(cart)
-		if err != nil {
-			return nil, err
-		}
-
-		script = s.redeem
-		keys = append(keys, "k:"+key, "p:"+customer, "o:"+r.Order.SourceID)
-		args = append(args, strconv.FormatInt(r.ExpectedTotal, 10), r.Customer.Email, string(stored))
-		for _, offer := range cart.offers {
-			args = append(args, offer.ID)
-		}
-	case r.Session.Key != "":
+	if r.Session.Key != "" {
 		script = s.reserve
 	}
 
-	result, err := script.Exec(context.Background(), s.redis, keys, args).ToString()
+	result, err := script.Exec(context.Background(), s.redis, keysOfCart(code, customer, r.Session.Key), args).ToString()
 	if err != nil {
 		return nil, err
 	}
@@ -157,8 +148,14 @@ func (s *shopService) handleCart(c *fasthttp.RequestCtx, dst []byte) ([]byte, er
 		return nil, err
 	}
 
-	if script == s.redeem {
-		return cart.appendRedemptions(dst, &r, key), nil
+	dst = cart.appendValidation(dst, &r)
+	if script != s.reserve {
+		return dst, nil
 	}
-	return cart.appendValidation(dst, &r), nil
+
+	return s.addToken(dst, &r, cart, args)
+}
+
+func keysOfCart(code, customer, session string) []string {
+	return []string{"v:" + code, "c:" + code, "r:" + code, "h:" + code + ":" + customer, "s:" + session}
 }

@@ -65,7 +65,9 @@ type visits struct {
 	markers int
 	text    []byte
 
-	onResponse func(shopload.Call, []byte) // optional
+	// Both are optional.
+	onResponse func(visit int, call shopload.Call, body []byte)
+	payments   map[int][]byte // by visit; see shopload.Visit
 }
 
 // windowBoundary is where Callgrind writes its counters. See boundarySymbol.
@@ -112,7 +114,7 @@ func (v *visits) sendAll(shop *shopload.Shop, call shopload.Call, n int) {
 		for i := range min(width, end-next) {
 			visit.Number = uint64((next + i) % v.carts)
 			visit.ID = strconv.AppendUint(visit.ID[:0], uint64(firstSerial+next+i), 10)
-			visit.Customer = visit.ID
+			visit.Customer, visit.Payment = visit.ID, v.payments[next+i]
 			v.text = encoder.Append(v.text[:0], call, &visit)
 			v.send(i, v.text)
 		}
@@ -121,7 +123,7 @@ func (v *visits) sendAll(shop *shopload.Shop, call shopload.Call, n int) {
 			v.check(shop.Check(call, uint64(next+i), body))
 
 			if v.onResponse != nil {
-				v.onResponse(call, body)
+				v.onResponse(next+i, call, body)
 			}
 		}
 	}

@@ -61,7 +61,7 @@ func newProductionShop(b *testing.B) *productionShop {
 	c := newClientsWith(b, func(config *engine.Config) { config.Webhooks = &p.delivered })
 	r := c.buildRetailer(retailer.Config{Seed: 1, Scale: retailer.ScaleMin, Production: true})
 
-	p.visits = visits{clients: c, code: r.SharedCode(), carts: *windowVisits, onResponse: p.countOrder}
+	p.visits = visits{clients: c, code: r.SharedCode(), carts: *windowVisits, onResponse: p.countOrder, payments: map[int][]byte{}}
 	p.shop, p.program = r.Shop(), r.LoyaltyProgram()
 	p.admin.Caller, _ = c.engine.Services().Access.Authenticate([]byte("app"), []byte("token")) // CreateWebhook checks it
 
@@ -72,7 +72,11 @@ func newProductionShop(b *testing.B) *productionShop {
 	return p
 }
 
-func (p *productionShop) countOrder(call shopload.Call, body []byte) {
+func (p *productionShop) countOrder(visit int, call shopload.Call, body []byte) {
+	if call == shopload.ReserveForPayment {
+		p.payments[visit] = shopload.KeepQuote(nil, body)
+	}
+
 	if call != shopload.RedeemPaid {
 		return
 	}

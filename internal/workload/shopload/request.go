@@ -1,6 +1,7 @@
 package shopload
 
 import (
+	"bytes"
 	"strconv"
 	"time"
 )
@@ -51,6 +52,8 @@ type Visit struct {
 	Code     []byte
 	// Quote is sent as the expected total of a reserved redemption, unless it is 0.
 	Quote int64
+	// Payment is what RedeemPaid sends of its quote; see KeepQuote.
+	Payment []byte
 	// Reservation is the duration of the session, in whole seconds. Zero selects the default.
 	Reservation time.Duration
 }
@@ -64,6 +67,10 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 		return dst
 	case Return:
 		return append(dst, `{"items":[{"line":0,"quantity":1}]}`...)
+	case RedeemPaid:
+		if bytes.HasPrefix(v.Payment, []byte(tokenField)) {
+			return append(append(append(dst, '{'), v.Payment...), '}')
+		}
 	}
 
 	dst = s.appendCart(append(dst, '{'), v)
@@ -72,7 +79,7 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 	}
 
 	if call == RedeemPaid {
-		dst = append(dst[:len(dst)-1], `,"status":"PAID"}`...)
+		dst = append(append(dst[:len(dst)-1], `,"status":"PAID"},"sold":true,"quote":`...), v.Payment...)
 	}
 
 	dst = append(append(dst, `,"redeemables":[{"object":"voucher","id":"`...), v.Code...)
@@ -84,7 +91,7 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 		return append(dst, '}')
 	}
 
-	if call.Redeems() && v.Quote != 0 {
+	if call == Redeem && v.Quote != 0 {
 		dst = strconv.AppendInt(append(dst, `,"expected_total":`...), v.Quote, 10)
 	}
 	dst = append(append(dst, `,"session":{"type":"LOCK","key":"`...), v.ID...)

@@ -3,11 +3,32 @@ package shopload
 import (
 	"bytes"
 	"fmt"
+
+	"github.com/go-faster/jx"
 )
 
 // Responses are searched rather than decoded, because the generator shares cores with the server.
 
-const totalField = `"total_amount":`
+const (
+	totalField = `"total_amount":`
+	tokenField = `"quote_token":"`
+	orderField = `"order":`
+)
+
+// KeepQuote appends what a payment needs of a valid response to ReserveForPayment: the member with its token.
+// From v1.7.0, which benchmarks measure as their baseline, it takes the order, as that release's guide does.
+func KeepQuote(dst, body []byte) []byte {
+	if start := bytes.LastIndex(body, []byte(tokenField)); start >= 0 {
+		length := bytes.IndexByte(body[start+len(tokenField):], '"')
+
+		return append(dst, body[start:start+len(tokenField)+length+1]...)
+	}
+
+	start := max(bytes.LastIndex(body, []byte(orderField+"{")), 0) + len(orderField)
+	order, _ := jx.DecodeBytes(body[start:]).Raw() // the server rejects a payment without one
+
+	return append(dst, order...)
+}
 
 // Succeeded reports whether the body of a 200 response shows that the call succeeded.
 func (c Call) Succeeded(body []byte) bool {
@@ -49,21 +70,29 @@ func (s *Shop) FinalTotal(body []byte) (total int64, ok bool) {
 	return TotalOf(body)
 }
 
-// CheckVisit is Check for the consecutive calls of a visit. If the shop has a source, it stores the
-// quote in v, and verifies that the order is paid as quoted.
+// CheckVisit is Check for the consecutive calls of a visit. It stores the quote in v. If the shop has a source,
+// it verifies that the order is paid as quoted.
 func (s *Shop) CheckVisit(call Call, v *Visit, body []byte) error {
-	if err := s.Check(call, v.Number, body); err != nil || s.source == nil {
+	if err := s.Check(call, v.Number, body); err != nil {
 		return err
+	}
+
+	if call == ReserveForPayment {
+		v.Payment = KeepQuote(v.Payment[:0], body)
+	}
+
+	if s.source == nil {
+		return nil
 	}
 
 	if call == ReserveForPayment {
 		v.Quote, _ = s.FinalTotal(body)
 	}
-	if call != MarkPaid {
+	if call != MarkPaid && call != RedeemPaid {
 		return nil
 	}
 
-	if total, ok := TotalOf(body); !ok || total != v.Quote {
+	if total, ok := s.FinalTotal(body); !ok || total != v.Quote {
 		return fmt.Errorf("%s of visit %d: total = %d, and %d was quoted", call, v.Number, total, v.Quote)
 	}
 
