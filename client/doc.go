@@ -15,6 +15,6 @@
 //   - C6 Redirects are not followed, so the token goes only to the configured address.
 //
 // A Client is safe for concurrent use. Methods do not retain their arguments, and the caller owns
-// the results. The package does not cache, log or evaluate codes, and depends only on the wire
-// types.
+// the results. Validate adds a key to a session without one, so give each cart its own session. The
+// package does not cache, log or evaluate codes, and depends only on the wire types.
 package client

@@ -13,6 +13,7 @@ import (
 // leaves most response fields empty. Options: Key, Minimal.
 func (c *Client) Redeem(ctx context.Context, req *wire.RedeemRequest, opts ...Option) (*wire.RedeemResponse, error) {
 	q := writeCall(http.MethodPost, opts, "redemptions")
+	q.key = cmp.Or(q.key, req.IdempotencyKey)
 	q.body = req.AppendJSON(nil)
 	out := new(wire.RedeemResponse)
 	return result(out, c.do(ctx, q, out))

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -41,6 +42,10 @@ func (e *Engine) Validate(ctx context.Context, c Call, req *wire.RedeemRequest, 
 
 // Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	if req != nil {
+		c.Key = cmp.Or(c.Key, req.IdempotencyKey)
+	}
+
 	req, err := asReceived(&c, req, (*wire.RedeemRequest).Decode)
 	if err != nil {
 		return err

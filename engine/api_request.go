@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
@@ -12,6 +13,10 @@ import (
 // asReceived returns a request as the server would receive it from the Go client. The services rely on the
 // decoders for signs, enumerations and limits, so a request that a program has built must pass them too.
 func asReceived[T any](c *Call, req *T, decode func(*T, []byte) error) (*T, error) {
+	if c.Key != "" && !wire.ValidKey(c.Key) {
+		return nil, core.Fail(c, wire.KeyInvalidIdempotencyKey, fmt.Sprintf("the key must have 1 to %d printable characters", wire.KeyCharsMax))
+	}
+
 	body, err := json.Marshal(cmp.Or(req, new(T)))
 	if err != nil {
 		return nil, core.Fail(c, wire.KeyInvalidPayload, err.Error())

@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
@@ -90,5 +91,48 @@ func TestEmbeddedChangeCanRemoveAllItems(t *testing.T) {
 
 	if out.RefundAmount.Value != 6000 || len(out.Order.Items) != 0 {
 		t.Errorf("refund = %d with %d items left, want 6000 and none", out.RefundAmount.Value, len(out.Order.Items))
+	}
+}
+
+func TestEmbeddedRedemptionUsesTheKeyOfItsRequest(t *testing.T) {
+	t.Parallel()
+
+	e := openInMemory(t)
+	ctx, c := t.Context(), e.Default()
+
+	coupon := &wire.VoucherCreate{Discount: &wire.Discount{Type: "AMOUNT", AmountOff: wire.Some[int64](500)}}
+	if _, err := e.CreateVoucher(ctx, c, "FIVE", coupon); err != nil {
+		t.Fatal(err)
+	}
+
+	req := &wire.RedeemRequest{
+		Redeemables:    []wire.Redeemable{{Object: wire.ObjectVoucher, ID: "FIVE"}},
+		Order:          &wire.Order{Amount: wire.Some[int64](6000)},
+		IdempotencyKey: "once",
+	}
+
+	var first, again wire.RedeemResponse
+	if err := errors.Join(e.Redeem(ctx, c, req, &first), e.Redeem(ctx, c, req, &again)); err != nil {
+		t.Fatal(err)
+	}
+
+	if first.Redemptions[0].ID != again.Redemptions[0].ID {
+		t.Errorf("the retry made %s, want %s again", again.Redemptions[0].ID, first.Redemptions[0].ID)
+	}
+
+	c.Key = strings.Repeat("k", wire.KeyCharsMax+1)
+
+	err := e.Redeem(ctx, c, req, &again)
+	if failure, ok := errors.AsType[*wire.Error](err); !ok || failure.Key != wire.KeyInvalidIdempotencyKey {
+		t.Errorf("error = %v for a key that is too long, want %s", err, wire.KeyInvalidIdempotencyKey)
+	}
+
+	var none []wire.Redeemable
+	if err := e.ChangeOrder(ctx, e.Default(), first.Order.ID, &wire.OrderChange{Redeemables: wire.Some(none)}, &again); err != nil {
+		t.Fatal(err)
+	}
+
+	if got := again.Order.TotalAmount; got != 6000 {
+		t.Errorf("total = %d after a change to a nil list of codes, want 6000", got)
 	}
 }

@@ -3,6 +3,7 @@ package wire
 import (
 	"bytes"
 	"encoding/json"
+	"reflect"
 )
 
 // Opt is an optional field. Set reports that it was present. In fields tagged null:"keep", an
@@ -43,6 +44,12 @@ func (o Opt[T]) MarshalJSON() ([]byte, error) {
 	if amount, ok := any(o.Value).(int64); ok {
 		return appendInt(nil, amount), nil
 	}
+
+	// Null would mean that the field is absent or cleared.
+	if list := reflect.ValueOf(o.Value); list.Kind() == reflect.Slice && list.IsNil() && list.Type().Name() == "" {
+		return []byte("[]"), nil
+	}
+
 	return marshalPlain(o.Value)
 }
 

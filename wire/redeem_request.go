@@ -22,8 +22,8 @@ type RedeemRequest struct {
 	Reward  RewardUse `json:"reward,omitzero"`
 	PIN     string    `json:"pin,omitempty"`
 	Scanned bool      `json:"scanned,omitempty"`
-	// IdempotencyKey is read in the items of a batch. Elsewhere the header
-	// carries it, and this field is ignored.
+	// IdempotencyKey is read in the items of a batch. Elsewhere the header carries it, which the Go client
+	// and the embedded engine take from this field unless the call has a key.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	// Session makes a validation reserve, and identifies the reservation in a redemption. An order
 	// is never blocked by its own session.
