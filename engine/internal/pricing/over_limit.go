@@ -67,6 +67,8 @@ func reportedOverLimit(r *Result) (all ledger.OverLimits) {
 		return nil
 	}
 
+	var cards ledger.OverLimits
+
 	for i := range r.Input.named() {
 		p := &r.Verdicts[i]
 
@@ -82,12 +84,35 @@ func reportedOverLimit(r *Result) (all ledger.OverLimits) {
 			continue
 		}
 
-		if code := p.OverLimitKey; !r.Input.Earlier.OverLimit.Amounts.Has(code) {
+		switch code := p.OverLimitKey; {
+		case r.Input.Earlier.OverLimit.Amounts.Has(code):
+		case p.Requested.Gift.Credits.Set:
+			cards = append(cards, ledger.OverLimit{Code: code, Shares: []int64{amount}})
+		default:
 			all = append(all, ledger.OverLimit{Code: code, Shares: owed.Divide(amount, overLimitWeights(&r.Cart, p, &redeemed), 1)})
 		}
 	}
 
+	// Cards pay what the discounts leave, whether those were redeemed or not.
+	weights := payableAfter(&r.Cart, all)
+	for _, card := range cards {
+		all = append(all, ledger.OverLimit{Code: card.Code, Shares: owed.Divide(card.Total(), weights, 1)})
+	}
+
 	return all
+}
+
+// payableAfter is payable less some over-limit amounts.
+func payableAfter(cart *Cart, deducted ledger.OverLimits) []int64 {
+	amounts := payable(cart)
+
+	for _, one := range deducted {
+		for line, share := range one.Shares {
+			amounts[line] = max(amounts[line]-share, 0)
+		}
+	}
+
+	return amounts
 }
 
 // overLimitWeights returns the proportions of a code's amount: as reported, by its discount's terms, on
@@ -102,10 +127,6 @@ func overLimitWeights(cart *Cart, p *Verdict, redeemed *discount.Step) []int64 {
 		}
 
 		return weights
-	}
-
-	if p.Requested.Gift.Credits.Set {
-		return payable(cart)
 	}
 
 	own, _ := cart.DiscountOf(p)

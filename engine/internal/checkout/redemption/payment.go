@@ -100,6 +100,11 @@ func (co *checkout) attachPayment(q *shard.Order) (err error) {
 	// The order may keep other lines, so items without a card confirm none.
 	co.payment.write.ListsItems = len(co.req.Order.Items) > 0 && co.result.Cart.SellsCards()
 
+	// The customer has paid the quote, whatever amount an earlier draft had beside its lines.
+	if stored := co.payment.order; co.paidQuote != nil && stored.Sale != nil && len(stored.Redemptions) == 0 {
+		co.payment.write.Req.Amount = wire.Some(co.result.Cart.Stack.Result().InitialAmount)
+	}
+
 	parent, codes := co.previewRecords(q)
 	lines := render.WrittenLines(&parent, co.storedLines, len(co.builder.scratch.items))
 	pending := orderstate.PendingRequest(co.Group, &parent, codes, lines, co.storedSteps)

@@ -14,7 +14,12 @@ func (h *paymentHistory) adjust(p *Payment, from paymentEvent) (*Payment, error)
 		return s.At().Compare(ledger.Latest(from.at(), h.changed)) <= 0
 	})
 
-	if h.stillApplies(p, from, later) {
+	isPaidAnew, err := h.isPaidAnew(p, from, later)
+	if err != nil {
+		return nil, err
+	}
+
+	if !isPaidAnew && h.stillApplies(p, from, later) {
 		p.Settled = p.Returned != nil || h.wasPaidAt(from.at()) || from.request != nil && from.request.hasPaidStatus()
 	} else {
 		p = new(Payment)
@@ -73,6 +78,44 @@ func (h *paymentHistory) stillApplies(p *Payment, from paymentEvent, later []*Or
 	otherAmount := slices.ContainsFunc(later, func(s *OrderRequest) bool { return p.amount > 0 && s.Order.Amount != p.amount })
 
 	return continues || h.Paid == from.at() && !otherAmount
+}
+
+// isPaidAnew reports whether a rollback has refunded the payment of an event, and a later request reports another.
+func (h *paymentHistory) isPaidAnew(p *Payment, from paymentEvent, later []*OrderRequest) (bool, error) {
+	if !slices.ContainsFunc(later, func(s *OrderRequest) bool { return s.hasPaidStatus() && h.isCurrent(s) }) {
+		return false, nil
+	}
+
+	for _, s := range h.requests {
+		if !s.isCoveredBy(p.Uses, from.at()) || h.isCurrent(s) {
+			continue
+		}
+
+		if isRefunded, err := h.isRefundedByRollback(s); isRefunded || err != nil {
+			return isRefunded, err
+		}
+	}
+
+	return false, nil
+}
+
+// isRefundedByRollback reports whether the rollback that ended a request has paid out cash.
+func (h *paymentHistory) isRefundedByRollback(s *OrderRequest) (bool, error) {
+	if s.IsReplaced() || len(s.Members()) == 0 {
+		return false, nil
+	}
+
+	redemptions, err := cutoff{}.readRedemptions(h.service.core.ShardOf(s.Parent.ID.Slot), s.Members())
+	if err != nil {
+		return false, err
+	}
+
+	rollback, err := h.service.EndOf(&ledger.Request{Redemptions: redemptions})
+	if err != nil {
+		return false, err
+	}
+
+	return RefundOf(rollback).Value > 0, nil
 }
 
 // isWithdrawn reports whether a request was rolled back without ever affecting what the customer paid.
