@@ -39,16 +39,18 @@ func (s *Secret) NewFingerprinter(buf []byte) Fingerprinter {
 }
 
 // Add appends one field.
-func (f *Fingerprinter) Add(field []byte) {
-	f.buf = binary.AppendUvarint(f.buf, uint64(len(field)))
-	f.buf = append(f.buf, field...)
+func (f *Fingerprinter) Add(field []byte) { f.buf = appendField(f.buf, field) }
+
+func appendField[T string | []byte](dst []byte, field T) []byte {
+	if len(field) == 0 { // as most fields of a line are
+		return append(dst, 0)
+	}
+
+	return append(binary.AppendUvarint(dst, uint64(len(field))), field...)
 }
 
 // AddString appends one field of text.
-func (f *Fingerprinter) AddString(field string) {
-	f.buf = binary.AppendUvarint(f.buf, uint64(len(field)))
-	f.buf = append(f.buf, field...)
-}
+func (f *Fingerprinter) AddString(field string) { f.buf = appendField(f.buf, field) }
 
 // AddInt appends one integer as a field of eight bytes.
 func (f *Fingerprinter) AddInt(v int64) {

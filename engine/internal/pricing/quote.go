@@ -60,16 +60,18 @@ type quotedCode struct {
 
 // AppendQuote appends the encoded quote of a result, with the outline by which a report can match it.
 func (r *Result) AppendQuote(dst []byte) []byte {
-	quote := newQuote(r)
+	const typicalCodesMax = 8
+
+	quote := newQuote(r, make([]quotedCode, 0, typicalCodesMax))
 	quote.cart = encodeQuotedCart(r)
 
 	return quote.append(dst)
 }
 
-func newQuote(r *Result) *Quote {
-	quote := &Quote{at: r.Input.Now, lines: len(r.Cart.Order.Items), inputs: r.Input.ruleInputs(), omittedPromotions: r.OmittedPromotions}
+// newQuote appends the quote's codes to an empty list.
+func newQuote(r *Result, codes []quotedCode) Quote {
+	quote := Quote{at: r.Input.Now, lines: len(r.Cart.Order.Items), inputs: r.Input.ruleInputs(), omittedPromotions: r.OmittedPromotions}
 	quote.binding, quote.terms = bindingOf(r, quote.inputs), r.SaleTerms
-	quote.codes = make([]quotedCode, 0, len(r.Sequence))
 
 	for _, p := range r.Sequence {
 		code := quotedCode{index: p.Index, responseIndex: p.responseIndex, skip: p.Skip}
@@ -84,8 +86,10 @@ func newQuote(r *Result) *Quote {
 			code.decline = p.Check.Outcome
 		}
 
-		quote.codes = append(quote.codes, code)
+		codes = append(codes, code)
 	}
+
+	quote.codes = codes
 
 	return quote
 }

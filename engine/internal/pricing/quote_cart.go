@@ -42,11 +42,19 @@ type lineOutline struct {
 }
 
 func goodsDigest(item *discount.Item) uint16 {
-	const multiplier = 31
+	const (
+		multiplier    = 31
+		hashOfNothing = 0xef46db3751d8e999 // most lines have only one of the IDs
+	)
 
 	var digest uint64
 	for _, id := range [...]string{item.ProductID, item.SKUID, item.SourceID} {
-		digest = digest*multiplier + xxhash.Sum64String(id)
+		hash := uint64(hashOfNothing)
+		if id != "" {
+			hash = xxhash.Sum64String(id)
+		}
+
+		digest = digest*multiplier + hash
 	}
 
 	return uint16(digest)

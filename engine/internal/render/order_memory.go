@@ -25,7 +25,7 @@ func (m *OrderMemory) Reset() bool {
 
 	m.decoded, m.priced, m.rendered = m.decoded[:0], m.priced[:0], m.rendered[:0]
 
-	return max(cap(m.decoded), cap(m.rendered)) <= pooledItemsMax
+	return max(cap(m.decoded), cap(m.priced), cap(m.rendered)) <= pooledItemsMax
 }
 
 // ReadLines decodes the lines of a record from domain.Record.

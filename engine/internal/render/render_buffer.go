@@ -245,11 +245,19 @@ func (b *Buffer) repeatedID(svc *Service, role idRole, id coupon.ID) string {
 	return b.String(last.text)
 }
 
+// CustomerID formats the public ID of a customer.
+func (b *Buffer) CustomerID(svc *Service, id coupon.ID) string {
+	return b.repeatedID(svc, roleCustomer, id)
+}
+
 // voucherURL returns the path of a list below a voucher.
 func (b *Buffer) voucherURL(id, list string) string {
 	var stack [96]byte
 	return b.String(append(append(append(stack[:0], "/v1/vouchers/"...), id...), list...))
 }
+
+// NewTier returns a tier that the caller must overwrite.
+func (b *Buffer) NewTier() *wire.PromotionTier { return &b.newTier().tier }
 
 func (b *Buffer) newTier() *tierMemory {
 	if b == nil {

@@ -36,14 +36,14 @@ func TestTokenOpensOnlyUnchangedAndInItsProject(t *testing.T) {
 	suite.Check(t, func(t *rapid.T) {
 		part := func() []byte { return rapid.SliceOf(rapid.Byte()).Draw(t, "part") }
 
-		contents := Contents{Request: part(), Amounts: part(), Steps: part()}
+		contents := Contents{Request: part(), Lines: part(), Amounts: part(), Steps: part()}
 		origin := Origin{
 			IssuedAt: rapid.Int64Min(0).Draw(t, "issued"), ExpiresAt: 2, Epoch: 3, Generation: rapid.Uint16().Draw(t, "generation"),
 			Store: string(part()), Customer: coupon.ID{Slot: 5, Seq: rapid.Uint64().Draw(t, "customer")},
 		}
 
 		buffer.SetContents(&contents)
-		text := own.Seal(&buffer, "project", &origin)
+		text := string(own.Seal(&buffer, "project", &origin))
 
 		var token Token
 		if err := own.Open(&buffer, "project", text, &token); err != nil {

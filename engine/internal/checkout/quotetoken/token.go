@@ -24,23 +24,23 @@ type Origin struct {
 
 // Contents is what a payment needs of its validation.
 type Contents struct {
-	Request []byte // the validation's body as JSON, without PINs
+	Request []byte // the validation's body as JSON, without PINs and lines
+	Lines   []byte // see AppendLines
 	Amounts []byte // see AppendAmounts
 	Steps   []byte // the pricing.Quote that the reservation stores; may be empty
 }
 
-// Token is an opened token. Its contents alias the Buffer that opened it.
+// Token is an opened token.
 type Token struct {
 	ID [nonceBytes]byte // random
 	Origin
 	Contents
 }
 
-// The plaintext is the origin, followed by the contents as one S2 block. Numbers are uvarints, and texts
-// are length-prefixed:
+// The plaintext is the origin, followed by the contents. Numbers are uvarints, and texts are length-prefixed:
 //
 //	origin:   issued at, expires at, epoch, generation, customer's slot and sequence, store
-//	contents: request, amounts, steps
+//	contents: request, lines, amounts, steps
 
 func (o *Origin) append(dst []byte) []byte {
 	dst = appendNumbers(dst, o.IssuedAt, o.ExpiresAt, o.Epoch, int64(o.Generation), int64(o.Customer.Slot), int64(o.Customer.Seq))
@@ -65,12 +65,19 @@ func (o *Origin) decode(src []byte) (rest []byte, err error) {
 }
 
 func (c *Contents) append(dst []byte) []byte {
-	return appendText(appendText(appendText(dst, c.Request), c.Amounts), c.Steps)
+	for _, part := range [...][]byte{c.Request, c.Lines, c.Amounts, c.Steps} {
+		dst = appendText(dst, part)
+	}
+
+	return dst
 }
 
 func (c *Contents) decode(src []byte) error {
 	r := binread.New(src)
-	c.Request, c.Amounts, c.Steps = r.Bytes(len(src)), r.Bytes(len(src)), r.Bytes(len(src))
+
+	for _, part := range [...]*[]byte{&c.Request, &c.Lines, &c.Amounts, &c.Steps} {
+		*part = r.Bytes(len(src))
+	}
 
 	if fault := r.End(); fault != "" {
 		return errors.New(fault)

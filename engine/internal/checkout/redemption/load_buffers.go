@@ -37,6 +37,8 @@ type loadBuffers struct {
 
 	steps       slab.Slab[discount.Step] // see stepsForResponse
 	stepAmounts slab.Slab[int64]
+
+	pendingOrder render.OrderMemory // see attachPayment
 }
 
 // loadState is the part of loadBuffers that is used both before and after the commit.
@@ -82,6 +84,9 @@ func (b *loadBuffers) reset() {
 	b.limits.Reset()
 	b.steps.Reset()
 	b.stepAmounts.Reset()
+	if mayReuse := b.pendingOrder.Reset(); !mayReuse {
+		b.pendingOrder = render.OrderMemory{}
+	}
 	clear(b.customer.DataKey[:])
 	if cap(b.codes) > 2*pricing.PooledCodesMax { // growth at most doubles it
 		b.codes, b.offers = nil, nil

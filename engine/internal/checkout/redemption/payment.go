@@ -107,7 +107,7 @@ func (co *checkout) attachPayment(q *shard.Order) (err error) {
 
 	parent, codes := co.previewRecords(q)
 	lines := render.WrittenLines(&parent, co.storedLines, len(co.builder.scratch.items))
-	pending := orderstate.PendingRequest(co.Group, &parent, codes, lines, co.storedSteps)
+	pending := orderstate.PendingRequest(co.Group, &parent, codes, lines, co.storedSteps, &co.buf.pendingOrder)
 	q.Paid, err = co.Service.orderState.ComposeAfter(co.Call, co.Project, co.payment.write, co.payment.order, pending)
 	if err != nil {
 		return err

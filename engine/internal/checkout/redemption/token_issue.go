@@ -5,6 +5,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,13 +30,14 @@ func (val validation) draftToken(isValid bool) {
 	}
 
 	request := val.appendQuotedRequest(val.buf.order[:0])
+	withLines := quotetoken.AppendLines(request, val.req.Order.Items)
 
-	both, hasPrice := quotetoken.AppendAmounts(request, val.result, val.req.Order)
-	if val.buf.order = both; !hasPrice {
+	all, hasPrice := quotetoken.AppendAmounts(withLines, val.result, val.req.Order)
+	if val.buf.order = all; !hasPrice {
 		return
 	}
 
-	contents := quotetoken.Contents{Request: both[:len(request)], Amounts: both[len(request):]}
+	contents := quotetoken.Contents{Request: request, Lines: withLines[len(request):], Amounts: all[len(withLines):]}
 	if val.builder != nil {
 		contents.Steps = val.builder.body.Quote
 	}
@@ -44,13 +46,14 @@ func (val validation) draftToken(isValid bool) {
 	val.token.SetContents(&contents)
 }
 
-// appendQuotedRequest encodes the part of the request that its payment repeats.
+// appendQuotedRequest encodes the part of the request that its payment repeats, without the lines.
 func (val validation) appendQuotedRequest(dst []byte) []byte {
-	req := val.req
+	req, order := val.req, *val.req.Order
+	order.Items = nil
 
 	quoted := wire.RedeemRequest{
 		Redeemables: val.buf.requested.Clone(req.Redeemables),
-		Order:       req.Order, Customer: req.Customer, Identifiers: req.Identifiers,
+		Order:       &order, Customer: req.Customer, Identifiers: req.Identifiers,
 		TrackingID: req.TrackingID, Metadata: req.Metadata, Options: req.Options,
 		Session: &wire.Session{Key: val.session.key},
 	}
@@ -64,8 +67,8 @@ func (val validation) appendQuotedRequest(dst []byte) []byte {
 	return quoted.AppendJSON(dst)
 }
 
-// sealToken adds the drafted token to the response.
-func (val validation) sealToken(out *wire.ValidationResponse) (err error) {
+// sealToken adds the drafted token to the response. b may be nil.
+func (val validation) sealToken(b *render.Buffer, out *wire.ValidationResponse) (err error) {
 	if val.token == nil {
 		return nil
 	}
@@ -87,7 +90,7 @@ func (val validation) sealToken(out *wire.ValidationResponse) (err error) {
 	}
 
 	origin.ExpiresAt = val.Now + quotetoken.Lifetime.Milliseconds()
-	out.QuoteToken = sealer.Seal(val.token, val.Project.ID, &origin)
+	out.QuoteToken = b.String(sealer.Seal(val.token, val.Project.ID, &origin))
 
 	return nil
 }

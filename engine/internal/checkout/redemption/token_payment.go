@@ -28,7 +28,8 @@ type openedToken struct {
 
 	buffer  quotetoken.Buffer
 	request wire.RedeemRequest
-	amounts []byte // of the last evaluation
+	lines   []wire.OrderItem // of request
+	amounts []byte           // of the last evaluation
 }
 
 // reset reports whether t is small enough to reuse.
@@ -105,13 +106,26 @@ func (svc *Service) openToken(c *core.Call, text string, token *openedToken) err
 		return core.Field(c, wire.KeyInvalidQuoteToken, "quote_token", "has expired. If its order is not recorded yet, report it as an offline sale")
 	}
 
-	if err := token.request.Decode(token.Request); err != nil {
+	if err := token.decodeRequest(); err != nil {
 		return core.AsWire(c, err)
 	}
 
 	token.isOpen = true
 
 	return checkEpoch(c, project.QuoteTokensRevoked, token)
+}
+
+func (t *openedToken) decodeRequest() (err error) {
+	if err := t.request.Decode(t.Request); err != nil {
+		return err
+	}
+
+	t.lines, err = t.DecodeLines(t.lines)
+	if len(t.lines) > 0 {
+		t.request.Order.Items = t.lines
+	}
+
+	return err
 }
 
 func checkEpoch(c *core.Call, revokedAt int64, token *openedToken) error {

@@ -320,14 +320,14 @@ func TestTokenTakesThePaymentsMetadata(t *testing.T) {
 
 func TestOnlyAValidPayingQuoteHasAToken(t *testing.T) {
 	s := newPayingShop(t)
-	s.Create("CARD", `{"gift":{"amount":100}}`)
+	s.Create("CARD", `{"gift":{"amount":50000}}`)
 
 	for name, fields := range map[string][]string{
 		"no session":    {withCodes("CARD")},
 		"not paying":    {withCodes("CARD"), `"session":{"key":"cart"}`},
 		"declined":      {withCodes("TYPO"), payingSession},
 		"dry":           {withCodes("CARD"), payingSession, `"dry":true`},
-		"multi-capture": {withCodes("CARD"), `"session":{"key":"cart","paying":true,"multi_capture":true}`},
+		"multi-capture": {withCodes("CARD"), `"session":{"key":"parcels","paying":true,"multi_capture":true}`},
 	} {
 		var out wire.ValidationResponse
 

@@ -20,7 +20,7 @@ func (svc *Service) Validate(ctx context.Context, c core.Call, req *wire.RedeemR
 	if err := val.respond(ctx, out); err != nil {
 		return err
 	}
-	return val.completeResponse(out)
+	return val.completeResponse(nil, out)
 }
 
 // ValidateBorrowed is Validate for a caller that encodes the response in use and keeps no part of it.
@@ -42,21 +42,21 @@ func (svc *Service) ValidateBorrowed(ctx context.Context, c core.Call, req *wire
 		return err
 	}
 
-	if err := val.completeResponse(out); err != nil {
+	if err := val.completeResponse(b, out); err != nil {
 		return err
 	}
 
 	return use()
 }
 
-// completeResponse follows both the rendering and the commit.
-func (val validation) completeResponse(out *wire.ValidationResponse) error {
+// completeResponse follows both the rendering and the commit. b may be nil.
+func (val validation) completeResponse(b *render.Buffer, out *wire.ValidationResponse) error {
 	// PARTIAL lists only the applicable codes. If there are none, keep the reasons.
 	if val.partial && slices.ContainsFunc(out.Redeemables, isApplicable) {
 		out.Redeemables = slices.DeleteFunc(out.Redeemables, func(v wire.RedeemableResult) bool { return !isApplicable(v) })
 	}
 
-	return val.sealToken(out)
+	return val.sealToken(b, out)
 }
 
 func isApplicable(v wire.RedeemableResult) bool { return v.Status == wire.Applicable }

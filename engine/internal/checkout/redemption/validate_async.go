@@ -147,7 +147,7 @@ func (r *asyncReservation) deliver(reply shard.Reply, err error) {
 func (r *asyncReservation) respond(b *render.Buffer, err error) {
 	val := r.val
 	if err == nil {
-		err = val.completeResponse(r.out)
+		err = val.completeResponse(b, r.out)
 	}
 
 	r.to.Answered(err)

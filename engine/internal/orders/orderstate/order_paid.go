@@ -96,8 +96,8 @@ func (svc *Service) ComposeAmendment(c *core.Call, p *catalog.Project, write *Or
 }
 
 // PendingRequest returns a request from the results of shard.Order.Preview. steps may be nil.
-func PendingRequest(g *core.ShardGroup, parent *journal.Record, codes []journal.Record, lines *render.Lines, steps []discount.Step) RedeemedOn {
-	return RedeemedOn{Group: g, Rec: *parent, request: &requestRecords{parent: *parent, codes: codes, lines: lines, steps: steps}}
+func PendingRequest(g *core.ShardGroup, parent *journal.Record, codes []journal.Record, lines *render.Lines, steps []discount.Step, m *render.OrderMemory) RedeemedOn {
+	return RedeemedOn{Group: g, Rec: *parent, request: &requestRecords{parent: *parent, codes: codes, lines: lines, steps: steps, memory: m}}
 }
 
 // ComposeAfter is ComposeAmendment for the order as it will be after a pending request, with which the

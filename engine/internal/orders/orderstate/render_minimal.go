@@ -21,16 +21,13 @@ func (svc *Service) RenderMinimal(b *render.Buffer, out *wire.Redemption, c *cor
 		}
 	}
 	if rec.Customer != (coupon.ID{}) {
-		out.CustomerID = wire.Nullable(b.ID(svc.render, coupon.PrefixCustomer, rec.Customer))
+		out.CustomerID = wire.Nullable(b.CustomerID(svc.render, rec.Customer))
 	}
 	if rec.Kind == journal.KindOrder {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.ID
 		return nil
 	}
-	svc.renderRelatedMinimal(out, rec.Campaign, b.ID(svc.render, coupon.PrefixVoucher, code.ID), b.String(code.Code), b.NewVoucher())
-	if tier := out.PromotionTier; tier != nil {
-		tier.Name = render.TierName(b, rec) // for the offers of an expanded order
-	}
+	svc.renderRelatedMinimal(b, out, rec, code)
 	return nil
 }
 
@@ -76,12 +73,18 @@ func (svc *Service) RenderParent(b *render.Buffer, c *core.Call, g *core.ShardGr
 }
 
 // renderRelatedMinimal sets the redeemed voucher or promotion tier. A tier's code is its ID.
-func (svc *Service) renderRelatedMinimal(out *wire.Redemption, campaign uint32, voucher, code string, into *wire.Voucher) {
-	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(campaign)) {
-		out.PromotionTier = &wire.PromotionTier{ID: code, Object: wire.ObjectPromotionTier}
-		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, code
+func (svc *Service) renderRelatedMinimal(b *render.Buffer, out *wire.Redemption, rec *journal.Record, code *tables.CodeView) {
+	if offerterms.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+		tier := b.NewTier()
+		*tier = wire.PromotionTier{ID: b.String(code.Code), Object: wire.ObjectPromotionTier}
+		tier.Name = render.TierName(b, rec) // for the offers of an expanded order
+
+		out.RelatedObjectType, out.RelatedObjectID, out.PromotionTier = wire.ObjectPromotionTier, tier.ID, tier
+
 		return
 	}
-	*into = wire.Voucher{ID: voucher, Code: code, Object: "voucher"}
-	out.RelatedObjectType, out.RelatedObjectID, out.Voucher = "voucher", voucher, into
+
+	voucher := b.NewVoucher()
+	*voucher = wire.Voucher{ID: b.ID(svc.render, coupon.PrefixVoucher, code.ID), Code: b.String(code.Code), Object: "voucher"}
+	out.RelatedObjectType, out.RelatedObjectID, out.Voucher = "voucher", voucher.ID, voucher
 }

@@ -253,7 +253,7 @@ func (svc *Service) newPendingSale(c *core.Call, p *catalog.Project, o *ShopOrde
 	parent.ID.Slot = pending.slot
 
 	after := *o
-	after.Redemptions = append(slices.Clip(o.Redemptions), PendingRequest(pending.group, &parent, nil, nil, nil))
+	after.Redemptions = append(slices.Clip(o.Redemptions), PendingRequest(pending.group, &parent, nil, nil, nil, nil))
 	pending.Order = &after
 
 	return pending, nil
