@@ -101,6 +101,39 @@ func (l *list) seek(pos int64) bool {
 	return l.entries.SeekLT(l.key)
 }
 
+// firstFrom is first for the runs from a sequence number on. Those tend to grow evenly, so it interpolates, and
+// reads two or three chunks of a long list. Every third probe bisects, which bounds the worst case.
+func (l *list) firstFrom(seq uint64) (int64, error) {
+	var (
+		r            run
+		lo, hi       = int64(0), l.head.n
+		below, above uint64 // the sequence numbers before lo and at hi
+	)
+
+	for probe := 0; lo < hi; probe++ {
+		pos := hi - 1
+
+		switch {
+		case probe%3 == 0 && probe > 0:
+			pos = lo + (hi-lo)/2
+		case above > below:
+			pos = min(pos, lo+int64(float64(hi-lo)*float64(seq-below)/float64(above-below)))
+		}
+
+		if err := l.at(pos, &r); err != nil {
+			return 0, err
+		}
+
+		if r.seq >= seq {
+			hi, above = r.start, r.seq
+		} else {
+			lo, below = r.end(), r.seq
+		}
+	}
+
+	return lo, nil
+}
+
 // first returns the first position whose run satisfies the monotonic predicate, or head.n.
 func (l *list) first(yes func(*run) bool) (int64, error) {
 	lo, hi := int64(0), l.head.n

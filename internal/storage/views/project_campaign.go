@@ -100,7 +100,7 @@ func (p *projector) markRuns(l *list, s scope) error {
 			}
 		}
 		if o.seq != r.seq {
-			if next, err = other.first(func(o *run) bool { return o.seq >= r.seq }); err != nil {
+			if next, err = other.firstFrom(r.seq); err != nil {
 				return err
 			}
 			if err := other.at(next, &o); err != nil {

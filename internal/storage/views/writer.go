@@ -217,7 +217,7 @@ func (p *projector) find(s scope, c class, seq uint64) (r run, ok bool, err erro
 		return run{}, false, err
 	}
 	defer l.close()
-	pos, err := l.first(func(r *run) bool { return r.seq >= seq })
+	pos, err := l.firstFrom(seq)
 	if err != nil || pos == l.head.n {
 		return run{}, false, err
 	}
