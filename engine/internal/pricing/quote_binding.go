@@ -65,7 +65,8 @@ func bindingOf(r *Result, inputs []ruleInput) uint64 {
 		f.Add(line.Metadata)
 		f.Add(line.SKU.Metadata)
 		f.Add(line.Product.Metadata)
-		addInts(item.Quantity, ledger.CostOf(item))
+		f.AddInt(item.Quantity)
+		f.AddInt(ledger.CostOf(item))
 
 		// Filters read a line's own name only if the catalog lacks its product.
 		if len(r.Cart.lines) == 0 || r.Cart.lines[i].Product == nil && r.Cart.lines[i].Sku == nil {

@@ -76,6 +76,8 @@ func encodeQuotedCart(r *Result) []byte {
 
 	const typicalLinesMax = 64
 
+	var mayBeSeen [64]uint64 // a bit for the last 12 of each digest
+
 	seen := make([]uint16, 0, typicalLinesMax)
 	items, repeatsGoods := r.Cart.Order.Items, false
 
@@ -83,8 +85,9 @@ func encodeQuotedCart(r *Result) []byte {
 		goods := goodsDigest(&items[i])
 		dst = appendNumbers(binary.LittleEndian.AppendUint16(dst, goods), uint64(items[i].Quantity))
 
-		repeatsGoods = repeatsGoods || slices.Contains(seen, goods)
-		seen = append(seen, goods)
+		word, bit := &mayBeSeen[goods/64%64], uint64(1)<<(goods%64)
+		repeatsGoods = repeatsGoods || *word&bit != 0 && slices.Contains(seen, goods)
+		seen, *word = append(seen, goods), *word|bit
 	}
 
 	for _, p := range r.Sequence {

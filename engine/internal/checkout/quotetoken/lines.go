@@ -62,24 +62,30 @@ func (w *lineWriter) line(line *wire.OrderItem) {
 	w.text(line.RelatedObject)
 	w.text(asText(line.Metadata))
 
-	for _, number := range numbersOf(line) {
-		w.number(number.Value, number.Set)
+	for i, number := range numbersOf(line) {
+		if number.Set {
+			w.buf, w.present = binary.AppendVarint(w.buf, number.Value), w.present|w.next<<i
+		}
 	}
 
-	if line.Product.IsZero() && line.SKU.IsZero() {
-		return
-	}
+	w.next <<= lineNumbers
 
-	for _, product := range [...]*wire.ItemProduct{&line.Product, &line.SKU} {
-		w.text(product.ID)
-		w.text(product.SourceID)
-		w.text(product.Name)
-		w.text(product.SKU)
-		w.text(asText(product.Metadata))
-		w.number(product.Price.Value, product.Price.Set)
-		w.number(0, product.Override.Set)
-		w.number(0, product.Override.Value)
+	w.product(&line.Product)
+
+	if !line.SKU.IsZero() {
+		w.product(&line.SKU)
 	}
+}
+
+func (w *lineWriter) product(product *wire.ItemProduct) {
+	w.text(product.ID)
+	w.text(product.SourceID)
+	w.text(product.Name)
+	w.text(product.SKU)
+	w.text(asText(product.Metadata))
+	w.number(product.Price.Value, product.Price.Set)
+	w.number(0, product.Override.Set)
+	w.number(0, product.Override.Value)
 }
 
 func (w *lineWriter) text(text string) {
@@ -161,7 +167,9 @@ func (r *lineReader) number(into *wire.Opt[int64]) {
 	}
 }
 
-func numbersOf(line *wire.OrderItem) [9]*wire.Opt[int64] {
+const lineNumbers = 9
+
+func numbersOf(line *wire.OrderItem) [lineNumbers]*wire.Opt[int64] {
 	return [...]*wire.Opt[int64]{
 		&line.Quantity, &line.Price, &line.Amount, &line.ExclusiveTaxAmount, &line.ReturnedQuantity,
 		&line.InitialQuantity, &line.InitialAmount, &line.DiscountQuantity, &line.DiscountAmount,

@@ -3,21 +3,16 @@ package ledger
 import (
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // OrderAmount returns an order's amount, or else the sum of its lines.
-func OrderAmount(o *wire.Order) (sum int64) {
+func OrderAmount(o *wire.Order) int64 {
 	if amount, ok := o.Amount.Get(); ok {
 		return amount
 	}
-	for i := range o.Items {
-		it := orderlines.ToItem(&o.Items[i])
-		sum += CostOf(&it)
-	}
-	return sum
+	return costOfAll(o.Items)
 }
 
 func AddsNothing(s *discount.Step) bool {

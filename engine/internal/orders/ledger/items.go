@@ -22,8 +22,7 @@ func CostOf(it *discount.Item) int64 {
 
 func costOfAll(items []wire.OrderItem) (sum int64) {
 	for i := range items {
-		it := orderlines.ToItem(&items[i])
-		sum += CostOf(&it)
+		sum += orderlines.Cost(&items[i])
 	}
 
 	return sum

@@ -85,6 +85,18 @@ func AppendItems(dst []discount.Item, lines []wire.OrderItem) []discount.Item {
 	return dst
 }
 
+// Cost returns a line's amount, or else its price times its quantity.
+func Cost(w *wire.OrderItem) int64 {
+	if w.Amount.Set && !w.Amount.Null {
+		return w.Amount.Value
+	}
+
+	price, _ := productindex.PriceOf(w)
+	cost, _ := money.MulAmount(price, w.Quantity.Or(1))
+
+	return cost
+}
+
 func fillItem(it *discount.Item, w *wire.OrderItem) {
 	it.ProductID, it.SKUID = productindex.IDsOf(w)
 	it.SourceID = w.SourceID
