@@ -79,7 +79,7 @@ func goodsFrom(cart *Cart, before []discount.Item, heldOrder *wire.Order) owed.G
 		return sameArticle(from, to) && bytes.Equal(heldOrder.Items[from].Metadata, cart.Completed.Items[to].Metadata)
 	}
 
-	goods.Pair(func(from, to int) bool { return from == to && sameLine(from, to) })
+	goods.PairInPlace(sameLine)
 	goods.Pair(sameLine)
 	goods.Pair(sameArticle)
 	goods.Pair(func(from, to int) bool { return isVariantOf(&after[to], &before[from]) && samePrice(from, to) })
@@ -93,18 +93,20 @@ func goodsFrom(cart *Cart, before []discount.Item, heldOrder *wire.Order) owed.G
 
 // articleLines is linesOf with the article of each line. requested are the same items in request form.
 func articleLines(items []discount.Item, requested []wire.OrderItem) []owed.Line {
-	lines := linesOf(items)
+	lines, index := linesOf(items), discount.IndexLines(items)
 
 	isEqual := func(a, b int) bool {
 		haveUnits := items[a].Quantity > 0 && items[b].Quantity > 0
-		sameGoods := items[a].IsSame(&items[b]) && items[a].IsAtPriceOf(&items[b])
 
-		return haveUnits && sameGoods && bytes.Equal(requested[a].Metadata, requested[b].Metadata)
+		return haveUnits && items[a].IsAtPriceOf(&items[b]) && bytes.Equal(requested[a].Metadata, requested[b].Metadata)
 	}
 
 	for i := range lines {
-		for lines[i].Article < i && !isEqual(lines[i].Article, i) {
-			lines[i].Article++
+		for other := range index.Same(&items[i]) {
+			if other == i || isEqual(other, i) {
+				lines[i].Article = other
+				break
+			}
 		}
 	}
 

@@ -131,9 +131,10 @@ type removedUnits struct {
 
 // removedUnits returns the removed units of each discounted line.
 func (c *Change) removedUnits(lines []LineDiscount, now []discount.Item) []removedUnits {
+	redeemedUnits := c.Held.redeemedUnits()
 	gone := make([]removedUnits, len(lines))
 	for k, line := range lines {
-		units := c.Held.redeemedUnits(line.Of) - UnitsOf(line.Of, now)
+		units := redeemedUnits(line.Of) - UnitsOf(line.Of, now)
 		for _, other := range gone[:k] {
 			if other.of.IsSame(line.Of) {
 				units -= other.units
@@ -156,8 +157,20 @@ func (c *Cart) addedUnits() []int64 {
 	now := c.Order.Items
 	c.added = make([]int64, len(now))
 
+	lines, redeemedUnits := discount.IndexLines(now), c.in.Change.Held.redeemedUnits()
+
 	for i := range now {
-		c.added[i] = max(min(UnitsOf(&now[i], now[:i+1])-c.in.Change.Held.redeemedUnits(&now[i]), now[i].Quantity), 0)
+		var units int64
+
+		for line := range lines.Same(&now[i]) {
+			if line > i {
+				break
+			}
+
+			units += now[line].Quantity
+		}
+
+		c.added[i] = max(min(units-redeemedUnits(&now[i]), now[i].Quantity), 0)
 	}
 
 	return c.added

@@ -48,19 +48,23 @@ func (h *HeldOrder) IsPaid() bool {
 	return h.Head.Status == wire.OrderPaid || h.Head.Status == wire.OrderFulfilled
 }
 
-// redeemedUnits counts the kept units of a product that the order had when it was redeemed.
-func (h *HeldOrder) redeemedUnits(product *discount.Item) (units int64) {
-	for i, line := range h.Lines {
-		if h.items[i].Quantity == 0 || !h.items[i].IsSame(product) {
-			continue
+// redeemedUnits returns a function that counts the kept units of a product that the order had when it was redeemed.
+func (h *HeldOrder) redeemedUnits() func(product *discount.Item) int64 {
+	index := discount.IndexLines(h.items[:len(h.Lines)])
+
+	return func(product *discount.Item) (units int64) {
+		for i := range index.Same(product) {
+			if h.items[i].Quantity == 0 {
+				continue
+			}
+
+			for _, origin := range h.Ledger.Lines[h.Lines[i]].Origins {
+				units += origin.Units - origin.Returned
+			}
 		}
 
-		for _, origin := range h.Ledger.Lines[line].Origins {
-			units += origin.Units - origin.Returned
-		}
+		return units
 	}
-
-	return units
 }
 
 // linesOf returns the units of some items. A line with an amount but no quantity counts as one.

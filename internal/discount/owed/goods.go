@@ -26,8 +26,14 @@ type Goods struct {
 func (g *Goods) Pair(matches func(from, to int) bool) {
 	removed, added := g.Removed(), g.Added()
 
+	open := 0 // the lines before it have no units left
+
 	for from := range removed {
-		for to := 0; to < len(added) && removed[from] > 0; to++ {
+		for open < len(added) && added[open] <= 0 {
+			open++
+		}
+
+		for to := open; to < len(added) && removed[from] > 0; to++ {
 			count := min(removed[from], added[to])
 			if count <= 0 || !matches(from, to) {
 				continue
@@ -36,6 +42,17 @@ func (g *Goods) Pair(matches func(from, to int) bool) {
 			g.Moves = append(g.Moves, Move{From: from, To: to, Count: count})
 			removed[from] -= count
 			added[to] -= count
+		}
+	}
+}
+
+// PairInPlace is Pair for lines that have the same position.
+func (g *Goods) PairInPlace(matches func(from, to int) bool) {
+	removed, added := g.Removed(), g.Added()
+
+	for line := range min(len(removed), len(added)) {
+		if count := min(removed[line], added[line]); count > 0 && matches(line, line) {
+			g.Moves = append(g.Moves, Move{From: line, To: line, Count: count})
 		}
 	}
 }

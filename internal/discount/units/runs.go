@@ -222,20 +222,38 @@ func (rs Runs) Update(updated Runs, scratch *Runs) Runs {
 			start++
 		}
 
-		end, changes := rs.lineEnd(start), updated.lineEnd(0)
-
 		// Most lines are one run, which changes as a whole.
-		if end == start+1 && updated[0].Span == rs[start].Span && updated[0].Count > 0 {
-			rs[start] = updated[0]
-		} else {
-			*scratch = rs[start:end].appendUpdatedLine((*scratch)[:0], updated[:changes])
-			rs = slices.Replace(rs, start, end, *scratch...)
+		if isWhole := rs.lineEnd(start) == start+1 && updated[0].Span == rs[start].Span && updated[0].Count > 0; !isWhole {
+			return rs.rebuild(start, updated, scratch)
 		}
 
-		updated = updated[changes:]
+		rs[start] = updated[0]
+		updated = updated[updated.lineEnd(0):]
 	}
 
 	return rs
+}
+
+// rebuild is Update from the run at start. It moves the later runs once, however many lines split.
+func (rs Runs) rebuild(start int, updated Runs, scratch *Runs) Runs {
+	built, end := (*scratch)[:0], start
+
+	for len(updated) > 0 {
+		next := end
+		for rs[next].Line < updated[0].Line {
+			next++
+		}
+
+		built = append(built, rs[end:next]...)
+		end = rs.lineEnd(next)
+
+		changes := updated.lineEnd(0)
+		built, updated = rs[next:end].appendUpdatedLine(built, updated[:changes]), updated[changes:]
+	}
+
+	*scratch = built
+
+	return slices.Replace(rs, start, end, built...)
 }
 
 // lineEnd returns the index after the neighboring runs that are on the line of rs[start].
