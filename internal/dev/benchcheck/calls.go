@@ -13,6 +13,7 @@ import (
 
 const (
 	callsBenchmark      = "BenchmarkCalls"
+	guideBenchmark      = "BenchmarkGuide"
 	retailerBenchmark   = "BenchmarkRetailer"
 	productionBenchmark = "BenchmarkProduction"
 
@@ -38,7 +39,7 @@ func (r *row) benchmark() string {
 
 // isCall reports whether the row is one of several calls that its benchmark measures together.
 func (r *row) isCall() bool {
-	return slices.Contains([]string{callsBenchmark, retailerBenchmark, productionBenchmark}, r.benchmark())
+	return slices.Contains([]string{callsBenchmark, guideBenchmark, retailerBenchmark, productionBenchmark}, r.benchmark())
 }
 
 // measureCalls returns a row for each window of each call.

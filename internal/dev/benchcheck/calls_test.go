@@ -27,13 +27,7 @@ func BenchmarkCalls(b *testing.B) {
 	c.createHotCode()
 
 	carts := shopload.GenerateCarts(2*connections, 1)
-	plain, promoted := shopload.New("", carts, 0, 1), shopload.New("", carts, callPromotions, 1)
-	for _, p := range promoted.Promotions {
-		body, err := json.Marshal(promoted.Campaign(p))
-		c.check(err)
-		c.send(0, bytes.ReplaceAll(request("POST", "/v1/campaigns", string(body)), []byte(serialField), []byte(p.Name)))
-		c.receive(0)
-	}
+	plain, promoted := shopload.New("", carts, 0, 1), c.createPromotions(carts)
 
 	v := visits{clients: c, code: "HOT", carts: len(carts)}
 	for window := range 1 + *callWindows {
@@ -53,6 +47,51 @@ func BenchmarkCalls(b *testing.B) {
 			run(plain, call, n)
 		}
 		v.first += n
+	}
+}
+
+// BenchmarkGuide is BenchmarkCalls for the two calls of docs/guides/checkout.md, with promotions.
+func BenchmarkGuide(b *testing.B) {
+	c := newClients(b)
+	c.createHotCode()
+
+	carts := shopload.GenerateCarts(2*connections, 1)
+	shop := c.createPromotions(carts)
+
+	v := visits{clients: c, code: "HOT", carts: len(carts), payments: map[int][]byte{}}
+	v.onResponse = v.keepQuote
+
+	for window := range 1 + *callWindows {
+		run, n := v.measure, *windowVisits
+		if window == 0 {
+			run, n = v.run, len(carts)
+		}
+
+		for _, call := range []shopload.Call{shopload.ReserveForPayment, shopload.RedeemPaid} {
+			c.reconnect()
+			run(shop, call, n)
+		}
+
+		v.first += n
+	}
+}
+
+func (c *clients) createPromotions(carts []shopload.Cart) *shopload.Shop {
+	shop := shopload.New("", carts, callPromotions, 1)
+
+	for _, p := range shop.Promotions {
+		body, err := json.Marshal(shop.Campaign(p))
+		c.check(err)
+		c.send(0, bytes.ReplaceAll(request("POST", "/v1/campaigns", string(body)), []byte(serialField), []byte(p.Name)))
+		c.receive(0)
+	}
+
+	return shop
+}
+
+func (v *visits) keepQuote(visit int, call shopload.Call, body []byte) {
+	if call == shopload.ReserveForPayment {
+		v.payments[visit] = shopload.KeepQuote(nil, body)
 	}
 }
 

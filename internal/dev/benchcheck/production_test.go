@@ -73,9 +73,7 @@ func newProductionShop(b *testing.B) *productionShop {
 }
 
 func (p *productionShop) countOrder(visit int, call shopload.Call, body []byte) {
-	if call == shopload.ReserveForPayment {
-		p.payments[visit] = shopload.KeepQuote(nil, body)
-	}
+	p.keepQuote(visit, call, body)
 
 	if call != shopload.RedeemPaid {
 		return
