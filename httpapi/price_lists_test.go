@@ -291,6 +291,22 @@ func TestOverruledMultibuyKeepsItsSetsInAChange(t *testing.T) {
 		// The teas cost 20.00 and form no set.
 		s.changes(lines(2, 1), -600)
 	})
+
+	for mugs, paid := range map[int]int{2: 2600, 3: 3500} {
+		t.Run(fmt.Sprint("an older row takes the last of ", mugs, " mugs"), func(t *testing.T) {
+			s := startListShop(t)
+			s.apply("SKU,Discount %\nMUG,10\n", "SKU,type,value,quantity\nTEA|MUG,bundle_price,12.00,2\n", "SKU,Discount %,To\nTEA,30,2090-01-01")
+
+			sale := s.post("/v1/redemptions", `{"options":{"automatic_promotions":true},
+				"order":{"source_id":"o","status":"PAID","items":[`+lines(2, mugs)+`]}}`, jsonFields{"order.total_amount": strconv.Itoa(paid)})
+
+			teaRow := sale[fmt.Sprint("redemptions.", mugs-1, ".id")]
+			s.post("/v1/redemptions/"+teaRow+"/rollback", `{}`, jsonFields{"result": "SUCCESS"})
+
+			// The tea is closed to the multibuy, so the two form no set.
+			s.changes(lines(1, 1), 1900-paid)
+		})
+	}
 }
 
 func TestGoodsThatStayFallToTheListsOfTheirSale(t *testing.T) {
