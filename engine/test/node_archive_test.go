@@ -181,10 +181,13 @@ func TestPowerLossWhileArchiving(t *testing.T) {
 	c.on.Store(true)
 	p.archiveAll()
 	c.on.Store(false)
-	if len(c.taken) < 8 {
-		t.Fatalf("%d points", len(c.taken))
+	c.mu.Lock() // a background write may still be taking one
+	points := c.taken
+	c.mu.Unlock()
+	if len(points) < 8 {
+		t.Fatalf("%d points", len(points))
 	}
-	for i, point := range c.taken {
+	for i, point := range points {
 		t.Run(fmt.Sprintf("point=%d", i), func(t *testing.T) {
 			again := &past{world: &world{t: t, fs: point.fs, clock: p.clock}, redemptions: p.redemptions, rollbacks: p.rollbacks, codes: p.codes}
 			again.Engine = open(t, point.fs, func(c *Config) { c.Clock, c.HeartbeatTimeout = p.clock, 5*time.Millisecond })
