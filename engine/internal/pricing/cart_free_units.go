@@ -24,7 +24,10 @@ func (c *Cart) countFreeUnits(sequence []*Verdict, steps []discount.Step) {
 			continue
 		}
 		d, ok := c.DiscountOf(p)
-		if competes := p.IsAutomatic() && p.stage() == discount.StageItems; !ok || d.Kind != discount.Unit || competes {
+		if !ok || d.Kind != discount.Unit {
+			continue
+		}
+		if competes := p.IsAutomatic() && p.stage() == discount.StageItems; competes {
 			continue
 		}
 		if c.scratch == nil {
