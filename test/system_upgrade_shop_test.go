@@ -50,6 +50,7 @@ type upgradeShop struct {
 	stopping atomic.Bool
 
 	visits []atomic.Int64 // completed, by worker
+	tokens atomic.Int64   // visits that paid with a quote token
 	jobs   int
 
 	createdPaid int64 // orders outside the visits
@@ -149,7 +150,7 @@ func (s *upgradeShop) visit(ctx context.Context, worker int, n int64) error {
 
 	// 20.00 is 10.00 after the promotion, 9.00 after the code, and 8.00 after the card.
 	total := price/2*9/10 - upgradeCardPayment
-	if err := upgradeCheckout(ctx, own, id, product.SourceID, total); err != nil {
+	if err := s.checkOut(ctx, own, next, id, product.SourceID, total); err != nil {
 		return err
 	}
 
@@ -169,12 +170,14 @@ func upgradeProduct(id string, price int64) wire.ProductPut {
 	return wire.ProductPut{SourceID: id, Price: wire.Some(price), Metadata: wire.Some(wire.Raw(upgradeBrand))}
 }
 
-// upgradeCheckout makes the four calls of a checkout, which must cost total.
-func upgradeCheckout(ctx context.Context, c *client.Client, order, product string, total int64) error {
+// checkOut makes the calls of a checkout, which must cost total. It pays a quote that has a token on another node.
+func (s *upgradeShop) checkOut(ctx context.Context, c, other *client.Client, order, product string, total int64) error {
 	var cart wire.RedeemRequest
 	if err := json.Unmarshal(fmt.Appendf(nil, upgradeCart, order, product, upgradeCardPayment), &cart); err != nil {
 		return err
 	}
+
+	var token string
 
 	for _, paying := range []bool{false, true} {
 		cart.Session.Paying = paying
@@ -185,6 +188,12 @@ func upgradeCheckout(ctx context.Context, c *client.Client, order, product strin
 		if !quote.Valid || quote.Order.TotalAmount != total {
 			return fmt.Errorf("reserve: valid = %t with total %d, want true with %d", quote.Valid, quote.Order.TotalAmount, total)
 		}
+
+		token = quote.QuoteToken
+	}
+
+	if token != "" {
+		return s.payToken(ctx, other, token, total)
 	}
 
 	cart.ExpectedTotal = wire.Some(total)
@@ -195,6 +204,21 @@ func upgradeCheckout(ctx context.Context, c *client.Client, order, product strin
 	if _, err := c.UpdateOrder(ctx, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderPaid}}); err != nil {
 		return fmt.Errorf("mark paid: %w", err)
 	}
+
+	return nil
+}
+
+func (s *upgradeShop) payToken(ctx context.Context, c *client.Client, token string, total int64) error {
+	sale, err := c.Redeem(ctx, client.ForQuote(token, ""))
+	if err != nil {
+		return fmt.Errorf("pay the token: %w", err)
+	}
+
+	if !sale.Paid || sale.Order.TotalAmount != total {
+		return fmt.Errorf("pay the token: paid = %t with total %d, want true with %d", sale.Paid, sale.Order.TotalAmount, total)
+	}
+
+	s.tokens.Add(1)
 
 	return nil
 }

@@ -109,6 +109,10 @@ func TestSystemUpgrade(t *testing.T) {
 	u.step("upgrade n2 again", func() { u.restart("n2", syscall.SIGTERM, u.newer) })
 	u.step("upgrade n3", func() { u.restart("n3", syscall.SIGTERM, u.newer) })
 
+	if paid := u.shop.tokens.Load(); paid > 0 {
+		t.Errorf("%d quotes had a token before the upgrade was finalized", paid)
+	}
+
 	u.step("finalize", func() { u.follow("runbook: finalize") })
 	if out := u.run("scrip cluster status --data n2"); strings.Contains(out, olderVersion) {
 		t.Errorf("after the upgrade:\n%s", out)
@@ -120,6 +124,11 @@ func TestSystemUpgrade(t *testing.T) {
 	u.step("kill the leader, which replays both formats", func() { u.restart("n1", syscall.SIGKILL, u.newer) })
 
 	u.shop.stop()
+
+	if u.shop.tokens.Load() == 0 {
+		t.Error("no checkout has paid with a token since the upgrade was finalized")
+	}
+
 	for _, node := range upgradeNodes {
 		u.shop.audit(node)
 	}
