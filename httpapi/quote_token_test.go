@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,6 +97,36 @@ func TestTokenOfTheLargestCart(t *testing.T) {
 			}
 
 			s.post("/v1/redemptions", payment, jsonFields{"paid": "true", "order.total_amount": "315000"})
+		})
+	}
+}
+
+func TestTokenSellsACardThatHasLeftTheSale(t *testing.T) {
+	for name, change := range map[string]struct{ method, path, body string }{
+		"narrower range": {post, "/v1/products", `{"source_id":"present","gift_card":{"campaign":"Gifts","min_amount":1,"max_amount":100}}`},
+		"ended campaign": {put, "/v1/campaigns/Gifts", `{"end_now":true}`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startRecommendedShop(t)
+			s.admin(post, "/v1/products", `{"source_id":"present","gift_card":{"campaign":"Gifts","min_amount":1,"max_amount":5000}}`)
+			s.admin(put, "/v1/project", `{"card_sales_a_day":30000}`)
+
+			const lines = `{"product_id":"present","price":5000},{"product_id":"cap","price":1000}`
+
+			payments := map[string]string{"on-time": s.payment("on-time", lines), "late": s.payment("late", lines)}
+			s.admin(change.method, change.path, change.body)
+
+			for _, order := range []string{"on-time", "late"} {
+				s.post("/v1/redemptions", payments[order], jsonFields{"paid": "true", "order.total_amount": "5900"})
+				s.admin(post, "/v1/vouchers/TEN/disable", "")
+
+				cards := "/v1/orders/" + order + "/gift-cards"
+				await.Until(t, "the sold card", func() bool { return s.get(cards, nil)["data.0.status"] != wire.CardPending })
+				s.get(cards, jsonFields{"data.0.amount": "5000", "data.0.status": wire.CardDelivered})
+			}
+
+			unquoted := `{"source_id":"other","status":"PAID","items":[` + lines + `]}`
+			s.post("/v1/orders", unquoted, jsonFields{"key": wire.KeyInvalidOrder})
 		})
 	}
 }

@@ -83,7 +83,7 @@ func (co *checkout) loadPayment(ctx context.Context) (err error) {
 
 	if needsPayment {
 		co.payment.order, co.payment.write = order, orderstate.StatusWrite(order, co.req.Order.Status, co.Customer.ID)
-		co.payment.write.Session = co.session.name
+		co.payment.write.Session, co.payment.write.IsQuoted = co.session.name, co.paidQuote.hasToken()
 	}
 
 	return nil
@@ -167,7 +167,7 @@ func (r *Redemption) composePaid(ctx context.Context, redeemedAt int64) (*shard.
 	}
 
 	write := orderstate.StatusWrite(order, r.req.Order.Status, r.Customer.ID)
-	write.Session = r.session.name
+	write.Session, write.IsQuoted = r.session.name, r.paidQuote.hasToken()
 	if write.Req.DiscountAmount, err = order.UnrecordedDiscount(); err != nil {
 		return nil, domain.HistoryError(r.Call, err)
 	}

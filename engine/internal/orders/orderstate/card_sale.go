@@ -50,6 +50,7 @@ type cardSale struct {
 	byCard   bool    // the order was paid with a gift card
 
 	hasBuyer bool
+	isQuoted bool // see OrderWrite.IsQuoted
 
 	lookupErr error // the first; it invalidates the result of matching cards to lines
 }
@@ -87,7 +88,7 @@ func (s *cardSale) match(ch *OrderWrite, was *ShopOrder) error {
 
 // sellCards returns the order's cards after a write, and sets ch.sells.
 func (svc *Service) sellCards(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder, before []wire.OrderItem, now *wire.Order, sale *shard.Sale) ([]journal.SoldCard, error) {
-	s := &cardSale{e: svc, c: c, p: p, v: svc.core.Catalog.View(), now: now, sale: sale, before: before}
+	s := &cardSale{e: svc, c: c, p: p, v: svc.core.Catalog.View(), now: now, sale: sale, before: before, isQuoted: ch.IsQuoted}
 	s.hasBuyer = sale.Customer != (coupon.ID{}) || ch.assumesBuyer || core.CallerState(&c.Caller).DryRun
 
 	var err error
@@ -322,16 +323,20 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card journal.SoldCard, 
 	}
 	cost, currency := ledger.CostOf(&it), CurrencyOfCards(s.p, m)
 	card = journal.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
+
+	hasEnded := m.End != 0 && m.End <= now
+	isOutOfRange := card.Amount < terms.MinAmount || card.Amount > terms.MaxAmount
+
 	switch {
 	case s.byCard:
 		return card, s.reject(i, "", "is a gift card, but the order was paid with another gift card. "+NoCardForCards)
-	case m.End != 0 && m.End <= now:
+	case hasEnded && !s.isQuoted:
 		return card, s.reject(i, "", "is a gift card of a campaign that ended at "+coupon.FormatInstant(m.End))
 	case currency != money.Currency(s.sale.Currency).String():
 		return card, s.reject(i, "", "is a gift card in "+currency+", but the order is in "+money.Currency(s.sale.Currency).String())
 	case cost%it.Quantity != 0:
 		return card, s.reject(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of equal value", it.Quantity))
-	case card.Amount < terms.MinAmount || card.Amount > terms.MaxAmount:
+	case isOutOfRange && !s.isQuoted:
 		return card, s.reject(i, ".price", fmt.Sprintf("is %s, but this gift card is sold for %s to %s",
 			wire.Money(card.Amount, currency), wire.Money(terms.MinAmount, currency), wire.Money(terms.MaxAmount, currency)))
 	}

@@ -234,6 +234,9 @@ type OrderWrite struct {
 	// ListsItems is set if the caller's own request has the lines, which confirms withheld gift cards.
 	ListsItems bool
 
+	// IsQuoted is set for the payment of a quote whose gift cards were on sale at these prices.
+	IsQuoted bool
+
 	assumesBuyer   bool // only checks a quote, whose redemption will have a customer
 	withholdsCards bool // set by ComposeSale
 	followsUndo    bool // a rollback has cancelled the stored gift cards; set by ComposeSale
