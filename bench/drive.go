@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"net"
 	"time"
-
-	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // Job combines a load with its script and protocol.
@@ -24,7 +22,17 @@ type Job struct {
 	// Portable forces the goroutine-per-connection driver.
 	Portable bool
 
-	observe shopload.Observer // may be nil
+	observe Observer // may be nil
+}
+
+// Observer receives each request as it ends, also during the warm-up. Lanes call it concurrently and wait for it.
+type Observer func(Observation)
+
+// Observation describes a request that has ended.
+type Observation struct {
+	Class Class
+	// Latency counts from the intended start. Waited is the part of it before a connection was free.
+	Latency, Waited time.Duration
 }
 
 // Drive runs a job against a server. It returns an error only if the run cannot start; later

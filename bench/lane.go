@@ -1,10 +1,6 @@
 package bench
 
-import (
-	"time"
-
-	"github.com/scrip-engine/scrip/internal/workload/shopload"
-)
+import "time"
 
 // lane is the transport-independent state of one driver thread. It is not safe for concurrent use.
 type lane struct {
@@ -13,7 +9,7 @@ type lane struct {
 	protocol    Protocol
 	tally       *Tally
 	live        *Live
-	observe     shopload.Observer // may be nil
+	observe     Observer // may be nil
 	unpublished liveCounters
 	pacer       *pacer // nil in a closed loop
 	waiting     arrivalQueue
@@ -61,7 +57,7 @@ func (a *lane) begin(op *Op, now int64) (due int64, ok bool) {
 	} else if now >= int64(a.load.WarmUp+a.load.Duration) || a.left == 0 {
 		return 0, false
 	}
-	*op = Op{ID: op.ID[:0], payment: op.payment[:0]}
+	*op = Op{ID: op.ID[:0], payment: op.payment[:0], waited: time.Duration(now - due)}
 	if !a.script.Next(op) {
 		a.ranOut, a.tally.RanOut = true, true
 		if a.pacer != nil && a.tally.measured(due) {
@@ -109,8 +105,10 @@ func (a *lane) settle(op *Op, due, now int64) bool {
 	a.tally.record(op.Kind, &a.verdict, due, now)
 	a.unpublished.add(&a.verdict, now-due)
 	if a.observe != nil {
-		a.observe(time.Duration(now - due))
+		a.observe(Observation{Class: a.verdict.Class, Latency: time.Duration(now - due), Waited: op.waited})
 	}
+
+	op.waited = 0 // a follow-up has its connection
 
 	if !a.script.Done(op, &a.verdict) {
 		return false

@@ -1,6 +1,9 @@
 package bench
 
-import "fmt"
+import (
+	"fmt"
+	"time"
+)
 
 // Kind is a request type. Latencies are recorded per kind.
 type Kind uint8
@@ -68,6 +71,8 @@ type Op struct {
 	ID []byte
 	// Step is the script's position in a multi-request flow.
 	Step uint8
+
+	waited time.Duration // for a connection
 
 	quote   int64  // the total of a visit's reservation for payment
 	payment []byte // see shopload.Visit; the bytes belong to the connection

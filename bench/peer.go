@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 // Caller sends requests through a system's own client. Each is used by one goroutine.
@@ -44,6 +43,8 @@ type PeerLoad struct {
 	Customers uint64
 	// Full requests full responses, if supported.
 	Full bool
+	// Observe may be nil.
+	Observe Observer
 }
 
 // Told summarizes a run's acknowledgments, including warm-up (B5).
@@ -65,7 +66,7 @@ func DrivePeer(ctx context.Context, p *Peer, l *PeerLoad) (*Result, *Told, error
 		Customers: l.Customers > 0, Full: l.Full}
 	var ledgers []*Ledger
 	var used, keys Counter
-	job := &Job{Load: l.Load, Label: l.Label, Address: p.Address, observe: shopload.ObserverOf(ctx), Script: func(lane int) Script {
+	job := &Job{Load: l.Load, Label: l.Label, Address: p.Address, observe: l.Observe, Script: func(lane int) Script {
 		ledgers = append(ledgers, new(Ledger))
 		return l.script(lane, ledgers[len(ledgers)-1], &used, &keys)
 	}}

@@ -60,7 +60,9 @@ func (t *target) send(ctx context.Context, w *workload, load bench.PeerLoad) (ro
 }
 
 func roundOf(r *bench.Result) round {
-	return round{Requests: r.Sent, Rate: r.AnswerRate, P99: r.Kinds[0].At["p99"], Generator: r.GeneratorCPU}
+	shed := float64(r.Kinds[0].Shed) / float64(r.Sent)
+
+	return round{Requests: r.Sent, Rate: r.AnswerRate, P99: r.Kinds[0].At["p99"], Generator: r.GeneratorCPU, Shed: shed}
 }
 
 // sendVisits counts each visit as one request, and stops at the first that fails.

@@ -11,7 +11,6 @@ import (
 
 	"github.com/scrip-engine/scrip/bench"
 	"github.com/scrip-engine/scrip/internal/workload/retailer"
-	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
 const (
@@ -19,6 +18,11 @@ const (
 
 	// saleShare is the part of the sustained rate that a sale offers.
 	saleShare = 0.7
+
+	// sustainedConnections measure that rate, as in the headline. They are too few for the sale: while a sync is
+	// slow, they would limit the batches, and so the rate.
+	sustainedConnections = 64
+	saleConnections      = 256
 )
 
 // saleRun offers a fixed rate for a long time, to find stalls that an average would hide.
@@ -31,6 +35,8 @@ type saleRun struct {
 	rate             float64       // sustained; 0 until it is measured
 	rateDuration     time.Duration // of the closed loop that measures it
 	duration, window time.Duration
+	control          time.Duration // of the same sale on the Redis service; 0 for none
+	connections      int
 }
 
 func saleCommand(ctx context.Context, args []string) error {
@@ -65,9 +71,10 @@ func newSaleRun(args []string) (*saleRun, error) {
 	s.add(f, partSale)
 	addBudgetFlag(f, &s.budget)
 	name := f.String("workload", "redemption", "redemption, or production for the production shop's checkout, which leaves the page as it is")
-	connections := f.Int("connections", 64, "number of connections; a request that finds none free waits")
+	f.IntVar(&s.connections, "connections", saleConnections, "number of connections in the sale; a request that finds none free waits")
 	f.Float64Var(&s.rate, "rate", 0, "the sustained rate, of which 70% is offered; 0 measures it first")
 	f.DurationVar(&s.duration, "duration", 10*time.Minute, "duration of the sale")
+	f.DurationVar(&s.control, "control", 2*time.Minute, "duration of the same sale on the Redis service, which keeps every order in memory; 0 omits it")
 	f.DurationVar(&s.window, "window", 10*time.Second, "duration of a window")
 
 	if err := f.Parse(args); err != nil {
@@ -75,6 +82,7 @@ func newSaleRun(args []string) (*saleRun, error) {
 	}
 	if s.quick {
 		s.rateDuration, s.duration, s.window = 500*time.Millisecond, 1500*time.Millisecond, 500*time.Millisecond
+		s.control = min(s.control, s.window)
 	}
 
 	switch {
@@ -82,6 +90,8 @@ func newSaleRun(args []string) (*saleRun, error) {
 		return nil, errors.New("-rate must not be negative")
 	case s.window <= 0 || s.duration < s.window || s.duration%s.window != 0:
 		return nil, errors.New("-duration must be a multiple of -window, and both must be positive")
+	case s.control < 0 || s.control%s.window != 0:
+		return nil, errors.New("-control must be a multiple of -window")
 	}
 
 	if err := s.resolve(f); err != nil {
@@ -90,7 +100,6 @@ func newSaleRun(args []string) (*saleRun, error) {
 	if err := s.selectWorkload(*name); err != nil {
 		return nil, err
 	}
-	s.workload.connections = *connections
 
 	return s, nil
 }
@@ -112,7 +121,8 @@ func (s *saleRun) selectWorkload(name string) error {
 			return err
 		}
 		s.workload, s.system = productionCheckout(r), productionSystem(s.binary, flags...)
-		s.page = "" // the page has only the sale of redemptions
+		s.page = ""   // the page has only the sale of redemptions
+		s.control = 0 // the service has no catalog
 	default:
 		return fmt.Errorf("-workload: %q must be redemption or production", name)
 	}
@@ -128,23 +138,43 @@ func (s *saleRun) measure(ctx context.Context) (_ *saleReport, err error) {
 	defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
 
 	if s.rate == 0 {
-		if err := s.onNewServer(ctx, s.measureRate); err != nil {
+		s.workload.connections = sustainedConnections
+
+		if err := s.onNewServer(ctx, s.system, s.measureRate); err != nil {
 			return nil, fmt.Errorf("sustained rate: %w", err)
 		}
 	}
 
-	report := &saleReport{Workload: s.workload.label(), Sustained: s.rate, Offered: saleShare * s.rate}
-	sell := func(ctx context.Context, t *target) error { return s.sell(ctx, t, report) }
+	s.workload.connections, s.workload.mayBeShed = s.connections, true
 
-	return report, s.onNewServer(ctx, sell)
+	report := &saleReport{Workload: s.workload.label(), Sustained: s.rate, Offered: saleShare * s.rate}
+
+	if report.saleResult, err = s.sellOn(ctx, s.system, s.duration); err != nil || s.control == 0 {
+		return report, err
+	}
+
+	report.Control, err = s.sellOn(ctx, system{systemService, startService}, s.control)
+
+	return report, err
+}
+
+func (s *saleRun) sellOn(ctx context.Context, on system, duration time.Duration) (result saleResult, err error) {
+	logf("offering %s %.0f/s for %s", on.name, saleShare*s.rate, duration)
+
+	err = s.onNewServer(ctx, on, func(ctx context.Context, t *target) (err error) {
+		result, err = s.sell(ctx, t, duration)
+		return err
+	})
+
+	return result, err
 }
 
 // onNewServer runs a load on empty data, and audits it.
-func (s *saleRun) onNewServer(ctx context.Context, load func(context.Context, *target) error) (err error) {
+func (s *saleRun) onNewServer(ctx context.Context, on system, load func(context.Context, *target) error) (err error) {
 	t := target{keepsFiles: true}
 	defer func() { err = errors.Join(err, t.close()) }()
 
-	if err := t.startIn(ctx, s.dir, s.system, &s.workload); err != nil {
+	if err := t.startIn(ctx, s.dir, on, &s.workload); err != nil {
 		return err
 	}
 	if err := load(ctx, &t); err != nil {
@@ -175,39 +205,37 @@ func (s *saleRun) measureRate(ctx context.Context, t *target) error {
 }
 
 // sell runs the open loop, and logs each window as it ends.
-func (s *saleRun) sell(ctx context.Context, t *target, report *saleReport) error {
-	logf("offering %.0f/s for %s", report.Offered, s.duration)
-
+func (s *saleRun) sell(ctx context.Context, t *target, duration time.Duration) (saleResult, error) {
 	windows, err := newWindowRecorder(ctx, t)
 	if err != nil {
-		return err
+		return saleResult{}, err
 	}
 
-	load := bench.PeerLoad{Load: bench.Load{Rate: report.Offered, Arrivals: bench.Poisson, Duration: s.duration}}
+	load := bench.PeerLoad{Load: bench.Load{Rate: saleShare * s.rate, Arrivals: bench.Poisson, Duration: duration}, Observe: windows.observe}
 
-	running, fail := context.WithCancelCause(shopload.WithObserver(ctx, windows.observe))
+	running, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 
 	// The last window stays open for the responses that arrive after the load's duration.
 	var watcher sync.WaitGroup
 	watcher.Go(func() {
-		if err := windows.closeEvery(running, s.window, int(s.duration/s.window)-1); err != nil {
+		if err := windows.closeEvery(running, s.window, int(duration/s.window)-1); err != nil {
 			fail(err)
 		}
 	})
 
-	if _, err := t.send(running, &s.workload, load); err != nil {
+	sent, err := t.send(running, &s.workload, load)
+	if err != nil {
 		fail(err)
 	}
 	watcher.Wait()
 
 	if err := context.Cause(running); err != nil {
-		return err
+		return saleResult{}, err
 	}
 	if err := windows.closeWindow(ctx); err != nil {
-		return err
+		return saleResult{}, err
 	}
-	report.Windows, report.Background = windows.closed, windows.total()
 
-	return t.awaitBacklog(ctx)
+	return saleResult{Windows: windows.closed, Rejected: sent.Shed, Background: windows.total()}, t.awaitBacklog(ctx)
 }

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
+
+	"github.com/scrip-engine/scrip/bench"
 )
 
 const windowLatencyMax = time.Hour
@@ -20,13 +22,19 @@ type window struct {
 	P50        float64    `json:"p50_ms"`
 	P99        float64    `json:"p99_ms"`
 	Max        float64    `json:"max_ms"`
-	Lag        float64    `json:"lag_seconds"` // of the views, points or webhook, whichever is the highest at the end
+	WaitedP99  float64    `json:"connection_wait_p99_ms"` // which the latencies include
+	Rejected   int64      `json:"rejected,omitempty"`     // which they do not
+	Lag        float64    `json:"lag_seconds"`            // of the views, points or webhook, whichever is the highest at the end
 	Background background `json:"background"`
 }
 
 // String formats a line of the log.
 func (w window) String() string {
-	text := fmt.Sprintf("%4.0f s: %6.0f/s, p50 %6.1f, p99 %6.1f, max %6.1f ms, lag %4.1f s", w.End, w.Rate, w.P50, w.P99, w.Max, w.Lag)
+	text := fmt.Sprintf("%4.0f s: %6.0f/s, p50 %6.1f, p99 %6.1f, max %6.1f ms, p99 for a connection %5.1f ms, lag %4.1f s",
+		w.End, w.Rate, w.P50, w.P99, w.Max, w.WaitedP99, w.Lag)
+	if w.Rejected > 0 {
+		text += fmt.Sprintf(", %d rejected", w.Rejected)
+	}
 	if w.Events > 0 {
 		text += fmt.Sprintf(", %5.0f events/s", w.Events)
 	}
@@ -52,8 +60,13 @@ type windowRecorder struct {
 	first, last windowEdge
 	closed      []window
 
-	mu        sync.Mutex
-	latencies *hdrhistogram.Histogram // of the open window
+	mu   sync.Mutex
+	open openWindow
+}
+
+type openWindow struct {
+	latencies, waits *hdrhistogram.Histogram
+	rejected         int64
 }
 
 // windowEdge holds the counters between two windows.
@@ -64,7 +77,7 @@ type windowEdge struct {
 }
 
 func newWindowRecorder(ctx context.Context, t *target) (*windowRecorder, error) {
-	r := &windowRecorder{target: t, latencies: newLatencyHistogram()}
+	r := &windowRecorder{target: t, open: newOpenWindow()}
 
 	edge, err := r.readEdge(ctx)
 	r.first, r.last = edge, edge
@@ -72,10 +85,13 @@ func newWindowRecorder(ctx context.Context, t *target) (*windowRecorder, error) 
 	return r, err
 }
 
-func newLatencyHistogram() *hdrhistogram.Histogram {
+func newOpenWindow() openWindow {
 	const significantDigits = 3
 
-	return hdrhistogram.New(1, int64(windowLatencyMax), significantDigits)
+	return openWindow{
+		latencies: hdrhistogram.New(1, int64(windowLatencyMax), significantDigits),
+		waits:     hdrhistogram.New(1, int64(windowLatencyMax), significantDigits),
+	}
 }
 
 func (r *windowRecorder) readEdge(ctx context.Context) (edge windowEdge, err error) {
@@ -86,11 +102,18 @@ func (r *windowRecorder) readEdge(ctx context.Context) (edge windowEdge, err err
 }
 
 // observe adds a request to the open window.
-func (r *windowRecorder) observe(latency time.Duration) {
+func (r *windowRecorder) observe(request bench.Observation) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
-	_ = r.latencies.RecordValue(int64(min(latency, windowLatencyMax))) // clamped to the valid range
+	if request.Class == bench.Shed {
+		r.open.rejected++
+		return
+	}
+
+	// Both are clamped to the valid range.
+	_ = r.open.latencies.RecordValue(int64(min(request.Latency, windowLatencyMax)))
+	_ = r.open.waits.RecordValue(int64(min(request.Waited, windowLatencyMax)))
 }
 
 // closeEvery closes n windows of a length.
@@ -115,11 +138,11 @@ func (r *windowRecorder) closeEvery(ctx context.Context, length time.Duration, n
 
 // closeWindow logs and stores the open window, and opens the next.
 func (r *windowRecorder) closeWindow(ctx context.Context) error {
-	next := newLatencyHistogram()
+	next := newOpenWindow()
 
 	r.mu.Lock()
-	latencies := r.latencies
-	r.latencies = next
+	closed := r.open
+	r.open = next
 	r.mu.Unlock()
 
 	edge, err := r.readEdge(ctx)
@@ -127,6 +150,7 @@ func (r *windowRecorder) closeWindow(ctx context.Context) error {
 		return err
 	}
 
+	latencies := closed.latencies
 	seconds := edge.at.Sub(r.last.at).Seconds()
 	w := window{
 		End:        edge.at.Sub(r.first.at).Seconds(),
@@ -135,6 +159,8 @@ func (r *windowRecorder) closeWindow(ctx context.Context) error {
 		P50:        millis(time.Duration(latencies.ValueAtPercentile(50))),
 		P99:        millis(time.Duration(latencies.ValueAtPercentile(99))),
 		Max:        millis(time.Duration(latencies.Max())),
+		WaitedP99:  millis(time.Duration(closed.waits.ValueAtPercentile(99))),
+		Rejected:   closed.rejected,
 		Lag:        max(edge.viewLag, edge.consumerLag, edge.webhookLag),
 		Background: edge.since(r.last.background),
 	}

@@ -42,6 +42,7 @@ type workload struct {
 	followers   int
 	returning   bool     // the customers repeat
 	sustained   bool     // it is measured once snapshots and archiving have begun
+	mayBeShed   bool     // rejections are counted, and do not fail the load
 	serverFlags []string // for Scrip
 	alsoPlainIO bool     // Scrip is also measured without io_uring
 
@@ -70,8 +71,10 @@ func (w *workload) usesPerCustomer() int {
 
 // check rejects a round with unexpected responses, which would cost less than the expected ones.
 func (w *workload) check(r *bench.Result) error {
-	if len(r.Failures) > 0 {
-		return fmt.Errorf("requests failed: %v", r.Failures)
+	for key, n := range r.Failures {
+		if !w.mayBeShed || key != wire.KeyTooManyRequests {
+			return fmt.Errorf("%d requests failed with %s", n, key)
+		}
 	}
 	for key, n := range r.Refusals {
 		if !w.soldOut || key != wire.KeyQuantityExceeded {
