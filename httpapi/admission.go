@@ -17,8 +17,8 @@ import (
 // queues large requests until memory is free.
 
 // concurrencyLimit is an adaptive limit on in-flight requests, at most Limits.Requests. When the
-// CPUs are saturated each extra request delays all others, so the limit falls while scheduler
-// latency is high and recovers afterwards.
+// CPUs are saturated each extra request delays all others, so the limit falls while a backlog
+// persists and scheduler latency is high, and recovers afterwards.
 //
 // It ignores request latency: a slow disk is no reason to shed load, since one fsync serves many
 // requests.
@@ -27,12 +27,32 @@ type concurrencyLimit struct {
 	max       int64
 	current   atomic.Int64
 	sampledAt atomic.Int64 // nanoseconds since creation
+	wasFull   atomic.Bool  // more than concurrencyMin requests were in flight since then
 
 	mu      sync.Mutex
 	waits   [1]runtimemetrics.Sample // mu guards this and the fields below
 	last    []uint64
 	delta   []uint64
 	latency time.Duration // smoothed p90 scheduler latency
+	backlog backlog
+}
+
+// backlog distinguishes overload from a burst. A slow sync or a snapshot also fills the server, and
+// the callers of a large batch raise the scheduler latency, but that backlog drains by itself.
+type backlog struct {
+	age        time.Duration // the time with a backlog, less the time without; at most burstMax
+	isOverload bool          // from when age reaches burstMax until it is zero again
+}
+
+// advance accounts for an interval.
+func (b *backlog) advance(elapsed time.Duration, hadBacklog bool) {
+	if hadBacklog {
+		b.age = min(b.age+min(elapsed, backlogStepMax), burstMax)
+	} else {
+		b.age = max(b.age-elapsed, 0)
+	}
+
+	b.isOverload = b.age == burstMax || b.isOverload && b.age > 0
 }
 
 const schedulerWaits = "/sched/latencies:seconds"
@@ -46,15 +66,20 @@ func newConcurrencyLimit(limit int64) *concurrencyLimit {
 
 // allows reports whether to admit a request. serving includes that request.
 func (l *concurrencyLimit) allows(serving int64, now time.Time) bool {
+	if serving > concurrencyMin && !l.wasFull.Load() {
+		l.wasFull.Store(true)
+	}
+
 	at, last := int64(now.Sub(l.start)), l.sampledAt.Load()
 	if at-last >= int64(schedulerWaitEvery) && l.sampledAt.CompareAndSwap(last, at) {
-		l.adjust()
+		l.adjust(time.Duration(at - last))
 	}
+
 	return serving <= l.current.Load()
 }
 
 // adjust updates the limit from the scheduler latency since the last call.
-func (l *concurrencyLimit) adjust() {
+func (l *concurrencyLimit) adjust(elapsed time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	runtimemetrics.Read(l.waits[:])
@@ -68,7 +93,14 @@ func (l *concurrencyLimit) adjust() {
 	}
 	l.last = append(l.last[:0], h.Counts...)
 	l.latency = (l.latency + p90Latency(l.delta, h.Buckets)) / 2
-	l.current.Store(nextLimit(l.current.Load(), l.max, l.latency))
+
+	l.backlog.advance(elapsed, l.wasFull.Swap(false))
+
+	if l.backlog.isOverload {
+		l.current.Store(nextLimit(l.current.Load(), l.max, l.latency))
+	} else {
+		l.current.Store(l.max)
+	}
 }
 
 // nextLimit returns the new limit for a given p90 scheduler latency.

@@ -32,6 +32,56 @@ func TestConcurrencyLimitTracksSchedulerLatency(t *testing.T) {
 	}
 }
 
+func TestOnlyALastingBacklogIsOverload(t *testing.T) {
+	var b backlog
+
+	for _, step := range []struct {
+		name       string
+		length     time.Duration
+		hasBacklog bool
+		want       bool
+	}{
+		{"the longest burst", burstMax - schedulerWaitEvery, true, false},
+		{"it drains", burstMax, false, false},
+		{"another one", burstMax - time.Second, true, false},
+		{"a short gap", time.Second, false, false},
+		{"it resumes", 2 * time.Second, true, true},
+		{"rejected clients back off", burstMax - schedulerWaitEvery, false, true},
+		{"the load has ended", schedulerWaitEvery, false, false},
+	} {
+		for range step.length / schedulerWaitEvery {
+			b.advance(schedulerWaitEvery, step.hasBacklog)
+		}
+
+		if b.isOverload != step.want {
+			t.Errorf("%s: overload = %t, want %t", step.name, b.isOverload, step.want)
+		}
+	}
+
+	if b.advance(time.Hour, true); b.isOverload {
+		t.Error("a burst before an idle hour counts as overload")
+	}
+}
+
+func TestSchedulerLatencyAloneKeepsTheLimit(t *testing.T) {
+	for serving, falls := range map[int64]bool{concurrencyMin: false, concurrencyMin + 1: true} {
+		l := newConcurrencyLimit(1024)
+
+		for at := schedulerWaitEvery; at <= 2*burstMax; at += schedulerWaitEvery {
+			l.latency = time.Second
+			l.allows(serving, l.start.Add(at))
+
+			if at < burstMax && l.current.Load() != 1024 {
+				t.Fatalf("limit after %v = %d, want 1024", at, l.current.Load())
+			}
+		}
+
+		if limit := l.current.Load(); (limit == concurrencyMin) != falls {
+			t.Errorf("limit with %d in flight = %d, want the minimum: %t", serving, limit, falls)
+		}
+	}
+}
+
 // Without this one goroutine that waited lowers the limit, or a tenth of them does not.
 func TestP90Latency(t *testing.T) {
 	buckets := []float64{math.Inf(-1), 0, 0.001, 0.01, 0.1, math.Inf(1)}

@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // shares divides the concurrency limit fairly. When the server is full, a project is still admitted
@@ -36,14 +37,16 @@ func (s *shares) leave(project uint32) {
 }
 
 // admit takes a concurrency slot or rejects the request. Browsing and reports cannot use up the
-// slots of other requests: if they fill the limit, only runGated rejects.
+// slots of other requests: if they fill the limit, only runGated rejects. A payment is
+// rejected last, because its customer has been charged and it ends a reservation.
 func (x *exchange) admit() error {
 	s := x.server
 	x.counted = true
 	serving := s.serving.Add(1)
 	fits := s.concurrency.allows(serving, x.started)
 	limit := s.concurrency.current.Load()
-	fitsUngated := serving-s.scheduler.gated.Load() <= limit
+	ungated := serving - s.scheduler.gated.Load()
+	fitsUngated, fitsAsPayment := ungated <= limit, x.route.pays && ungated <= paymentFactor*limit
 	if x.call.Caller.Project > 1 && !s.shares.several.Load() {
 		s.shares.several.Store(true)
 	}
@@ -60,10 +63,31 @@ func (x *exchange) admit() error {
 	}
 	x.overLimit = !fits && !x.takeStaleSlot(s.concurrency.current.Load())
 	x.staleOnly = !fits && !fitsUngated
-	if x.overLimit && x.staleOnly {
+
+	switch {
+	case x.staleOnly && fitsAsPayment:
+		x.staleOnly, x.paymentOnly = false, true
+	case x.staleOnly && x.overLimit:
 		return busyError()
 	}
+
 	return nil
+}
+
+// checkPaymentOnly rejects a redemption that was admitted above the limit, unless it completes a checkout.
+func (x *exchange) checkPaymentOnly(req *wire.RedeemRequest) error {
+	if !x.paymentOnly {
+		return nil
+	}
+
+	followsQuote := req.QuoteToken != "" || req.Session != nil
+	isPaid := req.Sold || req.Order != nil && (req.Order.Status == wire.OrderPaid || req.Order.Status == wire.OrderFulfilled)
+
+	if followsQuote || isPaid {
+		return nil
+	}
+
+	return busyError()
 }
 
 // takeStaleSlot admits a stale read or validation to a full server. Without a quorum, other requests keep their

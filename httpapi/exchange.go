@@ -45,6 +45,7 @@ type exchange struct {
 	priorityCount *atomic.Int64   // the scheduler's counter that includes the request, or nil
 	overLimit     bool            // admitted on condition that it is not gated
 	staleOnly     bool            // admitted on condition that it does not reserve
+	paymentOnly   bool            // admitted on condition that it completes a checkout
 	hasStaleSlot  bool            // counted in scheduler.stale
 	ticket        *cpugate.Ticket // nil unless the request is gated
 	rest          handler         // continues a pending request

@@ -91,6 +91,13 @@ const (
 	// concurrencyMin is the lowest concurrency limit. It maximizes throughput on two CPUs, and a
 	// client pool of this size is never rejected.
 	concurrencyMin = 256
+	// burstMax is how long more requests than that may be in flight before the limit can fall. At 70%
+	// of the capacity, a stall's backlog takes over twice as long to drain as it took to build.
+	burstMax = 5 * time.Second
+	// backlogStepMax is the most that one measurement adds to that time. The server may have been idle since.
+	backlogStepMax = 100 * time.Millisecond
+	// paymentFactor is how many times the concurrency limit may be in flight when a payment arrives.
+	paymentFactor = 2
 
 	connectionsMax = 8192
 
@@ -130,8 +137,8 @@ type Limits struct {
 	ConnectionsPerIP int
 	// Requests limits in-flight requests, except uploads and streams. Excess requests are rejected
 	// before reaching the engine. The default, 1,024, is about 25 ms of work for two CPUs. The
-	// effective limit drops under CPU saturation. Cart pricing, lists and reports do not count
-	// against other requests.
+	// effective limit drops under lasting CPU saturation. Cart pricing, lists and reports do not count
+	// against other requests, and payments are admitted up to twice the limit.
 	Requests int64
 	// BodyBytesInFlight limits the total size of large bodies in memory. The default is the smaller
 	// of 128 MiB and an eighth of the Go memory limit.

@@ -18,6 +18,9 @@ func redeem(x *exchange) error {
 		err = tooLarge(x.route.limit)
 	}
 	if err == nil {
+		err = x.checkPaymentOnly(&x.pair.req)
+	}
+	if err == nil {
 		err = querySimulation(x, &x.pair.req)
 	}
 	if err == nil {

@@ -55,6 +55,8 @@ type route struct {
 	redeems bool
 	// takesQuote allows a larger body, if it has a quote.
 	takesQuote bool
+	// pays marks the routes that record a payment. They are admitted above the concurrency limit.
+	pays bool
 	// changes marks public-key writes other than redemptions.
 	changes bool
 	// scans replaces RequestTimeout with scanTimeout, for a request that can visit all codes or promotions.
@@ -105,7 +107,7 @@ func keyRoutes(e *engine.Services) []route {
 		{method: post, path: "/v1/oauth/introspect", name: "oauth.introspect", access: accessRead, area: staff.Project, data: dataNone, dry: dryHarmless, priority: priorityNormal, body: bodyForm, handle: introspectToken},
 		{method: post, path: "/v1/oauth/token/revoke", name: "oauth.revoke", access: accessRead, area: staff.Project, data: dataNone, priority: priorityNormal, body: bodyForm, handle: revokeToken},
 
-		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, barrier: barrierInService, body: bodyJSON, handle: redeem, decodesDry: true, redeems: true, takesQuote: true, minimal: true, fast: true},
+		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, barrier: barrierInService, body: bodyJSON, handle: redeem, decodesDry: true, redeems: true, takesQuote: true, pays: true, minimal: true, fast: true},
 		{method: post, path: "/v1/redemptions/batch", name: "redemptions.batch", access: accessChange, area: staff.RedeemMany, data: dataMasked, approval: approvalNever, priority: priorityCheckout, barrier: barrierInHandler, body: bodyJSON, handle: redeemBatch, decodesDry: true, redeems: true, limit: coupon.BatchBodyBytesMax, minimal: true},
 		{method: get, path: "/v1/redemptions", name: "redemptions.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listRedemptions, stale: true},
 		{method: get, path: "/v1/redemptions/{redemptionId}", name: "redemptions.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(e.Orders.Redemption), stale: true},
@@ -210,13 +212,13 @@ func keyRoutes(e *engine.Services) []route {
 		{method: get, path: "/v1/publications", name: "publications.list", access: accessRead, area: staff.Codes, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listPublications},
 		{method: get, path: "/v1/publications/create", name: "publications.create_by_get", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: publishByQuery},
 		{method: put, path: "/v1/customers/{customerId}/earlier-orders", name: "customers.earlier_orders", access: accessChange, area: staff.Customers, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Customers.SetEarlierOrders)},
-		{method: post, path: "/v1/orders", name: "orders.put", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, barrier: barrierInHandler, body: bodyJSON, handle: putOrder, decodesDry: true, fast: true},
+		{method: post, path: "/v1/orders", name: "orders.put", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, barrier: barrierInHandler, body: bodyJSON, handle: putOrder, pays: true, decodesDry: true, fast: true},
 		{method: post, path: "/v1/orders/{orderId}/changes", name: "orders.change", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: changeOrder, decodesDry: true},
 		{method: post, path: "/v1/orders/{orderId}/returns", name: "orders.returns", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, dry: dryHandled, priority: priorityCheckout, body: bodyJSON, handle: returnFromOrder, decodesDry: true},
 		{method: post, path: "/v1/orders/{orderId}/rollbacks", name: "orders.rollbacks", access: accessChange, area: staff.RollBack, data: dataMasked, approval: approvalNever, priority: priorityCheckout, body: bodyJSON, handle: rollBackOrder, decodesDry: true},
 		{method: get, path: "/v1/orders", name: "orders.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listOrders, unmaskedFilter: "source_id"},
 		{method: get, path: "/v1/orders/{orderId}", name: "orders.get", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(e.Orders.Order)},
-		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, barrier: barrierInHandler, body: bodyJSON, handle: updateOrder, statesCash: true, decodesDry: true, fast: true},
+		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityCheckout, barrier: barrierInHandler, body: bodyJSON, handle: updateOrder, pays: true, statesCash: true, decodesDry: true, fast: true},
 		{method: get, path: "/v1/sold-beyond-limit", name: "beyond_limit.list", access: accessRead, area: staff.Redemptions, data: dataMasked, priority: priorityReport, body: bodyNone, handle: listBeyondLimit},
 		{method: put, path: "/v1/sold-beyond-limit/{entryId}", name: "beyond_limit.update", access: accessChange, area: staff.Redemptions, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Redemption.UpdateBeyondLimit)},
 

@@ -148,3 +148,40 @@ func TestCheckoutsReserveCores(t *testing.T) {
 		t.Errorf("checkouts during a redemption = %d, want 1", counted.Load())
 	}
 }
+
+func TestPaymentsAreRejectedLast(t *testing.T) {
+	const limit = 4
+
+	n := start(t, Limits{Requests: limit})
+
+	requests := []struct {
+		line, body string
+		isPayment  bool
+	}{
+		{"POST /v1/validations", redeemBody, false},
+		{"POST /v1/validations", reserveBody, false},
+		{"POST /v1/redemptions", redeemBody, false},
+		{"POST /v1/redemptions", reserveBody, true},
+		{"POST /v1/redemptions", `{"quote_token":"qt1_x"}`, true},
+		{"POST /v1/redemptions", `{"order":{"source_id":"o","status":"PAID","amount":100}}`, true},
+		{"PUT /v1/orders/o", `{"status":"PAID"}`, true},
+	}
+
+	for _, others := range []int64{limit - 1, limit, paymentFactor*limit - 1, paymentFactor * limit} {
+		for i, r := range requests {
+			await.Until(t, "the last request has ended", func() bool { return n.server.serving.CompareAndSwap(0, others) })
+
+			conn := n.dial()
+			if _, err := io.WriteString(conn, numbered(i, r.line, r.body)); err != nil {
+				t.Fatal(err)
+			}
+
+			fits := others < limit || r.isPayment && others < paymentFactor*limit
+			if a := n.readAnswer(readerOf(conn)); (a.status != 429) != fits {
+				t.Errorf("%s %s beside %d others: status = %d, want admitted: %t", r.line, r.body, others, a.status, fits)
+			}
+
+			n.server.serving.Add(-others)
+		}
+	}
+}
