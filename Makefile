@@ -283,7 +283,7 @@ bench-headline: build bin/measure ## sustained rates of Scrip, a Redis service a
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-sale
-bench-sale: build bin/measure ## latency in a long sale, into docs/concepts/benchmarks.md; BENCH_FLAGS='-workload production' sells checkouts (12 minutes)
+bench-sale: build bin/measure ## latency in a long sale, into docs/concepts/benchmarks.md; BENCH_FLAGS='-workload production' sells checkouts (14 minutes)
 	bin/measure sale $(BENCH_FLAGS)
 
 .PHONY: bench-features

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/workload/rehearsal"
 	"github.com/scrip-engine/scrip/internal/workload/shopload"
 )
 
@@ -25,11 +26,14 @@ type Target struct {
 	// Durability describes the guarantee behind a successful response.
 	Durability string `json:"durability"`
 	Version    string `json:"version,omitempty"`
-	// Memory, if set, returns the resident size in bytes.
-	Memory func(ctx context.Context) (int64, error) `json:"-"`
+	// Metrics may be nil.
+	Metrics MetricsReader `json:"-"`
 	// Dir is the data directory, if known. It is used to measure fdatasync latency.
 	Dir string `json:"dir,omitempty"`
 }
+
+// MetricsReader returns the highest value of each of a server's metrics, by name.
+type MetricsReader func(ctx context.Context) (map[string]float64, error)
 
 func (t *Target) newClient() (*client.Client, error) {
 	return client.New(t.clientConfig())
@@ -44,6 +48,8 @@ type Config struct {
 	Scenario string
 	Target   Target
 	Load     Load
+	// Sale is the subject of a rehearsal, and open on the target.
+	Sale *rehearsal.Sale
 	// Runs is the number of repetitions.
 	Runs int
 	// Codes is the total across runs; 0 selects the scenario's default.
@@ -113,6 +119,9 @@ func (c *Config) check() error {
 	if c.Runs < 1 || c.Runs > RunsMax {
 		errs = append(errs, fmt.Errorf("runs: %d is not between 1 and %d", c.Runs, RunsMax))
 	}
+	if c.Scenario == Rehearse && c.Runs != 1 {
+		errs = append(errs, errors.New("runs: a rehearsal uses up its sale, so it has only one"))
+	}
 	if c.Codes > CodesMax {
 		errs = append(errs, fmt.Errorf("codes: %d exceeds the maximum of %d", c.Codes, CodesMax))
 	}
@@ -147,11 +156,11 @@ func (c *Config) checkRetailer() error {
 }
 
 func (c *Config) checkCarts() error {
-	replays := c.Scenario == scenarioOrders || c.Scenario == scenarioShop
+	replays := c.Scenario == scenarioOrders || c.Scenario == scenarioShop || c.Scenario == Rehearse
 
 	switch {
 	case c.OrdersFile != "" && !replays:
-		return fmt.Errorf("orders file: %s cannot replay one; use the shop or orders scenario", c.Scenario)
+		return fmt.Errorf("orders file: %s cannot replay one; use the rehearse, shop or orders scenario", c.Scenario)
 	case c.OrdersFile == "" && len(c.OrdersMap) > 0:
 		return errors.New("map: requires an orders file")
 	case c.Promotions < 0 || c.Promotions > shopload.PromotionsMax:

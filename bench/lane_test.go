@@ -65,13 +65,13 @@ func TestLatencyIsFromTheIntendedStart(t *testing.T) {
 func TestObservedLatencyIncludesTheWaitForAConnection(t *testing.T) {
 	t.Parallel()
 
-	var observed []time.Duration
+	var observed []Observation
 
 	job := Job{
 		Load:     Load{Connections: 1, Rate: 1000, Arrivals: Constant, Duration: time.Second, Requests: 2},
 		Script:   func(int) Script { return &endless{left: 2} },
 		Protocol: func() Protocol { return instant{} },
-		observe:  func(d time.Duration) { observed = append(observed, d) },
+		observe:  func(o Observation) { observed = append(observed, o) },
 	}
 	a := job.lanes(1)[0]
 
@@ -80,11 +80,12 @@ func TestObservedLatencyIncludesTheWaitForAConnection(t *testing.T) {
 
 	var op Op
 	for due, ok := a.begin(&op, now); ok; due, ok = a.begin(&op, now) {
-		a.finish(&op, &Reply{}, due, now)
+		a.finish(&op, &Reply{}, due, now+int64(time.Millisecond))
 	}
 
-	if want := []time.Duration{10 * time.Millisecond, 9 * time.Millisecond}; !slices.Equal(observed, want) {
-		t.Errorf("latencies = %v, want %v", observed, want)
+	want := []Observation{{Latency: 11 * time.Millisecond, Waited: 10 * time.Millisecond}, {Latency: 10 * time.Millisecond, Waited: 9 * time.Millisecond}}
+	if !slices.Equal(observed, want) {
+		t.Errorf("observations = %v, want %v", observed, want)
 	}
 }
 

@@ -10,7 +10,7 @@ const memoryEvery = 5 * time.Second
 
 // watchMemory samples the target's memory. stop returns the peak in MiB, or 0 if unavailable.
 func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
-	if b.Target.Memory == nil {
+	if b.Target.Metrics == nil {
 		return func() float64 { return 0 }
 	}
 	done, most := make(chan struct{}), make(chan int64)
@@ -20,8 +20,8 @@ func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 		peak := int64(0)
 		for last := false; ; {
 			pollCtx, cancel := context.WithTimeout(ctx, memoryEvery)
-			if n, err := b.Target.Memory(pollCtx); err == nil { // may fail under overload
-				peak = max(peak, n)
+			if metrics, err := b.Target.Metrics(pollCtx); err == nil { // may fail under overload
+				peak = max(peak, int64(metrics["process_resident_memory_bytes"]))
 			}
 			cancel()
 			if last {

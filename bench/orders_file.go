@@ -32,7 +32,7 @@ type ordersFile struct {
 func readOrders(path string, entries ...string) (_ *ordersFile, err error) {
 	f := &ordersFile{customers: map[wire.Person]uint64{}}
 	if len(entries) > 0 {
-		err = shopload.EachMappedOrder(path, entries, f.add)
+		err = shopload.EachMappedOrder(path, entries, shopload.AnyCurrency, f.add)
 	} else {
 		err = shopload.EachOrder(path, f.add)
 	}

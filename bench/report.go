@@ -21,6 +21,8 @@ type Report struct {
 	Seed     uint64    `json:"seed"`
 	Settings Settings  `json:"settings"`
 	Phases   []*Phase  `json:"phases"`
+	// Rehearsal is set for that scenario.
+	Rehearsal *Rehearsal `json:"rehearsal,omitempty"`
 	// Figures are derived from all runs.
 	Figures []Figure `json:"figures,omitempty"`
 	// Notes give context for the figures.

@@ -25,6 +25,9 @@ func WriteHTML(w io.Writer, r *Report) error {
 		return fmt.Errorf("render HTML report: %w", err)
 	}
 	page := pageData{Report: r, Device: deviceText(&r.Device), Load: loadText(&r.Settings), JSON: string(encoded)}
+	if r.Rehearsal != nil {
+		page.Charts = r.Rehearsal.charts()
+	}
 	for _, f := range r.Figures {
 		page.Figures = append(page.Figures, [2]string{f.Name, figureText(f)})
 	}
@@ -39,6 +42,7 @@ type pageData struct {
 	Device, Load, JSON string
 	Figures            [][2]string
 	Phases             []pagePhase
+	Charts             []template.HTML // of a rehearsal
 }
 
 type pagePhase struct {

@@ -11,8 +11,8 @@ import (
 // The size of a chart in its own units, and of the frame around the curves.
 const (
 	chartWidth, chartHeight               = 900, 320
-	frameLeft, frameRight, frameTop, base = 70, 20, 34, 36
-	seriesColours                         = 6
+	frameLeft, frameRight, frameTop, base = 100, 24, 34, 36
+	seriesColours, legendWidth            = 6, 96
 )
 
 // chart draws curves over two axes into SVG.
@@ -72,7 +72,7 @@ func (c *chart) curve(name string, points [][2]float64, steps bool) {
 		}
 	}
 	colour := c.curvesDone % seriesColours
-	at := chartWidth - frameRight - 70*(c.curvesDone%seriesColours+1)
+	at := chartWidth - frameRight - legendWidth*(c.curvesDone%seriesColours+1)
 	fmt.Fprintf(&c.out, `<path class="curve s%d" d="%s"/><line class="curve s%d" x1="%d" y1="14" x2="%d" y2="14"/><text x="%d" y="18">%s</text>`,
 		colour, path.String(), colour, at, at+16, at+20, html.EscapeString(name))
 	c.curvesDone++

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -17,9 +18,14 @@ func WriteTable(w io.Writer, r *Report) error {
 		out.WriteString(r.Answer + "\n\n")
 	}
 	t := &tableWriter{tabwriter.NewWriter(&out, 0, 4, 2, ' ', 0)}
+	if r.Rehearsal != nil {
+		t.rehearsal(r.Rehearsal)
+	}
 	t.head(r)
-	for _, p := range r.Phases {
-		t.phase(p)
+	if needsDetails := r.Rehearsal == nil || len(r.Failures) > 0; needsDetails {
+		for _, p := range r.Phases {
+			t.phase(p)
+		}
 	}
 	if len(r.Figures) > 0 {
 		t.line("")
@@ -53,6 +59,22 @@ type tableWriter struct{ w *tabwriter.Writer }
 
 func (t *tableWriter) line(format string, args ...any) {
 	_, _ = fmt.Fprintf(t.w, format+"\n", args...)
+}
+
+func (t *tableWriter) rehearsal(r *Rehearsal) {
+	for _, finding := range r.Findings {
+		t.line("%s\t%s", finding.Question, finding.Answer)
+	}
+
+	t.line("")
+
+	for _, row := range r.DeclineRows() {
+		t.line("%s", strings.Join(row, "\t"))
+	}
+
+	if len(r.Declines) > 0 {
+		t.line("")
+	}
 }
 
 func (t *tableWriter) head(r *Report) {
@@ -167,18 +189,19 @@ func (t *tableWriter) names(title string, p *Phase, f func(*Result) map[string]i
 			all[name] += n // order: a sum
 		}
 	}
-	if len(all) == 0 {
-		return
+	if len(all) > 0 {
+		t.line("%s\t%s", title, formatCounts(all))
 	}
-	var names []string
-	for name := range all {
-		names = append(names, name)
-	}
-	slices.Sort(names)
+}
+
+// formatCounts lists counts by name.
+func formatCounts(counts map[string]int64) string {
+	names := slices.Sorted(maps.Keys(counts))
 	for i, name := range names {
-		names[i] = fmt.Sprintf("%s %d", name, all[name])
+		names[i] = fmt.Sprintf("%s %d", name, counts[name])
 	}
-	t.line("%s\t%s", title, strings.Join(names, ", "))
+
+	return cmp.Or(strings.Join(names, ", "), "none")
 }
 
 // String returns a one-line summary.

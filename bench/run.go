@@ -18,6 +18,9 @@ type phase struct {
 	script func(lane int, l *Ledger) Script
 	// audit, if set, adds the scenario's own checks after unknown redemptions are resolved.
 	audit func(context.Context, *Audit) error
+	// protocol, if set, wraps that of shape.shop.
+	protocol func(*shopProtocol) Protocol
+	observe  Observer // may be nil
 }
 
 type scenario interface {
@@ -155,8 +158,8 @@ func (b *bench) drivePhase(ctx context.Context, p *phase, run int) (*phaseRun, e
 			ledgers = append(ledgers, new(Ledger))
 			return p.script(lane, ledgers[len(ledgers)-1])
 		},
-		Protocol: func() Protocol { return b.protocol(&p.shape) },
-		Live:     b.Live, Portable: b.Portable,
+		Protocol: func() Protocol { return b.protocol(p) },
+		Live:     b.Live, Portable: b.Portable, observe: p.observe,
 	}
 	job.Load.Seed = mix(b.Seed + uint64(run))
 	memory := b.watchMemory(ctx)
@@ -177,14 +180,19 @@ func (b *bench) drivePhase(ctx context.Context, p *phase, run int) (*phaseRun, e
 	return &phaseRun{phase: p, run: run, result: result, ledgers: ledgers}, nil
 }
 
-func (b *bench) protocol(shape *Shape) Protocol {
-	host, key := b.Target.Address, b.Target.Key
+func (b *bench) protocol(p *phase) Protocol {
+	host, key, shape := b.Target.Address, b.Target.Key, &p.shape
 	plain := NewHTTP(host, key, shape)
 	if shape.shop == nil {
 		return plain
 	}
 
-	return &shopProtocol{HTTP: plain, encoder: shape.shop.NewEncoder(host, key.AppID, key.AppToken)}
+	shop := &shopProtocol{HTTP: plain, encoder: shape.shop.NewEncoder(host, key.AppID, key.AppToken)}
+	if p.protocol != nil {
+		return p.protocol(shop)
+	}
+
+	return shop
 }
 
 func (b *bench) auditPhase(ctx context.Context, c *phaseRun) (err error) {
@@ -198,12 +206,18 @@ func (b *bench) auditPhase(ctx context.Context, c *phaseRun) (err error) {
 				return err
 			}
 		}
-		if !c.result.Audit.Clean() {
-			b.fail("run %d of %s: the audit found: %s", c.run+1, c.label, strings.Join(c.result.Audit.Violations, "; "))
-		}
 	}
-	b.report.add(c.phase, c.result)
+	b.addAudited(c)
 	return nil
+}
+
+// addAudited reports a run, and fails it if its audit has violations.
+func (b *bench) addAudited(c *phaseRun) {
+	if a := c.result.Audit; a != nil && !a.Clean() {
+		b.fail("run %d of %s: the audit found: %s", c.run+1, c.label, strings.Join(a.Violations, "; "))
+	}
+
+	b.report.add(c.phase, c.result)
 }
 
 func (b *bench) drive(ctx context.Context, job *Job, p *phase) (*Tally, error) {

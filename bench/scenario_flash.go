@@ -103,7 +103,7 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 		return nil
 	}
 	won := result.Audit.Acknowledged + result.Audit.Settled
-	b.Say("run %d: %d of %d won, declined %v", run+1, won, load.Requests, result.Refusals)
+	b.Say("run %d: %d of %d won, declined: %s", run+1, won, load.Requests, formatCounts(result.Refusals))
 	if want := min(s.uses, load.Requests-result.Dropped-result.Unfinished); won != want {
 		b.fail("run %d: %d customers won, and there were %d uses", run+1, won, want)
 	}
@@ -122,17 +122,33 @@ func (s *flashSale) conclude(b *bench) {
 	}
 }
 
+// loadResult is the worst of a sale's runs.
+type loadResult struct {
+	p99  float64 // of the slowest kind of request, in milliseconds
+	lost int64   // requests without a result
+}
+
+func assessLoad(p *Phase) (worst loadResult) {
+	for _, r := range p.Runs {
+		lost := r.Dropped + r.Unfinished
+
+		for _, k := range r.Kinds {
+			worst.p99 = max(worst.p99, k.At["p99"])
+			lost += k.Unknown + k.Failed + k.Shed
+		}
+
+		worst.lost = max(worst.lost, lost)
+	}
+
+	return worst
+}
+
+func (l loadResult) held() bool { return l.lost == 0 && l.p99 <= flashP99Max }
+
 // summary assesses the machine by its worst run.
 func (s *flashSale) summary(p *Phase) string {
-	slowest, lost := 0.0, int64(0)
-	for _, r := range p.Runs {
-		none := r.Dropped + r.Unfinished
-		for _, k := range r.Kinds {
-			slowest = max(slowest, k.At["p99"])
-			none += k.Unknown + k.Failed + k.Shed
-		}
-		lost = max(lost, none)
-	}
+	load := assessLoad(p)
+	slowest, lost := load.p99, load.lost
 	won, abandoned := s.outcome().paid, s.outcome().abandoned
 	outcome := formatThousands(won) + " succeeded"
 	if abandoned > 0 {
@@ -147,7 +163,7 @@ func (s *flashSale) summary(p *Phase) string {
 	switch {
 	case lost > 0:
 		return text + " " + formatThousands(lost) + " got no response. This machine is too slow."
-	case slowest > flashP99Max:
+	case !load.held():
 		return text + " Latency is high: this machine is too slow."
 	}
 	return text + " This machine is fast enough."

@@ -81,7 +81,7 @@ func (s *flashSale) runWithReservations(ctx context.Context, b *bench, p *phase,
 	}
 	s.reserved = append(s.reserved, counts)
 
-	b.Say("run %d: %d of %d paid, %d abandoned, declined %v", run+1, counts.paid, s.people, counts.abandoned, result.Refusals)
+	b.Say("run %d: %d of %d paid, %d abandoned, declined: %s", run+1, counts.paid, s.people, counts.abandoned, formatCounts(result.Refusals))
 
 	served := min(s.uses, s.people-result.Dropped-result.Unfinished)
 	if err := counts.check(served, s.uses, time.Since(start) >= b.Reserve); err != nil {
@@ -137,16 +137,16 @@ func (c *Config) checkReservations() error {
 	isShare := c.Abandon >= 0 && c.Abandon < 1
 
 	switch {
-	case c.Reserve == 0 && c.Abandon != 0:
+	case !isShare:
+		return fmt.Errorf("abandon: %g is not at least 0 and below 1", c.Abandon)
+	case c.Reserve == 0 && c.Abandon != 0 && c.Scenario != Rehearse:
 		return errors.New("abandon: requires a reservation time")
 	case c.Reserve == 0:
 		return nil
-	case c.Scenario != "flash-sale":
-		return errors.New("reserve: requires the flash-sale scenario")
+	case c.Scenario != "flash-sale" && c.Scenario != Rehearse:
+		return errors.New("reserve: requires the rehearse or flash-sale scenario")
 	case c.Reserve < time.Second || c.Reserve > reservationMax || c.Reserve%time.Second != 0:
 		return fmt.Errorf("reserve: %v is not a whole number of seconds from 1s to %s", c.Reserve, Spoken(reservationMax))
-	case !isShare:
-		return fmt.Errorf("abandon: %g is not at least 0 and below 1", c.Abandon)
 	}
 
 	return nil

@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/delivery/webhooks"
@@ -32,10 +34,10 @@ type world struct {
 func newWorld(t testing.TB) *world {
 	t.Helper()
 	suite.Parallel(t)
-	log := slog.New(slog.DiscardHandler)
+	log, metrics := slog.New(slog.DiscardHandler), prometheus.NewRegistry()
 	e, err := engine.Open(engine.Config{Dir: "data", FS: datadir.InMemory(t), HeartbeatTimeout: 50 * time.Millisecond, Logger: log,
-		Webhooks: webhooks.NewSender([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}),
-		AppID:    "app", AppToken: "token", Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
+		Registerer: metrics, Webhooks: webhooks.NewSender([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}),
+		AppID: "app", AppToken: "token", Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,8 +64,23 @@ func newWorld(t testing.TB) *world {
 	})
 	return &world{
 		engine: e,
-		http:   Target{Name: "test", Address: ln.Addr().String(), Key: key, Admin: admin},
+		http:   Target{Name: "test", Address: ln.Addr().String(), Key: key, Admin: admin, Metrics: gaugesOf(metrics)},
 		inside: Target{Name: "engine", Engine: e, Admin: NewEngineAdmin(e)},
+	}
+}
+
+func gaugesOf(metrics prometheus.Gatherer) MetricsReader {
+	return func(context.Context) (map[string]float64, error) {
+		families, err := metrics.Gather()
+		highest := map[string]float64{}
+
+		for _, family := range families {
+			for _, metric := range family.GetMetric() {
+				highest[family.GetName()] = max(highest[family.GetName()], metric.GetGauge().GetValue())
+			}
+		}
+
+		return highest, err
 	}
 }
 
@@ -177,6 +194,10 @@ func TestScenarios(t *testing.T) {
 		"generate": func(t *testing.T, r *Report) { expectCodes(t, r) },
 	}
 	for _, name := range Scenarios() {
+		if name == Rehearse { // it needs a sale, and has tests of its own
+			continue
+		}
+
 		check := want[name]
 		if check == nil {
 			t.Fatalf("%s has no test", name)

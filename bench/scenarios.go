@@ -7,6 +7,7 @@ const (
 )
 
 var scenarioTable = []scenarioEntry{
+	{Rehearse, "send a crowd to your own campaign or plan, on a temporary copy of your data, and audit its limits", newRehearsal},
 	{scenarioOrders, "redeem one code with a customer, line items and the full response; --orders replays a file", func(*Config) scenario { return new(orders) }},
 	{scenarioShop, "whole visits: price a cart three times with automatic promotions, and check out", func(*Config) scenario {
 		return new(shopScenario)

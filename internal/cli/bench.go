@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -17,6 +18,8 @@ import (
 type benchCmd struct {
 	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"orders"`
 
+	rehearsalFlags
+
 	Target   string        `help:"Benchmark target: spawn (this binary with a temporary data directory), engine (in process, without HTTP), bare (a no-op handler), or an http:// server URL." default:"spawn" placeholder:"TARGET"`
 	AppID    string        `name:"app-id" help:"API key ID for a server URL. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
 	AppToken server.Secret `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
@@ -28,25 +31,25 @@ type benchCmd struct {
 
 	Apart bool `help:"Pin the spawned server and the load generator to separate halves of the CPUs (Linux)."`
 
-	Connections int           `short:"c" help:"Number of connections, or of in-process callers." default:"64"`
+	Connections *int          `short:"c" help:"Number of connections, or of in-process callers. Defaults to 64, or 256 in a rehearsal." placeholder:"N"`
 	Threads     int           `help:"Number of load generator threads." default:"1"`
 	Rate        float64       `help:"Requests per second (open loop), or visits for shop. With 0, each connection sends a request as soon as it gets a response."`
 	Arrivals    string        `help:"Arrival distribution: poisson, constant or burst." enum:"poisson,constant,burst" default:"poisson"`
 	Burst       int           `help:"Requests per burst, with --arrivals=burst." default:"100"`
 	Duration    time.Duration `short:"d" help:"Measured duration of each run." default:"10s"`
 	WarmUp      time.Duration `help:"Unmeasured warm-up before each run." default:"2s"`
-	Runs        int           `help:"Number of runs." default:"3"`
+	Runs        *int          `help:"Number of runs. Defaults to 3; a rehearsal has one." placeholder:"N"`
 	Requests    int64         `help:"Stop a run after this many requests, or visits for shop, including those of the warm-up."`
 	Wait        time.Duration `help:"Response timeout." default:"10s"`
 
-	Codes      uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`
+	Codes      uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default. A rehearsal generates that many if its campaign has none."`
 	Limit      int64              `help:"Redemption limit of the flash-sale code." default:"10000"`
 	Units      int64              `help:"Make --limit count units in flash-sale, at most N per customer." placeholder:"N"`
 	Crowd      int64              `help:"Customers per available use in flash-sale." default:"10"`
-	People     int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
-	Within     time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
-	Reserve    time.Duration      `help:"Make flash-sale customers get a quote that reserves for this long, up to 15m, before they redeem." placeholder:"TIME"`
-	Abandon    float64            `help:"Share of the customers with a reservation who leave without paying, such as 0.3." placeholder:"FRACTION"`
+	People     int64              `help:"Total customers in a rehearsal (10000 by default), or in flash-sale instead of --crowd." placeholder:"N"`
+	Within     time.Duration      `help:"Period over which those customers arrive. Defaults to a minute in a rehearsal and three seconds in flash-sale, or is derived from --rate." placeholder:"TIME"`
+	Reserve    time.Duration      `help:"How long a quote reserves, up to 15m. A rehearsal defaults to the campaign's time; without it, flash-sale redeems with no quote." placeholder:"TIME"`
+	Abandon    *float64           `help:"Share of the customers with a reservation who leave without paying. Defaults to 0.3 in a rehearsal, and otherwise 0." placeholder:"FRACTION"`
 	Times      float64            `help:"Multiple of the peak load that overload sends." default:"3"`
 	Impatient  bool               `help:"Make overload retry immediately instead of backing off."`
 	Zipf       float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
@@ -67,7 +70,7 @@ type benchCmd struct {
 	WebhookAddr string   `help:"Address on which --production receives webhooks. Defaults to any loopback port." placeholder:"HOST:PORT"`
 
 	FailIf   []string `name:"fail-if" help:"Fail on a condition such as p99>50ms, redeem.p99.9>=0.2s, rate<20000 or unknown>0; for overload also kept<0.9, accepted-p99>50ms or recovered<0.95. Percentiles and rates are medians across runs; counts are sums." placeholder:"CONDITION" sep:";"`
-	HTML     string   `name:"html" help:"Also write the report as one HTML page." placeholder:"FILE" type:"path"`
+	HTML     string   `name:"html" help:"Also write the report as one HTML page. Defaults to rehearsal.html in a rehearsal." placeholder:"FILE" type:"path"`
 	Seed     uint64   `help:"Random seed. 0 picks one." default:"0"`
 	Portable bool     `help:"Use the portable driver (one goroutine per connection) instead of epoll." hidden:""`
 }
@@ -75,7 +78,9 @@ type benchCmd struct {
 // Help returns the detailed help.
 func (c *benchCmd) Help() string {
 	var b strings.Builder
-	b.WriteString("After each run, an audit retries every unknown outcome, lists all redemptions, and fails the run if any is missing, duplicated or over " +
+	b.WriteString("To rehearse your own sale on a temporary copy of a backup, which contacts no webhook, mail server, queue or peer:\n\n" +
+		"  scrip bench rehearse --from BACKUP --campaign NAME --people 200000 --within 5m\n\n")
+	b.WriteString("The other scenarios create their own offers. After each run, an audit retries every unknown outcome, lists all redemptions, and fails the run if any is missing, duplicated or over " +
 		"a limit.\n\nEvery scenario writes to its target; gift-cards issues millions of dollars. The default target is a temporary server. An " +
 		"existing server requires --writes-to-this-server; afterwards, bench reports the data it left and how to delete it.\n\nScenarios:\n")
 	for _, name := range bench.Scenarios() {
@@ -133,19 +138,31 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 	if !slices.Contains(bench.Scenarios(), c.Scenario) {
 		return nil, fmt.Errorf("unknown scenario %q; choose from %s", c.Scenario, strings.Join(bench.Scenarios(), ", "))
 	}
+	if err := c.checkRehearsal(); err != nil {
+		return nil, err
+	}
+
+	connections, runs, abandon := 64, 3, 0.0
+	if c.isRehearsal() {
+		connections, runs, abandon = rehearsalConnections, 1, rehearsalAbandon
+		c.HTML = cmp.Or(c.HTML, rehearsalPage)
+	}
+
+	connections, runs, abandon = *cmp.Or(c.Connections, &connections), *cmp.Or(c.Runs, &runs), *cmp.Or(c.Abandon, &abandon)
+
 	if c.Seed == 0 {
 		c.Seed = rand.Uint64() >> 1
 	}
 	config := &bench.Config{
-		Scenario: c.Scenario, Runs: c.Runs, Codes: c.Codes, Limit: c.Limit, Units: c.Units, Crowd: c.Crowd, People: c.People, Within: c.Within, Times: c.Times, Impatient: c.Impatient, Zipf: c.Zipf, Customers: c.Customers,
+		Scenario: c.Scenario, Runs: runs, Codes: c.Codes, Limit: c.Limit, Units: c.Units, Crowd: c.Crowd, People: c.People, Within: c.Within, Times: c.Times, Impatient: c.Impatient, Zipf: c.Zipf, Customers: c.Customers,
 		BatchSize: c.BatchSize, Balance: c.Balance, Shares: shares, Full: c.Full, Portable: c.Portable, Seed: c.Seed, Version: a.version,
 		Load: bench.Load{
-			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
+			Connections: connections, Threads: min(c.Threads, max(1, connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
 			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,
 		},
 		OrdersFile: c.Orders, OrdersMap: c.Map, Promotions: c.Promotions, Say: a.notef,
 		Retailer: c.Retailer, Scale: c.Scale, Weeks: c.Weeks,
-		Production: c.Production, Sinks: c.Sink, WebhookAddr: c.WebhookAddr, Reserve: c.Reserve, Abandon: c.Abandon,
+		Production: c.Production, Sinks: c.Sink, WebhookAddr: c.WebhookAddr, Reserve: c.Reserve, Abandon: abandon,
 	}
 
 	if c.describesShop() { // report invalid carts before starting a server
@@ -160,9 +177,9 @@ func (c *benchCmd) describesShop() bool {
 	hasCarts := c.Orders != "" || len(c.Map) > 0 || c.Scenario == "shop"
 	hasRetailer := c.Retailer || c.Scale != 0 || c.Weeks != 0
 	hasProduction := c.Production || len(c.Sink) > 0 || c.WebhookAddr != ""
-	hasReservations := c.Reserve != 0 || c.Abandon != 0
+	hasReservations := c.Reserve != 0 || c.Abandon != nil
 
-	return hasCarts || hasRetailer || hasProduction || hasReservations
+	return c.isRehearsal() || hasCarts || hasRetailer || hasProduction || hasReservations
 }
 
 // writeReport writes the report in each requested format, even for a failed run.
@@ -181,6 +198,9 @@ func (c *benchCmd) writeReport(a *app, r *bench.Report) error {
 		err = a.printJSON(r, "  ")
 	} else {
 		err = bench.WriteTable(a.out, r)
+	}
+	if c.isRehearsal() && !a.json {
+		a.notef("The report and its charts are in %s", c.HTML)
 	}
 	if err == nil && len(r.Failures) > 0 {
 		err = fmt.Errorf("benchmark failed: %s", strings.Join(r.Failures, "; "))

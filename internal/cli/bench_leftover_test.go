@@ -70,6 +70,10 @@ func (b *benched) owed() (sum int64) {
 // and nobody was asked.
 func TestBenchRequiresWriteConsent(t *testing.T) {
 	for _, scenario := range bench.Scenarios() {
+		if scenario == bench.Rehearse { // it accepts no target
+			continue
+		}
+
 		f := newFake(t, nil) // any request is an error of the test
 		r := call(t, "bench", scenario, "--target", f.url, "--app-id", "app", "--app-token", "token")
 		if r.code != exitUsage || !strings.Contains(r.err, "nothing was sent") || !strings.Contains(r.err, "--writes-to-this-server") || len(f.requests) > 0 {

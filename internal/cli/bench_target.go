@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -49,11 +50,18 @@ func (c *benchCmd) target(a *app, config *bench.Config) (*bench.Target, func() e
 }
 
 func (c *benchCmd) open(a *app, config *bench.Config) (*bench.Target, func() error, error) {
+	if c.isRehearsal() {
+		return c.openRehearsal(a, config)
+	}
+
+	starting, cancel := context.WithTimeout(a.ctx, spawnWait)
+	defer cancel()
+
 	switch c.Target {
 	case "spawn":
-		return c.spawn(a.version)
+		return c.spawn(starting, a.version)
 	case "bare":
-		return c.spawnBare(a.version)
+		return c.spawnBare(starting, a.version)
 	case "engine":
 		return c.openEngine(a.version)
 	}
@@ -112,7 +120,7 @@ func overHTTP(t *bench.Target, key server.Credentials) (*bench.Target, func() er
 	}
 	t.Admin = admin
 	if key.OpsURL != "" {
-		t.Memory = memoryFrom(key.OpsURL)
+		t.Metrics = metricsFrom(key.OpsURL)
 	}
 	return t, func() error { release(); return nil }, nil
 }
@@ -129,13 +137,13 @@ func (c *benchCmd) tempDir() (dir string, remove func() error, err error) {
 }
 
 // spawn starts this program on a temporary data directory.
-func (c *benchCmd) spawn(version string) (_ *bench.Target, _ func() error, err error) {
+func (c *benchCmd) spawn(starting context.Context, version string) (_ *bench.Target, _ func() error, err error) {
 	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
 	}
 	data := filepath.Join(dir, "data")
-	child, first, err := startSelf(filepath.Join(dir, "log"), c.serveArgs(data, filepath.Join(dir, "backup"))...)
+	child, first, err := startSelf(starting, filepath.Join(dir, "log"), c.serveArgs(data, filepath.Join(dir, "backup"))...)
 	if err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}
@@ -169,12 +177,12 @@ func (c *benchCmd) serveArgs(data, backup string) []string {
 }
 
 // spawnBare runs the baseline handler in its own process, like a real server.
-func (c *benchCmd) spawnBare(version string) (*bench.Target, func() error, error) {
+func (c *benchCmd) spawnBare(starting context.Context, version string) (*bench.Target, func() error, error) {
 	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
 	}
-	child, first, err := startSelf(filepath.Join(dir, "log"), "bench-bare")
+	child, first, err := startSelf(starting, filepath.Join(dir, "log"), "bench-bare")
 	if err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}
@@ -203,8 +211,8 @@ type child struct {
 }
 
 // startSelf runs this program with other arguments and returns the first line that it
-// prints.
-func startSelf(logPath string, args ...string) (_ *child, first []byte, err error) {
+// prints. It kills the process if starting ends before that.
+func startSelf(starting context.Context, logPath string, args ...string) (_ *child, first []byte, err error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, nil, err
@@ -222,9 +230,9 @@ func startSelf(logPath string, args ...string) (_ *child, first []byte, err erro
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("start %s: %w", self, err), c.log.Close())
 	}
-	slow := time.AfterFunc(spawnWait, func() { _ = c.cmd.Process.Kill() }) // closes the pipe
+	keep := context.AfterFunc(starting, func() { _ = c.cmd.Process.Kill() }) // closes the pipe
 	line, err := bufio.NewReader(out).ReadBytes('\n')
-	slow.Stop()
+	keep()
 	if err != nil {
 		text, _ := server.ReadBounded(logPath, 1<<20) // diagnostic only
 		return nil, nil, errors.Join(fmt.Errorf("the spawned process did not start: %s", server.OneLine(string(text))), c.stop())

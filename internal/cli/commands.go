@@ -84,8 +84,9 @@ type grammar struct {
 
 	CheckUpgrade checkUpgradeCmd `cmd:"" group:"backup" help:"List the settings of a backup or stopped server that this version removes."`
 
-	Bench      benchCmd      `cmd:"" group:"other" help:"Benchmark a server and audit its responses."`
+	Bench      benchCmd      `cmd:"" group:"other" help:"Rehearse your own sale, or benchmark a server, and audit the responses."`
 	BenchBare  benchBareCmd  `cmd:"" group:"other" name:"bench-bare" hidden:""`
+	BenchCopy  benchCopyCmd  `cmd:"" group:"other" name:"bench-copy" hidden:""`
 	Capacity   capacityCmd   `cmd:"" group:"other" help:"Estimate the memory and disk needed for a workload."`
 	Language   languageCmds  `cmd:"" group:"other" help:"Create and check translation files."`
 	Version    versionCmd    `cmd:"" group:"other" help:"Print the version."`

@@ -29,6 +29,15 @@ func Since(t time.Time) time.Duration { return now().Sub(t) }
 // Until is time.Until on the System clock.
 func Until(t time.Time) time.Duration { return t.Sub(now()) }
 
+// Ahead is the System clock, advanced by a duration.
+type Ahead time.Duration
+
+// Now implements Clock.
+func (a Ahead) Now() time.Time { return now().Add(time.Duration(a)) }
+
+// UnixMilli implements Clock.
+func (a Ahead) UnixMilli() int64 { return a.Now().UnixMilli() }
+
 // Fake is a manually controlled clock. Create it with NewFake.
 type Fake struct {
 	mu  sync.Mutex

@@ -69,7 +69,7 @@ type CartFile struct {
 // ReadCarts reads an order export with optional mapping entries. It fails if no order is usable.
 func ReadCarts(path string, entries []string) (*CartFile, error) {
 	f := &CartFile{products: map[string]int{}}
-	if err := EachMappedOrder(path, entries, f.add); err != nil {
+	if err := EachMappedOrder(path, entries, AnyCurrency, f.add); err != nil {
 		return nil, err
 	}
 	if len(f.Carts) == 0 {

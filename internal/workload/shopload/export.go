@@ -17,6 +17,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// AnyCurrency is that of a file whose amounts need not match a catalog.
+const AnyCurrency = "USD"
+
 // EachOrder reads an export as the order history import does.
 func EachOrder(path string, yield func(*orders.Order) error) error {
 	return withFile(path, func(in io.ReaderAt, size int64) error {
@@ -24,7 +27,7 @@ func EachOrder(path string, yield func(*orders.Order) error) error {
 			return spreadsheet.Open(in, size, spreadsheet.Options{IsHeader: orders.IsHeader})
 		}
 
-		file, err := orders.Open(open, readOptions())
+		file, err := orders.Open(open, readOptions(AnyCurrency))
 		if err != nil {
 			return err
 		}
@@ -34,7 +37,7 @@ func EachOrder(path string, yield func(*orders.Order) error) error {
 }
 
 // EachMappedOrder reads an export as a backtest does, with optional mapping entries.
-func EachMappedOrder(path string, entries []string, yield func(*orders.Order) error) error {
+func EachMappedOrder(path string, entries []string, currency string, yield func(*orders.Order) error) error {
 	return withFile(path, func(in io.ReaderAt, size int64) error {
 		open := func(rewrite func([]string) []string) (*spreadsheet.Table, error) {
 			table, err := spreadsheet.Open(in, size, spreadsheet.Options{IsHeader: orders.IsCartHeader})
@@ -45,7 +48,7 @@ func EachMappedOrder(path string, entries []string, yield func(*orders.Order) er
 			return table, err
 		}
 
-		mapped, err := mapping.OfCarts(open, entries, readOptions())
+		mapped, err := mapping.OfCarts(open, entries, readOptions(currency))
 		if err != nil {
 			return err
 		}
@@ -59,9 +62,9 @@ func EachMappedOrder(path string, entries []string, yield func(*orders.Order) er
 	})
 }
 
-func readOptions() orders.Options {
+func readOptions(currency string) orders.Options {
 	// Dates and currencies are not replayed, so ambiguous ones need no decision.
-	options := orders.Options{Currency: "USD", Zone: time.UTC, Dates: wire.DatesDMY}
+	options := orders.Options{Currency: currency, Zone: time.UTC, Dates: wire.DatesDMY}
 	options.Sort.CreateFile = func() (extsort.File, error) {
 		return extsort.CreateFile(vfs.Default, filepath.Join(os.TempDir(), "scrip-orders-"+rand.Text()), nil)
 	}

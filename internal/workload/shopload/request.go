@@ -49,7 +49,7 @@ type Visit struct {
 	// ID is the order's source ID, the session key and the idempotency key.
 	ID       []byte
 	Customer []byte
-	Code     []byte
+	Code     []byte // may be empty
 	// Quote is sent as the expected total of a reserved redemption, unless it is 0.
 	Quote int64
 	// Payment is what RedeemPaid sends of its quote; see KeepQuote.
@@ -82,8 +82,10 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 		dst = append(append(dst[:len(dst)-1], `,"status":"PAID"},"sold":true,"quote":`...), v.Payment...)
 	}
 
-	dst = append(append(dst, `,"redeemables":[{"object":"voucher","id":"`...), v.Code...)
-	dst = append(dst, `"}]`...)
+	if len(v.Code) > 0 {
+		dst = append(append(append(dst, `,"redeemables":[{"object":"voucher","id":"`...), v.Code...), `"}]`...)
+	}
+
 	if len(s.Promotions) > 0 || s.source != nil {
 		dst = append(dst, `,"options":{"automatic_promotions":true}`...)
 	}
