@@ -31,7 +31,7 @@ const (
 var nodeStates = [...]string{stateStarting, stateReady, stateNotReady, stateRecovery, stateDraining}
 
 type healthDescs struct {
-	states, build, backup, backupLag, checked, from, warnings, snapshot, used, guesses, rejected *prometheus.Desc
+	states, build, backup, backupLag, checked, from, warnings, snapshot, used, overLimit, guesses, rejected *prometheus.Desc
 }
 
 func describeHealth(desc func(subsystem, name, help string, labels ...string) *prometheus.Desc) healthDescs {
@@ -51,7 +51,9 @@ func describeHealth(desc func(subsystem, name, help string, labels ...string) *p
 		snapshot: desc("engine", "snapshot_time_seconds",
 			"Time covered by the latest snapshot, in Unix seconds; 0 if there is none.", "group"),
 		used: desc("engine", "campaign_limit_used_ratio",
-			"Highest usage ratio, from 0 to 1, of a campaign-wide limit, for the campaigns closest to their limits.", "campaign"),
+			"Highest usage ratio, from 0 to 1, of a campaign-wide limit, for the campaigns closest to their limits.", "campaign", "name"),
+		overLimit: desc("engine", "campaign_over_limit_time_seconds",
+			"Time of the last over-limit sale that this process recorded, in Unix seconds, for the campaigns that had one most recently.", "campaign", "name"),
 		rejected: desc("engine", "refused_changes",
 			"1 while this node rejects all changes, including redemptions, with disk_full or capacity.", "error"),
 		guesses: desc("engine", "key_unknown_codes_total", "Unknown codes requested per API key, for the keys with the highest counts.", "key"),
@@ -59,7 +61,7 @@ func describeHealth(desc func(subsystem, name, help string, labels ...string) *p
 }
 
 func (d *healthDescs) describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{d.states, d.build, d.backup, d.backupLag, d.checked, d.from, d.warnings, d.snapshot, d.used, d.guesses, d.rejected} {
+	for _, d := range []*prometheus.Desc{d.states, d.build, d.backup, d.backupLag, d.checked, d.from, d.warnings, d.snapshot, d.used, d.overLimit, d.guesses, d.rejected} {
 		ch <- d
 	}
 }
@@ -122,16 +124,32 @@ func (d *healthDescs) collect(ch chan<- prometheus.Metric, gauge gaugeFunc, e *E
 		gauge(d.snapshot, float64(at)/1000, g.Name)
 	}
 	for _, c := range e.campaignsNearLimit(v) {
-		gauge(d.used, c.used, c.id)
+		gauge(d.used, c.used, c.id, c.name)
 	}
+	d.collectOverLimit(gauge, e, v)
 	for key, n := range e.access.Attempts.Keys.Top() {
 		ch <- prometheus.MustNewConstMetric(d.guesses, prometheus.CounterValue, float64(n), key)
 	}
 }
 
+// collectOverLimit reports the sales without a campaign, or of a deleted one, under empty labels.
+func (d *healthDescs) collectOverLimit(gauge gaugeFunc, e *Engine, v catalog.View) {
+	var unnamed int64
+
+	for _, sale := range e.redemption.Metrics.RecentOverLimitSales() {
+		if c := v.Campaign(sale.Campaign); c != nil {
+			gauge(d.overLimit, float64(sale.At)/1000, c.ID, c.Name)
+		} else {
+			unnamed = max(unnamed, sale.At)
+		}
+	}
+
+	gauge(d.overLimit, float64(unnamed)/1000, "", "")
+}
+
 type campaignUsage struct {
-	id   string
-	used float64
+	id, name string
+	used     float64
 }
 
 // campaignsNearLimit returns the campaigns closest to a limit. An unnamed placeholder keeps the result
@@ -143,7 +161,7 @@ func (e *Engine) campaignsNearLimit(v catalog.View) []campaignUsage {
 
 		for c := range v.LiveCampaigns(p.Ordinal) {
 			if len(c.Limits) > 0 && c.Active && len(all) < end {
-				all = append(all, campaignUsage{c.ID, e.maxLimitUsage(p, c)})
+				all = append(all, campaignUsage{c.ID, c.Name, e.maxLimitUsage(p, c)})
 			}
 		}
 	}

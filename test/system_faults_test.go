@@ -84,6 +84,15 @@ func TestSystemRunbooksCapacity(t *testing.T) {
 	}
 	s.fires("ScripBudgetEnds")
 
+	var late wire.RedeemRequest
+	if err := late.Decode([]byte(`{"sold":true,"redeemables":[{"object":"voucher","id":"LAST","given":{"amount":500}}],"order":{"source_id":"late","amount":1000}}`)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := cl.Redeem(t.Context(), &late); err != nil {
+		t.Fatal(err)
+	}
+	s.fires("ScripSoldBeyondLimit")
+
 	stranger, err := client.New(client.Config{URL: "http://" + s.port("127.0.0.1:8101"), AppID: "nobody", AppToken: strings.Repeat("x", 40), Retry: client.Retry{Attempts: 1}})
 	if err != nil {
 		t.Fatal(err)

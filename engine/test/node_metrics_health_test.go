@@ -27,7 +27,26 @@ func TestHealthMetrics(t *testing.T) {
 	for range 3 {
 		w.shop().Redeem("END", "")
 	}
-	f("scrip_engine_campaign_limit_used_ratio", camp.ID, 0.75)
+	f("scrip_engine_campaign_limit_used_ratio", camp.ID+" Ending", 0.75)
+
+	const overLimit = "scrip_engine_campaign_over_limit_time_seconds"
+
+	f(overLimit, " ", 0)
+	w.shop().Redeem("END", "")
+
+	for code, labels := range map[string]string{"END": camp.ID + " Ending", "NONE": " "} {
+		var req wire.RedeemRequest
+		w.ok(req.Decode([]byte(`{"sold":true,"redeemables":[{"object":"voucher","id":"` + code + `","given":{"amount":10}}],"order":{"source_id":"o-` + code + `","amount":100}}`)))
+
+		call := w.Default()
+		call.Key = code
+		w.ok(w.Services().Redemption.Redeem(t.Context(), call, &req, new(wire.RedeemResponse)))
+
+		if at := gathered(t, reg, overLimit)[labels]; at == 0 {
+			t.Errorf("no over-limit sale of %q is reported", labels)
+		}
+	}
+
 	_, err := w.shop().Try("guess", "NOBODY", "")
 	w.wants(err, wire.KeyNotFound)
 	f("scrip_engine_key_unknown_codes_total", "", 1)

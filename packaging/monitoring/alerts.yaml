@@ -43,6 +43,14 @@ groups:
           summary: p99 redemption latency is above 100 ms
           action: Check latency by stage on the dashboard
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripslow
+      - alert: ScripQuoteSlow
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(scrip_httpapi_request_seconds_bucket{route=~"validations.create|vouchers.validate|client.validations|client.validate"}[5m]))) > 0.1
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: p99 latency of quotes and cart pricing is above 100 ms
+          action: Check for queued requests and slow syncs on the dashboard
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripquoteslow
       - alert: ScripOverloaded
         expr: sum by (instance) (rate(scrip_httpapi_errors_total{error="too_many_requests"}[5m])) > 1
         for: 5m
@@ -242,8 +250,17 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A campaign has used over 90% of a limit
+          description: The campaign {{ $labels.name }} has used {{ $value | humanizePercentage }} of a limit
           action: Notify the campaign's owner
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbudgetends
+      - alert: ScripSoldBeyondLimit
+        expr: time() - scrip_engine_campaign_over_limit_time_seconds < 3600
+        labels: {severity: ticket}
+        annotations:
+          summary: A sale has exceeded a limit or balance within the last hour
+          description: A sale exceeded a limit of {{ or $labels.name "a code without a campaign" }}
+          action: Review the over-limit sales, and notify the campaign's owner
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsoldbeyondlimit
       - alert: ScripKeyGuesses
         expr: sum by (instance, key) (rate(scrip_engine_key_unknown_codes_total[5m])) > 10
         for: 5m

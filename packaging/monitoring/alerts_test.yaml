@@ -212,16 +212,47 @@ tests:
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripcertificateends
   - interval: 1m
     input_series:
-      - {series: 'scrip_engine_campaign_limit_used_ratio{instance="a", campaign="camp_1"}', values: '0.95x10'}
+      - {series: 'scrip_engine_campaign_limit_used_ratio{instance="a", campaign="camp_1", name="Noon"}', values: '0.95x10'}
     alert_rule_test:
       - alertname: ScripBudgetEnds
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {instance: a, campaign: camp_1, severity: ticket}
+          - exp_labels: {instance: a, campaign: camp_1, name: Noon, severity: ticket}
             exp_annotations:
               summary: A campaign has used over 90% of a limit
+              description: The campaign Noon has used 95% of a limit
               action: Notify the campaign's owner
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbudgetends
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_campaign_over_limit_time_seconds{instance="a", campaign="", name=""}', values: '0x200'}
+      - {series: 'scrip_engine_campaign_over_limit_time_seconds{instance="a", campaign="camp_1", name="Noon"}', values: '_x70 4200x130'}
+    alert_rule_test:
+      - alertname: ScripSoldBeyondLimit
+        eval_time: 72m
+        exp_alerts:
+          - exp_labels: {instance: a, campaign: camp_1, name: Noon, severity: ticket}
+            exp_annotations:
+              summary: A sale has exceeded a limit or balance within the last hour
+              description: A sale exceeded a limit of Noon
+              action: Review the over-limit sales, and notify the campaign's owner
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsoldbeyondlimit
+      - alertname: ScripSoldBeyondLimit
+        eval_time: 131m
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_httpapi_request_seconds_bucket{route="validations.create", instance="a", le="0.1"}', values: '0+90x20'}
+      - {series: 'scrip_httpapi_request_seconds_bucket{route="validations.create", instance="a", le="0.25"}', values: '0+100x20'}
+      - {series: 'scrip_httpapi_request_seconds_bucket{route="validations.create", instance="a", le="+Inf"}', values: '0+100x20'}
+    alert_rule_test:
+      - alertname: ScripQuoteSlow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page}
+            exp_annotations:
+              summary: p99 latency of quotes and cart pricing is above 100 ms
+              action: Check for queued requests and slow syncs on the dashboard
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripquoteslow
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_key_unknown_codes_total{instance="a", key="key_1"}', values: '0+6000x20'}

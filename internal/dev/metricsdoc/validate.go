@@ -19,6 +19,7 @@ var allowedLabels = map[string]string{
 	"key":       "ids of at most 20 API keys, and empty where there is none",
 	"kind":      "kinds of jobs",
 	"member":    "ids of nodes, at most 15",
+	"name":      "the name of the campaign in the label `campaign`",
 	"operation": "`redemption`, `validation`",
 	"outcome":   "`succeeded`, `replayed` and the [error keys](../errors/README.md)",
 	"priority":  "`browse`, `report`",

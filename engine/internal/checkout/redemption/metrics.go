@@ -16,6 +16,7 @@ type metrics struct {
 	Rollbacks, Returns  prometheus.Counter
 	RulesUnanswered     prometheus.Counter
 	SoldBeyondLimit     prometheus.Counter
+	overLimit           recentOverLimit
 	// Stages of one redemption, which add up to the duration of Redeem.
 	evaluate, Commit, reply prometheus.Observer
 }

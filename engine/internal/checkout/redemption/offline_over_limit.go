@@ -205,8 +205,11 @@ func (svc *Service) putOverLimit(ctx context.Context, c *core.Call, p *catalog.P
 			return false, err
 		}
 		if err == nil && !exists {
-			svc.Metrics.SoldBeyondLimit.Inc()
 			svc.core.WarnThrottled(wire.EventSoldBeyondLimit, "a sale exceeded a code limit or gift card balance; review GET /v1/sold-beyond-limit", "project", p.ID, "reason", want.Key)
+
+			if err := svc.countOverLimit(p, redeemable); err != nil {
+				return false, err
+			}
 		}
 		isNew = isNew || !exists
 	}
