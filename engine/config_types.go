@@ -16,7 +16,8 @@ type BackupConfig = node.BackupConfig
 
 // Bucket configures S3-compatible storage. Empty fields default to AWS_ENDPOINT_URL_S3,
 // AWS_ENDPOINT_URL, AWS_REGION and AWS_DEFAULT_REGION. Credentials come from AWS_ACCESS_KEY_ID
-// and AWS_SECRET_ACCESS_KEY, or from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE.
+// and AWS_SECRET_ACCESS_KEY, from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE, or from
+// AWS_WEB_IDENTITY_TOKEN_FILE and AWS_ROLE_ARN.
 type Bucket = node.Bucket
 
 // ArchiveConfig bounds the disk space of a node's archive. The zero value keeps all of it on that disk.

@@ -31,7 +31,8 @@ type BackupConfig struct {
 
 // Bucket configures S3-compatible storage. Empty fields default to AWS_ENDPOINT_URL_S3,
 // AWS_ENDPOINT_URL, AWS_REGION and AWS_DEFAULT_REGION. Credentials come from AWS_ACCESS_KEY_ID
-// and AWS_SECRET_ACCESS_KEY, or from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE.
+// and AWS_SECRET_ACCESS_KEY, from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE, or from
+// AWS_WEB_IDENTITY_TOKEN_FILE and AWS_ROLE_ARN.
 type Bucket struct {
 	Endpoint  string
 	Region    string

@@ -1,7 +1,6 @@
 package blobstore
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -12,9 +11,9 @@ import (
 	"net/url"
 	"os"
 	"strings"
+	"sync/atomic"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio-go/v7/pkg/credentials"
 )
 
 // bucket is a Store backed by an S3-compatible service.
@@ -24,11 +23,11 @@ type bucket struct {
 	prefix  string
 	address string
 	retry   retryPolicy // of downloads
+
+	lacksConditions atomic.Bool // the store does not implement If-None-Match for uploads
 }
 
 const (
-	// partBytes is the upload buffer size. The 10,000-part limit caps objects at 160 GB.
-	partBytes = 16 << 20
 	// attemptsMax is low because callers report failures and retry later. Downloads add a retryPolicy.
 	attemptsMax = 3
 
@@ -40,47 +39,47 @@ func openBucket(address string, o Options) (*bucket, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%q: %w", address, err)
 	}
+
 	endpoint := cmp.Or(o.Endpoint, os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"), amazon)
-	u, err := url.Parse(endpoint)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.Path != "" && u.Path != "/" || u.User != nil {
+	u, isValid := parseEndpoint(endpoint)
+	if !isValid {
 		return nil, fmt.Errorf("the bucket endpoint must have the form https://HOST, not %q", endpoint)
 	}
-	// Use only configured credentials; never query a metadata service.
-	keys := credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}})
+
+	region := cmp.Or(o.Region, os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION"))
+	keys, err := findCredentials(u, region)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", address, err)
+	}
+
 	lookup := minio.BucketLookupAuto
 	if o.PathStyle {
 		lookup = minio.BucketLookupPath
 	}
+
 	client, err := minio.New(u.Host, &minio.Options{
-		Creds: keys, Secure: u.Scheme == "https", BucketLookup: lookup, MaxRetries: attemptsMax,
-		Region: cmp.Or(o.Region, os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION")),
+		Creds: keys, Secure: u.Scheme == "https", BucketLookup: lookup, MaxRetries: attemptsMax, Region: region,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", address, err)
 	}
-	if v, err := keys.GetWithContext(client.CredContext()); err != nil || v.AccessKeyID == "" {
-		return nil, errors.Join(fmt.Errorf("%s: no credentials: set AWS_ACCESS_KEY_ID and "+
-			"AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with ~/.aws/credentials", address), err)
-	}
+
 	return &bucket{client: client, bucket: name, prefix: prefix, address: address, retry: defaultRetryPolicy}, nil
 }
 
-func (b *bucket) String() string { return b.address }
+func parseEndpoint(text string) (u *url.URL, isValid bool) {
+	u, err := url.Parse(text)
+	if err != nil {
+		return nil, false
+	}
 
-func (b *bucket) Put(ctx context.Context, name string, r io.Reader) error {
-	if err := validateName(name); err != nil {
-		return err
-	}
-	size := int64(-1)
-	if whole, ok := r.(*bytes.Reader); ok {
-		size = int64(whole.Len())
-	}
-	// Content-MD5 detects corruption in transit and satisfies Object Lock. It is more widely
-	// supported than trailing checksums.
-	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, r, size,
-		minio.PutObjectOptions{PartSize: partBytes, NumThreads: 1, SendContentMd5: true, ContentType: "application/octet-stream"})
-	return b.wrapError("write", name, err)
+	isHTTP := u.Scheme == "http" || u.Scheme == "https"
+	isOnlyHost := u.Host != "" && u.User == nil && (u.Path == "" || u.Path == "/")
+
+	return u, isHTTP && isOnlyHost
 }
+
+func (b *bucket) String() string { return b.address }
 
 func (b *bucket) Get(ctx context.Context, name string) (io.ReadCloser, error) {
 	if err := validateName(name); err != nil {

@@ -22,6 +22,10 @@ func Cause(err error) string {
 		return rejection.Code
 	}
 
+	if exchange, ok := errors.AsType[*identityError](err); ok {
+		return exchange.cause
+	}
+
 	if errno, ok := errors.AsType[syscall.Errno](err); ok {
 		return errno.Error()
 	}

@@ -29,7 +29,8 @@ type RangeReader interface {
 type Vault interface {
 	RangeReader
 
-	// Create is like Store.Put, but fails with fs.ErrExist if the object exists.
+	// Create is like Store.Put, but fails with fs.ErrExist if the object exists. A bucket without
+	// conditional writes replaces it instead, so a name must determine its content.
 	Create(ctx context.Context, name string, content *io.SectionReader) error
 	// Get is Store.Get.
 	Get(ctx context.Context, name string) (io.ReadCloser, error)
@@ -166,23 +167,6 @@ func (d *directory) ReadAt(_ context.Context, name string, b []byte, at int64) e
 	}
 
 	return errors.Join(err, f.Close())
-}
-
-// Create implements Vault. It sends one conditional request, which holds up to 5 GB.
-func (b *bucket) Create(ctx context.Context, name string, content *io.SectionReader) error {
-	if err := validateName(name); err != nil {
-		return err
-	}
-
-	options := minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true, ContentType: "application/octet-stream"}
-	options.SetMatchETagExcept("*")
-
-	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, content, content.Size(), options)
-	if minio.ToErrorResponse(err).StatusCode == http.StatusPreconditionFailed {
-		err = fs.ErrExist
-	}
-
-	return b.wrapError("write", name, err)
 }
 
 // ReadAt implements RangeReader.

@@ -29,11 +29,20 @@ type Server struct {
 	fails   bool
 	damages bool
 	denied  map[string]string // the error code for reads of an object
+	session string            // the token of the last request
+
+	rejectsConditions  bool
+	rejectedConditions int
 }
 
 type object struct {
 	body []byte
 	at   time.Time
+}
+
+// inheritedSettings could lead a test to the services or the identity of the machine that runs it.
+var inheritedSettings = []string{
+	"AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL_STS", "AWS_SESSION_TOKEN", "AWS_WEB_IDENTITY_TOKEN_FILE", "AWS_ROLE_ARN",
 }
 
 // New runs a server until the test ends, and sets credentials in the environment.
@@ -45,8 +54,10 @@ func New(t testing.TB) *Server {
 	if set, ok := t.(interface{ Setenv(name, value string) }); ok {
 		set.Setenv("AWS_ACCESS_KEY_ID", "test")
 		set.Setenv("AWS_SECRET_ACCESS_KEY", "not-a-secret")
-		set.Setenv("AWS_ENDPOINT_URL", "")
-		set.Setenv("AWS_ENDPOINT_URL_S3", "")
+
+		for _, name := range inheritedSettings {
+			set.Setenv(name, "")
+		}
 	}
 	return s
 }
@@ -72,6 +83,34 @@ func (s *Server) Damage(damages bool) {
 	s.damages = damages
 }
 
+// RejectConditions makes conditional uploads fail as not implemented.
+func (s *Server) RejectConditions() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.rejectsConditions = true
+}
+
+// RejectedConditions counts those failures.
+func (s *Server) RejectedConditions() int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.rejectedConditions
+}
+
+// MultipartUploads counts all multipart uploads, and those that are neither complete nor aborted.
+func (s *Server) MultipartUploads() (begun, pending int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.uploads, len(s.parts)
+}
+
+// LastSession returns the session token of the last request.
+func (s *Server) LastSession() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.session
+}
+
 // Names lists objects as bucket/key.
 func (s *Server) Names() []string {
 	s.mu.Lock()
@@ -83,6 +122,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	body, err := content(r)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.session = r.Header.Get("X-Amz-Security-Token")
 	name, q := strings.TrimPrefix(r.URL.Path, "/"), r.URL.Query()
 	if s.damages && r.Method == http.MethodPut && len(body) > 0 {
 		body[0]++
@@ -130,6 +170,13 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) put(w http.ResponseWriter, r *http.Request, name string, body []byte) {
+	if s.rejectsConditions && r.Header.Get("If-None-Match") != "" {
+		s.rejectedConditions++
+		writeError(w, http.StatusNotImplemented, "NotImplemented")
+
+		return
+	}
+
 	if _, exists := s.objects[name]; exists && r.Header.Get("If-None-Match") == "*" {
 		writeError(w, http.StatusPreconditionFailed, "PreconditionFailed")
 
