@@ -44,7 +44,7 @@ backup:
 archive:
   # An s3:// URL, outside the backup. Without it, each voter keeps the whole archive.
   to: ""
-  # The size of the archive on each volume, such as 20GiB. Defaults to 32GiB.
+  # The size of the archive on each volume, such as 20GiB. Defaults to 32GiB, and must be below storage.size.
   cache: ""
 
 # Non-voting nodes, named NAME-peak-N. Each needs a certificate.
@@ -55,7 +55,7 @@ autoscaling:
   cpuUtilization: 60
   # A size such as 4GiB makes these nodes read older orders from the voters, instead of copying them.
   archiveCache: ""
-  # Their volume, such as 20Gi. Defaults to storage.size.
+  # Their volume, such as 20Gi. Defaults to storage.size. A smaller one needs a cache that fits.
   storageSize: ""
 
 prometheus:

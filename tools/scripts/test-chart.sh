@@ -131,12 +131,35 @@ test_invalid_values() {
 	done
 }
 
+# Each line has values, and the one that the error must name.
+test_archive_sizes() {
+	local values want output
+	while read -r values want; do
+		if output=$(helm template "$chart" --set "backup.to=s3://backups,$values" 2>&1); then
+			[ "$want" = accepted ] || fail "$values is accepted"
+		elif [[ $want = accepted || $output != *"$want"* ]]; then
+			fail "$values: $output"
+		fi
+	done <<-EOF
+		autoscaling.storageSize=20Gi autoscaling.archiveCache
+		autoscaling.storageSize=20Gi,archive.to=s3://archive autoscaling.archiveCache
+		autoscaling.storageSize=20Gi,autoscaling.archiveCache=20480MiB autoscaling.archiveCache
+		autoscaling.archiveCache=1TiB autoscaling.archiveCache
+		storage.size=32Gi,archive.to=s3://archive,autoscaling.enabled=false archive.cache
+		autoscaling.storageSize=20Gi,autoscaling.archiveCache=20479MiB accepted
+		autoscaling.storageSize=20Gi,archive.to=s3://archive,archive.cache=4GiB accepted
+		autoscaling.storageSize=20Gi,autoscaling.enabled=false accepted
+		autoscaling.storageSize=50Gi accepted
+	EOF
+}
+
 helm package packaging/chart --version 0.0.0 --destination "$work"
 chart=$work/scrip-0.0.0.tgz
 
 helm lint --strict "$chart" --set backup.to=none
 helm lint --strict "$chart" --values tools/packaging/testdata/values.yaml
 test_invalid_values
+test_archive_sizes
 
 start_control_plane >/dev/null
 test_defaults

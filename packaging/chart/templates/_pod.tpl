@@ -9,6 +9,7 @@
 {{- if not $backupTo }}{{ fail "backup.to is required: an s3:// URL, secret to read SCRIP_BACKUP_TO from the backup's secret, or none to run without a backup" }}{{ end -}}
 {{- if and $archiveCache (not $archive.to) }}{{ fail "archive.cache needs archive.to" }}{{ end -}}
 {{- if not .isVoter }}{{ $archiveCache = $values.autoscaling.archiveCache | default $archiveCache }}{{ end -}}
+{{- include "scrip.checkArchiveFits" (dict "root" .root "isVoter" .isVoter "cache" $archiveCache) -}}
 terminationGracePeriodSeconds: 60 # --stop-after, then --shutdown-timeout, then the end of a backup
 automountServiceAccountToken: false
 {{- with $values.image.pullSecrets }}
