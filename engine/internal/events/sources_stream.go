@@ -106,7 +106,7 @@ func (l *sourceWorker) reportGaps(ctx context.Context) error {
 	c := core.SystemCall(l.d.Project)
 	for _, gap := range l.from.TakeGaps() {
 		m := &inMessage{dedupKey: dedupByGap + queues.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
-		cause := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and raise the stream's retention limits", gap)
+		cause := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and check the stream's retention limits and replication", gap)
 		outcome, err := l.e.storeDeadLetter(ctx, &c, l.d, m, cause)
 		if err != nil {
 			return err

@@ -6,25 +6,21 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"maps"
 	"net"
 	"net/url"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// kafkaSource reads all partitions of a topic without a consumer group. Its position holds the
-// offsets.
+// kafkaSource reads all partitions of a topic without a consumer group.
 type kafkaSource struct {
 	client         *kgo.Client
 	topic          string
-	id             string          // topic ID; changes on recreation, except with old brokers
-	address        string          // fallback for brokers without a cluster ID
-	next           map[int32]int64 // next offset per partition
+	id             string // topic ID; changes on recreation, except with old brokers
+	address        string // fallback for brokers without a cluster ID
+	at             kafkaPosition
 	assigned       map[int32]bool  // partitions being consumed
 	refreshedAt    time.Time       // last partition refresh
 	highWatermarks map[int32]int64 // the high watermark of each partition at its last fetch
@@ -42,12 +38,12 @@ func readKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer
 		return nil, err
 	}
 	defer first.Close()
-	k := &kafkaSource{topic: s.Subject, address: s.Address, next: map[int32]int64{}, highWatermarks: map[int32]int64{}, assigned: map[int32]bool{}}
+	k := &kafkaSource{topic: s.Subject, address: s.Address, highWatermarks: map[int32]int64{}, assigned: map[int32]bool{}}
 	partitions, err := k.partitions(ctx, first)
 	if err != nil {
 		return nil, err
 	}
-	k.restorePosition(from.Place)
+	k.at = parseKafkaPosition(from.Place, k.id)
 	// per broker
 	k.client, err = connectKafka(ctx, to, dialer, append(slices.Clone(login), kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.FetchMaxBytes(receiveBytes),
 		kgo.ConsumePartitions(k.assign(partitions))))
@@ -79,36 +75,9 @@ func (k *kafkaSource) assign(partitions []int32) map[string]map[int32]kgo.Offset
 		if k.assigned[p] {
 			continue
 		}
-		k.assigned[p], all[p] = true, kgo.NewOffset().AtStart()
-		if k.next[p] > 0 {
-			all[p] = kgo.NewOffset().At(k.next[p])
-		}
+		k.assigned[p], all[p] = true, k.at.start(p)
 	}
 	return map[string]map[int32]kgo.Offset{k.topic: all}
-}
-
-// restorePosition restores offsets from a position, unless it is for another topic ID.
-func (k *kafkaSource) restorePosition(position string) {
-	id, offsets, _ := strings.Cut(position, " ")
-	if id != k.id {
-		return
-	}
-	for entry := range strings.SplitSeq(offsets, ",") {
-		partition, offset, _ := strings.Cut(entry, ":")
-		p, err := strconv.ParseInt(partition, 10, 32)
-		at, err2 := strconv.ParseInt(offset, 10, 64)
-		if err == nil && err2 == nil {
-			k.next[int32(p)] = at
-		}
-	}
-}
-
-func (k *kafkaSource) position() string {
-	var all []string
-	for _, p := range slices.Sorted(maps.Keys(k.next)) {
-		all = append(all, fmt.Sprintf("%d:%d", p, k.next[p]))
-	}
-	return k.id + " " + strings.Join(all, ",")
 }
 
 func (k *kafkaSource) Receive(ctx context.Context, limit int) (all []Received, err error) {
@@ -120,10 +89,8 @@ func (k *kafkaSource) Receive(ctx context.Context, limit int) (all []Received, e
 	waiting, cancel := context.WithTimeout(ctx, receiveWait)
 	defer cancel()
 	got := k.client.PollRecords(waiting, limit)
-	for _, failed := range got.Errors() {
-		if !errors.Is(failed.Err, context.DeadlineExceeded) {
-			return nil, failed.Err
-		}
+	if err := k.handleErrors(got); err != nil {
+		return nil, err
 	}
 	if got.NumRecords() == 0 {
 		clear(k.highWatermarks) // any remaining offsets are not readable records, such as transaction markers
@@ -133,27 +100,45 @@ func (k *kafkaSource) Receive(ctx context.Context, limit int) (all []Received, e
 			k.highWatermarks[p.Partition] = p.HighWatermark
 		}
 		// Compaction and transactions skip offsets too, but only retention moves the log start.
-		if next := k.next[p.Partition]; next > 0 && len(p.Records) > 0 {
+		if next := k.at.next[p.Partition]; next > 0 && len(p.Records) > 0 {
 			k.addGap(fmt.Sprintf("partition %d, offsets", p.Partition), next, min(p.LogStartOffset, p.Records[0].Offset))
 		}
 	})
 	got.EachRecord(func(r *kgo.Record) {
-		out := Received{Place: fmt.Sprintf("%s/%d/%d", k.id, r.Partition, r.Offset), Body: r.Value}
+		out := Received{Place: k.at.advance(r), Body: r.Value}
 		for _, h := range r.Headers {
 			if h.Key == "id" {
 				out.ID = string(h.Value)
 			}
 		}
-		k.next[r.Partition] = r.Offset + 1
 		all = append(all, out)
 	})
 	return all, ctx.Err()
 }
 
+// handleErrors returns the first failure of a poll. A truncation is none: the client has rewound, whereas
+// a new connection would resume at the old offset.
+func (k *kafkaSource) handleErrors(got kgo.Fetches) error {
+	for _, failed := range got.Errors() {
+		loss, isTruncated := errors.AsType[*kgo.ErrDataLoss](failed.Err)
+
+		switch {
+		case isTruncated:
+			k.at.rewind(loss)
+			k.ranges = append(k.ranges, fmt.Sprintf("partition %d, offsets from %d, truncated after leader epoch %d",
+				loss.Partition, loss.ResetTo, loss.ConsumedToEpoch))
+		case !errors.Is(failed.Err, context.DeadlineExceeded):
+			return failed.Err
+		}
+	}
+
+	return nil
+}
+
 // Backlog counts the unread offsets of the partitions fetched so far.
 func (k *kafkaSource) Backlog(context.Context) (unread int64, err error) {
 	for partition, end := range k.highWatermarks {
-		unread += max(0, end-k.next[partition])
+		unread += max(0, end-k.at.next[partition])
 	}
 	return unread, nil
 }
@@ -173,6 +158,6 @@ func (k *kafkaSource) refreshPartitions(ctx context.Context) error {
 	return nil
 }
 
-func (k *kafkaSource) Done(context.Context) (position string, err error) { return k.position(), nil }
+func (k *kafkaSource) Done(context.Context) (position string, err error) { return k.at.String(), nil }
 
 func (k *kafkaSource) Close() { k.client.Close() }
