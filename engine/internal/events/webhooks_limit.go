@@ -17,6 +17,9 @@ const (
 	// A round tolerates one failure, and another for this many requests. A proxy's occasional 502 does
 	// not depend on the load.
 	requestsPerFailure = 16
+	// A request is overdue after this many times the baseline, but no sooner than overdueMin.
+	overdueFactor = 4
+	overdueMin    = time.Second
 )
 
 // concurrencyLimit adapts the number of requests in flight to an endpoint's latency. It changes once per
@@ -42,6 +45,12 @@ func newConcurrencyLimit(ceiling int) *concurrencyLimit {
 // retries returns how many requests may be retries, so that events that hang the endpoint cannot starve
 // new ones.
 func (c *concurrencyLimit) retries() int { return max(1, c.current/2) }
+
+// overdueAfter returns the age at which a request stops counting toward the limit. The limit changes only
+// with responses, so a few events that hang the endpoint would otherwise hold up all others.
+func (c *concurrencyLimit) overdueAfter() time.Duration {
+	return max(overdueMin, overdueFactor*c.baseline)
+}
 
 // observe accounts for a request that began in the given round. Those of earlier rounds reflect another limit.
 func (c *concurrencyLimit) observe(round int, sent *webhookAttempt) {

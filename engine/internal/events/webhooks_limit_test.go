@@ -187,6 +187,51 @@ func TestBacklogIsSentAtTheMaximumConcurrency(t *testing.T) {
 	}
 }
 
+func TestOverdueRequestsLeaveRoomUpToTheMaximum(t *testing.T) {
+	const maximum = 44 // beyond the read-ahead
+
+	shop := &gatedReceiver{gate: make(chan struct{})}
+	shop.holds = func(m *webhooks.Message) bool { return strings.Contains(string(m.Body), "SLOW-") }
+
+	w := newWorld(t, 1, shop)
+	_, err := w.createHook(maximum)
+	w.OK(err)
+
+	w.createSome("SLOW-", webhookConcurrency)
+	await.Until(t, "a full window", func() bool { return shop.held.Load() == webhookConcurrency })
+
+	w.Create("QUICK", plainCode)
+	w.Advance(overdueMin)
+	await.Until(t, "the later event", func() bool { return shop.heard("QUICK") })
+
+	w.createSome("ALSO-SLOW-", maximum)
+
+	for want := int32(2 * webhookConcurrency); want < maximum; want += webhookConcurrency {
+		await.Until(t, "the next window", func() bool { return shop.held.Load() >= want })
+		w.Advance(overdueMin)
+	}
+
+	await.Until(t, "the maximum", func() bool { return shop.held.Load() >= maximum })
+	if held := shop.held.Load(); held != maximum {
+		t.Errorf("requests in flight = %d, want %d", held, maximum)
+	}
+
+	close(shop.gate)
+}
+
+func TestRequestsOfASlowEndpointAreOverdueLater(t *testing.T) {
+	t.Parallel()
+
+	for millis, want := range map[int]time.Duration{100: time.Second, 2000: 8 * time.Second} {
+		limit := newConcurrencyLimit(256)
+		runRounds(limit, 1, constant(millis))
+
+		if got := limit.overdueAfter(); got != want {
+			t.Errorf("at %d ms: overdue after %s, want %s", millis, got, want)
+		}
+	}
+}
+
 func TestRequestInFlightDoesNotEndAPause(t *testing.T) {
 	shop := &gatedReceiver{gate: make(chan struct{})}
 	shop.holds = func(m *webhooks.Message) bool { return strings.Contains(string(m.Body), "EARLIER") }

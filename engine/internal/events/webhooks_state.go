@@ -82,6 +82,7 @@ type pendingEvent struct {
 	event    *wire.Event
 	before   string
 	inFlight bool
+	sentAt   int64 // when the last request began
 }
 
 // position returns the position before the event.

@@ -143,7 +143,9 @@ func (l *webhookWorker) read(ctx context.Context) {
 			first++
 		}
 	}
-	for first < l.limit.current+webhookReadAhead && !scan.isExhausted() && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
+
+	wanted := l.window(l.e.core.Clock.UnixMilli()) + webhookReadAhead
+	for first < wanted && !scan.isExhausted() && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
 		event, place, err := l.e.nextEvent(&c, l.at, scan)
 		if err != nil || place.journal == noJournal {
 			return // read errors are retried later
@@ -186,10 +188,12 @@ func (l *webhookWorker) ensureCapacity(ctx context.Context) bool {
 // send starts due deliveries, first attempts before retries. An overloaded receiver gets one at a
 // time until one succeeds.
 func (l *webhookWorker) send(ctx context.Context) {
-	now, limit := l.e.core.Clock.UnixMilli(), l.limit.current
+	now := l.e.core.Clock.UnixMilli()
 	if l.state.Next > now {
 		return
 	}
+
+	limit := l.window(now)
 	if l.state.Tries > 0 {
 		limit = 1
 	}
@@ -207,6 +211,19 @@ func (l *webhookWorker) send(ctx context.Context) {
 			l.begin(ctx, w)
 		}
 	}
+}
+
+// window returns how many requests may be in flight: the limit and the overdue ones, up to the maximum.
+func (l *webhookWorker) window(now int64) int {
+	size, overdueAfter := l.limit.current, l.limit.overdueAfter().Milliseconds()
+
+	for _, w := range l.pending {
+		if w.inFlight && now-w.sentAt >= overdueAfter {
+			size++
+		}
+	}
+
+	return min(size, l.limit.ceiling)
 }
 
 // due returns the first attempts, or the retries, that can start at now.
@@ -234,7 +251,7 @@ func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
 		w.event, w.before = &event, before
 	}
 	event, before, round := w.event, w.before, l.limit.round
-	w.inFlight, w.event = true, nil
+	w.inFlight, w.sentAt, w.event = true, l.e.core.Clock.UnixMilli(), nil
 	l.count(w, 1)
 	l.senders.Go(func() {
 		sent, err := l.e.sendEvent(ctx, l.body, event, before)
