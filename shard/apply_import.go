@@ -19,8 +19,10 @@ type chunkResult struct {
 // applyImport issues one chunk of a job. The record is stored in the campaign's slot and holds a
 // range of shard-wide ordinals.
 func (is *issuer) applyImport(h *Header, body []byte, r *Reply) error {
+	var duplicates retiredDuplicates
+
 	q := &is.importBody
-	if err := decodeImport(body, q); err != nil {
+	if err := decodeSearchedImport(body, q, &duplicates); err != nil {
 		return err
 	}
 
@@ -41,7 +43,7 @@ func (is *issuer) applyImport(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.CapacityExceeded
 	case !is.reviver.withTexts(q.Project, q.Rules, q.Codes, r): // it has set the outcome
 	default:
-		return is.importChunk(h, q, job, r)
+		return is.importChunk(h, q, duplicates, job, r)
 	}
 
 	return nil
@@ -58,9 +60,9 @@ func (r *Import) need(size int) int {
 }
 
 // importChunk cannot be declined, but single codes may fail.
-func (is *issuer) importChunk(h *Header, q *Import, job tables.Job, r *Reply) error {
+func (is *issuer) importChunk(h *Header, q *Import, duplicates retiredDuplicates, job tables.Job, r *Reply) error {
 	first, result := is.codes.Len(), &is.chunk
-	if err := is.importCodes(h, q); err != nil {
+	if err := is.importCodes(h, q, duplicates); err != nil {
 		return err
 	}
 
@@ -84,7 +86,7 @@ func (is *issuer) importChunk(h *Header, q *Import, job tables.Job, r *Reply) er
 }
 
 // importCodes commits one code at a time, and fills is.chunk.
-func (is *issuer) importCodes(h *Header, q *Import) error {
+func (is *issuer) importCodes(h *Header, q *Import, duplicates retiredDuplicates) error {
 	result := &is.chunk
 	*result = chunkResult{failed: result.failed[:0], marked: result.marked[:0], issued: result.issued[:0]}
 
@@ -98,7 +100,7 @@ func (is *issuer) importCodes(h *Header, q *Import) error {
 			is.codes.PrefetchAdd(batch)
 		}
 
-		outcome, err := is.importCode(h, issue, q, &q.Codes[i])
+		outcome, err := is.importCode(h, issue, q, &q.Codes[i], duplicates.has(i))
 		if err != nil {
 			return err
 		}
@@ -113,7 +115,7 @@ func (is *issuer) importCodes(h *Header, q *Import) error {
 	return nil
 }
 
-func (is *issuer) importCode(h *Header, issue uint32, q *Import, n *tables.NewCode) (coupon.Outcome, error) {
+func (is *issuer) importCode(h *Header, issue uint32, q *Import, n *tables.NewCode, hasRetiredTwin bool) (coupon.Outcome, error) {
 	if !is.gate.owns(n.Hash.Slot()) {
 		return coupon.Moved, nil
 	}
@@ -121,6 +123,10 @@ func (is *issuer) importCode(h *Header, issue uint32, q *Import, n *tables.NewCo
 	old, err := is.findCode(q.Project, q.Rules, n)
 	if err != nil {
 		return 0, err
+	}
+
+	if hasRetiredTwin && !old.Exists() {
+		return coupon.DuplicateFound, nil
 	}
 
 	if outcome := is.reuse.checkText(old, h.Flags&FlagFree != 0, &is.view); outcome != coupon.OK {

@@ -46,12 +46,18 @@ func AppendImport(dst []byte, r *Import) []byte {
 }
 
 func decodeImport(b []byte, r *Import) error {
+	return decodeSearchedImport(b, r, new(retiredDuplicates))
+}
+
+// decodeSearchedImport also decodes what Shard.WithSearches has added, which aliases b.
+func decodeSearchedImport(b []byte, r *Import, duplicates *retiredDuplicates) error {
 	c := codec.NewDecoder(b)
 	r.head(c)
 	codec.Length(c, &r.Codes, coupon.ImportChunkCodesMax)
 	for i := range r.Codes {
 		newCodeFields(c, &r.Codes[i])
 	}
+	duplicates.fields(c)
 	return c.End()
 }
 
@@ -71,5 +77,6 @@ func verifyImport(b []byte) error {
 			return fmt.Errorf("text of code %d: %w", i, codec.ErrFormat)
 		}
 	}
+	new(retiredDuplicates).fields(c)
 	return c.End()
 }

@@ -3,6 +3,7 @@ package shard
 import (
 	"cmp"
 	"fmt"
+	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
@@ -38,6 +39,7 @@ type Shard struct {
 	guards *conflictGuards
 
 	retiredIndex retired.Index // may be nil
+	logVersion   atomic.Uint32 // of the last entry, for proposers
 
 	// The remaining fields belong to the Apply goroutine.
 	dispatcher *dispatcher

@@ -25,7 +25,7 @@ func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) 
 }
 
 // proposeWithRoom is proposeChunk, but has dead codes retired if the chunk does not fit. It tries only once
-// more: a chunk revives the codes that it duplicates, so there may always be something to retire.
+// more: a chunk can revive the codes whose texts it has, so there may always be something to retire.
 func (j *jobRunner) proposeWithRoom(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Import) (shard.Reply, error) {
 	reply, err := j.proposeChunk(ctx, c, g, q)
 	if err != nil || reply.Outcome != coupon.CapacityExceeded {

@@ -30,7 +30,7 @@ func (l *shardLog) complete(cmd []byte, retired []journal.CodePlace) (completed 
 		return nil, 0, err
 	}
 
-	completed, err = l.g.State.WithRetired(checked, retired)
+	completed, err = l.g.State.WithSearches(checked, retired)
 
 	return completed, upTo, err
 }
