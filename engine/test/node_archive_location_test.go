@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
@@ -293,6 +295,50 @@ func TestLostArchiveLocationIsRefilledFromTheBackup(t *testing.T) {
 			o.wantReadable(w, "after the loss")
 		})
 	}
+}
+
+// The cache is so small that each start repairs only one segment until another is dropped.
+func TestLostObjectIsCopiedWhileUploadsFail(t *testing.T) {
+	w, o := newShopWithLocation(t)
+	w.ok(w.Close())
+	w.ok(errors.Join(w.fs.RemoveAll(locationDir), w.fs.MkdirAll(locationDir, 0o700)))
+
+	var isFull atomic.Bool
+	isFull.Store(true)
+
+	rejectUploads := errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if isFull.Load() && op.Kind == errorfs.OpCreate && strings.HasPrefix(op.Path, locationDir) {
+			return errorfs.ErrInjected
+		}
+
+		return nil
+	})
+	onFullLocation := func(c *Config) { c.FS = errorfs.Wrap(w.fs, rejectUploads) }
+
+	w.Engine = w.openDir(w.cfg.Dir, withLocation, onFullLocation).Engine
+	wantFailure := func() {
+		if err := w.node.PlaceArchive(t.Context()); err == nil {
+			t.Error("the placement succeeded without uploads")
+		}
+	}
+
+	wantFailure()
+	wantFailure()
+	w.wantRemote(1)
+
+	w.shop().Create("SURPLUS", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
+	w.archiveEarly()
+
+	t.Log("the surplus cannot be dropped at the next start")
+	w.ok(w.Close())
+	w.Engine = w.openDir(w.cfg.Dir, withLocation, onFullLocation).Engine
+
+	wantFailure()
+	w.wantRemote(0)
+	o.wantExactReturn(w, 0)
+
+	isFull.Store(false)
+	w.awaitPlacement(3)
 }
 
 func TestOneLostObjectRevealsTheOthers(t *testing.T) {

@@ -82,7 +82,7 @@ func TestRestoreOnDemand(t *testing.T) {
 	}
 }
 
-// Each segment passes through the small cache into the new backup and the location.
+// Each segment passes through the small cache into the location.
 func TestRestoreOnDemandFillsANewLocation(t *testing.T) {
 	suite.Parallel(t)
 
@@ -99,6 +99,58 @@ func TestRestoreOnDemandFillsANewLocation(t *testing.T) {
 
 	o.wantReadable(restored, "without the restored backup")
 	o.wantExactReturn(restored, 0)
+}
+
+// restoredWithoutRoom returns a server that cannot copy segments from "backup" to its disk.
+func restoredWithoutRoom(w *world) *world {
+	_, err := RestoreTo(w.t.Context(), RestoreConfig{FS: w.fs, From: "backup", Dir: "restored", OnDemand: true, WithoutErasures: true})
+	w.ok(err)
+
+	rejectSegments := errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if op.Kind == errorfs.OpCreate && strings.HasPrefix(op.Path, "restored/history/") {
+			return errorfs.ErrInjected
+		}
+
+		return nil
+	})
+
+	return w.openDir("restored", endingRecovery, func(c *Config) { c.FS = errorfs.Wrap(w.fs, rejectSegments) })
+}
+
+func TestBackupStreamsSegmentsFromTheRestoredOne(t *testing.T) {
+	for _, format := range []string{"one-off", "continuous"} {
+		t.Run(format, func(t *testing.T) {
+			suite.Parallel(t)
+
+			w := newWorld(t, 1, copyingViews)
+			o := newArchivedShop(w, func() {})
+			w.backUp(format)
+
+			restored := restoredWithoutRoom(w)
+			_, err := restored.node.Backup(t.Context(), "new")
+			w.ok(err)
+
+			if restored.Status().Archive.MissingBytes == 0 {
+				t.Error("the segments were copied to the disk")
+			}
+
+			w.ok(w.fs.RemoveAll("backup"))
+			o.wantReadable(w.restored("new", "again", 0), "from the new backup")
+		})
+	}
+}
+
+func TestBackupRejectsADamagedSegmentOfTheRestoredOne(t *testing.T) {
+	suite.Parallel(t)
+
+	w := newWorld(t, 1, copyingViews)
+	newArchivedShop(w, func() {})
+	w.backUp("one-off")
+	w.ok(flipBit(w.fs, "backup/history/shard-0/"+w.segments()[0].Name, firstRecordAt))
+
+	if _, err := restoredWithoutRoom(w).node.Backup(t.Context(), "new"); err == nil || !strings.Contains(err.Error(), "cannot be read from the restored backup") {
+		t.Errorf("error = %v, want one about the restored backup", err)
+	}
 }
 
 func TestRestoreOnDemandOfAnOlderFormatIsWhole(t *testing.T) {

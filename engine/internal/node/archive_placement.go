@@ -15,6 +15,8 @@ import (
 
 // The placement moves one segment at a time between this node's disk and other copies:
 //
+//   - The segment of a lost object is copied first, since its orders are unavailable. That does not wait
+//     for the location to take uploads, but adds at most the size of the cache to the local archive.
 //   - While the local archive exceeds its size, the oldest local segment is dropped.
 //   - Otherwise the newest missing segment is copied. A segment is missing if it is neither local nor in
 //     the archive location.
@@ -72,7 +74,7 @@ func (r *remoteArchive) logFailure(ctx context.Context, err error) {
 func (n *Node) WakePlacement() { wake(n.remote.changed) }
 
 // PlaceArchive moves segments until none is missing and the local archive fits its size. It stops at the
-// first failure.
+// first failure, except that a failed repair keeps no segment from being dropped.
 func (n *Node) PlaceArchive(ctx context.Context) error {
 	r := n.remote
 
@@ -82,6 +84,8 @@ func (n *Node) PlaceArchive(ctx context.Context) error {
 	// An unreadable object is in the status, but keeps no other segment from moving.
 	r.probeUnreadable(ctx)
 
+	var repairErr error
+
 	for {
 		if r.hasFailedRead.Swap(false) {
 			for _, g := range n.Shards {
@@ -89,28 +93,73 @@ func (n *Node) PlaceArchive(ctx context.Context) error {
 			}
 		}
 
-		moved, err := r.moveNext(ctx)
-		r.recordPlacement(err)
+		var moved bool
+
+		err := cmp.Or(ctx.Err(), r.findLostObjects(ctx))
+		if repairErr == nil && ctx.Err() == nil {
+			moved, repairErr = r.repairNext(ctx)
+		}
+		if err == nil && !moved {
+			moved, err = r.moveNext(ctx, repairErr == nil)
+		}
+
+		r.recordPlacement(cmp.Or(repairErr, err))
 
 		if err != nil || !moved {
-			return err
+			return cmp.Or(repairErr, err)
 		}
 	}
 }
 
-func (r *remoteArchive) moveNext(ctx context.Context) (moved bool, err error) {
-	if err := cmp.Or(ctx.Err(), r.findLostObjects(ctx)); err != nil {
-		return false, err
+// repairNext copies the newest segment whose object is lost.
+func (r *remoteArchive) repairNext(ctx context.Context) (moved bool, err error) {
+	if r.location == nil || r.reliesOnPeers() || r.repairedBytes >= r.node.Settings.Archive.limitBytes() {
+		return false, nil
 	}
 
+	for _, g := range r.node.Shards {
+		for _, s := range slices.Backward(g.History.Segments()) {
+			if !s.Remote || !r.isLost(s.Object) {
+				continue
+			}
+
+			if err := r.ensureLocal(ctx, g, s.First); err != nil {
+				return false, err
+			}
+
+			r.repairedBytes += s.Bytes
+
+			return true, nil
+		}
+	}
+
+	return false, nil
+}
+
+// moveNext drops a segment, or else copies one.
+func (r *remoteArchive) moveNext(ctx context.Context, mayCopy bool) (moved bool, err error) {
 	for _, g := range r.node.Shards {
 		s, exists := r.oldestSurplus(g)
 		if exists && r.node.InRecovery() != "" {
 			return false, nil // the backup, which a drop needs, runs only afterwards
 		}
-		if exists {
-			return true, r.drop(ctx, g, s.First)
+		if !exists {
+			continue
 		}
+
+		if err := r.drop(ctx, g, s.First); err != nil {
+			return false, err
+		}
+
+		r.repairedBytes = max(0, r.repairedBytes-s.Bytes)
+
+		return true, nil
+	}
+
+	r.repairedBytes = 0
+
+	if !mayCopy {
+		return false, nil
 	}
 
 	if r.reliesOnPeers() {

@@ -37,6 +37,8 @@ type remoteArchive struct {
 
 	changed chan struct{} // wakes the placement
 	placing sync.Mutex    // serializes its passes
+	// repairedBytes were copied for lost objects, and not yet offset by drops. It is guarded by placing.
+	repairedBytes int64
 
 	mu         sync.Mutex       // guards the fields below
 	lost       map[string]bool  // objects that are missing or damaged

@@ -71,12 +71,14 @@ const projectsNamed = 5
 
 // backupFolders lists history segments and the input files of unfinished jobs.
 func (n *Node) backupFolders() (all []backups.Folder, release func() error, err error) {
+	source := &backupSource{node: n}
+
 	for _, g := range n.Shards {
 		f := backups.Folder{Name: HistoryDir + "/" + HistoryName(g)}
 		for _, s := range g.History.Segments() {
 			f.Files = append(f.Files, backups.File{
 				Name: s.Name, Object: backups.SegmentObject(HistoryName(g), s), Stamp: s.LastStamp, Bytes: s.Bytes, IndexAt: s.IndexAt,
-				Open: func() (io.ReadCloser, error) { return n.openForBackup(archiveSegment{g, s.Name}) },
+				Open: func() (io.ReadCloser, error) { return source.open(archiveSegment{g, s.Name}) },
 			})
 		}
 		all = append(all, f)
