@@ -12,10 +12,7 @@ func BudgetNeeds(budget int64) uint32 {
 }
 
 // Follow sets the active log version for subsequent entries.
-func (s *Shard) Follow(version uint32) {
-	s.logVersion.Store(version)
-	s.tables.Budget.Follow(version)
-}
+func (s *Shard) Follow(version uint32) { s.tables.Budget.Follow(version) }
 
 // RoomForMany returns the bytes available for bulk creation.
 func (s *Shard) RoomForMany() int64 { return s.tables.Budget.RoomForMany(0) }

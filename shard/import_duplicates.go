@@ -55,7 +55,7 @@ func (s *Shard) WithSearches(cmd []byte, places []journal.CodePlace) ([]byte, er
 	switch {
 	case endsWithImport && s.RoomForMany() <= 0:
 		return cmd, nil // it will be declined, or ask again
-	case endsWithImport && s.logVersion.Load() >= duplicatesVersion:
+	case endsWithImport && s.tables.Budget.LogVersion() >= duplicatesVersion:
 		return s.withDuplicates(cmd, body)
 	default:
 		return s.WithRetired(cmd, places)

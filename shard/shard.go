@@ -3,7 +3,6 @@ package shard
 import (
 	"cmp"
 	"fmt"
-	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/internal/journal/codec"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
@@ -39,7 +38,6 @@ type Shard struct {
 	guards *conflictGuards
 
 	retiredIndex retired.Index // may be nil
-	logVersion   atomic.Uint32 // of the last entry, for proposers
 
 	// The remaining fields belong to the Apply goroutine.
 	dispatcher *dispatcher

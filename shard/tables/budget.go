@@ -33,9 +33,9 @@ const journalShareVersion, journalShare = 4, 16
 type Budget struct {
 	tables *Set
 
-	limit           atomic.Int64
-	isTiered        bool
-	reservesJournal atomic.Bool
+	limit    atomic.Int64
+	isTiered bool
+	version  atomic.Uint32 // of the log
 
 	lastDeclined atomic.Int64 // size of the last declined allocation; affects no command
 	published    publishedSizes
@@ -54,8 +54,11 @@ func (b *Budget) SetLimit(bytes int64) { b.limit.Store(bytes) }
 // Follow sets the active log version for subsequent entries.
 func (b *Budget) Follow(version uint32) {
 	b.isTiered = version >= RoomVersion
-	b.reservesJournal.Store(version >= journalShareVersion)
+	b.version.Store(version)
 }
+
+// LogVersion returns the log version of the last entry.
+func (b *Budget) LogVersion() uint32 { return b.version.Load() }
 
 // permanent returns the bytes of all tables but the journal. Of those, archiving frees only the
 // receipts' entries by order.
@@ -98,7 +101,7 @@ func (b *Budget) FullForPermanent(n int) bool {
 
 func (b *Budget) exceedsPermanent(bytes int64) bool {
 	limit := b.limit.Load()
-	return bytes > limit-limit/journalShare && b.reservesJournal.Load()
+	return bytes > limit-limit/journalShare && b.LogVersion() >= journalShareVersion
 }
 
 // FullForRecords is Full for memory that archiving or expiry frees again.
