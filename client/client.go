@@ -108,6 +108,9 @@ func newTransport() *http.Transport {
 		IdleConnTimeout:     idleConnTimeout,
 		TLSHandshakeTimeout: connectTimeout,
 		DisableCompression:  true, // responses are small, and log writes dominate latency
+
+		// Without pings, retries would share a dead connection until they fill its streams.
+		HTTP2: &http.HTTP2Config{SendPingTimeout: pingTimeout, PingTimeout: pingTimeout},
 	}
 }
 

@@ -27,6 +27,9 @@ const (
 	// connectTimeout is short because connecting takes milliseconds, and retrying beats waiting.
 	connectTimeout = 5 * time.Second
 
+	// pingTimeout is the silence after which an HTTP/2 connection is pinged, and the wait for the reply.
+	pingTimeout = 5 * time.Second
+
 	// idleConnTimeout is below the server's 75 s, so that requests do not race with a server-side
 	// close.
 	idleConnTimeout = 60 * time.Second

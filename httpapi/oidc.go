@@ -53,7 +53,16 @@ func newProvider(p *Provider) *provider {
 	if p == nil {
 		return nil
 	}
-	return &provider{Provider: *p, client: &http.Client{Timeout: oidcTimeout}}
+	return &provider{Provider: *p, client: &http.Client{Timeout: oidcTimeout, Transport: newProviderTransport()}}
+}
+
+// newProviderTransport pings a silent HTTP/2 connection. Otherwise every sign-in would wait on a dead one.
+func newProviderTransport() *http.Transport {
+	return &http.Transport{
+		Proxy:           http.ProxyFromEnvironment,
+		IdleConnTimeout: time.Minute,
+		HTTP2:           &http.HTTP2Config{SendPingTimeout: oidcTimeout, PingTimeout: oidcTimeout},
+	}
 }
 
 func (p *provider) config(ctx context.Context) (*oidc.Provider, *oauth2.Config, error) {

@@ -20,6 +20,9 @@ import (
 const (
 	// SendMax is the request timeout. Standard Webhooks recommends 15 to 30 seconds.
 	SendMax = 20 * time.Second
+	// An HTTP/2 connection is pinged after this much silence, and closed after as much again. Otherwise a dead
+	// one stays in use until timed-out requests fill its streams.
+	pingTimeout = SendMax / 2
 	// responseBytesMax is how much of a response is drained so its connection can be reused.
 	responseBytesMax = 4 << 10
 	// connectionsMax limits connections per host, and wideConnectionsMax those of the webhooks that allow more.
@@ -97,7 +100,8 @@ func (s *Sender) newClient(check func(netip.Addr, []netip.Prefix) error, connect
 	return &http.Client{
 		Timeout: SendMax,
 		Transport: &http.Transport{DialContext: dialer.DialContext, ForceAttemptHTTP2: true, DisableCompression: true,
-			MaxConnsPerHost: connections, MaxIdleConnsPerHost: connections, IdleConnTimeout: time.Minute, TLSHandshakeTimeout: SendMax},
+			MaxConnsPerHost: connections, MaxIdleConnsPerHost: connections, IdleConnTimeout: time.Minute, TLSHandshakeTimeout: SendMax,
+			HTTP2: &http.HTTP2Config{SendPingTimeout: pingTimeout, PingTimeout: pingTimeout}},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }
