@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
@@ -26,8 +27,9 @@ type publisher struct {
 	meters       *tables.Meters
 	reservations *tables.Reservations
 
-	body Publish
-	view tables.CodeView
+	body    Publish
+	view    tables.CodeView
+	earlier retired.Publications // see reviveCodes
 }
 
 // applyPublish assigns all codes or none.

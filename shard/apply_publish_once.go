@@ -26,34 +26,10 @@ func (q *Publish) scope() uint64 {
 	return uint64(q.Campaign)
 }
 
-// reviveCodes revives the codes of q, and those of the earlier publications that it is compared with.
-func (pb *publisher) reviveCodes(q *Publish, r *Reply) bool {
-	if !pb.reviver.isNeeded() {
-		return true
-	}
-
-	if p, found := pb.meters.Publication(q.Source); found && !q.Source.IsZero() {
-		pb.reviver.at(p.Code, r)
-	}
-
-	for _, id := range pb.customers.IDs(q.Customer) {
-		for n := range publicationsMax {
-			p, found := pb.meters.Publication(publicationName(q.scope(), id, n))
-			if !found {
-				break
-			}
-
-			pb.reviver.at(p.Code, r)
-		}
-	}
-
-	return pb.reviver.atAll(q.Codes, r) && pb.reviver.withTexts(q.Project, q.Rules, q.New, r)
-}
-
 // replayBySource replays the publication with q's source, and reports whether r is final. A source that
 // belongs to another customer or code is declined with ScopeCustomer, to distinguish it from a duplicate code.
 func (pb *publisher) replayBySource(q *Publish, r *Reply) bool {
-	p, found := pb.meters.Publication(q.Source)
+	p, found := pb.publication(q.Source)
 	if !found || q.Source.IsZero() {
 		return false
 	}
@@ -83,7 +59,7 @@ func (pb *publisher) replayByCustomer(q *Publish, r *Reply) bool {
 
 	for _, id := range pb.customers.IDs(q.Customer) {
 		for n := range publicationsMax {
-			p, found := pb.meters.Publication(publicationName(q.scope(), id, n))
+			p, found := pb.publication(publicationName(q.scope(), id, n))
 			if !found {
 				break
 			}
@@ -127,7 +103,7 @@ func (pb *publisher) indexAssignments(q *Publish, id coupon.ID) {
 
 	for _, code := range q.Codes {
 		for ; n < publicationsMax; n++ {
-			p, ok := pb.meters.Publication(publicationName(q.scope(), q.Customer, n))
+			p, ok := pb.publication(publicationName(q.scope(), q.Customer, n))
 			if !ok || p.Code == code || !pb.isAssigned(q, p.Code) {
 				break
 			}

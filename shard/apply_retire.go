@@ -9,14 +9,15 @@ import (
 	"github.com/scrip-engine/scrip/shard/tables"
 )
 
-// retirer moves codes and pages of the creation log to the journal. It ignores the budget, so that it
-// can relieve a full shard.
+// retirer moves codes, their publications and pages of the creation log to the journal, and packs issues. It
+// ignores the budget, so that it can relieve a full shard.
 type retirer struct {
 	gate      *gate
 	recorder  *recorder
 	residence *residenceRules
 
-	codes *tables.Codes
+	codes  *tables.Codes
+	meters *tables.Meters
 
 	body Retire
 	view tables.CodeView
@@ -65,6 +66,44 @@ func (rt *retirer) applyTrimCreations(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.TooLate
 	case rt.codes.CanTrim(q.Page):
 		rt.record(h, rt.codes.Trim(q.Page), 0, r)
+	}
+
+	return nil
+}
+
+func (rt *retirer) applyRetirePublications(h *Header, body []byte, r *Reply) error {
+	q := &rt.body
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
+		return err
+	}
+
+	if rt.gate.isLate(h) {
+		r.Outcome = coupon.TooLate
+		return nil
+	}
+
+	rows := slices.DeleteFunc(q.Ordinals, func(row uint32) bool { return !rt.meters.CanRetire(h.Slot, row) })
+	if len(rows) > 0 {
+		rt.record(h, rt.meters.Retire(h.Slot, rows), 0, r)
+	}
+
+	return nil
+}
+
+func (rt *retirer) applyPackIssues(h *Header, body []byte, r *Reply) error {
+	var q PackIssues
+	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
+		return err
+	}
+
+	from, to := rt.codes.UnpackedIssuePages()
+	isNext := q.Page == from && from < to
+
+	switch {
+	case rt.gate.isLate(h):
+		r.Outcome = coupon.TooLate
+	case isNext && rt.codes.LastRetirement() != 0:
+		rt.codes.PackIssues()
 	}
 
 	return nil

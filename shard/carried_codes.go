@@ -14,27 +14,57 @@ import (
 // Apply cannot read the index of retired codes. The proposer searches it, and appends what it finds to
 // the command, after any key check. The header is marked with versionCarriesCodes:
 //
-//	command | codes | length of the codes u32 | last record searched u64 | partial u8
+//	command | [publications | their length u32] | codes | their length u32 | last record searched u64 | flags u8
 const (
-	carriedTrailerBytes = 13
+	carriedTrailerBytes = 9
 	// carriedBytesMax ends the list. The command then only revives those codes, and must be proposed again.
 	carriedBytesMax = 256 << 10
+
+	carriedPartial      = 1 << 0
+	carriedPublications = 1 << 1 // needs format 9
 )
 
 type carriedCodes struct {
 	retired.Found
-	isPartial bool
+	isPartial    bool
+	publications retired.Publications
 }
 
 func (c *carriedCodes) appendTo(cmd []byte) []byte {
-	out := make([]byte, 0, len(cmd)+len(c.Codes)+carriedTrailerBytes)
-	out = append(append(out, cmd...), c.Codes...)
+	out := make([]byte, 0, len(cmd)+len(c.publications)+4+len(c.Codes)+4+carriedTrailerBytes)
+	out = append(out, cmd...)
 	out[1] |= versionCarriesCodes
 
-	out = binary.LittleEndian.AppendUint32(out, uint32(len(c.Codes)))
+	var flags byte
+	if c.isPartial {
+		flags |= carriedPartial
+	}
+
+	if len(c.publications) > 0 {
+		flags |= carriedPublications
+		out = appendSized(out, c.publications)
+	}
+
+	out = appendSized(out, c.Codes)
 	out = binary.LittleEndian.AppendUint64(out, c.UpTo)
 
-	return append(out, codec.BoolByte(c.isPartial))
+	return append(out, flags)
+}
+
+func appendSized(dst, list []byte) []byte {
+	return binary.LittleEndian.AppendUint32(append(dst, list...), uint32(len(list)))
+}
+
+// cutSized reverses appendSized.
+func cutSized(b []byte) (rest, list []byte, ok bool) {
+	end := len(b) - 4
+	if end < 0 || int64(binary.LittleEndian.Uint32(b[end:])) > int64(end) {
+		return nil, nil, false
+	}
+
+	start := end - int(binary.LittleEndian.Uint32(b[end:]))
+
+	return b[:start], b[start:end], true
 }
 
 func carriesCodes(cmd []byte) bool { return len(cmd) > 1 && cmd[1]&versionCarriesCodes != 0 }
@@ -42,12 +72,23 @@ func carriesCodes(cmd []byte) bool { return len(cmd) > 1 && cmd[1]&versionCarrie
 // cutCarriedCodes reverses appendTo, except for the header.
 func cutCarriedCodes(cmd []byte) (rest []byte, carried carriedCodes, err error) {
 	end := len(cmd) - carriedTrailerBytes
-	if end < 0 || int64(binary.LittleEndian.Uint32(cmd[end:])) > int64(end) {
+	if end < 0 {
 		return nil, carried, fmt.Errorf("carried codes: %w", codec.ErrFormat)
 	}
 
-	start := end - int(binary.LittleEndian.Uint32(cmd[end:]))
-	carried.Codes, carried.UpTo, carried.isPartial = cmd[start:end], binary.LittleEndian.Uint64(cmd[end+4:]), cmd[end+12] != 0
+	flags := cmd[end+8]
+	carried.UpTo, carried.isPartial = binary.LittleEndian.Uint64(cmd[end:]), flags&carriedPartial != 0
+
+	var isComplete bool
+
+	rest, carried.Codes, isComplete = cutSized(cmd[:end])
+	if isComplete && flags&carriedPublications != 0 {
+		rest, carried.publications, isComplete = cutSized(rest)
+	}
+
+	if !isComplete || !carried.publications.IsValid() {
+		return nil, carried, fmt.Errorf("carried codes: %w", codec.ErrFormat)
+	}
 
 	isValid := carried.Codes.IsValid()
 	for stored := range carried.Codes.All() {
@@ -58,12 +99,13 @@ func cutCarriedCodes(cmd []byte) (rest []byte, carried carriedCodes, err error) 
 		return nil, carried, fmt.Errorf("a carried code: %w", codec.ErrFormat)
 	}
 
-	return cmd[:start], carried, nil
+	return rest, carried, nil
 }
 
 // WithRetired returns cmd with the retired codes that it needs: those with the text of a code that it
-// issues, and those at the given places, which come from Reply.Retired. It returns cmd itself if it
-// can need none. Call it after WithKeyCheck. Errors wrap ErrUndecided or ErrFormat.
+// issues, and those at the given places, which come from Reply.Retired. A Publish also gets the
+// earlier publications that it is compared with. It returns cmd itself if it can need none. Call it after
+// WithKeyCheck. Errors wrap ErrUndecided or ErrFormat.
 func (s *Shard) WithRetired(cmd []byte, places []journal.CodePlace) ([]byte, error) {
 	if s.LastRetirement() == 0 {
 		return cmd, nil
@@ -71,8 +113,12 @@ func (s *Shard) WithRetired(cmd []byte, places []journal.CodePlace) ([]byte, err
 
 	carried := carriedCodes{Found: retired.Found{UpTo: s.LastSeq()}} // before the search
 
-	queries, err := queriesOfNewCodes(cmd)
-	if err != nil || len(queries)+len(places) == 0 {
+	queries, publish, err := searchesOf(cmd)
+	if err == nil && publish != nil {
+		carried.publications, err = s.searchPublications(publish)
+	}
+
+	if err != nil || len(queries)+len(places)+len(carried.publications) == 0 {
 		return cmd, err
 	}
 
@@ -101,13 +147,13 @@ func (s *Shard) WithRetired(cmd []byte, places []journal.CodePlace) ([]byte, err
 	return carried.appendTo(cmd), nil
 }
 
-// queriesOfNewCodes returns a query for the text of each code that a command issues.
-func queriesOfNewCodes(cmd []byte) ([]Query, error) {
+// searchesOf returns a query for the text of each code that a command issues, and its body if it is a Publish.
+func searchesOf(cmd []byte) (queries []Query, publish *Publish, err error) {
 	var h Header
 
 	body, _, err := decodeCommand(cmd, &h)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
 	var issued Import
@@ -116,10 +162,10 @@ func queriesOfNewCodes(cmd []byte) ([]Query, error) {
 	case journal.KindMessage:
 		inner, err := decodeMessage(body, new(Message))
 		if len(inner) == 0 {
-			return nil, err
+			return nil, nil, err
 		}
 
-		return queriesOfNewCodes(inner)
+		return searchesOf(inner)
 	case journal.KindImport:
 		err = decodeImport(body, &issued)
 	case journal.KindCreate:
@@ -127,16 +173,18 @@ func queriesOfNewCodes(cmd []byte) ([]Query, error) {
 		err = q.fields(codec.NewDecoder(body)).End()
 		issued = Import{Project: q.Project, Rules: q.Rules, Codes: []tables.NewCode{q.Code}}
 	case journal.KindPublish:
-		var q Publish
-		err = decodePublish(body, &q)
-		issued = Import{Project: q.Project, Rules: q.Rules, Codes: q.New}
+		publish = new(Publish)
+		err = decodePublish(body, publish)
+		issued = Import{Project: publish.Project, Rules: publish.Rules, Codes: publish.New}
 	}
 
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
-	return issued.queries()
+	queries, err = issued.queries()
+
+	return queries, publish, err
 }
 
 func (r *Import) queries() ([]Query, error) {
@@ -160,10 +208,7 @@ func (s *Shard) RetiredPlacesOf(cmd []byte) []journal.CodePlace {
 		return nil
 	}
 
-	return slices.DeleteFunc(redeemedPlaces(cmd), func(place journal.CodePlace) bool {
-		defer s.tables.ViewSlot(place.Slot).Close()
-		return !s.tables.Codes.IsRetired(place)
-	})
+	return slices.DeleteFunc(redeemedPlaces(cmd), func(place journal.CodePlace) bool { return !s.isRetired(place) })
 }
 
 // redeemedPlaces returns nothing for a malformed command, which Apply rejects.

@@ -12,6 +12,9 @@ const RetireCodesMax = 1024
 // Retire moves codes of Header.Slot from memory to the journal, with their counters. That changes no
 // result, so the proposer is free to choose them. Codes that cannot be retired are skipped, as are those
 // that exceed the size of a record. Reply.Uses is the number retired. It needs format 8.
+//
+// With KindRetirePublications, it moves the rows of Shard.FindDeadPublications instead, and skips those whose
+// code is not retired. That needs format 9.
 type Retire struct {
 	Ordinals []uint32 // ascending
 }
@@ -43,5 +46,19 @@ func (r *TrimCreations) fields(c *codec.Coder) *codec.Coder {
 
 // AppendTrimCreations appends the body to dst.
 func AppendTrimCreations(dst []byte, r *TrimCreations) []byte {
+	return r.fields(codec.NewEncoder(dst)).Out
+}
+
+// PackIssues compresses a page of issues, if it is the first of Shard.UnpackedIssuePages. It changes no
+// result, writes no record, and needs format 9.
+type PackIssues struct{ Page uint32 }
+
+func (r *PackIssues) fields(c *codec.Coder) *codec.Coder {
+	c.U32(&r.Page)
+	return c
+}
+
+// AppendPackIssues appends the body to dst.
+func AppendPackIssues(dst []byte, r *PackIssues) []byte {
 	return r.fields(codec.NewEncoder(dst)).Out
 }

@@ -105,10 +105,12 @@ func verifyBody(kind journal.Kind, body []byte) error {
 		return new(TryPIN).fields(codec.NewDecoder(body)).End()
 	case journal.KindTakeOver:
 		return new(TakeOver).fields(codec.NewDecoder(body)).End()
-	case journal.KindRetire:
+	case journal.KindRetire, journal.KindRetirePublications:
 		return new(Retire).fields(codec.NewDecoder(body)).End()
 	case journal.KindTrimCreations:
 		return new(TrimCreations).fields(codec.NewDecoder(body)).End()
+	case journal.KindPackIssues:
+		return new(PackIssues).fields(codec.NewDecoder(body)).End()
 	case journal.KindMessage:
 		return verifyMessage(body)
 	case journal.KindCampaign:

@@ -65,5 +65,6 @@
 //	S18 Retiring a code changes no result. A retired code has no reservation,
 //	    value or unarchived record, and its newest batch holds all of its state.
 //	    A command revives it first. A read that cannot find that batch fails
-//	    with ErrUndecided.
+//	    with ErrUndecided. The same holds for the entries of its publications, which
+//	    a command reads without reviving them.
 package shard

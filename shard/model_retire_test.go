@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
@@ -76,8 +77,28 @@ func (p *pair) retire() {
 		}
 	}
 
+	if pick(p.gen, "retire publications", true, true, false) {
+		p.retirePublications()
+	}
+
 	if pick(p.gen, "archive the batches", true, false) {
 		p.archiveOld()
+	}
+}
+
+func (p *pair) retirePublications() {
+	var slots []uint16
+	for _, publication := range p.m.publications {
+		slots = append(slots, publication.customer.Slot, publication.q.Source.Slot())
+	}
+
+	for _, slot := range slots {
+		h := Header{Kind: journal.KindRetirePublications, Slot: slot, Epoch: 1, NotAfter: tables.AlwaysUntil}
+		cmd := AppendRetire(AppendHeader(nil, &h), &Retire{Ordinals: p.quiet.FindDeadPublications(slot)})
+
+		if reply := p.apply(p.m.now, h.Kind, cmd)[0]; reply.Seq != 0 {
+			p.m.event(&Header{Kind: journal.KindRetire}, slot, journal.KindRetire)
+		}
 	}
 }
 
@@ -116,6 +137,23 @@ func (x *modelIndex) ByHash(slot uint16, hash uint32) (retired.Found, error) {
 
 func (x *modelIndex) ByOrdinal(slot uint16, ordinal uint32) (retired.Found, error) {
 	return x.find(slot, func(c *retired.Code) bool { return c.Ordinal() == ordinal })
+}
+
+func (x *modelIndex) Publication(name coupon.Hash) (retired.FoundPublication, error) {
+	found := retired.FoundPublication{UpTo: uint64(x.upTo)}
+
+	for _, rec := range (*x.history)[:x.upTo] {
+		batch, isBatch := tables.BatchOf([]byte(rec))
+		if !isBatch || batch.Chain != retired.PublicationChain(name.Slot()) {
+			continue
+		}
+
+		if entry, isListed := retired.Publications(batch.Content).Find(name); isListed {
+			found.Entry = entry
+		}
+	}
+
+	return found, nil
 }
 
 func (x *modelIndex) CreationPage(uint32) (retired.CreationPage, error) { return nil, nil }

@@ -50,5 +50,11 @@ func (s *Shard) SparseCreationPages() []uint32 {
 	return log.SparsePages()
 }
 
+// UnpackedIssuePages returns the range of the pages for PackIssues.
+func (s *Shard) UnpackedIssuePages() (from, to uint32) {
+	defer s.tables.ViewShared().Close()
+	return s.tables.Codes.UnpackedIssuePages()
+}
+
 // RetiredRecordBytes returns the size of the records of KindRetire that are not archived yet.
 func (s *Shard) RetiredRecordBytes() int64 { return s.tables.Budget.BatchBytes() }

@@ -5,7 +5,6 @@ import (
 	"sort"
 	"strconv"
 
-	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
 )
@@ -153,21 +152,4 @@ func (s *Shard) isFree(code tables.Code, shared bool) bool {
 func (s *Shard) Reopened(campaign uint32) uint64 {
 	defer s.tables.ViewShared().Close()
 	return s.tables.Campaigns.Reopened(campaign)
-}
-
-// PublicationNamed returns the publication with a source hash, unless its code is known to be deleted.
-// If the code cannot be read, the caller's lookup of it reports that.
-func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
-	view := s.tables.ViewSlot(name.Slot())
-	publication, ok := s.tables.Meters.Publication(name)
-	view.Close()
-
-	if !ok {
-		return coupon.ID{}, false
-	}
-
-	var isGone bool
-	err := s.withCodeAt(publication.Code, func(code tables.Code) { isGone = !code.Exists() || code.IsGone() })
-
-	return publication.ID, err != nil || !isGone
 }

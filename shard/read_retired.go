@@ -29,10 +29,15 @@ func (s *Shard) RetiredChain(chain uint16) retired.Link {
 	if chain == retired.CreationChain {
 		defer s.tables.ViewShared().Close()
 	} else {
-		defer s.tables.ViewSlot(chain).Close()
+		defer s.tables.ViewSlot(retired.SlotOf(chain)).Close()
 	}
 
 	return s.tables.Codes.ChainHead(chain)
+}
+
+func (s *Shard) isRetired(place journal.CodePlace) bool {
+	defer s.tables.ViewSlot(place.Slot).Close()
+	return s.tables.Codes.IsRetired(place)
 }
 
 // MayBeRetired reports whether a retired code can be the result of q, by its text. It reads only memory.

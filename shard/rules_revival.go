@@ -17,7 +17,8 @@ type reviver struct {
 	budget *tables.Budget
 	codes  *tables.Codes
 
-	searchedUpTo uint64 // of the current command
+	searchedUpTo uint64               // of the current command
+	publications retired.Publications // that it carries; they alias the command
 	text         tables.Text
 	scratch      []byte
 }
@@ -27,7 +28,7 @@ func (rv *reviver) isNeeded() bool { return rv.codes.LastRetirement() != 0 }
 
 // begin revives the codes that a command carries.
 func (rv *reviver) begin(carried *carriedCodes, r *Reply) bool {
-	rv.searchedUpTo = carried.UpTo
+	rv.searchedUpTo, rv.publications = carried.UpTo, carried.publications
 
 	for stored := range carried.Codes.All() {
 		place := journal.Unpack(stored.Place)
@@ -41,6 +42,16 @@ func (rv *reviver) begin(carried *carriedCodes, r *Reply) bool {
 	}
 
 	return r.Outcome == coupon.OK
+}
+
+// carriedPublication returns the result of the proposer's search for a name, or else that of an empty search.
+func (rv *reviver) carriedPublication(name coupon.Hash) (found retired.FoundPublication, isCarried bool) {
+	entry, isCarried := rv.publications.Find(name)
+	if !isCarried {
+		return retired.FoundPublication{}, false
+	}
+
+	return retired.FoundPublication{UpTo: rv.searchedUpTo, Entry: entry}, true
 }
 
 // at revives the code at a place, if it is retired.

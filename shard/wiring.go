@@ -72,7 +72,7 @@ func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 		clock: &t.Clock, budget: &t.Budget, campaigns: &t.Campaigns, codes: &t.Codes, customers: &t.Customers,
 		journal: &t.Journal, meters: &t.Meters, receipts: &t.Receipts, reservations: &t.Reservations, uses: &t.Uses,
 	}
-	retirer := &retirer{gate: gate, recorder: recorder, residence: newResidenceRules(t), codes: &t.Codes}
+	retirer := &retirer{gate: gate, recorder: recorder, residence: newResidenceRules(t), codes: &t.Codes, meters: &t.Meters}
 
 	d := &dispatcher{gate: gate, reviver: reviver, tx: &t.Tx, budget: &t.Budget, journal: &t.Journal, meters: &t.Meters, receipts: &t.Receipts}
 	keys.decideInner = d.decide
@@ -114,8 +114,10 @@ func newDispatcher(t *tables.Set, slots tables.SlotRange) *dispatcher {
 		journal.KindClaim:   keys.applyClaim,
 		journal.KindMessage: keys.applyMessage,
 
-		journal.KindRetire:        retirer.applyRetire,
-		journal.KindTrimCreations: retirer.applyTrimCreations,
+		journal.KindRetire:             retirer.applyRetire,
+		journal.KindTrimCreations:      retirer.applyTrimCreations,
+		journal.KindRetirePublications: retirer.applyRetirePublications,
+		journal.KindPackIssues:         retirer.applyPackIssues,
 
 		journal.KindCampaign: admin.applyCampaign,
 		journal.KindFence:    admin.applyFence,

@@ -39,6 +39,9 @@ const (
 	KindTakeOver      Kind = 32 // move reservations between a customer's sessions
 	KindRetire        Kind = 33 // move codes from memory to the journal
 	KindTrimCreations Kind = 34 // move a page of the creation log likewise; recorded as KindRetire
+
+	KindRetirePublications Kind = 35 // move entries of publications likewise; recorded as KindRetire
+	KindPackIssues         Kind = 36 // compress a page of issues; not recorded
 )
 
 // String returns the unique, stable name used in logs and events.
@@ -61,4 +64,5 @@ var kindNames = [...]string{
 	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message", KindTransfer: "transfer",
 	KindTryPIN: "try_pin", KindTakeOver: "take_over",
 	KindRetire: "retire", KindTrimCreations: "trim_creations",
+	KindRetirePublications: "retire_publications", KindPackIssues: "pack_issues",
 }

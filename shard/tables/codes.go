@@ -25,7 +25,7 @@ type Codes struct {
 	filterKeys []uint64
 
 	common *arena.Arena
-	issues rows // issueRow; immutable
+	issues issueList
 	order  creationOrder
 
 	rowBytes   int64 // the budget cost of all but the extra blocks
@@ -229,5 +229,5 @@ func (t *Codes) measureSlot(slot uint16, m *Tables) {
 }
 
 func (t *Codes) measureShared(m *Tables) {
-	m.Codes += t.issues.bytes(issueRowBytes) + t.order.bytes()
+	m.Codes += t.issues.bytes() + t.order.bytes()
 }

@@ -2,7 +2,6 @@ package tables
 
 import (
 	"encoding/binary"
-	"runtime"
 	"slices"
 
 	"github.com/scrip-engine/scrip/internal/journal"
@@ -88,7 +87,7 @@ func (t *Codes) Trim(page uint32) (batch []byte) {
 // without a View, and its methods open their own.
 type CreationLog struct {
 	table  *Codes
-	issues rows
+	issues uint32
 	codes  uint32
 }
 
@@ -101,22 +100,22 @@ type Issue struct {
 
 // CreationLog returns the issues and codes so far.
 func (t *Codes) CreationLog() CreationLog {
-	return CreationLog{table: t, issues: t.issues, codes: t.order.n}
+	return CreationLog{table: t, issues: t.issues.n, codes: t.order.n}
 }
 
 // Issues returns the number of issues.
-func (l *CreationLog) Issues() uint32 { return l.issues.n }
+func (l *CreationLog) Issues() uint32 { return l.issues }
 
 // Codes returns the number of codes, which are ordered by issue.
 func (l *CreationLog) Codes() uint32 { return l.codes }
 
 // Issue returns the i-th issue.
 func (l *CreationLog) Issue(i uint32) Issue {
-	row := issueRow(l.issues.at(l.table.common, i, issueRowBytes))
-	issue := Issue{Campaign: row.campaign(), Stamp: row.stamp(), Seq: row.seq()}
-	runtime.KeepAlive(l.table) // see Set.CloseWhenUnreachable
+	defer l.table.locks.viewShared().Close()
 
-	return issue
+	row := l.table.issueAt(i)
+
+	return Issue{Campaign: row.campaign(), Stamp: row.stamp(), Seq: row.seq()}
 }
 
 // Place returns the location of the i-th code, unless its page is trimmed.
@@ -195,18 +194,18 @@ func (l *CreationLog) SparsePages() (pages []uint32) {
 // capturedCreations is the creation log of a snapshot.
 type capturedCreations struct {
 	common *arena.Arena
-	issues rows
+	issues issueList     // its pages are pinned
 	order  creationOrder // its pages are pinned
 	head   retired.Link
 }
 
 func (t *Codes) captureCreations() capturedCreations {
 	order := creationOrder{pages: slices.Clone(t.order.pages), n: t.order.n}
-	return capturedCreations{common: t.common, issues: t.issues, order: order, head: t.ChainHead(retired.CreationChain)}
+	return capturedCreations{common: t.common, issues: t.issues.clone(), order: order, head: t.ChainHead(retired.CreationChain)}
 }
 
 func (c *capturedCreations) writeIssues(w *snapshotWriter) {
-	w.immutableRows(c.common, &c.issues, issueRowBytes)
+	c.issues.write(w, c.common)
 }
 
 func (c *capturedCreations) writeOrder(w *snapshotWriter) {
@@ -228,8 +227,7 @@ func (c *capturedCreations) writeOrder(w *snapshotWriter) {
 }
 
 func (t *Codes) readCreationLog(r *snapshotReader) {
-	r.immutableRows(t.common, &t.issues, issueRowBytes)
-	t.rowBytes += int64(t.issues.n) * issueRowBytes
+	t.readIssues(r)
 
 	codes := r.u32()
 	if r.hasRetired() {

@@ -60,7 +60,24 @@ func ShortHash(h coupon.Hash) uint32 { return uint32(short(h.Lo)) }
 // eachRetiredList visits the slot's batches after found.UpTo, newest first, and then found.Codes. It
 // returns false if it reaches an archived batch.
 func (t *Codes) eachRetiredList(slot uint16, found retired.Found, visit func(retired.List) (more bool)) bool {
-	for seq := t.ChainSeq(slot); seq > found.UpTo; {
+	more := true
+
+	isDecided := t.eachBatch(slot, found.UpTo, func(content []byte) bool {
+		more = visit(content)
+		return more
+	})
+
+	if isDecided && more {
+		visit(found.Codes)
+	}
+
+	return isDecided
+}
+
+// eachBatch visits the contents of a chain's batches after record upTo, newest first. It returns false if
+// it reaches an archived batch.
+func (t *Codes) eachBatch(chain uint16, upTo uint64, visit func(content []byte) (more bool)) bool {
+	for seq := t.ChainSeq(chain); seq > upTo; {
 		f := t.journal.Get(seq)
 		if f == nil {
 			return false
@@ -75,8 +92,6 @@ func (t *Codes) eachRetiredList(slot uint16, found retired.Found, visit func(ret
 
 		seq = batch.Previous.Seq
 	}
-
-	visit(found.Codes)
 
 	return true
 }

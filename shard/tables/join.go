@@ -269,9 +269,9 @@ func (j *Joining) joinIssues(l *joinedLog, upTo uint64) {
 	creations := from.CreationLog()
 
 	for ; l.issues < creations.Issues() && creations.Issue(l.issues).Seq <= upTo; l.issues++ {
-		issue, row := joined.issues.add(joined.common, issueRowBytes)
-		copy(row, from.issueAt(l.issues))
-		binary.LittleEndian.PutUint64(row[16:], l.seqOf(issueRow(row).seq()))
+		row := from.issueAt(l.issues)
+		row.setSeq(l.seqOf(row.seq()))
+		issue := joined.issues.add(joined.memory, row)
 
 		for ; l.codes < creations.Codes(); l.codes++ {
 			place, _ := from.order.place(from.common, l.codes) // Join has rejected trimmed pages

@@ -13,6 +13,7 @@ type Meters struct {
 	locks     *locks
 	clock     *Clock
 	campaigns *Campaigns
+	codes     *Codes
 
 	count  int
 	added  int // since the last sweep
@@ -49,8 +50,8 @@ func (m meterRow) set(name coupon.Hash, used, until int64) {
 	binary.LittleEndian.PutUint64(m[24:], uint64(until))
 }
 
-func (t *Meters) open(locks *locks, memory *memory, clock *Clock, campaigns *Campaigns) {
-	t.locks, t.clock, t.campaigns = locks, clock, campaigns
+func (t *Meters) open(locks *locks, memory *memory, clock *Clock, campaigns *Campaigns, codes *Codes) {
+	t.locks, t.clock, t.campaigns, t.codes = locks, clock, campaigns, codes
 
 	for i := range t.slots {
 		t.slots[i].arena = memory.ofSlot(i)

@@ -7,7 +7,8 @@ import (
 )
 
 // Publications are indexed in the meter table, by source ID and by customer and campaign. The
-// entries outlive the in-memory record and last until the campaign ends.
+// entries outlive the in-memory record and stay in memory until their code is retired or the
+// campaign ends.
 //
 // Their used field holds the record ID, and until encodes the campaign and code location. Repeated
 // requests thus need no record, and deleting or reassigning the code invalidates the entry.
@@ -21,7 +22,7 @@ type Publication struct {
 // publicationBits is the position of the code's location in a meter's until field.
 const publicationBits = 20
 
-// Publication looks up an index entry.
+// Publication looks up a resident entry.
 func (t *Meters) Publication(name coupon.Hash) (Publication, bool) {
 	row, _ := t.find(name)
 	if row == nil {

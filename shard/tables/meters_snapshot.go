@@ -1,22 +1,34 @@
 package tables
 
-import "github.com/scrip-engine/scrip/internal/coupon"
+import (
+	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal/retired"
+)
 
 func (t *Meters) captureSlot(slot uint16, h *slotHeader) {
 	s := &t.slots[slot]
 	s.rows.capture()
 	h.meters, h.freeMeter = s.rows.n, s.free
+	h.publications = t.codes.ChainHead(retired.PublicationChain(slot))
 }
 
 func (t *Meters) releaseSlot(slot uint16) { t.slots[slot].rows.undo.close() }
 
 func (t *Meters) writeSlot(w *snapshotWriter, slot uint16, h *slotHeader) {
+	if w.hasPublications() && h.meters > 0 {
+		w.link(h.publications)
+	}
+
 	s := &t.slots[slot]
 	w.eachRow(slot, h.meters, func(i uint32) { w.raw(s.rows.original(s.arena, i, meterRowBytes)) })
 }
 
 // readSlot also restores free rows, so that later allocations match on all replicas.
 func (t *Meters) readSlot(r *snapshotReader, slot uint16, h *slotHeader) {
+	if r.hasPublications() && h.meters > 0 { // a retired entry leaves a free row
+		t.codes.setChainHead(retired.PublicationChain(slot), r.link())
+	}
+
 	s := &t.slots[slot]
 	freeRows := uint32(0)
 

@@ -73,7 +73,7 @@ func (s *Set) open() {
 	s.Conflicts.open()
 	s.Uses.open(locks, memory)
 	s.Customers.open(locks, memory, clock)
-	s.Meters.open(locks, memory, clock, &s.Campaigns)
+	s.Meters.open(locks, memory, clock, &s.Campaigns, &s.Codes)
 	s.Journal.open(locks, memory, &s.Conflicts)
 	s.Receipts.open(locks, memory, clock, &s.Journal, &s.Codes)
 	s.Codes.open(locks, memory, clock, &s.Campaigns, &s.Journal, &s.Receipts, &s.Uses, s.config.BloomFilter)

@@ -32,6 +32,9 @@ const (
 	// and for each page of the order, the heads of the chains, each slot's generations, and the gaps between
 	// resident ordinals.
 	snapshotVersionRetired = 6
+	// snapshotVersionPublications is written once a publication has been retired or issues have been packed.
+	// It adds the packed pages, and the head of the publications' chain in each slot that has meters.
+	snapshotVersionPublications = 7
 )
 
 // Snapshot is a point-in-time view of a shard. WriteTo may run concurrently with Apply.
@@ -39,18 +42,19 @@ type Snapshot struct {
 	tables   *Set
 	released atomic.Bool
 
-	now, budget  int64
-	receiptSweep sweepCursors
-	meterSweep   meterCursor
-	journal      capturedJournal
-	campaigns    capturedCampaigns
-	jobs         capturedJobs
-	creations    capturedCreations
-	hasRetired   bool
-	customers    capturedCustomers
-	reservations capturedReservations
-	cancelled    bucketList
-	slots        [coupon.Slots]slotHeader
+	now, budget     int64
+	receiptSweep    sweepCursors
+	meterSweep      meterCursor
+	journal         capturedJournal
+	campaigns       capturedCampaigns
+	jobs            capturedJobs
+	creations       capturedCreations
+	hasRetired      bool
+	hasPublications bool // retired ones
+	customers       capturedCustomers
+	reservations    capturedReservations
+	cancelled       bucketList
+	slots           [coupon.Slots]slotHeader
 }
 
 // slotHeader holds the numbers of rows of a slot.
@@ -61,6 +65,8 @@ type slotHeader struct {
 	// Codes also captures these.
 	retired     retired.Link
 	generations generationList
+
+	publications retired.Link // captured by Meters
 }
 
 func (h *slotHeader) isEmpty() bool { return h.codes|h.uses|h.customers|h.events|h.meters|h.names == 0 }
@@ -72,19 +78,20 @@ func (s *Set) Snapshot() *Snapshot {
 
 	s.memory.isPinned = true
 	s.snapshot = &Snapshot{
-		tables:       s,
-		now:          s.Clock.Now(),
-		budget:       s.Budget.limit.Load(),
-		receiptSweep: s.Receipts.cursors,
-		meterSweep:   s.Meters.cursor,
-		journal:      s.Journal.capture(),
-		campaigns:    s.Campaigns.capture(),
-		jobs:         s.Jobs.capture(),
-		creations:    s.Codes.captureCreations(),
-		hasRetired:   s.Codes.LastRetirement() != 0,
-		customers:    s.Customers.capture(),
-		reservations: s.Reservations.capture(),
-		cancelled:    s.Conflicts.cancelled.list(),
+		tables:          s,
+		now:             s.Clock.Now(),
+		budget:          s.Budget.limit.Load(),
+		receiptSweep:    s.Receipts.cursors,
+		meterSweep:      s.Meters.cursor,
+		journal:         s.Journal.capture(),
+		campaigns:       s.Campaigns.capture(),
+		jobs:            s.Jobs.capture(),
+		creations:       s.Codes.captureCreations(),
+		hasRetired:      s.Codes.LastRetirement() != 0,
+		hasPublications: s.Meters.hasRetired(),
+		customers:       s.Customers.capture(),
+		reservations:    s.Reservations.capture(),
+		cancelled:       s.Conflicts.cancelled.list(),
 	}
 
 	for slot := range uint16(coupon.Slots) {

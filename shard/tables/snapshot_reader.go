@@ -34,7 +34,7 @@ func newSnapshotReader(in *bufio.Reader) *snapshotReader {
 	}
 
 	r.version = r.u16()
-	if r.version == 0 || r.version > snapshotVersionRetired {
+	if r.version == 0 || r.version > snapshotVersionPublications {
 		r.fail("version")
 	}
 
@@ -42,6 +42,8 @@ func newSnapshotReader(in *bufio.Reader) *snapshotReader {
 }
 
 func (r *snapshotReader) hasRetired() bool { return r.version >= snapshotVersionRetired }
+
+func (r *snapshotReader) hasPublications() bool { return r.version >= snapshotVersionPublications }
 
 func (r *snapshotReader) fail(detail string) {
 	if r.err == nil {

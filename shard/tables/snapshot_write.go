@@ -49,6 +49,8 @@ func (snap *Snapshot) write(w *snapshotWriter) (int64, error) {
 // version returns the oldest version that can hold the state.
 func (snap *Snapshot) version() uint16 {
 	switch {
+	case snap.hasPublications || snap.creations.issues.packed > 0:
+		return snapshotVersionPublications
 	case snap.hasRetired:
 		return snapshotVersionRetired
 	case len(snap.campaigns.softFences) > 0:

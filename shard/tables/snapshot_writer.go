@@ -36,6 +36,8 @@ type snapshotWriter struct {
 
 func (w *snapshotWriter) hasRetired() bool { return w.version >= snapshotVersionRetired }
 
+func (w *snapshotWriter) hasPublications() bool { return w.version >= snapshotVersionPublications }
+
 func (w *snapshotWriter) u8(v byte)          { w.b = append(w.b, v) }
 func (w *snapshotWriter) u16(v uint16)       { w.b = binary.LittleEndian.AppendUint16(w.b, v) }
 func (w *snapshotWriter) u32(v uint32)       { w.b = binary.LittleEndian.AppendUint32(w.b, v) }

@@ -2,7 +2,6 @@ package core
 
 import (
 	"encoding/json"
-	"slices"
 
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/journal"
@@ -30,15 +29,6 @@ func (co *Core) FormerSlots(of uint64) (slots []uint16) {
 		slots = append(slots, slotOfLog(log, logs, of))
 	}
 	return slots
-}
-
-// FormerSlot returns the first former slot that satisfies has, or fallback.
-func (co *Core) FormerSlot(of uint64, has func(slot uint16) bool, fallback uint16) uint16 {
-	slots := co.FormerSlots(of)
-	if i := slices.IndexFunc(slots, has); i >= 0 {
-		return slots[i]
-	}
-	return fallback
 }
 
 // ReceiptSlot returns the former slot that holds the receipt of k, or else k.Slot.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/vouchers/publications"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
@@ -271,8 +270,10 @@ func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, p
 // setRewardEnabled enables or disables the reward published for a redemption, if any.
 func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign, redemption string, on bool) error {
 	for _, g := range ly.core.Shards { // source IDs are per shard
-		n := publications.Request{Service: ly.publications, Call: c, Project: domain.ProjectOf(c, ly.core.Catalog.View()), Group: g}
-		id, ok := g.State.PublicationNamed(n.Source(campaign, redemption))
+		id, ok, err := ly.render.PublicationNamed(g, domain.ProjectOf(c, ly.core.Catalog.View()), campaign, redemption)
+		if err != nil {
+			return core.AsWire(c, err)
+		}
 		if !ok {
 			continue
 		}

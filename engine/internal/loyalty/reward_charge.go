@@ -83,9 +83,9 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 
 // rewardCode returns the code that was published under a name, or nil.
 func (ly *Loyalty) rewardCode(project uint32, campaign, name string) (*tables.CodeView, error) {
-	codes := ly.render.RewardCodes(project, campaign, name)
-	if len(codes) == 0 {
-		return nil, nil
+	codes, err := ly.render.RewardCodes(project, campaign, name)
+	if err != nil || len(codes) == 0 {
+		return nil, err
 	}
 	code, err := ly.codeAt(project, codes[0].Slot, codes[0].Ordinal)
 	if err != nil {

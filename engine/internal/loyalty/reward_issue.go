@@ -98,8 +98,8 @@ func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *jou
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, &l)
 	holder, id := l.View.Holder, ly.domain.RedemptionID(red.ID)
-	if len(ly.render.RewardCodes(red.Project, campaign, id)) > 0 {
-		return nil
+	if codes, err := ly.render.RewardCodes(red.Project, campaign, id); err != nil || len(codes) > 0 {
+		return err
 	}
 	var rollback journal.Record
 	if ok, err := domain.NewestRollback(g, red, &rollback); err != nil || ok && rollback.Flags&journal.RecordEnd != 0 {

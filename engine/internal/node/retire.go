@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/shard/tables"
 )
 
 // The leader retires codes that cannot be redeemed (docs/adr/0085). A pass scans the resident codes slot
@@ -94,14 +96,19 @@ func (n *Node) canRetire() bool {
 	return !n.Disk.Low.Load() && n.InRecovery() == ""
 }
 
-// measureDead sums the sizes of the codes that cannot be redeemed now.
+// measureDead sums the sizes of the codes that cannot be redeemed now, and of the publications of retired codes.
 func (n *Node) measureDead(g *core.ShardGroup) (sum shard.DeadCodes) {
 	isDead := n.deadFor(0)
+	retiresPublications := g.State.LastRetirement() != 0 && n.Features().Has(feature.RetiredPublications)
 
 	for slot := range uint16(coupon.Slots) {
 		dead := g.State.FindDead(slot, isDead)
 		sum.Bytes += dead.Bytes
 		sum.RecordedBytes += dead.RecordedBytes
+
+		if retiresPublications {
+			sum.Bytes += int64(len(g.State.FindDeadPublications(slot))) * tables.PublicationBytes
+		}
 	}
 
 	return sum

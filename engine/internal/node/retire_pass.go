@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard"
@@ -13,7 +14,7 @@ import (
 
 const (
 	// An entry takes Apply about half a millisecond: it retires entryCodesMax codes, or has entryCommandsMax
-	// commands for slots with few dead codes or for pages of the creation log.
+	// commands for slots with few dead codes or for pages of the creation log or of issues.
 	entryCodesMax    = 512
 	entryCommandsMax = 16
 	// entryAgeMax is far below the lifetime of a command.
@@ -39,10 +40,28 @@ type retirePass struct {
 
 func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
 	state := p.group.State
+	findCodes := func(slot uint16) []uint32 { return state.FindDead(slot, isSelected).Ordinals }
 
+	if err := p.retireRows(ctx, journal.KindRetire, findCodes); err != nil || state.LastRetirement() == 0 {
+		return err
+	}
+
+	if err := p.trimCreations(ctx); err != nil || !p.node.Features().Has(feature.RetiredPublications) {
+		return err
+	}
+
+	if err := p.retireRows(ctx, journal.KindRetirePublications, state.FindDeadPublications); err != nil {
+		return err
+	}
+
+	return p.packIssues(ctx)
+}
+
+// retireRows retires the codes or publications that find returns for each slot.
+func (p *retirePass) retireRows(ctx context.Context, kind journal.Kind, find func(slot uint16) []uint32) error {
 	for slot := range uint16(coupon.Slots) {
-		for ordinals := range slices.Chunk(state.FindDead(slot, isSelected).Ordinals, entryCodesMax) {
-			cmd := shard.AppendRetire(p.header(journal.KindRetire, slot), &shard.Retire{Ordinals: ordinals})
+		for ordinals := range slices.Chunk(find(slot), entryCodesMax) {
+			cmd := shard.AppendRetire(p.header(kind, slot), &shard.Retire{Ordinals: ordinals})
 			if err := p.add(ctx, cmd, len(ordinals)); err != nil {
 				return err
 			}
@@ -55,13 +74,26 @@ func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
 		}
 	}
 
-	if err := p.flush(ctx); err != nil || state.LastRetirement() == 0 {
-		return err
-	}
+	return p.flush(ctx)
+}
 
-	for _, page := range state.SparseCreationPages() {
+func (p *retirePass) trimCreations(ctx context.Context) error {
+	for _, page := range p.group.State.SparseCreationPages() {
 		header := p.header(journal.KindTrimCreations, uint16(page%coupon.Slots))
 		if err := p.add(ctx, shard.AppendTrimCreations(header, &shard.TrimCreations{Page: page}), 0); err != nil {
+			return err
+		}
+	}
+
+	return p.flush(ctx)
+}
+
+func (p *retirePass) packIssues(ctx context.Context) error {
+	from, to := p.group.State.UnpackedIssuePages()
+
+	for page := from; page < to; page++ {
+		cmd := shard.AppendPackIssues(p.header(journal.KindPackIssues, 0), &shard.PackIssues{Page: page})
+		if err := p.add(ctx, cmd, 0); err != nil {
 			return err
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
@@ -48,7 +47,12 @@ func (svc *Service) RewardOf(v catalog.View, red *journal.Record) *wire.Raw {
 	}
 	out := wire.RedeemedReward{Reward: *svc.domain.RenderReward(v, reward), AssignmentID: assignment.ID}
 	if campaign := svc.RewardCampaign(v, red); campaign != "" && red.ID != (coupon.ID{}) {
-		for _, code := range svc.RewardCodes(red.Project, campaign, svc.domain.RedemptionID(red.ID)) {
+		codes, err := svc.RewardCodes(red.Project, campaign, svc.domain.RedemptionID(red.ID))
+		if err != nil {
+			svc.domain.LogOmitted(err)
+		}
+
+		for _, code := range codes {
 			var l shard.Look
 			if err := svc.core.ShardOf(code.Slot).State.Lookup(&shard.Query{Project: red.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l); err != nil {
 				svc.domain.LogOmitted(err)
@@ -65,25 +69,31 @@ func (svc *Service) RewardOf(v catalog.View, red *journal.Record) *wire.Raw {
 	return &raw
 }
 
-// PublicationSource returns the shard key of a named publication.
-func (svc *Service) PublicationSource(g *core.ShardGroup, p *catalog.Project, campaign, name string) coupon.Hash {
-	h := svc.core.Secret.Hash(p.ID, coupon.DomainName, []byte("publication\x00"+campaign+"\x00"+name))
-	return domain.InSlot(h, svc.core.FormerSlot(h.Lo, func(slot uint16) bool {
-		_, exists := g.State.PublicationNamed(domain.InSlot(h, slot))
-		return exists
-	}, svc.core.SlotIn(g, h.Lo)))
-}
-
 // RewardCodes returns the codes issued for a redemption.
-func (svc *Service) RewardCodes(project uint32, campaign, redemption string) []journal.CodePlace {
+func (svc *Service) RewardCodes(project uint32, campaign, redemption string) ([]journal.CodePlace, error) {
 	p := svc.core.Catalog.View().Project(project)
+
 	for _, g := range svc.core.Shards { // names are per shard
+		id, exists, err := svc.PublicationNamed(g, p, campaign, redemption)
+		if err != nil {
+			return nil, err
+		}
+
+		if !exists {
+			continue
+		}
+
 		var rec journal.Record
-		if id, ok := g.State.PublicationNamed(svc.PublicationSource(g, p, campaign, redemption)); ok {
-			if ok, err := domain.Event(g, id, &rec); ok && err == nil {
-				return journal.Published(nil, &rec)
-			}
+
+		found, err := domain.Event(g, id, &rec)
+		if err != nil {
+			return nil, err
+		}
+
+		if found {
+			return journal.Published(nil, &rec), nil
 		}
 	}
-	return nil
+
+	return nil, nil
 }

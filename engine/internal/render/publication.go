@@ -2,6 +2,8 @@ package render
 
 import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/storage/views"
@@ -9,6 +11,30 @@ import (
 	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
+
+// PublicationSource returns the shard key of a publication's source ID within a campaign.
+func (svc *Service) PublicationSource(g *core.ShardGroup, p *catalog.Project, campaign, name string) (coupon.Hash, error) {
+	h := svc.core.Secret.Hash(p.ID, coupon.DomainName, []byte("publication\x00"+campaign+"\x00"+name))
+
+	for _, slot := range svc.core.FormerSlots(h.Lo) {
+		former := domain.InSlot(h, slot)
+		if _, exists, err := g.State.PublicationNamed(former); exists || err != nil {
+			return former, err
+		}
+	}
+
+	return domain.InSlot(h, svc.core.SlotIn(g, h.Lo)), nil
+}
+
+// PublicationNamed returns the publication with a source ID within a campaign, unless its code is deleted.
+func (svc *Service) PublicationNamed(g *core.ShardGroup, p *catalog.Project, campaign, name string) (id coupon.ID, exists bool, err error) {
+	source, err := svc.PublicationSource(g, p, campaign, name)
+	if err != nil {
+		return coupon.ID{}, false, err
+	}
+
+	return g.State.PublicationNamed(source)
+}
 
 // EventPublished adds a publication's codes to its event.
 func (svc *Service) EventPublished(rec *journal.Record, d *wire.EventData) error {

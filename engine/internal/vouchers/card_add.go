@@ -86,9 +86,9 @@ func (svc *Service) CardAddSourceID(card *tables.CodeView) string {
 // isAddedByHolder reports whether the card's owner added it themselves.
 func (svc *Service) isAddedByHolder(card *tables.CodeView, campaign string) (bool, error) {
 	g := svc.core.ShardOf(card.Slot)
-	id, ok := g.State.PublicationNamed(svc.render.PublicationSource(g, svc.core.Catalog.View().Project(card.Project), campaign, svc.CardAddSourceID(card)))
-	if !ok {
-		return false, nil
+	id, exists, err := svc.render.PublicationNamed(g, svc.core.Catalog.View().Project(card.Project), campaign, svc.CardAddSourceID(card))
+	if err != nil || !exists {
+		return false, err
 	}
 	var added journal.Record
 	found, err := domain.Event(g, id, &added)

@@ -150,6 +150,7 @@ const (
 	kindSpentCard    Kind = "spent card"
 	kindPayout       Kind = "payout"
 	kindQuoteToken   Kind = "quote-token"
+	kindMailing      Kind = "mailing"
 )
 
 // object is a JSON object under construction.

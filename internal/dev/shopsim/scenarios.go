@@ -64,6 +64,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, quoteTokens(fmt.Sprint("token-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, mailing(fmt.Sprint("mailing-", start)))
+	}
+
 	return w
 }
 

@@ -14,8 +14,14 @@ const (
 	// CreationChain holds the pages of the creation log.
 	CreationChain = coupon.Slots
 	// Chains is the number of chains.
-	Chains = coupon.Slots + 1
+	Chains = 2*coupon.Slots + 1
 )
+
+// PublicationChain returns the chain of the publications whose names are in a slot. It needs format 9.
+func PublicationChain(slot uint16) uint16 { return CreationChain + 1 + slot }
+
+// SlotOf returns the slot of any chain but the CreationChain.
+func SlotOf(chain uint16) uint16 { return chain % (CreationChain + 1) }
 
 // Link identifies a batch and, through the digest, all earlier ones of its chain. It is zero for none.
 type Link struct {
@@ -30,7 +36,7 @@ func LinkTo(seq uint64, batch []byte) Link { return Link{Seq: seq, Digest: xxhas
 type Batch struct {
 	Chain    uint16
 	Previous Link
-	// Content is a List, or a CreationPage in the CreationChain.
+	// Content is a List, a CreationPage in the CreationChain, or Publications in a PublicationChain.
 	Content []byte
 }
 

@@ -1,5 +1,6 @@
 // Package retiredindex implements retired.Index on Pebble. It copies the batches of a shard's journal
-// into pages of codes, with an index by hash and a Bloom filter for each slot (docs/adr/0085).
+// into pages of codes, with an index by hash and a Bloom filter for each slot (docs/adr/0085). It also
+// stores their publications by name (docs/adr/0112).
 //
 // # Invariants
 //

@@ -96,7 +96,7 @@ func (x *Index) isBehind(chain uint16) bool {
 // Behind returns the number of slots that lack a batch.
 func (x *Index) Behind() (slots int) {
 	for slot := range uint16(coupon.Slots) {
-		if x.isBehind(slot) {
+		if x.isBehind(slot) || x.isBehind(retired.PublicationChain(slot)) {
 			slots++
 		}
 	}

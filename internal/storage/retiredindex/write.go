@@ -59,10 +59,13 @@ func (x *Index) commit(number uint16, contents [][]byte, last retired.Link) (err
 	write := x.db.NewBatch()
 	defer func() { err = errors.Join(err, write.Close()) }()
 
-	if number == retired.CreationChain {
-		err = putCreationPages(write, contents)
-	} else {
+	switch {
+	case number < retired.CreationChain:
 		err = x.putCodes(write, number, last.Seq, contents)
+	case number == retired.CreationChain:
+		err = putCreationPages(write, contents)
+	default:
+		err = putPublications(write, contents)
 	}
 
 	if err != nil {

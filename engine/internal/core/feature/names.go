@@ -13,6 +13,7 @@ const (
 	SpreadMultibuys
 	ConfinedRows
 	QuoteTokens
+	RetiredPublications
 
 	count
 )

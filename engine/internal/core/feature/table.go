@@ -52,6 +52,11 @@ var table = [count]Row{
 		Title:  "`quote_token`",
 		Before: "A validation has none, so pay with `sold` and `quote`",
 	},
+	RetiredPublications: {
+		Format: 9,
+		Title:  "Freeing the memory of a retired code's publication",
+		Before: "Each retired code that was assigned keeps 43 to 114 bytes of the budget",
+	},
 	SpreadMultibuys: {
 		Format: 9,
 		Title:  "Refunds that spread a multibuy's discount over its set",

@@ -159,17 +159,15 @@ func (pub *Request) prepare(ctx context.Context) error {
 		pub.body.Campaign = pub.campaign.Ordinal
 	}
 	if pub.Req.SourceID != "" {
-		pub.body.Source = pub.Source(scope, pub.Req.SourceID)
+		pub.body.Source, err = pub.Service.render.PublicationSource(pub.Group, pub.Project, scope, pub.Req.SourceID)
+		if err != nil {
+			return core.AsWire(pub.Call, err)
+		}
 	}
 	d := journal.AppendDetail(nil, journal.TagTracking, []byte(pub.Req.SourceID))
 	d = journal.AppendDetail(d, journal.TagMetadata, pub.Req.Metadata)
 	pub.body.Details = journal.AppendDetail(d, journal.TagChannel, []byte(pub.Req.Channel))
 	return core.CheckBytes(pub.Call, wire.KeyInvalidPublishParams, "metadata", len(pub.body.Details), coupon.MetadataBytesMax)
-}
-
-// Source returns the hash of a publication's source ID within a campaign.
-func (pub *Request) Source(campaign, name string) coupon.Hash {
-	return pub.Service.render.PublicationSource(pub.Group, pub.Project, campaign, name)
 }
 
 func (pub *Request) resolveCode(ctx context.Context) error {
