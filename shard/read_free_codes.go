@@ -51,7 +51,7 @@ func (s Spans) String() (text string) {
 	return text
 }
 
-// searchMax limits one Find to a few milliseconds.
+// searchMax limits the codes and pages of issues that one Find reads.
 const searchMax = 1 << 16
 
 // Find appends candidates to dst, up to the given length. done means that the search has reached
@@ -66,7 +66,7 @@ func (f *FreeCodes) Find(s *Shard, dst []journal.CodePlace, limit int) (found []
 		}
 
 		if !f.includes(log.Issue(f.issue)) {
-			f.issue++
+			f.issue = log.SkipToCampaign(f.Campaign, f.issue+1)
 			continue
 		}
 

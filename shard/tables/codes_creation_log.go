@@ -118,6 +118,24 @@ func (l *CreationLog) Issue(i uint32) Issue {
 	return Issue{Campaign: row.campaign(), Stamp: row.stamp(), Seq: row.seq()}
 }
 
+// SkipToCampaign returns the first issue of a campaign from i on, or else the end of i's page or of the log.
+func (l *CreationLog) SkipToCampaign(campaign, i uint32) uint32 {
+	defer l.table.locks.viewShared().Close()
+
+	t, page := l.table, i/issuePageRows
+	end := min((page+1)*issuePageRows, l.issues)
+
+	if page < t.issues.packed && !packedIssues(t.issues.page(t.common, page)).hasCampaign(campaign) {
+		return end
+	}
+
+	for i < end && t.issueAt(i).campaign() != campaign {
+		i++
+	}
+
+	return i
+}
+
 // Place returns the location of the i-th code, unless its page is trimmed.
 func (l *CreationLog) Place(i uint32) (place journal.CodePlace, isResident bool) {
 	defer l.table.locks.viewShared().Close()

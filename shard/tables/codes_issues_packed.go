@@ -62,6 +62,17 @@ func (p packedIssues) at(i uint32) (row issueRow) {
 	return row
 }
 
+// hasCampaign reports whether any row is of a campaign.
+func (p packedIssues) hasCampaign(campaign uint32) bool {
+	for origin := range slices.Chunk(column(p).next().next().next(), issueOriginBytes) {
+		if binary.LittleEndian.Uint32(origin) == campaign {
+			return true
+		}
+	}
+
+	return false
+}
+
 // isValid reports whether all rows can be read.
 func (p packedIssues) isValid() bool {
 	stamps := column(p)

@@ -3,6 +3,7 @@ package tables
 import (
 	"bytes"
 	"encoding/hex"
+	"fmt"
 	"math/rand/v2"
 	"testing"
 )
@@ -104,5 +105,35 @@ func TestPackedIssuesInSnapshots(t *testing.T) {
 		for i, row := range want {
 			equal(t, "issue", other.Codes.issueAt(uint32(i)), row)
 		}
+	}
+}
+
+func TestSkipToCampaign(t *testing.T) {
+	t.Parallel()
+
+	const issues, packedMatch, plainMatch = 2*issuePageRows + 10, issuePageRows + 7, 2*issuePageRows + 3
+
+	s := newSet(t)
+
+	for i := range issues {
+		campaign := uint32(1)
+		if i == packedMatch || i == plainMatch {
+			campaign = 2
+		}
+
+		s.Codes.AddIssue(1, campaign, textRules)
+	}
+
+	s.Codes.PackIssues()
+	s.Codes.PackIssues()
+	s.Tx.Commit()
+
+	log := s.Codes.CreationLog()
+
+	for from, want := range map[uint32]uint32{
+		1: issuePageRows, issuePageRows: packedMatch, packedMatch: packedMatch, packedMatch + 1: 2 * issuePageRows,
+		2 * issuePageRows: plainMatch, plainMatch + 1: issues, issues: issues,
+	} {
+		equal(t, fmt.Sprint("from issue ", from), log.SkipToCampaign(2, from), want)
 	}
 }
