@@ -31,6 +31,11 @@ type CapacityQuestion struct {
 	// RetiredCodes have expired, or are used up or deleted, after Days. Codes and Cards count only the others.
 	RetiredCodes int64
 
+	// AssignedCodes and RetiredAssignedCodes are those of Codes and RetiredCodes that a publication has assigned.
+	AssignedCodes, RetiredAssignedCodes int64
+	// Members are those of Customers who have a loyalty card. Cards does not count theirs.
+	Members int64
+
 	// CopyRate is the cluster's copy rate, and RestoreRate the speed of reading a backup, in bytes per
 	// second. 0 means a cluster's default, and a link of 1 Gbit/s.
 	CopyRate, RestoreRate int64
@@ -109,11 +114,13 @@ func linesBytes(lines float64, bytesEach int) int {
 // Capacity estimates the memory, disk and recovery times of a workload. See docs/operations/capacity.md.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	record := tables.AverageRecordBytes + max(linesBytes(q.Lines, q.LineBytes), discountBytes) + int(q.MatchingPromotions*promotionBytes)
-	l := tables.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: tables.AverageCodeBytes,
-		ProfileBytes: tables.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions}
+	published := q.AssignedCodes + q.Members // each has a holder, and so the size of a card
+	l := tables.Load{Codes: q.Codes - q.AssignedCodes, Cards: q.Cards + published, Customers: q.Customers, CodeBytes: tables.AverageCodeBytes,
+		ProfileBytes: tables.AverageProfileBytes, RecordBytes: record, Limits: q.Limits, Sessions: q.Sessions,
+		Publications: published, RetiredPublications: q.RetiredAssignedCodes}
 	l.Records = int64(q.Rate * max(q.Hours, 24) * 3600)
-	if all := q.Codes + q.Cards; all > 0 {
-		l.KeyedCards = int64(float64(l.Records) * float64(q.Cards) / float64(all))
+	if all := l.Codes + l.Cards; all > 0 {
+		l.KeyedCards = int64(float64(l.Records) * float64(l.Cards) / float64(all))
 	}
 	need := tables.Estimate(&l)
 	a.Codes, a.Customers, a.Records, a.Limits = need.Codes, need.Customers, need.Records, need.Limits

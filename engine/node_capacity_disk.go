@@ -25,6 +25,16 @@ const (
 // retiredDiskBytes is what a retired code takes in the archive, in its index and in the lists.
 const retiredDiskBytes = 85
 
+// publicationDiskBytes is what the assignment of a code adds to those.
+const publicationDiskBytes = 300
+
+// codesDiskBytes returns the disk use of retired codes and of publications.
+func codesDiskBytes(q *CapacityQuestion) int64 {
+	publications := q.AssignedCodes + q.RetiredAssignedCodes + q.Members
+
+	return q.RetiredCodes*retiredDiskBytes + publications*publicationDiskBytes
+}
+
 const (
 	// archiveIndexBytes is a redemption's entry in the ID index, and the entries and filter bits of its key and order.
 	archiveIndexBytes = 4 + 2*(10+historyFilter)
@@ -58,7 +68,7 @@ func (a *CapacityAnswer) estimateDisk(q *CapacityQuestion, need tables.Need) {
 	usedWith := func(snapshot int64) int64 {
 		log := min(logBytes(snapshot), permanent+history) + walBytes
 
-		return history + views + q.RetiredCodes*retiredDiskBytes + catalog + snapshotsOnDisk*snapshot + log + reserveBytes
+		return history + views + codesDiskBytes(q) + catalog + snapshotsOnDisk*snapshot + log + reserveBytes
 	}
 
 	a.DiskUsed = usedWith(a.minSnapshotBytes(need))

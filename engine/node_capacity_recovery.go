@@ -37,7 +37,7 @@ func (a *CapacityAnswer) estimateRecovery(q *CapacityQuestion, need tables.Need)
 	restart := startSeconds + secondsAt(loadRate, state+a.filterBytes(q)) + secondsAt(catalogLoadRate, catalog)
 
 	// Most of a retired code's bytes are in the views and its index, which a node needs at once.
-	outsideArchive := state + catalog + a.viewsBytes(q) + q.RetiredCodes*retiredDiskBytes
+	outsideArchive := state + catalog + a.viewsBytes(q) + codesDiskBytes(q)
 	beforeSelling := outsideArchive + a.segmentIndexBytes(q)
 	everything := outsideArchive + a.historyBytes(q)
 

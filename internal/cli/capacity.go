@@ -27,6 +27,10 @@ type capacityCmd struct {
 
 	RetiredCodes int64 `help:"Codes that have expired, been used up or been deleted after --days." placeholder:"N"`
 
+	AssignedCodes        int64 `help:"Those of --codes that are assigned to a customer." placeholder:"N"`
+	RetiredAssignedCodes int64 `help:"Those of --retired-codes that were assigned to a customer." placeholder:"N"`
+	Members              int64 `help:"Those of --customers who have a loyalty card. Do not count these cards in --cards." placeholder:"N"`
+
 	Products           int64   `help:"Products and SKUs." placeholder:"N"`
 	LivePromotions     int64   `help:"Running and scheduled promotions, including the rows of price lists." placeholder:"N"`
 	EndedPromotions    int64   `help:"Promotions that have ended or been deleted after --days." placeholder:"N"`
@@ -48,11 +52,16 @@ func (c *capacityCmd) Run(a *app) error {
 	if c.Rate == nil {
 		c.modelSale()
 	}
+	if err := c.checkSubsets(); err != nil {
+		return usage(err)
+	}
 	c.LivePromotions = max(c.LivePromotions, c.PriceListRows)
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
 		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines, LineBytes: int(c.LineBytes),
 		Products: c.Products, LivePromotions: c.LivePromotions, EndedPromotions: c.EndedPromotions, MatchingPromotions: c.MatchingPromotions,
-		PriceListRows: c.PriceListRows, RetiredCodes: c.RetiredCodes, CopyRate: int64(c.CopyRate), RestoreRate: int64(c.RestoreRate)})
+		PriceListRows: c.PriceListRows, RetiredCodes: c.RetiredCodes,
+		AssignedCodes: c.AssignedCodes, RetiredAssignedCodes: c.RetiredAssignedCodes, Members: c.Members,
+		CopyRate: int64(c.CopyRate), RestoreRate: int64(c.RestoreRate)})
 	need.Budget = max(need.Budget, server.BudgetMin)
 	need.MinBudget = max(need.MinBudget, server.BudgetMin)
 	defer c.suggestBenchmark(a)
@@ -126,8 +135,23 @@ func (c *capacityCmd) warnOfLimits(a *app) {
 	}
 }
 
+// checkSubsets rejects a part that exceeds its whole.
+func (c *capacityCmd) checkSubsets() error {
+	switch {
+	case c.AssignedCodes > c.Codes:
+		return errors.New("--assigned-codes must not exceed --codes, which includes them")
+	case c.RetiredAssignedCodes > c.RetiredCodes:
+		return errors.New("--retired-assigned-codes must not exceed --retired-codes, which includes them")
+	case c.Members > c.Customers:
+		return errors.New("--members must not exceed --customers, which includes them")
+	}
+
+	return nil
+}
+
 func (c *capacityCmd) hasNegative() bool {
 	counts := min(c.Codes, c.Cards, c.Customers, c.Limits, c.Sessions, c.Products, c.LivePromotions, c.EndedPromotions, c.RetiredCodes, c.PriceListRows)
+	counts = min(counts, c.AssignedCodes, c.RetiredAssignedCodes, c.Members)
 
 	return counts < 0 || min(c.Days, c.Lines, c.MatchingPromotions) < 0 || c.Rate != nil && *c.Rate < 0
 }

@@ -101,3 +101,28 @@ func TestCapacityWarnsAboveALimit(t *testing.T) {
 		}
 	}
 }
+
+// The sizes were measured as the growth of scrip_shard_permanent_bytes.
+func TestCapacityCountsAssignmentsAndMembers(t *testing.T) {
+	const n = 1_000_000
+
+	for flags, measured := range map[string]float64{
+		"--codes 1000000 --assigned-codes 1000000":                           205,
+		"--codes 0 --customers 1000000 --members 1000000":                    536,
+		"--codes 0 --retired-codes 1000000 --retired-assigned-codes 1000000": 1.2,
+	} {
+		answer := estimate(t, "--rate 0 "+flags)
+		if each := float64(answer.Codes+answer.Customers) / n; each < 0.9*measured || each > 1.1*measured+1 {
+			t.Errorf("%s: %.1f bytes each, want about %v", flags, each, measured)
+		}
+	}
+}
+
+func TestCapacityRejectsAPartAboveItsWhole(t *testing.T) {
+	for _, flag := range []string{"--assigned-codes", "--retired-assigned-codes", "--members"} {
+		r := call(t, strings.Fields("capacity --rate 1 --codes 1 --retired-codes 1 --customers 1 "+flag+" 2")...)
+		if r.code != 2 || !strings.Contains(r.err, flag) {
+			t.Errorf("%s: exit code %d with %q, want 2 and the flag", flag, r.code, r.err)
+		}
+	}
+}

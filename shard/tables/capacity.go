@@ -15,7 +15,10 @@ type Load struct {
 	// Cards are gift cards and codes with a limit, dates or a holder of their own.
 	Cards     int64
 	CodeBytes int // average code length
-	Customers int64
+	// Publications counts the Cards that a publication has created and assigned, and RetiredPublications
+	// such codes that are retired.
+	Publications, RetiredPublications int64
+	Customers                         int64
 	// ProfileBytes is the average size of an encrypted profile.
 	ProfileBytes int
 	// Records counts unarchived redemptions. KeyedCards counts those of cards, which need an index
@@ -48,6 +51,8 @@ const (
 	wideEntryBytes   = 11
 	// recordLookupBytes covers lookup by sequence and by ID.
 	recordLookupBytes = journalRowBytes + eventRowBytes
+	// packedIssueBytes is an issue in a packed page, if a shop assigns about a million codes a week.
+	packedIssueBytes = 2
 	// sessionUnits is a typical reservation: one code and one limit.
 	sessionUnits = 2
 )
@@ -56,6 +61,7 @@ const (
 func Estimate(l *Load) (n Need) {
 	code := int64(codeRowBytes + orderRowBytes + narrowEntryBytes + l.CodeBytes + 1)
 	n.Codes = (l.Codes+l.Cards)*code + l.Cards*int64(arena.SizeClass(extraFixedBytes))
+	n.Codes += l.Publications*(issueRowBytes+meterRowBytes+wideEntryBytes) + l.RetiredPublications*packedIssueBytes
 	creation := blockBytes(journal.HeaderBytes+23) + recordLookupBytes
 	n.Customers = l.Customers * (customerRowBytes + narrowEntryBytes + int64(arena.SizeClass(l.ProfileBytes)) + creation)
 	n.Records = l.Records*(blockBytes(recordBlock(l.RecordBytes))+recordLookupBytes) + l.KeyedCards*wideEntryBytes
