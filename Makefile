@@ -315,7 +315,7 @@ bench-scale: build bin/measure ## Scrip with up to 50 million codes (quarter of 
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-mailings
-bench-mailings: build bin/measure ## 52 weekly mailings of a million codes, of which two are live (half an hour, 6 GB of disk)
+bench-mailings: build bin/measure ## 52 weekly mailings of 250,000 assigned codes, of which two are live (about an hour, 8 GB of disk)
 	bin/measure mailings $(BENCH_FLAGS)
 
 .PHONY: bench-recovery

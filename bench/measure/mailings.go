@@ -20,13 +20,14 @@ const (
 	sampledWeeks = 5
 
 	goalRetiredBytes   = 4
+	goalBudgetBytes    = 1.5
 	goalLateRestart    = 2
 	goalGuessingRatio  = 0.85
 	goalRetirementTail = 3
 )
 
-// mailingsRun fills a server with weekly mailings. Its budget is just over twice what three of them take,
-// so the expiration of the oldest makes the server retire it without a day's delay.
+// mailingsRun fills a server with weekly mailings of assigned codes. Three of them take over half of its
+// budget, so the expiration of the oldest makes the server retire it without a day's delay.
 type mailingsRun struct {
 	commonFlags
 
@@ -38,7 +39,7 @@ type mailingsRun struct {
 }
 
 func mailingsCommand(ctx context.Context, args []string) (err error) {
-	m := mailingsRun{codes: 1_000_000, budget: "256MiB"}
+	m := mailingsRun{codes: 250_000, budget: "256MiB"}
 
 	f := flag.NewFlagSet(partMailings, flag.ContinueOnError)
 	m.add(f, partMailings)
@@ -50,7 +51,7 @@ func mailingsCommand(ctx context.Context, args []string) (err error) {
 	}
 
 	if m.quick {
-		m.weeks, m.rounds, m.codes, m.budget = earlyWeek+2, 1, 125_000, "32MiB"
+		m.weeks, m.rounds, m.codes, m.budget = earlyWeek+2, 1, 31_250, "32MiB"
 	}
 
 	dir, err := os.MkdirTemp(m.dir, partMailings)
@@ -100,7 +101,10 @@ func (m *mailingsRun) fill(ctx context.Context, early, last string) error {
 	}
 
 	growth := float64(rest.residentBytes-first.residentBytes) / m.retiredSinceEarly()
+	budgetGrowth := (rest.permanentBytes - first.permanentBytes) / m.retiredSinceEarly()
+
 	m.goals = append(m.goals,
+		newGoal("R0", "budget per retired code", goalBudgetBytes, true, " bytes", []float64{budgetGrowth}),
 		newGoal("R1", "memory per retired code, without a restart", goalRetiredBytes, true, " bytes", []float64{growth}),
 		newGoal("R2", "checkout p99 while a mailing is retired ÷ before", goalRetirementTail, true, "", rest.tailRatios))
 
@@ -109,8 +113,9 @@ func (m *mailingsRun) fill(ctx context.Context, early, last string) error {
 
 // servedWeeks is the result of one process.
 type servedWeeks struct {
-	residentBytes int64 // after the last week
-	tailRatios    []float64
+	residentBytes  int64   // after the last week
+	permanentBytes float64 // likewise
+	tailRatios     []float64
 }
 
 func (m *mailingsRun) serveWeeks(ctx context.Context, data string, from, to int) (out servedWeeks, err error) {
@@ -149,5 +154,11 @@ func (m *mailingsRun) serveWeeks(ctx context.Context, data string, from, to int)
 		logf("week %d: %.1f s, %d MiB", week, time.Since(began).Seconds(), out.residentBytes>>20)
 	}
 
-	return out, s.awaitIdle(ctx)
+	if err := s.awaitIdle(ctx); err != nil {
+		return out, err
+	}
+
+	out.permanentBytes, err = s.metric(ctx, "scrip_shard_permanent_bytes")
+
+	return out, err
 }

@@ -6,16 +6,14 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"sync"
 	"time"
-
-	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
 	mailingWait = 5 * time.Minute
 	statusPoll  = 50 * time.Millisecond
+	senders     = 64 // concurrent publications
 
 	// checkoutInterval gives the 1,000 orders a second of a large sale.
 	checkoutInterval = time.Millisecond
@@ -25,23 +23,37 @@ const (
 
 func mailingPath(week int) string { return fmt.Sprint("/v1/campaigns/week-", week) }
 
-// send generates a week's codes, and waits until they exist.
+// send assigns a new code to each member, as scrip publish does. The first mailing creates the members.
 func (m *mailingsRun) send(ctx context.Context, s *scrip, week int) error {
-	const campaign = `{"name":"week-%d","campaign_type":"DISCOUNT_COUPONS","vouchers_count":%d,"voucher":{"type":"DISCOUNT_VOUCHER",` +
+	const campaign = `{"name":"week-%d","campaign_type":"DISCOUNT_COUPONS","type":"AUTO_UPDATE","voucher":{"type":"DISCOUNT_VOUCHER",` +
 		discountJSON + `,"redemption":{"quantity":1},"code_config":{"length":12}}}`
 
-	if _, err := s.post(ctx, "/v1/campaigns", fmt.Sprintf(campaign, week, m.codes)); err != nil {
+	if _, err := s.post(ctx, "/v1/campaigns", fmt.Sprintf(campaign, week)); err != nil {
 		return err
 	}
 
-	return s.awaitEvery(ctx, mailingWait, statusPoll, func(ctx context.Context) error {
-		campaign, err := s.request(ctx, http.MethodGet, mailingPath(week), "")
-		if err == nil && !strings.Contains(campaign, `"vouchers_generation_status":"`+wire.AsyncDone+`"`) {
-			err = fmt.Errorf("the codes are not generated: %.600s", campaign)
-		}
+	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: senders}}
+	defer client.CloseIdleConnections()
 
-		return err
-	})
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+
+	var running sync.WaitGroup
+
+	for first := range int64(senders) {
+		running.Go(func() {
+			for member := first; member < m.codes && ctx.Err() == nil; member += senders {
+				body := fmt.Sprintf(`{"campaign":"week-%d","customer":{"source_id":"member-%d"},"join_once":true}`, week, member)
+				if _, err := s.requestWith(ctx, client, http.MethodPost, "/v1/publications", body); err != nil {
+					fail(err)
+				}
+			}
+		})
+	}
+
+	running.Wait()
+
+	return context.Cause(ctx)
 }
 
 // period is the time from the first retired code of a mailing until the index has the last.
