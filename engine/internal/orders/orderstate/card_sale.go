@@ -323,23 +323,19 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card journal.SoldCard, 
 	}
 	cost, currency := ledger.CostOf(&it), CurrencyOfCards(s.p, m)
 	card = journal.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
-
-	hasEnded := m.End != 0 && m.End <= now
-	isOutOfRange := card.Amount < terms.MinAmount || card.Amount > terms.MaxAmount
-
 	switch {
 	case s.byCard:
 		return card, s.reject(i, "", "is a gift card, but the order was paid with another gift card. "+NoCardForCards)
-	case hasEnded && !s.isQuoted:
-		return card, s.reject(i, "", "is a gift card of a campaign that ended at "+coupon.FormatInstant(m.End))
 	case currency != money.Currency(s.sale.Currency).String():
 		return card, s.reject(i, "", "is a gift card in "+currency+", but the order is in "+money.Currency(s.sale.Currency).String())
 	case cost%it.Quantity != 0:
 		return card, s.reject(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of equal value", it.Quantity))
-	case isOutOfRange && !s.isQuoted:
-		return card, s.reject(i, ".price", fmt.Sprintf("is %s, but this gift card is sold for %s to %s",
-			wire.Money(card.Amount, currency), wire.Money(terms.MinAmount, currency), wire.Money(terms.MaxAmount, currency)))
 	}
+
+	if err := s.checkOnSale(i, card.Amount, terms, m); err != nil {
+		return card, err
+	}
+
 	delivery, err := s.setDelivery(&card, i)
 	if err != nil {
 		return card, err
@@ -357,6 +353,23 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card journal.SoldCard, 
 		err = s.assignBlank(&card, i, delivery.Code)
 	}
 	return card, err
+}
+
+// checkOnSale rejects the card of a line whose campaign has ended, or that is not sold for an amount.
+func (s *cardSale) checkOnSale(line int, amount int64, terms *wire.ProductGiftCard, m *catalog.Campaign) error {
+	currency := CurrencyOfCards(s.p, m)
+
+	switch {
+	case s.isQuoted:
+		return nil
+	case m.End != 0 && m.End <= s.e.core.Clock.UnixMilli():
+		return s.reject(line, "", "is a gift card of a campaign that ended at "+coupon.FormatInstant(m.End))
+	case amount < terms.MinAmount || amount > terms.MaxAmount:
+		return s.reject(line, ".price", fmt.Sprintf("is %s, but this gift card is sold for %s to %s",
+			wire.Money(amount, currency), wire.Money(terms.MinAmount, currency), wire.Money(terms.MaxAmount, currency)))
+	}
+
+	return nil
 }
 
 // setDelivery sets a card's delivery channel and time from its line.
