@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -14,7 +15,7 @@ import (
 
 // metricsFrom reads the metrics of a server's ops port.
 func metricsFrom(opsURL string) bench.MetricsReader {
-	return func(ctx context.Context) (map[string]float64, error) {
+	return func(ctx context.Context) (_ map[string]float64, err error) {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, opsURL+"/metrics", nil)
 		if err != nil {
 			return nil, err
@@ -24,7 +25,7 @@ func metricsFrom(opsURL string) bench.MetricsReader {
 		if err != nil {
 			return nil, err
 		}
-		defer res.Body.Close()
+		defer func() { err = errors.Join(err, res.Body.Close()) }()
 
 		if res.StatusCode != http.StatusOK {
 			return nil, fmt.Errorf("read the metrics of %s: %s", opsURL, res.Status)

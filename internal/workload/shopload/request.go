@@ -96,13 +96,19 @@ func (s *Shop) AppendBody(dst []byte, call Call, v *Visit) []byte {
 	if call == Redeem && v.Quote != 0 {
 		dst = strconv.AppendInt(append(dst, `,"expected_total":`...), v.Quote, 10)
 	}
+
+	return append(appendSession(dst, v, call == ReserveForPayment), '}')
+}
+
+func appendSession(dst []byte, v *Visit, isPaying bool) []byte {
 	dst = append(append(dst, `,"session":{"type":"LOCK","key":"`...), v.ID...)
-	dst = strconv.AppendBool(append(dst, `","paying":`...), call == ReserveForPayment)
+	dst = strconv.AppendBool(append(dst, `","paying":`...), isPaying)
+
 	if v.Reservation > 0 {
 		dst = strconv.AppendInt(append(dst, `,"ttl_unit":"SECONDS","ttl":`...), int64(v.Reservation/time.Second), 10)
 	}
 
-	return append(dst, `}}`...)
+	return append(dst, '}')
 }
 
 func (s *Shop) appendCart(dst []byte, v *Visit) []byte {
