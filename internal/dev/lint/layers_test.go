@@ -46,7 +46,7 @@ var layers = [][]string{
 	{"engine/internal/loyalty", "engine/internal/reports/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/events/automation"},
 	{"engine"},
 	{"httpapi", "client", "internal/workload/shopload"},
-	{"internal/workload/retailer"},
+	{"internal/workload/retailer", "internal/workload/rehearsal"},
 	{"bench", "internal/server/otlp", "internal/server/demo"},
 	{"internal/server"},
 	{"internal/cli"},
