@@ -76,6 +76,22 @@ func TestSessionsExpire(t *testing.T) {
 	w.wants(w.redemption.ReleaseSession(ctx, w.c, "NONE", "x"), wire.KeyNotFound)
 }
 
+func TestReservationOfACustomersLastUseNamesTheirLimit(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":100,"per_customer":1}}`)
+
+	const ann = `,"customer":{"source_id":"ann"}`
+
+	if v := w.shop().Validate("ONCE", lock("first", 60)+ann); !v.Valid {
+		t.Fatalf("the first cart: %s", v.AppendJSON(nil))
+	}
+
+	e := w.shop().Declined("ONCE", `,"order":{"amount":1000}`+ann, wire.KeyLockedBySession)
+	if e.LimitScope != wire.ScopePerCustomerPerCode {
+		t.Errorf("limit_scope = %q, want %s", e.LimitScope, wire.ScopePerCustomerPerCode)
+	}
+}
+
 // Without it: one customer could hold back every code of a sale.
 func TestSessionsOfOneCustomerAreBounded(t *testing.T) {
 	w := newWorld(t, 1)

@@ -247,6 +247,7 @@ export const en = {
     } as Record<string, string>,
     reserved: {
       per_campaign: 'Remaining budget or uses reserved by open carts',
+      per_customer_per_code: 'Customer’s remaining uses of this code reserved by their open carts',
       per_customer_per_campaign: 'Remaining customer limit reserved by their open carts',
       per_branch: 'Remaining store or online limit reserved by open carts',
       per_identifier: 'Remaining device, card or address limit reserved by open carts',
@@ -528,6 +529,7 @@ export const de: typeof en = {
     },
     reserved: {
       per_campaign: 'Offene Warenkörbe hatten den Rest des Budgets oder Limits reserviert',
+      per_customer_per_code: 'Offene Warenkörbe dieses Kunden hatten seine restlichen Einlösungen des Codes reserviert',
       per_customer_per_campaign: 'Offene Warenkörbe dieses Kunden hatten den Rest seines Limits reserviert',
       per_branch: 'Offene Warenkörbe hatten den Rest des Anteils der Filiale oder des Webshops reserviert',
       per_identifier: 'Offene Warenkörbe hatten den Rest des Limits für dieses Gerät, diese Karte oder Adresse reserviert',

@@ -120,13 +120,16 @@ func (d Describer) CodeDecline(p *pricing.Verdict, c *shard.Check) *wire.Error {
 }
 
 func LimitScope(c *shard.Check) string {
-	if c.Outcome != coupon.QuantityExceeded {
-		return ""
-	}
-	if c.Scope == shard.ScopeCustomer {
+	isUsedUp, isReserved := c.Outcome == coupon.QuantityExceeded, c.Outcome == coupon.LockedBySession
+
+	switch {
+	case c.Scope == shard.ScopeCustomer && (isUsedUp || isReserved):
 		return wire.ScopePerCustomerPerCode
+	case isUsedUp:
+		return wire.ScopePerCode
 	}
-	return wire.ScopePerCode
+
+	return ""
 }
 
 // Concealed returns a decline that reveals neither its reason nor whether the code exists.

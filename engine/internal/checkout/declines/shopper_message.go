@@ -70,10 +70,10 @@ var messageByKey = map[string]messageID{
 	wire.SkipExclusiveCategoryLimit: msgNotTogether, wire.SkipExclusion: msgNotTogether, wire.SkipAfterRefusal: msgOtherFirst,
 }
 
-// messageByReservedScope covers the limit scopes that checkouts with other codes can reserve.
+// messageByReservedScope covers the limits other than that of the code itself.
 var messageByReservedScope = map[string]messageID{
 	wire.ScopePerCampaign: msgOfferReserved, wire.ScopePerBranch: msgOfferReserved, wire.ScopePerIdentifier: msgOfferReserved,
-	wire.ScopePerCustomerPerCampaign: msgOwnCheckout, wire.ScopeSessionsPerCustomer: msgOwnCheckout,
+	wire.ScopePerCustomerPerCode: msgOwnCheckout, wire.ScopePerCustomerPerCampaign: msgOwnCheckout, wire.ScopeSessionsPerCustomer: msgOwnCheckout,
 }
 
 // shopperMessage returns the message for a declined code, using the evaluation's details.
