@@ -104,6 +104,9 @@ func (c *benchCmd) Run(a *app) (err error) {
 	if err := checkWritable(c.HTML); err != nil {
 		return fmt.Errorf("--html: %w", err)
 	}
+
+	defer a.surviveHangup()()
+
 	target, closeTarget, err := c.target(a, config)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -66,6 +67,10 @@ type shopCopy struct {
 
 // openRehearsal serves a copy of the shop in which the sale has started.
 func (c *benchCmd) openRehearsal(a *app, config *bench.Config) (_ *bench.Target, _ func() error, err error) {
+	if err := server.CheckCopyDir(c.From, cmp.Or(c.Dir, os.TempDir())); err != nil {
+		return nil, nil, err
+	}
+
 	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err

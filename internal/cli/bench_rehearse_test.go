@@ -237,6 +237,13 @@ func TestRehearsalTouchesNothingOfTheShop(t *testing.T) {
 	s.check(os.Rename(filepath.Join(s.data, "views"), views))
 	s.check(os.Symlink(views, filepath.Join(s.data, "views")))
 
+	for _, dir := range []string{s.data, filepath.Join(s.data, "replica"), views} {
+		r := call(t, "bench", "rehearse", "--from", s.data, "--campaign", "Noon", "--dir", dir, "--html", filepath.Join(t.TempDir(), "page.html"))
+		if r.code != exitFailure || !strings.Contains(r.err, "the copy cannot be inside") {
+			t.Errorf("a copy in %s: %s", dir, r)
+		}
+	}
+
 	s.listen()
 	s.rehearse(s.data, views)
 	s.rehearse(s.backup)

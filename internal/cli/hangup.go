@@ -46,3 +46,13 @@ func (a *app) onHangup() (ctx context.Context, reload <-chan struct{}, end func(
 		stop()
 	}
 }
+
+// surviveHangup lets a command clean up when its terminal or output closes. The terminal cancels a.ctx, and writes to
+// a closed pipe fail.
+func (a *app) surviveHangup() (end func()) {
+	signal.Ignore(syscall.SIGPIPE)
+
+	a.ctx, _, end = a.onHangup()
+
+	return end
+}

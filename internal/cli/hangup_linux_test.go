@@ -60,3 +60,32 @@ func TestServerExitsWithTerminal(t *testing.T) {
 		t.Errorf("exit %d, %s", code, p.err.String())
 	}
 }
+
+func TestRehearsalDeletesItsCopyWhenTheTerminalCloses(t *testing.T) {
+	t.Parallel()
+
+	hangups := make(chan os.Signal, 1) // see TestServerExitsWithTerminal
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+
+	s := &connectedShop{t: t, data: filepath.Join(t.TempDir(), "data")}
+	server := s.serve()
+	s.createSale()
+	s.stop(server)
+
+	args := []string{"bench", "rehearse", "--from", s.data, "--campaign", "Noon", "--people", "600", "--within", "1h",
+		"--dir", t.TempDir(), "--html", filepath.Join(t.TempDir(), "page.html")}
+
+	screen, in := terminal(t)
+	p := startWith(t, func(p *process) {
+		p.cmd.Stdin = in
+		p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
+	}, nil, args...)
+	s.check(in.Close())
+
+	p.err.await(t, 0, "reading")
+	s.check(screen.Close())
+	p.end(t)
+
+	empty(t, args)
+}

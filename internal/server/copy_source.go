@@ -8,10 +8,56 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/storage/blobstore"
 )
+
+// CheckCopyDir rejects a dir below from, or below a directory that from links to. A copy there would change its
+// source, and contain itself.
+func CheckCopyDir(from, dir string) error {
+	if blobstore.IsBucket(from) {
+		return nil
+	}
+
+	dir, err := realPath(dir)
+	if err != nil {
+		return fmt.Errorf("--dir: %w", err)
+	}
+
+	if from, err = realPath(from); err != nil {
+		return fmt.Errorf("--from: %w", err)
+	}
+
+	return filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
+		if errors.Is(err, fs.ErrNotExist) { // a running server has removed it, which CopyData reports
+			return nil
+		}
+
+		if err != nil || path != from && entry.Type() != fs.ModeSymlink {
+			return err
+		}
+
+		root, err := realPath(path)
+		if err == nil && strings.HasPrefix(dir+separator, root+separator) {
+			return fmt.Errorf("the copy cannot be inside %s, which it copies: pass a --dir beside that", root)
+		}
+
+		return err
+	})
+}
+
+const separator = string(filepath.Separator)
+
+func realPath(path string) (string, error) {
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return "", err
+	}
+
+	return filepath.EvalSymlinks(path)
+}
 
 // CopyData creates the directory to from a backup, or from the data directory of a stopped server. It
 // changes nothing at from.
