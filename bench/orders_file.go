@@ -41,7 +41,7 @@ func readOrders(path string, entries ...string) (_ *ordersFile, err error) {
 	}
 
 	if len(f.orders) == 0 {
-		return nil, fmt.Errorf("no valid orders: %s", cmp.Or(f.firstProblem, "add at least one below the header"))
+		return nil, shopload.NoValidOrders(f.firstProblem)
 	}
 	return f, nil
 }

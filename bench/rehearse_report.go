@@ -125,13 +125,15 @@ func (r *Rehearsal) formatStock(amount int64) string {
 	return formatThousands(amount)
 }
 
-// initialStock describes the stock before the sale, such as "10,000 units" or "budget of 500.00 USD".
+// initialStock describes the stock before the sale, which earlier use may have reduced.
 func (r *Rehearsal) initialStock() string {
+	const form = "the %s %s that it had left at the start"
+
 	if r.Stock.IsMoney {
-		return r.Stock.Measure + " of " + r.formatStock(r.Stock.Initial)
+		return fmt.Sprintf(form, r.Stock.Measure+" of", r.formatStock(r.Stock.Initial))
 	}
 
-	return r.formatStock(r.Stock.Initial) + " " + r.Stock.Measure
+	return fmt.Sprintf(form, r.formatStock(r.Stock.Initial), r.Stock.Measure)
 }
 
 func (r *Rehearsal) sellOutAnswer(reservation time.Duration) string {
@@ -144,12 +146,12 @@ func (r *Rehearsal) sellOutAnswer(reservation time.Duration) string {
 
 	switch {
 	case hasSoldOut && stock.Limits > 1:
-		return fmt.Sprintf("After %s, %s had used its %s. In all, %d of %d limits ran out.", spokenSeconds(at), stock.Owner, r.initialStock(), stock.SoldOut, stock.Limits)
+		return fmt.Sprintf("After %s, %s had used %s. In all, %d of %d limits ran out.", spokenSeconds(at), stock.Owner, r.initialStock(), stock.SoldOut, stock.Limits)
 	case hasSoldOut:
-		return fmt.Sprintf("After %s, %s had used its %s.", spokenSeconds(at), stock.Owner, r.initialStock())
+		return fmt.Sprintf("After %s, %s had used %s.", spokenSeconds(at), stock.Owner, r.initialStock())
 	}
 
-	answer := fmt.Sprintf("It did not. %s has %s left of its %s.", stock.Owner, r.formatStock(stock.Left), r.initialStock())
+	answer := fmt.Sprintf("It did not. %s still has %s of %s.", stock.Owner, r.formatStock(stock.Left), r.initialStock())
 	if stock.Reserved > 0 {
 		answer += fmt.Sprintf(" Abandoned quotes, which reserve for %s, held %s of that when the last shopper came.", Spoken(reservation), r.formatStock(stock.Reserved))
 	}
@@ -190,7 +192,7 @@ func (r *Rehearsal) declineAnswer() string {
 	}
 
 	if without := r.Shoppers.PaidWithoutSale; without > 0 {
-		answer += fmt.Sprintf(" %s paid without the sale, because it had sold out, did not apply to their cart or lost to another offer.", formatThousands(without))
+		answer += fmt.Sprintf(" %s paid without the sale, because it was sold out or reserved by other carts, did not apply to their cart or lost to another offer.", formatThousands(without))
 	}
 
 	return answer

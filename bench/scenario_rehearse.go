@@ -67,6 +67,9 @@ func (s *rehearsalScenario) prepare(ctx context.Context, b *bench) (err error) {
 
 	s.crowd, err = b.Sale.Gather(ctx, s.api, rehearsal.Config{
 		People: s.people, Codes: int64(b.Codes), OrdersFile: b.OrdersFile, OrdersMap: b.OrdersMap, Prefix: b.prefix, Seed: b.Seed,
+		AwaitCodes: func(campaign string, count int64) error {
+			return awaitCount(ctx, count, func() (int64, error) { return b.Target.Admin.CountCodes(ctx, campaign) })
+		},
 	})
 
 	return err

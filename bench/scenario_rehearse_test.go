@@ -259,3 +259,21 @@ func TestRehearsalStopsIfNoCartQualifies(t *testing.T) {
 		t.Errorf("error = %v, want one about the carts", err)
 	}
 }
+
+func TestRehearsalNamesTheBadColumnOfAnExport(t *testing.T) {
+	w := newWorld(t)
+	w.send(t, headphones, codeCampaign("[]", tenOff, "null"), sharedCode)
+
+	for file, want := range map[string]string{
+		"Order,Date,Total,SKU,Stk,Unit price\n1,2026-11-22,10.00,TEA,2,5.00\n":      "line 2: items.quantity is empty. If the file has another name",
+		"Order,Date,Total,SKU,Quantity\n1,2026-11-22,10.00,TEA,2\n":                 "line 2: items.amount is empty",
+		"Order,Date,Total,SKU,Quantity,Unit price\n1,2026-11-22,10.00,TEA,2,five\n": "line 2: Unit price is not",
+	} {
+		c := w.rehearsal(t, rehearsal.Choice{Campaign: "Noon"})
+		c.OrdersFile = tempFile(t, "orders.csv", file)
+
+		if _, err := Run(t.Context(), c); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("error = %v, want %q", err, want)
+		}
+	}
+}

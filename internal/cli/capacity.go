@@ -190,6 +190,6 @@ func (c *capacityCmd) modelSale() {
 // suggestBenchmark suggests a benchmark, since the estimate does not cover speed.
 func (c *capacityCmd) suggestBenchmark(a *app) {
 	if c.People > 0 && !a.json {
-		a.notef("to test this machine's speed: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))
+		a.notef("to test this machine's speed: scrip bench rehearse --from BACKUP --campaign NAME --people %d --within %v", c.People, bench.Spoken(c.Within))
 	}
 }

@@ -16,6 +16,8 @@ type Cart struct {
 	Goods int64
 	// Shipping is unset if the file does not state it.
 	Shipping wire.Opt[int64]
+	// BadLines explains, as Bad does, why the cart has none of its lines.
+	BadLines string
 }
 
 // EachCart visits the orders of a file that was opened with Options.Carts. A cart and its items are
@@ -165,7 +167,7 @@ func (a *cartAssembler) finish() error {
 // total: 31.90 after a discount of 5.00, with 4.50 shipping and 2.40 tax, has goods of 30.00.
 func (a *cartAssembler) settleAmounts() {
 	c := &a.cart
-	c.Codes = a.totals.Codes
+	c.Codes, c.BadLines = a.totals.Codes, a.lines.Bad
 	if a.has(shipping) && a.shipping.Bad == "" {
 		c.Shipping = wire.Some(a.shipping.Amount)
 	}

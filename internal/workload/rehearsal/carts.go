@@ -70,7 +70,7 @@ func (c *Crowd) readOrders(cfg Config) error {
 	case err != nil && !errors.Is(err, errEnoughCarts):
 		return err
 	case len(c.carts) == 0:
-		return fmt.Errorf("no valid orders: %s", cmp.Or(firstProblem, "add at least one below the header"))
+		return shopload.NoValidOrders(firstProblem)
 	case skipped > 0:
 		c.note("orders skipped: %d; the first at %s", skipped, firstProblem)
 	}

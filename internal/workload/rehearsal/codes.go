@@ -40,6 +40,8 @@ func (c *Crowd) readCodes(ctx context.Context, api *client.Client, cfg Config) e
 		return c.nameTiers(first)
 	case first.VouchersCount == 0:
 		return c.generateCodes(ctx, api, cfg)
+	case cfg.Codes > 0:
+		c.note("--codes was ignored, since %s has codes", first.Name)
 	}
 
 	return c.listCodes(ctx, api, cfg.People)
@@ -71,6 +73,10 @@ func (c *Crowd) generateCodes(ctx context.Context, api *client.Client, cfg Confi
 
 	if err := generate(ctx, api, campaign.ID, count); err != nil {
 		return fmt.Errorf("generate the codes of %s: %w", campaign.Name, err)
+	}
+
+	if err := cfg.AwaitCodes(campaign.ID, count); err != nil {
+		return err
 	}
 
 	c.note("%s has no codes yet, so the copy got %d", campaign.Name, count)

@@ -30,6 +30,8 @@ type Config struct {
 	People int64
 	// Codes is the number of codes to generate for a campaign that has none.
 	Codes int64
+	// AwaitCodes waits until the lists, which lag, have a number of codes of a campaign.
+	AwaitCodes func(campaign string, count int64) error
 	// OrdersFile is the path of an order export, with its mapping entries. Without one, carts are generated.
 	OrdersFile string
 	OrdersMap  []string

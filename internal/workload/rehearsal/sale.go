@@ -73,7 +73,7 @@ func (s *Sale) enableCampaign(ctx context.Context, api *client.Client, ref strin
 
 	switch {
 	case client.IsNotFound(err):
-		return nil, fmt.Errorf("the project has no campaign %q. If it is newer than the backup, take another one", ref)
+		return nil, fmt.Errorf("the project has no campaign with the name or ID %q. Check its spelling and case, or take a newer backup", ref)
 	case err != nil:
 		return nil, err
 	case found.CampaignType == wire.CampaignLoyaltyProgram:

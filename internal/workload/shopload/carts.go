@@ -73,7 +73,7 @@ func ReadCarts(path string, entries []string) (*CartFile, error) {
 		return nil, err
 	}
 	if len(f.Carts) == 0 {
-		return nil, fmt.Errorf("no valid orders: %s", cmp.Or(f.FirstProblem, "add at least one below the header"))
+		return nil, NoValidOrders(f.FirstProblem)
 	}
 
 	return f, nil

@@ -1,8 +1,10 @@
 package shopload
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -58,8 +60,21 @@ func EachMappedOrder(path string, entries []string, currency string, yield func(
 			return err
 		}
 
-		return file.EachCart(func(c *orders.Cart) error { return yield(&c.Order) })
+		return file.EachCart(func(c *orders.Cart) error {
+			c.Bad = cmp.Or(c.Bad, c.BadLines) // a total cannot replace the lines here
+
+			return yield(&c.Order)
+		})
 	})
+}
+
+// NoValidOrders is the error for a file whose orders were all skipped. firstProblem is empty if it has none.
+func NoValidOrders(firstProblem string) error {
+	if firstProblem == "" {
+		return errors.New("no valid orders: add at least one below the header")
+	}
+
+	return fmt.Errorf("no valid orders: %s. If the file has another name for a column, pass --map", firstProblem)
 }
 
 func readOptions(currency string) orders.Options {
