@@ -168,7 +168,7 @@ func (c *comparison) alternate(ctx context.Context, w *workload, systems []syste
 		return fmt.Errorf("warm-up: %w", err)
 	}
 
-	for n := 1; n <= c.rounds; n++ {
+	for n := 1; n <= c.rounds || c.needsRound(&targets[0], w, results[0]); n++ {
 		for i := range targets {
 			if n%2 == 1 {
 				i = len(targets) - 1 - i
@@ -226,19 +226,30 @@ func (c *comparison) warmUp(ctx context.Context, targets []target, w *workload) 
 	return first, nil
 }
 
-// noteBackground describes the work in Scrip's rounds. Rounds without it are not published.
-func (c *comparison) noteBackground(s series, warmUp time.Duration) error {
-	var total background
+// needsRound reports whether Scrip's rounds still lack the work that the page requires. A slow machine gets up to
+// twice their number.
+func (c *comparison) needsRound(scrip *target, w *workload, s series) bool {
+	return c.page != "" && c.sustains(scrip, w) && len(s.Rounds) < 2*c.rounds && !s.background().isSustained()
+}
+
+func (s series) background() (total background) {
 	for _, r := range s.Rounds {
 		total.Snapshots += r.Background.Snapshots
 		total.Segments += r.Background.Segments
 	}
 
+	return total
+}
+
+// noteBackground describes the work in Scrip's rounds. Rounds without it are not published.
+func (c *comparison) noteBackground(s series, warmUp time.Duration) error {
+	total := s.background()
+
 	if c.page != "" && !total.isSustained() {
 		return fmt.Errorf("the rounds included %s, but the page needs one of each; increase -sustained", total)
 	}
 
-	c.notes = append(c.notes, fmt.Sprintf("%s: after a warm-up of %s, Scrip's rounds included %s", s.Workload, warmUp.Round(time.Second), total))
+	c.notes = append(c.notes, fmt.Sprintf("%s: after a warm-up of %s, Scrip's %d rounds included %s", s.Workload, warmUp.Round(time.Second), len(s.Rounds), total))
 
 	return nil
 }
