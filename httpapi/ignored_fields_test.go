@@ -19,6 +19,8 @@ func TestUnknownFieldsAreRejected(t *testing.T) {
 		{"/v1/redemptions", withFields(cart, `"paid":true`), "paid", "valid fields"},
 		{"/v1/validations", strings.Replace(cart, "promotions", "promotion", 1), "options.automatic_promotion", `"automatic_promotions"`},
 		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"productId":"cap"`, 1), "order.items[1].productId", `"product_id"`},
+		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"product_id":"cap","name":"Cap"`, 1), "order.items[1].name", `"product.name"`},
+		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"product_id":"cap","colour":"red"`, 1), "order.items[1].colour", "metadata, returned_quantity"},
 		{"/v1/qualifications", `{"scenario":"ALL","options":{"limit":5,"sorting":"BEST_DEAL"}}`, "options.sorting", `"sorting_rule"`},
 		{"/v1/orders", `{"source_id":"o","state":"PAID"}`, "state", `"status"`},
 		{"/v1/vouchers/LATER", `{"gift":{"amount":1},"draft":true}`, "draft", "is not known"},

@@ -43,11 +43,30 @@ func (f IgnoredField) Resembles() string {
 
 // Reject returns the error for an unknown field.
 func (f IgnoredField) Reject() *FieldError {
-	if meant := cmp.Or(f.Resembles(), f.nearest()); meant != "" {
+	if meant := cmp.Or(f.Resembles(), f.meantInItem(), f.nearest()); meant != "" {
 		return fieldErr(KeyInvalidPayload, f.Path, "is not known; did you mean %q?", meant)
 	}
 
-	return fieldErr(KeyInvalidPayload, f.Path, "is not known; valid fields: %s", strings.Join(f.valid, ", "))
+	documented := slices.DeleteFunc(slices.Clone(f.valid), func(name string) bool { return slices.Contains(itemAliases, name) })
+
+	return fieldErr(KeyInvalidPayload, f.Path, "is not known; valid fields: %s", strings.Join(documented, ", "))
+}
+
+// itemAliases are the undocumented names among itemFields.
+var itemAliases = fieldNames{"qty", "unit_price", "unitPrice"}
+
+// itemFieldByName has the place of what shop systems put on a line, by its folded name there.
+var itemFieldByName = map[string]string{
+	"name": "product.name", "title": "product.name", "productname": "product.name", "variantid": "sku_id", "itemid": "product_id",
+}
+
+// meantInItem returns the field to use for an unknown one of an order line, or "".
+func (f IgnoredField) meantInItem() string {
+	if !slices.Equal(f.valid, itemFields) {
+		return ""
+	}
+
+	return itemFieldByName[foldName(f.name)]
 }
 
 // nearest returns a valid field that is close enough to suggest, or "".
