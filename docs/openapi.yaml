@@ -9625,6 +9625,7 @@ components:
         fixed_amount: {type: integer, minimum: 0, description: 'The price that a `FIXED` discount sets, in minor units.'}
         amount_limit: {type: integer, minimum: 0, description: 'The cap on a percentage discount, in minor units.'}
         aggregated_amount_limit: {type: integer, minimum: 0, description: 'The cap on the discounts of all line items together, in minor units.'}
+        buy_amount: {type: integer, minimum: 0, description: 'The discount''s `buy.amount`, in minor units.'}
     DiscountUnits:
       description: 'The free units of one product in a multi-product discount.'
       type: object
@@ -9655,8 +9656,10 @@ components:
       description: 'The purchase that a discount requires. Orders without it are declined with `order_rules_violated`. For "buy two, get one free", use type `UNIT` with `unit_off` 1, and set `quantity` to 2. Units that have a zero price or were made free by an earlier discount do not count. *Scrip extension.*'
       type: object
       properties:
-        quantity: {type: integer, minimum: 0, description: 'The number of units required. For `UNIT` discounts, this excludes the free units. For item effects it includes them, so "buy three, get the fourth free" is 4.'}
-        repeat: {type: integer, minimum: 0, default: 1, description: 'How many times per order the free units can be granted. It also repeats the discount on `aggregated_quantity_limit` units.'}
+        quantity: {type: integer, minimum: 0, description: 'The number of units required. For `UNIT` discounts, this excludes the free units. For item effects without `get` it includes them, so "buy three, get the fourth free" is 4.'}
+        amount: {type: integer, minimum: 0, description: 'In place of `quantity`, what the qualifying units must cost after earlier discounts, in minor units. Each full amount earns `amount_off` again.'}
+        get: {type: [integer, 'null'], minimum: 0, description: 'The most units that are discounted after each `quantity` of paid ones. Sets are formed from the most expensive units.'}
+        repeat: {type: integer, minimum: 0, description: 'How many sets an order can have. Each earns `get`, the free units, `aggregated_quantity_limit` units, or an amount off the order. Defaults to 1,000,000 with `amount` or `get`, and otherwise to 1.'}
         of: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The qualifying products. Defaults to all.'}
     Gift:
       description: 'The value of a gift card. `balance` is the remainder of `amount` after all transactions. At creation, only `amount` is used.'

@@ -89,6 +89,7 @@ type DiscountAmounts struct {
 	FixedAmount           Opt[int64] `json:"fixed_amount,omitzero"`
 	AmountLimit           Opt[int64] `json:"amount_limit,omitzero"`
 	AggregatedAmountLimit Opt[int64] `json:"aggregated_amount_limit,omitzero"`
+	BuyAmount             Opt[int64] `json:"buy_amount,omitzero"`
 }
 
 // DiscountUnits is one product of a multi-product unit discount.
@@ -159,12 +160,15 @@ type BundleItem struct {
 	FullPrice bool `json:"full_price,omitempty"`
 }
 
-// DiscountBuy requires Quantity units of Of, or of any product. Each such purchase earns the free
-// units or AggregatedQuantityLimit, up to Repeat times.
+// DiscountBuy defines a set: Quantity units of Of, or of any product, or units that cost Amount. Each set earns
+// the free units, AggregatedQuantityLimit or an amount off, up to Repeat times.
 type DiscountBuy struct {
-	Quantity Opt[int64]       `json:"quantity,omitzero"`
-	Repeat   Opt[int64]       `json:"repeat,omitzero"`
-	Of       []DiscountTarget `json:"of,omitzero" null:"keep" check:"nonempty"`
+	Quantity Opt[int64] `json:"quantity,omitzero"`
+	Amount   Opt[int64] `json:"amount,omitzero"`
+	// Get is the most units that a set discounts besides its Quantity.
+	Get    Opt[int64]       `json:"get,omitzero" null:"keep"`
+	Repeat Opt[int64]       `json:"repeat,omitzero"`
+	Of     []DiscountTarget `json:"of,omitzero" null:"keep" check:"nonempty"`
 }
 
 // BuyNothing returns a value that clears the purchase requirement in an update, like null.
@@ -189,6 +193,8 @@ func (b *DiscountBuy) append(w *writer) {
 	}
 	w.open()
 	w.optInt("quantity", b.Quantity)
+	w.optInt("amount", b.Amount)
+	w.optInt("get", b.Get)
 	w.optInt("repeat", b.Repeat)
 	if len(b.Of) > 0 {
 		w.openList("of")

@@ -1839,6 +1839,9 @@ func (v *DiscountAmounts) append(w *writer) {
 	if v.AggregatedAmountLimit.Set {
 		b = appendOptInt(append(b, `,"aggregated_amount_limit":`...), v.AggregatedAmountLimit)
 	}
+	if v.BuyAmount.Set {
+		b = appendOptInt(append(b, `,"buy_amount":`...), v.BuyAmount)
+	}
 	w.buf = closeObject(b, start)
 }
 

@@ -210,12 +210,29 @@ func discountText(d *wire.Discount, currency string) string {
 		}
 	}
 	if buy := d.Buy; buy != nil {
-		text += fmt.Sprintf(", for %d paid units", buy.Quantity.Or(0))
+		text += buyText(buy, currency)
 	}
 	if same := d.Same.Or(""); same != "" {
 		text += ", counted per " + same
 	}
 	return text
+}
+
+func buyText(buy *wire.DiscountBuy, currency string) string {
+	set := fmt.Sprintf("%d paid units", buy.Quantity.Value)
+	if buy.Amount.Set {
+		set = formatMoney(buy.Amount.Value, currency) + " spent"
+	}
+
+	if buy.Repeat.Value > 1 {
+		set = "every " + set
+	}
+
+	if buy.Get.Set {
+		return fmt.Sprintf(", on up to %d more units for %s", buy.Get.Value, set)
+	}
+
+	return ", for " + set
 }
 
 // currencyOf returns v's currency. Discounts default to the project's.

@@ -40,6 +40,7 @@ type grant struct {
 	discounted units.Runs // with the discount in Off
 	required   units.Runs // the units that meet its purchase condition
 	missing    []int64    // free units to add, for each product of a UNIT discount
+	sets       int64      // how often an order-level discount is earned
 }
 
 // count returns the number of units that a unit limit counts.
@@ -51,6 +52,8 @@ func (g *grant) count() int64 {
 
 	return count
 }
+
+func (g *grant) isEmpty() bool { return g.sets == 0 && len(g.required) == 0 && g.count() == 0 }
 
 // involved returns the discounted and required units.
 func (g *grant) involved() units.Set {
@@ -216,7 +219,7 @@ func (b *Bid) checkLines() coupon.Outcome {
 func (b *Bid) evaluate() (grant, coupon.Outcome) {
 	g, outcome := b.grant(b.stack.Runs())
 
-	gotNothing := outcome == coupon.OrderRules || outcome == coupon.OK && g.count() == 0 && len(g.required) == 0
+	gotNothing := outcome == coupon.OrderRules || outcome == coupon.OK && g.isEmpty()
 	isRestricted := b.sameBenefit != "" || b.use.Once || b.use.Competes
 	if !gotNothing || !isRestricted {
 		return g, outcome
@@ -225,7 +228,7 @@ func (b *Bid) evaluate() (grant, coupon.Outcome) {
 	unrestricted := *b
 	unrestricted.use, unrestricted.sameBenefit = Use{}, ""
 
-	if alone, _ := unrestricted.grant(b.stack.Runs()); alone.count() > 0 || len(alone.required) > 0 {
+	if alone, _ := unrestricted.grant(b.stack.Runs()); !alone.isEmpty() {
 		return grant{}, coupon.NoEffect
 	}
 
@@ -233,13 +236,13 @@ func (b *Bid) evaluate() (grant, coupon.Outcome) {
 }
 
 // grant applies the discount to the available units of pool. The grant of an order-level discount
-// has only its required units.
+// has only its sets and required units.
 func (b *Bid) grant(pool units.Runs) (grant, coupon.Outcome) {
 	if b.use.savings != nil {
 		return b.grantSavings(pool), coupon.OK
 	}
 
-	isUnconditional := b.discount.coversWholeOrder() && b.discount.Buy.Quantity == 0 && len(b.discount.bundle) == 0
+	isUnconditional := b.discount.coversWholeOrder() && !b.discount.Buy.exists() && len(b.discount.bundle) == 0
 	if b.declined != coupon.OK || isUnconditional {
 		return grant{}, b.declined
 	}
@@ -306,7 +309,7 @@ func (b *Bid) Involves(line int) bool { return b.lines[line].isInvolved }
 
 // qualifying returns the units that count toward Discount.Buy.
 func (b *Bid) qualifying(pool units.Runs) units.Runs {
-	if b.discount.Buy.Quantity == 0 {
+	if !b.discount.Buy.exists() {
 		return nil
 	}
 

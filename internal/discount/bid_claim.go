@@ -31,7 +31,7 @@ func (b *Bid) Claim(pool units.Runs) (Claim, bool) {
 
 	if b.discount.coversWholeOrder() {
 		_, _, base := b.stack.merchandise()
-		return Claim{Saving: b.amountOff(base)}, true
+		return Claim{Saving: b.discount.forSets(g.sets).amountOff(&Result{coin: b.coin}, base)}, true
 	}
 
 	claim := Claim{Saving: g.discounted.Off(), Count: g.count(), Units: g.involved()}
@@ -73,7 +73,7 @@ func (d *Discount) IsPerUnit() bool {
 	capped := traits.productCap > 0 || traits.orderCap > 0
 	selects := d.countsUnits() || slices.ContainsFunc(d.Scopes, func(scope Scope) bool { return scope.selectsUnits() })
 
-	return perUnit && !capped && !selects && d.Buy.Quantity == 0
+	return perUnit && !capped && !selects && !d.Buy.exists()
 }
 
 // Saving is an unrounded amount. Its parts need not be normalized.

@@ -15,26 +15,26 @@ import (
 // one unit, and requires that one and two more.
 func (b *Bid) grantItems(pool units.Runs) (grant, coupon.Outcome) {
 	d := b.discount
+	if d.Buy.Get > 0 {
+		return b.grantFurtherUnits(pool)
+	}
+
 	qualifying := b.qualifying(pool)
 	if d.Same != 0 {
 		qualifying = b.largestGroup(qualifying)
 	}
 
-	rounds := int64(1)
-	if d.Buy.Quantity > 0 {
-		rounds = min(qualifying.Count()/d.Buy.Quantity, d.Buy.Repeat)
-	}
-
+	rounds := b.countSets(qualifying)
 	if rounds == 0 {
 		return grant{}, coupon.OrderRules
 	}
 
 	if d.coversWholeOrder() {
-		return grant{required: b.require(qualifying, d.Buy.Quantity)}, coupon.OK
+		return grant{required: b.require(qualifying, d.Buy.requiredUnits(qualifying, rounds)), sets: rounds}, coupon.OK
 	}
 
-	g := grant{discounted: b.price(b.choose(b.discountable(pool), rounds))}
-	if len(g.discounted) == 0 || d.Buy.Quantity == 0 {
+	g := grant{discounted: b.priceAs(d.forSets(rounds), b.choose(b.discountable(pool), rounds))}
+	if len(g.discounted) == 0 || !d.Buy.exists() {
 		return g, coupon.OK
 	}
 
@@ -42,7 +42,7 @@ func (b *Bid) grantItems(pool units.Runs) (grant, coupon.Outcome) {
 		rounds = (g.discounted.Count() + perRound - 1) / perRound
 	}
 
-	wanted, discounted := rounds*d.Buy.Quantity, g.discounted.Set()
+	wanted, discounted := d.Buy.requiredUnits(qualifying, rounds), g.discounted.Set()
 	g.required = b.require(qualifying.In(discounted), wanted)
 	g.required = append(g.required, b.require(qualifying.NotIn(discounted), wanted-g.required.Count())...)
 
@@ -78,11 +78,7 @@ func (b *Bid) choose(runs units.Runs, rounds int64) units.Runs {
 
 	switch {
 	case d.AggregatedQuantityLimit > 0:
-		limit, ok := money.MulAmount(d.AggregatedQuantityLimit, rounds)
-		if !ok {
-			limit = money.AmountMax
-		}
-		runs = runs.Sort(order).First(limit)
+		runs = runs.Sort(order).First(multiply(d.AggregatedQuantityLimit, rounds))
 	case d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive:
 		runs = b.tiedWithFirst(runs.Sort(order))
 	}
@@ -117,16 +113,15 @@ func (b *Bid) tiedWithFirst(runs units.Runs) units.Runs {
 	})
 }
 
-// price computes the discount on the chosen units, and applies its caps (M4).
-func (b *Bid) price(runs units.Runs) units.Runs {
-	d := b.discount
-
+// priceAs computes the discount on the chosen units, and applies its caps (M4). d is the bid's discount, with the
+// amount of all its sets.
+func (b *Bid) priceAs(d *Discount, runs units.Runs) units.Runs {
 	if d.isSale {
 		return b.capTotal(b.priceSale(runs))
 	}
 
 	if d.Effect == ApplyToOrder {
-		return b.capTotal(runs.Spread(b.amountOff(runs.Cost()), b.coin))
+		return b.capTotal(runs.Spread(d.amountOff(&Result{coin: b.coin}, runs.Cost()), b.coin))
 	}
 
 	runs = d.priceRuns(runs, b.coin)

@@ -34,7 +34,7 @@ func (d *Discount) validateBundle() error {
 		return invalid("discount.effect", "must be APPLY_TO_ITEMS or absent with a bundle")
 	case len(d.ApplicableTo) > 0:
 		return invalid("discount.applicable_to", "is not allowed with a bundle: list the products in its items")
-	case d.Buy.Quantity != 0:
+	case d.Buy.exists():
 		return invalid("discount.buy", "is not allowed with a bundle: add an item with full_price instead")
 	}
 	for i, item := range d.bundle {

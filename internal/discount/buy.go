@@ -1,6 +1,7 @@
 package discount
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -10,32 +11,96 @@ import (
 // Buy is a discount's purchase requirement, as in "buy three, get one". Free units never count. An
 // order that falls short is declined with OrderRules.
 type Buy struct {
-	Of       []Target // qualifying products; empty means all
-	Quantity int64    // units that must be paid for; 0: no condition
+	Of []Target // qualifying products; empty means all
 
-	// Repeat caps how often the free units or AggregatedQuantityLimit are granted, once per
-	// Quantity units. It is 0 without a requirement, and 1 for discounts that do not count units.
+	// A set is either Quantity units that must be paid for, or the Amount that they cost.
+	Quantity, Amount int64
+
+	// Get is the most units that a set discounts besides its Quantity.
+	Get int64
+
+	// Repeat caps the sets of an order. Each earns Get, the free units, AggregatedQuantityLimit, or else an amount
+	// off. It is 0 without a requirement, and 1 for other discounts.
 	Repeat int64
+}
+
+// everySet is a Repeat that stands for no limit.
+const everySet = 1_000_000
+
+func (b *Buy) exists() bool { return b.Quantity|b.Amount != 0 }
+
+func (b *Buy) hasAmountOrGet() bool { return b.Amount|b.Get != 0 }
+
+// takesOneAmount reports whether the discount deducts AmountOff once from all of its units.
+func (d *Discount) takesOneAmount() bool {
+	return d.Kind == Amount && d.AggregatedQuantityLimit == 0 && (d.Effect == ApplyToOrder || d.Effect.isProportional())
+}
+
+// repeatsAmount reports whether each set adds AmountOff.
+func (d *Discount) repeatsAmount() bool { return d.Buy.Repeat > 1 && d.takesOneAmount() }
+
+// HasBenefitPerSet reports whether the discount has terms that data format 8 lacks.
+func (d *Discount) HasBenefitPerSet() bool { return d.Buy.hasAmountOrGet() || d.repeatsAmount() }
+
+// leastBought returns the qualifying units that an order needs for any benefit.
+func (d *Discount) leastBought() int64 {
+	if d.Buy.Get > 0 && haveSameMembers(d.ApplicableTo, d.Buy.Of) {
+		return d.Buy.Quantity + 1
+	}
+
+	return d.Buy.Quantity
 }
 
 func (d *Discount) validateBuy() error {
 	b := &d.Buy
 	switch {
-	case b.Quantity == 0 && b.Repeat == 0 && len(b.Of) == 0:
+	case !b.exists() && b.Get == 0 && b.Repeat == 0 && len(b.Of) == 0:
 		return nil
-	case b.Quantity < 1 || b.Quantity > money.AmountMax:
+	case !amountInRange(b.Amount):
+		return invalid("discount.buy.amount", amountRange)
+	case b.Amount > 0 && (b.Quantity != 0 || b.Get != 0):
+		return invalid("discount.buy.amount", "is not allowed with quantity or get")
+	case b.Amount > 0 && !d.takesOneAmount():
+		return invalid("discount.buy.amount", "requires type AMOUNT, on the order or with a proportional effect, and no aggregated_quantity_limit")
+	case !b.exists() || !amountInRange(b.Quantity):
 		return invalid("discount.buy.quantity", amountRange)
 	case b.Repeat < 1 || b.Repeat > money.AmountMax:
 		return invalid("discount.buy.repeat", amountRange)
-	case b.Repeat != 1 && d.Kind != Unit && d.AggregatedQuantityLimit == 0:
-		return invalid("discount.buy.repeat", "requires free units or aggregated_quantity_limit: otherwise type "+d.Kind.String()+" applies once")
+	case b.Repeat != 1 && !d.countsUnits() && !d.takesOneAmount():
+		return invalid("discount.buy.repeat", "requires get, free units, aggregated_quantity_limit or one amount for the order: otherwise the discount applies once")
 	}
-	return validateTargets("discount.buy.of", b.Of)
+	return cmp.Or(d.validateGet(), validateTargets("discount.buy.of", b.Of))
+}
+
+func (d *Discount) validateGet() error {
+	switch {
+	case d.Buy.Get == 0:
+		return nil
+	case !amountInRange(d.Buy.Get):
+		return invalid("discount.buy.get", amountRange)
+	case d.Kind == Unit:
+		return foreignField("buy.get", d.Kind)
+	case d.Effect != d.perUnitEffect():
+		return invalid("discount.buy.get", "requires the effect "+d.perUnitEffect().String())
+	case d.AggregatedQuantityLimit > 0:
+		return invalid("discount.aggregated_quantity_limit", "is not allowed with buy.get: limit the sets with buy.repeat")
+	}
+
+	return nil
+}
+
+// perUnitEffect returns the effect with which each unit gets the whole discount.
+func (d *Discount) perUnitEffect() Effect {
+	if d.Kind == Amount {
+		return ApplyToItemsByQuantity
+	}
+
+	return ApplyToItems
 }
 
 // countsTowardBuy reports whether a line counts toward the purchase requirement.
 func (d *Discount) countsTowardBuy(it *Item) bool {
-	return d.Buy.Quantity > 0 && anyMatches(d.Buy.Of, it) && !(len(d.Buy.Of) == 0 && it.role() != RoleGoods)
+	return d.Buy.exists() && anyMatches(d.Buy.Of, it) && !(len(d.Buy.Of) == 0 && it.role() != RoleGoods)
 }
 
 // rounds returns how many rounds of free units the order earns, and how many qualifying units can be
@@ -81,11 +146,18 @@ func (d *Discount) Demand() string {
 	if d.Buy.Quantity > 0 {
 		needs = append(needs, strconv.FormatInt(d.Buy.Quantity, 10)+" paid units of "+describeTargets(d.Buy.Of))
 	}
+	if d.Buy.Amount > 0 {
+		needs = append(needs, describeTargets(d.Buy.Of)+" for at least "+strconv.FormatInt(d.Buy.Amount, 10)+" after other discounts")
+	}
 	for _, item := range d.bundle {
 		needs = append(needs, strconv.FormatInt(item.quantity, 10)+" paid units of "+describeTargets(item.targets))
 	}
 	if d.Effect.onItems() && len(d.bundle) == 0 && (len(d.ApplicableTo) > 0 || len(d.Scopes) == 0) {
-		needs = append(needs, "an item of "+describeTargets(d.ApplicableTo))
+		item := "an item of "
+		if d.Buy.Get > 0 {
+			item = "one more item of "
+		}
+		needs = append(needs, item+describeTargets(d.ApplicableTo))
 	}
 	for i := range d.Scopes {
 		needs = append(needs, "an item of "+d.Scopes[i].describe())

@@ -27,7 +27,7 @@ const (
 )
 
 // Format 3 extends format 2 with the currency, a count and, per additional currency, its number,
-// amount_off, fixed_amount, amount_limit and aggregated_amount_limit.
+// amount_off, fixed_amount, amount_limit, aggregated_amount_limit and, if the discount has one, buy.amount.
 
 // version returns the smallest layout that can represent d.
 func (d *Discount) version() uint8 {
@@ -50,7 +50,7 @@ func (d *Discount) extendedFlags() (flags byte) {
 	if len(d.ApplicableTo) != 0 {
 		flags |= flagApplicableTo
 	}
-	if d.Buy.Quantity != 0 {
+	if d.Buy.exists() {
 		flags |= flagBuy
 	}
 	if len(d.Roles) != 0 {

@@ -13,7 +13,7 @@ import (
 type Money struct {
 	Currency money.Currency
 
-	AmountOff, FixedAmount, AmountLimit, AggregatedAmountLimit int64
+	AmountOff, FixedAmount, AmountLimit, AggregatedAmountLimit, BuyAmount int64
 }
 
 const currenciesMax = 16
@@ -77,7 +77,7 @@ func (d *Discount) Currencies() string {
 }
 
 func (d *Discount) money() Money {
-	return Money{d.Currency, d.AmountOff, d.FixedAmount, d.AmountLimit, d.AggregatedAmountLimit}
+	return Money{d.Currency, d.AmountOff, d.FixedAmount, d.AmountLimit, d.AggregatedAmountLimit, d.Buy.Amount}
 }
 
 // withAmounts returns a copy of d with m's amounts and no currency. Records use this form, since the order
@@ -86,6 +86,7 @@ func (d *Discount) withAmounts(m Money) *Discount {
 	single := *d
 	single.Currency, single.Amounts = money.NoCurrency, nil
 	single.AmountOff, single.FixedAmount, single.AmountLimit, single.AggregatedAmountLimit = m.AmountOff, m.FixedAmount, m.AmountLimit, m.AggregatedAmountLimit
+	single.Buy.Amount = m.BuyAmount
 	return &single
 }
 
@@ -114,6 +115,8 @@ func (d *Discount) validateMoney() error {
 			return invalid(path+".currency", "is listed twice")
 		case (m.AmountLimit == 0) != (d.AmountLimit == 0) || (m.AggregatedAmountLimit == 0) != (d.AggregatedAmountLimit == 0):
 			return invalid(path, "must have the same limits as the discount")
+		case (m.BuyAmount == 0) != (d.Buy.Amount == 0) || !amountInRange(m.BuyAmount):
+			return invalid(path+".buy_amount", "must be a positive amount if the discount has buy.amount, and otherwise absent")
 		}
 		if err := d.withAmounts(*m).validateNumbers(); err != nil {
 			return invalid(path, strings.TrimPrefix(err.Error(), "discount."))
@@ -139,7 +142,7 @@ func (d *Discount) readMoney(w *wire.Discount) error {
 		case w.FixedAmount.Set && !a.FixedAmount.Set:
 			return invalid(path+".fixed_amount", "is required: use 0 to make the items free")
 		}
-		d.Amounts = append(d.Amounts, Money{currency, a.AmountOff.Or(0), a.FixedAmount.Or(0), a.AmountLimit.Or(0), a.AggregatedAmountLimit.Or(0)})
+		d.Amounts = append(d.Amounts, Money{currency, a.AmountOff.Or(0), a.FixedAmount.Or(0), a.AmountLimit.Or(0), a.AggregatedAmountLimit.Or(0), a.BuyAmount.Or(0)})
 	}
 	return nil
 }
@@ -149,7 +152,8 @@ func (d *Discount) renderMoney(out *wire.Discount) {
 	out.Currency = d.Currency.String()
 	for i := range d.Amounts {
 		m := &d.Amounts[i]
-		a := wire.DiscountAmounts{Currency: m.Currency.String(), AmountLimit: renderLimit(m.AmountLimit), AggregatedAmountLimit: renderLimit(m.AggregatedAmountLimit)}
+		a := wire.DiscountAmounts{Currency: m.Currency.String(), AmountLimit: renderLimit(m.AmountLimit), AggregatedAmountLimit: renderLimit(m.AggregatedAmountLimit),
+			BuyAmount: renderLimit(m.BuyAmount)}
 		switch {
 		case out.AmountOff.Set:
 			a.AmountOff = wire.Some(m.AmountOff)
@@ -168,6 +172,9 @@ func appendMoney(dst []byte, d *Discount) []byte {
 		for _, n := range [...]int64{int64(m.Currency), m.AmountOff, m.FixedAmount, m.AmountLimit, m.AggregatedAmountLimit} {
 			dst = appendNumber(dst, n)
 		}
+		if d.Buy.Amount != 0 {
+			dst = appendNumber(dst, m.BuyAmount)
+		}
 	}
 	return dst
 }
@@ -175,7 +182,11 @@ func appendMoney(dst []byte, d *Discount) []byte {
 func (r *reader) money(d *Discount) {
 	d.Currency = r.currency()
 	for n := r.count(); n > 0 && r.Ok(); n-- {
-		d.Amounts = append(d.Amounts, Money{r.currency(), r.number(), r.number(), r.number(), r.number()})
+		m := Money{r.currency(), r.number(), r.number(), r.number(), r.number(), 0}
+		if d.Buy.Amount != 0 {
+			m.BuyAmount = r.number()
+		}
+		d.Amounts = append(d.Amounts, m)
 	}
 }
 

@@ -147,5 +147,5 @@ func (d *Discount) numbers() [numericFields]numericField {
 // purchase requirements do. A whole-order discount does not: Voucherify redeems it without one, and
 // integrations rely on applying it themselves.
 func (d *Discount) NeedsOrder() bool {
-	return !d.coversWholeOrder() || d.Buy.Quantity > 0
+	return !d.coversWholeOrder() || d.Buy.exists()
 }

@@ -83,7 +83,7 @@ func (d *Discount) MostPerUnit(price int64) int64 {
 	sharing = max(sharing, 1)
 
 	switch {
-	case d.Kind == Amount:
+	case d.Kind == Amount && !d.repeatsAmount():
 		return min(price, (d.AmountOff+sharing-1)/sharing)
 	case d.Kind == Percent: // rounded up, and split to avoid an overflow
 		whole, rate := int64(money.PercentMax), int64(d.PercentOff)

@@ -19,6 +19,10 @@ func amountTraits(d *Discount) traits {
 	t := traits{minCost: minLimit(d.AggregatedAmountLimit, d.AmountOff), orderCap: d.AggregatedAmountLimit, waives: true}
 	switch {
 	case d.Same != 0 && d.Effect.isProportional(): // each group gets the amount
+	case d.repeatsAmount():
+		if d.Buy.Repeat < everySet {
+			t.orderCap = multiply(d.AmountOff, d.Buy.Repeat)
+		}
 	case !d.Effect.onItems() || d.Effect.isProportional():
 		t.orderCap = t.minCost
 	case d.Effect != ApplyToItemsByQuantity:

@@ -51,6 +51,10 @@ func (d *Discount) Default() {
 		d.Effect = AddManyItems
 	case d.Kind == Unit:
 		d.Effect = AddMissingItems
+	case d.Buy.Get > 0:
+		d.Effect = d.perUnitEffect()
+	case d.Buy.Amount > 0 && len(d.ApplicableTo) > 0:
+		d.Effect = ApplyToItemsProportionally
 	case len(d.ApplicableTo) > 0 || len(d.bundle) > 0:
 		d.Effect = ApplyToItems
 	default:

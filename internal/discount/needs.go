@@ -202,18 +202,25 @@ func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
 	if len(d.bundle) > 0 {
 		return d.bundleNeeds(items, all)
 	}
-	var bought int64
+	var bought, spent int64
 	within := false
 	for i := range items {
 		it := &items[i]
 		within = within || d.inScope(it)
 		if d.countsTowardBuy(it) && !it.isFree() {
 			bought = sumUnits(bought, d.payable(it, &Line{Quantity: it.Quantity, InitialQuantity: it.Quantity}))
+			amount, _, _ := it.amount()
+			spent = sumUnits(spent, amount)
 		}
 	}
-	if d.Buy.Quantity > 0 && (all || bought < d.Buy.Quantity) {
+	if d.Buy.Amount > 0 && (all || len(items) > 0 && spent < d.Buy.Amount) {
+		n := wire.Need{Kind: wire.NeedAmount, Of: namedTargets(d.Buy.Of)}
+		setBounds(&n, []test{{operator: opAtLeast, numbers: []int64{d.Buy.Amount}}}, spent, len(items) > 0)
+		needs = append(needs, n)
+	}
+	if d.Buy.Quantity > 0 && (all || bought < d.leastBought()) {
 		n := wire.Need{Kind: wire.NeedQuantity, Of: namedTargets(d.Buy.Of)}
-		setBounds(&n, []test{{operator: opAtLeast, numbers: []int64{d.Buy.Quantity}}}, bought, len(items) > 0)
+		setBounds(&n, []test{{operator: opAtLeast, numbers: []int64{d.leastBought()}}}, bought, len(items) > 0)
 		needs = append(needs, n)
 	}
 	if !all && !within && d.Kind != Unit && (d.Effect.onItems() || len(d.Scopes) > 0) {

@@ -6,17 +6,23 @@ import "github.com/scrip-engine/scrip/wire"
 const (
 	optionSame             = 0b011 // mask of the value
 	optionExcludeSaleItems = 0b100
-	optionFamilies         = 0b1000 // they follow the byte, and need data format 7
+	optionFamilies         = 0b1000  // they follow the byte, and need data format 7
+	optionSets             = 0b10000 // buy.amount and buy.get follow those, and need data format 9
 )
 
 func (d *Discount) options() byte {
-	return byte(d.Same) | flagOf(d.ExcludeSaleItems)*optionExcludeSaleItems | flagOf(len(d.families) > 0)*optionFamilies
+	return byte(d.Same) | flagOf(d.ExcludeSaleItems)*optionExcludeSaleItems | flagOf(len(d.families) > 0)*optionFamilies |
+		flagOf(d.Buy.hasAmountOrGet())*optionSets
 }
 
 func appendOptions(dst []byte, d *Discount) []byte {
 	dst = append(dst, d.options())
 	if len(d.families) > 0 {
 		dst = appendFamilies(dst, d.families)
+	}
+
+	if d.Buy.hasAmountOrGet() {
+		dst = appendNumber(appendNumber(dst, d.Buy.Amount), d.Buy.Get)
 	}
 
 	return dst
@@ -28,6 +34,10 @@ func (r *reader) options(d *Discount) {
 
 	if options&optionFamilies != 0 {
 		d.families = r.families()
+	}
+
+	if options&optionSets != 0 {
+		d.Buy.Amount, d.Buy.Get = r.number(), r.number()
 	}
 
 	if d.options() != options {

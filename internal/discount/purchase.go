@@ -62,7 +62,7 @@ func (d *Discount) waivesUnits(price int64) bool {
 	if len(d.bundle) > 0 {
 		return d.traits().waives && d.amountOff(new(Result), price) == price
 	}
-	selects := d.AggregatedQuantityLimit > 0
+	selects := d.AggregatedQuantityLimit > 0 || d.Buy.Get > 0
 	for i := range d.Scopes {
 		for _, s := range d.Scopes[i].Included {
 			selects = selects || s.Units > 0 || s.LineUnits > 0

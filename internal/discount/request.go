@@ -75,7 +75,10 @@ func fromRequest(w *wire.Discount) (d Discount, err error) {
 	if d.ApplicableTo, err = readTargets("discount.applicable_to", w.ApplicableTo); err != nil || buy == nil || buy.Nothing() {
 		return d, err
 	}
-	d.Buy.Quantity, d.Buy.Repeat = buy.Quantity.Or(0), buy.Repeat.Or(1)
+	d.Buy = Buy{Quantity: buy.Quantity.Or(0), Amount: buy.Amount.Or(0), Get: buy.Get.Or(0), Repeat: buy.Repeat.Or(1)}
+	if d.Buy.hasAmountOrGet() {
+		d.Buy.Repeat = buy.Repeat.Or(everySet)
+	}
 	d.Buy.Of, err = readTargets("discount.buy.of", buy.Of)
 	return d, err
 }
@@ -127,8 +130,9 @@ func (d *Discount) renderInto(out *wire.Discount) *wire.Discount {
 	d.renderValue(out)
 	d.renderBundle(out)
 	d.renderOptions(out)
-	if d.Buy.Quantity > 0 {
-		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
+	if buy := &d.Buy; buy.exists() {
+		out.Buy = &wire.DiscountBuy{Quantity: renderLimit(buy.Quantity), Amount: renderLimit(buy.Amount), Get: renderLimit(buy.Get),
+			Repeat: wire.Some(buy.Repeat), Of: ShownTargets(buy.Of)}
 	}
 	if d.WasOfGoods() {
 		out.Evaluation = wire.Some(int64(d.evaluation()))

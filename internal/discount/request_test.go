@@ -167,7 +167,7 @@ func TestFromRequestErrors(t *testing.T) {
 	bad(`{"type":"AMOUNT","amount_off":5,"buy":{}}`, ".buy.quantity")
 	bad(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":0}}`, ".buy.quantity")
 	unread(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":1.5}}`, ".buy.quantity")
-	bad(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":2,"repeat":2}}`, ".buy.repeat")
+	bad(`{"type":"PERCENT","percent_off":5,"buy":{"quantity":2,"repeat":2}}`, ".buy.repeat")
 	bad(`{"type":"PERCENT","percent_off":10,"evaluation":2}`, ".evaluation")
 	bad(`{"type":"UNIT","unit_off":1,"unit_type":"a","buy":{"quantity":2,"repeat":0}}`, ".buy.repeat")
 	bad(`{"type":"UNIT","unit_off":1,"unit_type":"a","buy":{"quantity":2,"of":[{}]}}`, ".buy.of[0].id")

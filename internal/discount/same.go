@@ -51,7 +51,7 @@ func (d *Discount) validateSame() error {
 	case d.Kind == Unit:
 		return foreignField("same", d.Kind)
 	case d.Buy.Quantity == 0 && len(d.bundle) == 0:
-		return invalid("discount.same", "requires buy or bundle")
+		return invalid("discount.same", "requires buy.quantity or bundle")
 	}
 
 	return nil
@@ -145,7 +145,7 @@ func (d *Discount) sameNeeds(items []Item, all bool) []wire.Need {
 		}
 	}
 
-	if !all && bought[nearest] >= counted.Buy.Quantity {
+	if !all && bought[nearest] >= counted.leastBought() {
 		return counted.Needs(items, false)
 	}
 
@@ -153,7 +153,7 @@ func (d *Discount) sameNeeds(items []Item, all bool) []wire.Need {
 	if !all && nearest.id != "" {
 		need.Of = namedTargets([]Target{{SKU: suggested.isSKU, ID: suggested.id}})
 	}
-	setBounds(&need, []test{{operator: opAtLeast, numbers: []int64{counted.Buy.Quantity}}}, bought[nearest], len(items) > 0)
+	setBounds(&need, []test{{operator: opAtLeast, numbers: []int64{counted.leastBought()}}}, bought[nearest], len(items) > 0)
 
 	return []wire.Need{need}
 }

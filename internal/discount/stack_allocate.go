@@ -15,7 +15,7 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 		marks allocation
 	)
 
-	if !d.coversWholeOrder() || d.Buy.Quantity > 0 {
+	if !d.coversWholeOrder() || d.Buy.exists() {
 		s.runs.grants.Reset()
 		s.bids.Reset()
 
@@ -37,7 +37,7 @@ func (s *Stack) discountByUnit(d *Discount) coupon.Outcome {
 	before := s.begin()
 
 	if d.coversWholeOrder() {
-		s.discountWholeOrder(d)
+		s.discountWholeOrder(d.forSets(g.sets))
 	} else if !s.discountLines(d, &g) {
 		s.restore(&before)
 		return coupon.InvalidAmount

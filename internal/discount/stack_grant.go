@@ -147,5 +147,5 @@ func (d *Discount) CombinesUnits() bool {
 	selectsLine := d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive
 	sharesAmount := d.Effect.isProportional() || d.Effect == ApplyToOrder || d.AggregatedAmountLimit > 0
 
-	return d.Buy.Quantity > 0 || d.countsUnits() || selectsLine || sharesAmount
+	return d.Buy.exists() || d.countsUnits() || selectsLine || sharesAmount
 }

@@ -34,7 +34,7 @@ func (d *Discount) lineFilter() (f targetFilter) {
 		f.add(d.bundle[i].targets)
 	}
 
-	if d.Buy.Quantity > 0 {
+	if d.Buy.exists() {
 		f.add(d.Buy.Of)
 	}
 

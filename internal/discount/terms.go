@@ -23,6 +23,7 @@ func (d *Discount) Counted() (all []wire.TermsUnits) {
 	add(d.Effect == ApplyToCheapest, wire.UnitsCheapest, 0, nil)
 	add(d.Effect == ApplyToMostExpensive, wire.UnitsDearest, 0, nil)
 	add(d.AggregatedQuantityLimit > 0, wire.UnitsMost, d.AggregatedQuantityLimit, nil)
+	add(d.Buy.Get > 0, wire.UnitsMost, d.Buy.Get, nil)
 	add(d.Buy.Repeat > 1, wire.UnitsRepeat, d.Buy.Repeat, nil)
 	for i := range d.Scopes {
 		for _, s := range d.Scopes[i].Included {

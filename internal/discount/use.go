@@ -54,7 +54,7 @@ type Benefit struct {
 
 // BenefitIn returns the benefit of the discount in the campaign with the given ordinal.
 func (d *Discount) BenefitIn(campaign uint32) Benefit {
-	if d.Buy.Quantity == 0 && len(d.bundle) == 0 {
+	if !d.Buy.exists() && len(d.bundle) == 0 {
 		return Benefit{}
 	}
 
@@ -201,5 +201,5 @@ func (d *Discount) IsNarrowed() bool { return len(d.Scopes) > 0 || d.ExcludeSale
 
 // countsUnits reports whether the discount applies to a limited number of units per purchase.
 func (d *Discount) countsUnits() bool {
-	return d.Kind == Unit || len(d.bundle) > 0 || d.AggregatedQuantityLimit > 0
+	return d.Kind == Unit || len(d.bundle) > 0 || d.AggregatedQuantityLimit > 0 || d.Buy.Get > 0
 }

@@ -12,9 +12,10 @@ const spentOf = ({ redemption: r }: Terms) => (r && 'redeemed_amount' in r ? Num
 /** Returns a short label for the benefit of a code or campaign. */
 export function useBenefitLabel() {
   const value = useValueLabel()
+  const f = useFormat()
   const { t } = useText()
 
-  return (v: Terms | null | undefined): string => [value(v), ...discountOptions(t.cart, v?.discount)].join(', ')
+  return (v: Terms | null | undefined): string => [value(v), ...discountOptions(t.cart, f, v?.discount)].join(', ')
 }
 
 /** The same without the options. */

@@ -157,6 +157,7 @@ func onOtherTerms(row, existing string) bool {
 		!reflect.DeepEqual(input.Wire().Bundle, stored.Wire().Bundle) ||
 		input.Same != stored.Same || input.ExcludeSaleItems != stored.ExcludeSaleItems ||
 		input.Buy.Quantity != 0 && input.Buy.Quantity != stored.Buy.Quantity ||
+		input.Buy.Amount != stored.Buy.Amount || input.Buy.Get != stored.Buy.Get ||
 		input.AggregatedQuantityLimit != 0 && input.AggregatedQuantityLimit != stored.AggregatedQuantityLimit ||
 		slices.ContainsFunc(input.ApplicableTo, func(item discount.Target) bool { return !mayHave(stored.ApplicableTo, item) })
 }

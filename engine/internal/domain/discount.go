@@ -2,12 +2,14 @@ package domain
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -24,6 +26,14 @@ func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key s
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
+
+	// The commands that store a discount cannot read it. Activation concerns the whole log, so no request cancels it.
+	if d.HasBenefitPerSet() {
+		if err := svc.core.Require(context.Background(), feature.BenefitsPerSet); err != nil {
+			return nil, core.Replication(c, err)
+		}
+	}
+
 	return discount.AppendDiscount(nil, &d), nil
 }
 
@@ -34,7 +44,8 @@ func capsOnlyProducts(d *wire.Discount) bool {
 		return false
 	}
 
-	isOnItems := len(d.ApplicableTo)+len(d.Bundle) > 0 || d.Effect != "" && d.Effect != wire.EffectApplyToOrder
+	hasFurtherUnits := d.Buy != nil && d.Buy.Get.Value > 0
+	isOnItems := hasFurtherUnits || len(d.ApplicableTo)+len(d.Bundle) > 0 || d.Effect != "" && d.Effect != wire.EffectApplyToOrder
 	choosesByPrice := d.Effect == wire.EffectApplyToCheapest || d.Effect == wire.EffectApplyToMostExpensive
 	isOneUnit := d.AggregatedQuantityLimit.Value == 1 || choosesByPrice && !d.AggregatedQuantityLimit.Set
 

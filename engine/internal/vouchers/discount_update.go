@@ -44,7 +44,7 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	case free:
 		stored.Buy, change.Buy = nil, nil
 	case requested.Buy != nil && stored.Buy != nil:
-		buy := *stored.Buy
+		buy := withoutOtherMeasure(*stored.Buy, requested.Buy)
 		if err := overlay(&buy, requested.Buy); err != nil {
 			return nil, core.AsWire(c, err)
 		}
@@ -59,6 +59,19 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	keepLiftedLimits(&stored, now, requested)
 
 	return svc.compileUpdated(c, &stored, field, key)
+}
+
+// withoutOtherMeasure clears the stored quantity if an update sets an amount, and the reverse.
+func withoutOtherMeasure(stored wire.DiscountBuy, requested *wire.DiscountBuy) wire.DiscountBuy {
+	if requested.Amount.Value > 0 {
+		stored.Quantity, stored.Get = wire.Opt[int64]{}, wire.Opt[int64]{}
+	}
+
+	if requested.Quantity.Value > 0 {
+		stored.Amount = wire.Opt[int64]{}
+	}
+
+	return stored
 }
 
 // keepLiftedLimits restores the nulls that overlay drops, where they differ from an absent field.
@@ -107,6 +120,9 @@ func omittedAmountField(now, requested *wire.Discount) string {
 		if m.now.Set && !m.now.Null && !m.said.Set {
 			return m.name
 		}
+	}
+	if now.Buy != nil && now.Buy.Amount.Set && (requested.Buy == nil || !requested.Buy.Amount.Set && !requested.Buy.Quantity.Set) {
+		return "buy.amount"
 	}
 	return ""
 }

@@ -96,8 +96,10 @@ func (svc *Service) maxOnUnit(v catalog.View, p *catalog.Project, offer *offerTe
 		price.value = money.AmountMax
 	}
 
-	// Only an amount off is bounded at any price.
-	return bound{d.MostPerUnit(price.value), price.set || d.AmountOff > 0}
+	// Only an amount off that does not repeat is bounded at any price.
+	most := d.MostPerUnit(price.value)
+
+	return bound{most, price.set || d.AmountOff > 0 && most <= d.AmountOff}
 }
 
 // discountedProducts returns the products that an offer discounts or gives away. None means any.

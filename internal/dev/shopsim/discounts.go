@@ -61,13 +61,28 @@ func freeShipping(dice) object {
 	}
 }
 
+// From firstPerSetSeed on, half of the shops have their multibuys per set.
+const firstPerSetSeed = 2000
+
 func buyXGetY(d dice) object {
+	percent, quantity, repeat := pick(d, 50, 100), d.between(2, 3), d.between(1, 2)
+
+	switch {
+	case d.seed >= firstPerSetSeed && d.seed%4 == 1:
+		return object{"type": wire.DiscountPercent, "percent_off": percent, "buy": object{"quantity": quantity - 1, "get": repeat}}
+	case d.seed >= firstPerSetSeed && d.seed%4 == 3:
+		return object{
+			"type": wire.DiscountAmount, "amount_off": 5 * percent, "currency": homeCurrency, "buy": object{"amount": 1500 * quantity},
+			"amounts": []object{{"currency": secondCurrency, "amount_off": 4 * percent, "buy_amount": 2000 * repeat}},
+		}
+	}
+
 	return object{
 		"type":                      wire.DiscountPercent,
-		"percent_off":               pick(d, 50, 100),
+		"percent_off":               percent,
 		"effect":                    wire.EffectApplyToCheapest,
 		"aggregated_quantity_limit": 1,
-		"buy":                       object{"quantity": d.between(2, 3), "repeat": d.between(1, 2)},
+		"buy":                       object{"quantity": quantity, "repeat": repeat},
 	}
 }
 

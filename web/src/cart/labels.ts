@@ -28,12 +28,30 @@ const pers = {
 } as const
 export type Per = (typeof pers)[keyof typeof pers]
 
+/** Whether each set of `buy` adds the amount again. */
+const repeatsAmount = (d: Discount) => d.type === 'AMOUNT' && (d.buy?.repeat ?? 1) > 1 && !d.aggregated_quantity_limit && !d.buy?.get
+
 /** Defined only for amounts off products. */
 export const perOf = (d: Discount | null | undefined) =>
-  (d?.type === 'AMOUNT' && !d.bundle?.length ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
+  (d?.type === 'AMOUNT' && !d.bundle?.length && !repeatsAmount(d) ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
+
+/** `buy.repeat` has no value for "unlimited". */
+export const unlimitedRepeat = 1_000_000
+
+/** Describes the sets that earn further units, or an amount again. */
+function setsOf(t: CartText, f: Pick<Numbers, 'money'>, d: Discount | null | undefined): string[] {
+  const { quantity = 0, amount, get, repeat = 1 } = d?.buy ?? {}
+  if (!d || (!amount && !get && !repeatsAmount(d))) return []
+
+  const set = amount ? f.money(amount, d.currency) : t.articles(quantity)
+  const [further, perSet] = repeat > 1 ? [t.furtherEvery, t.forEvery] : [t.furtherOnce, t.onceFrom]
+  const earned = get ? further(t.articles(get), set) : perSet(set)
+
+  return repeat > 1 && repeat < unlimitedRepeat ? [earned, t.timesAtMost(repeat)] : [earned]
+}
 
 /** Describes the options that any type of discount can have. */
-export const discountOptions = (t: CartText, d: Discount | null | undefined) => [d?.same && t.countedPer[d.same], d?.exclude_sale_items && t.exceptSaleItems].filter(Boolean)
+export const discountOptions = (t: CartText, f: Pick<Numbers, 'money'>, d: Discount | null | undefined) => [...setsOf(t, f, d), d?.same && t.countedPer[d.same], d?.exclude_sale_items && t.exceptSaleItems].filter(Boolean)
 
 /** The paid and discounted units of a "buy X, get Y" discount. Other discounts have none. */
 function buyGetOf(d: Discount): [buy: number, get: number] | undefined {
@@ -87,7 +105,7 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, productsS
     }
   }
 
-  const gives = (d: Discount | null | undefined): string => [benefitOf(d), ...discountOptions(t, d)].join(', ')
+  const gives = (d: Discount | null | undefined): string => [benefitOf(d), ...discountOptions(t, f, d)].join(', ')
 
   /** "From €60.00 of Winter shoes" */
   const need = (n: Requirement): string => {
@@ -113,7 +131,7 @@ export function cartLabels(t: CartText, f: Numbers, currency?: string, productsS
   /** "2 × Wool gloves for free", "On at most 2 articles (Panniers)" */
   const units = ({ kind, count = 0, of }: Schemas['TermsUnits']): string => {
     if (kind === 'free') return t.freeUnits(count, names(of))
-    const said = { most: t.mostUnits(t.articles(count)), most_of_each: t.mostOfEach(t.articles(count)), cheapest: t.cheapest, dearest: t.dearest, repeat: t.repeats(count) }[kind]
+    const said = { most: t.mostUnits(t.articles(count)), most_of_each: t.mostOfEach(t.articles(count)), cheapest: t.cheapest, dearest: t.dearest, repeat: count < unlimitedRepeat ? t.repeats(count) : t.repeatsAlways }[kind]
     return of ? `${said} (${names(of)})` : said
   }
 

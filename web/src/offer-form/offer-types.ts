@@ -1,7 +1,7 @@
 // The wizard's offer types, and their conversion to and from the API's discounts and limits.
 import type { Campaign } from '../api/client'
 import type { components } from '../api/schema'
-import { isFreeShipping } from '../cart/labels'
+import { isFreeShipping, unlimitedRepeat } from '../cart/labels'
 import { readInteger, type Formats } from '../formats'
 
 type Schemas = components['schemas']
@@ -90,9 +90,6 @@ export function readPercent(typed: string): number | undefined {
   const percent = found ? Number(`${found[1]}.${found[2] ?? 0}`) : 0
   return percent > 0 && percent <= 100 ? percent : undefined
 }
-
-/** `buy.repeat` has no value for "unlimited". */
-const unlimitedRepeat = 1_000_000
 
 export const bundleOf = (rows: BundleRow[]) =>
   rows.map((row) => ({ quantity: readInteger(row.quantity) ?? 0, of: toTargets(row.targets), ...(row.fullPrice && { full_price: true }) }))

@@ -57,6 +57,11 @@ var table = [count]Row{
 		Title:  "Freeing the memory of a retired code's publication",
 		Before: "Each retired code that was assigned keeps 43 to 114 bytes of the budget",
 	},
+	BenefitsPerSet: {
+		Format: 9,
+		Title:  "`buy.get`, `buy.amount`, and an amount that repeats with `buy.repeat`",
+		Before: "Writing such a discount returns 503 `unavailable`",
+	},
 	SpreadMultibuys: {
 		Format: 9,
 		Title:  "Refunds that spread a multibuy's discount over its set",

@@ -40,7 +40,7 @@ function useParts() {
     const worth = isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : ''
     const products = isSome ? names(toTargets(form.targets)) || '…' : s.all
     const discount = discountOf(form, f.amount)
-    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && joined(s.off(worth, products), ...discountOptions(t.cart, discount)) : discountLabel(discount)
+    const benefit = form.kind === 'cards' ? worth && s.card(worth) : hasScope(form) ? worth && joined(s.off(worth, products), ...discountOptions(t.cart, f, discount)) : discountLabel(discount)
     const others = discount?.amounts?.map((a) => f.money(a.amount_off ?? a.fixed_amount, a.currency)).join(' / ')
     const quantities = joined(...offerLimits(form).map((l) => limits([l], false)))
     return {

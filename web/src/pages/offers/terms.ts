@@ -73,8 +73,9 @@ function useDealLabel() {
 export function useOffer() {
   const benefit = useCampaignBenefit()
   const limits = useLimitLabels(false)
+  const f = useFormat()
   const { t } = useText()
-  return (c: Campaign) => [benefit(c), ...discountOptions(t.cart, termsOf(c).discount), ...(c.sale ? [t.wizard.asSale] : []), ...(c.limits ?? []).filter((l) => !l.branch_id && (l.units ?? l.customers ?? l.duration_in_months)).map((l) => limits([l], false))].join(', ')
+  return (c: Campaign) => [benefit(c), ...discountOptions(t.cart, f, termsOf(c).discount), ...(c.sale ? [t.wizard.asSale] : []), ...(c.limits ?? []).filter((l) => !l.branch_id && (l.units ?? l.customers ?? l.duration_in_months)).map((l) => limits([l], false))].join(', ')
 }
 
 /** Describes a discount with its products. */

@@ -1,1 +1,0 @@
-import{ca as e}from"./index-BA38v0Yb.js";import{J as t,at as n}from"./labels-Cg5g-l8n.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>n(t.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

@@ -1,1 +1,0 @@
-import{$i as e,Ei as t,oi as n,xa as r}from"./index-BA38v0Yb.js";import{st as i}from"./labels-Cg5g-l8n.js";var a=i();function o({of:i}){let{t:o}=t();return n().includes(i)&&a.jsx(r,{variant:`default`,renderRoot:t=>a.jsx(e,{to:`/jobs/import`,search:{campaign:``,of:i},...t}),children:o.j.importList})}export{o as t};

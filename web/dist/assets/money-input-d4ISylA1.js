@@ -1,1 +1,0 @@
-import{ha as e}from"./index-BA38v0Yb.js";import{ft as t,lt as i,st as r}from"./labels-Cg5g-l8n.js";import{n}from"./typing-Ck8wvWQ_.js";var a=t(i(),1),o=r();function s({onText:t,error:i,...r}){let[s,c]=a.useState(0),[l,u]=n(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&i,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

@@ -1,1 +1,0 @@
-import{ca as e}from"./index-BA38v0Yb.js";import{J as t,at as n}from"./labels-Cg5g-l8n.js";var r=e({queryKey:[`nodes`],queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

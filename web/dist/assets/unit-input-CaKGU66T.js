@@ -1,1 +1,0 @@
-import{ha as e}from"./index-BA38v0Yb.js";import{st as t}from"./labels-Cg5g-l8n.js";var n=t();function r({unit:t,...r}){return t?n.jsx(e,{...r,"aria-label":`${r[`aria-label`]??r.label} (${t})`,rightSection:n.jsx(`span`,{className:`unit`,"aria-hidden":`true`,children:t}),rightSectionWidth:t.length>3?60:48}):n.jsx(e,{...r})}export{r as t};
