@@ -31,11 +31,6 @@ func (b *Buy) exists() bool { return b.Quantity|b.Amount != 0 }
 
 func (b *Buy) hasAmountOrGet() bool { return b.Amount|b.Get != 0 }
 
-// takesOneAmount reports whether the discount deducts AmountOff once from all of its units.
-func (d *Discount) takesOneAmount() bool {
-	return d.Kind == Amount && d.AggregatedQuantityLimit == 0 && (d.Effect == ApplyToOrder || d.Effect.isProportional())
-}
-
 // repeatsAmount reports whether each set adds AmountOff.
 func (d *Discount) repeatsAmount() bool { return d.Buy.Repeat > 1 && d.takesOneAmount() }
 
@@ -87,15 +82,6 @@ func (d *Discount) validateGet() error {
 	}
 
 	return nil
-}
-
-// perUnitEffect returns the effect with which each unit gets the whole discount.
-func (d *Discount) perUnitEffect() Effect {
-	if d.Kind == Amount {
-		return ApplyToItemsByQuantity
-	}
-
-	return ApplyToItems
 }
 
 // countsTowardBuy reports whether a line counts toward the purchase requirement.

@@ -199,3 +199,17 @@ func (d *Discount) isPartialPercentage() bool {
 // IsZeroPercent reports whether the discount takes nothing off. Only the blank row of a price list is stored that way,
 // from data format 8.
 func (d *Discount) IsZeroPercent() bool { return d.Kind == Percent && d.PercentOff == 0 }
+
+// takesOneAmount reports whether the discount deducts AmountOff once from all of its units.
+func (d *Discount) takesOneAmount() bool {
+	return d.Kind == Amount && d.AggregatedQuantityLimit == 0 && (d.Effect == ApplyToOrder || d.Effect.isProportional())
+}
+
+// perUnitEffect returns the effect with which each unit gets the whole discount.
+func (d *Discount) perUnitEffect() Effect {
+	if d.Kind == Amount {
+		return ApplyToItemsByQuantity
+	}
+
+	return ApplyToItems
+}
