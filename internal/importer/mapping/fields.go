@@ -50,7 +50,7 @@ type setting struct{ name, files, options string }
 
 var settings = [...]setting{
 	{"format", "codes orders", "none"},
-	{wire.QuestionAmounts, "codes orders", "major minor"},
+	{wire.QuestionAmounts, "codes orders promotions", "major minor"},
 	{wire.QuestionDates, "codes customers promotions", "dmy mdy ymd"},
 	{wire.QuestionDates, orderFile, "dmy mdy"},
 	{wire.QuestionGives, codeFile, "card discount percent_off"},

@@ -23,6 +23,9 @@ const (
 	remark      = "remark"
 )
 
+// amountSubjects are those whose header may state minor units.
+var amountSubjects = []string{planfile.SalePrice, planfile.Value, planfile.RegularPrice, formerPrice, anyPrice}
+
 // shopHeaders lists the words for each field or subject. The first match wins.
 var shopHeaders = []vocabulary.Column{
 	{Name: planfile.ID, Names: vocabulary.PromotionIDNames},
@@ -36,6 +39,7 @@ var shopHeaders = []vocabulary.Column{
 	{Name: planfile.Start, Names: "startdate" + vocabulary.PromotionStartNames + codeNames("start_date")},
 	{Name: planfile.End, Names: "expirationdate" + vocabulary.PromotionEndNames + codeNames("expiration_date")},
 	{Name: planfile.Active, Names: codeNames("active")},
+	{Name: planfile.Currency, Names: "currency" + codeNames("currency")},
 	{Name: itemNumber, Names: vocabulary.ItemNumberNames + productNames("source_id")},
 	{Name: itemBarcode, Names: vocabulary.BarcodeNames},
 	{Name: itemList, Names: vocabulary.ProductListNames},
@@ -75,14 +79,10 @@ func commonSubjectOf(header string) string {
 
 func subjectIn(table []vocabulary.Column, header string) string {
 	name, _, isInCents := codefile.ColumnUnit(header)
-	if isInCents {
-		return ""
-	}
-
 	folded := spelling.Fold(name)
 
 	for _, words := range table {
-		if vocabulary.IsName(words.Names, folded) {
+		if vocabulary.IsName(words.Names, folded) && (!isInCents || slices.Contains(amountSubjects, words.Name)) {
 			return words.Name
 		}
 	}
@@ -92,18 +92,22 @@ func subjectIn(table []vocabulary.Column, header string) string {
 
 // typeOfHeader returns the type that a header such as "Discount %" or "Discount (EUR)" states, or "".
 func typeOfHeader(header string) string {
-	switch _, unit, _ := codefile.ColumnUnit(header); unit {
-	case "":
+	switch _, unit, isInCents := codefile.ColumnUnit(header); {
+	case unit == "" && !isInCents:
 		return planfile.GuessType(header)
-	case "%":
+	case unit == "%":
 		return planfile.PercentOff
 	}
 
 	return planfile.AmountOff
 }
 
-// detectPlanColumns returns the fields of the headers in Scrip's own layout.
+// detectPlanColumns returns the fields of the headers in Scrip's own layout, or in WooCommerce's.
 func detectPlanColumns(header []string) []string {
+	if fields := wooCommerceColumns(header); fields != nil {
+		return fields
+	}
+
 	fields := make([]string, len(header))
 
 	for i, name := range header {

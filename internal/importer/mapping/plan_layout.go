@@ -21,6 +21,8 @@ type planColumn struct {
 	field    string
 	isMapped bool
 
+	isInMinorUnits bool
+
 	// An ambiguous column has a question instead of a field, and possibly a likely answer.
 	question, suggestion string
 }
@@ -68,6 +70,7 @@ type planLayout []*planColumn
 func newPlanLayout(t *Talk, rows []writtenRow) (l planLayout) {
 	for i, field := range t.statedFields() {
 		c := &planColumn{header: t.names[i], field: field, isMapped: t.resolve(t.names[i], planfile.ColumnOf(t.names[i])) != ""}
+		c.isInMinorUnits = t.hasMinorUnits(c.header)
 		l = append(l, c)
 
 		subject := subjectOf(c.header)
@@ -163,7 +166,7 @@ func (l planLayout) claim(c *planColumn, field string) {
 }
 
 func (l planLayout) assignPlainFields() {
-	for _, c := range l.open(planfile.Columns()...) {
+	for _, c := range l.open(append(planfile.Columns(), planfile.Currency)...) {
 		if c.subject != planfile.Value {
 			l.claim(c, c.subject)
 		}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/importer/fieldnames"
 	"github.com/scrip-engine/scrip/internal/importer/planfile"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
@@ -92,11 +91,24 @@ func (p *planReader) addRow(written writtenRow) {
 
 	rowType, hasUnnamedCell := p.typeOf(cells), len(cells) > len(t.names)
 
+	var problem string
+
 	for i, field := range t.fields {
 		cell := cellAt(cells, i)
 		if field == fraction {
 			field = planfile.PercentOff // Observe has converted it
 		}
+
+		var cellProblem string
+
+		switch {
+		case field == planfile.Currency:
+			cellProblem = p.currencyProblem(cell)
+		case p.layout[i].isInMinorUnits:
+			cell, cellProblem = p.inMajorUnits(cell, field, rowType)
+		}
+
+		problem = cmp.Or(problem, cellProblem)
 
 		if slices.Contains(written.numeric, i) {
 			cell = p.round(written.line, cell, field, rowType)
@@ -105,6 +117,7 @@ func (p *planReader) addRow(written writtenRow) {
 		switch field {
 		case "", ignore:
 			hasUnnamedCell = hasUnnamedCell || t.names[i] == "" && cell != ""
+		case planfile.Currency:
 		case planfile.Type:
 			row[field] = rowType
 		case planfile.SalePrice, planfile.AmountOff, planfile.RegularPrice:
@@ -115,7 +128,11 @@ func (p *planReader) addRow(written writtenRow) {
 	}
 
 	if hasUnnamedCell {
-		p.reject(written.line, row[planfile.ID], "A cell is in a column without a name")
+		problem = "A cell is in a column without a name"
+	}
+
+	if problem != "" {
+		p.reject(written.line, row[planfile.ID], problem)
 		return
 	}
 
@@ -135,17 +152,6 @@ func (p *planReader) round(line int, cell, field, rowType string) string {
 	}
 
 	return text
-}
-
-// withUnit adds the currency of a header such as "Sale price (GBP)" to a plain number, so that it is
-// checked against the project's.
-func withUnit(cell, header string) string {
-	_, unit, _ := codefile.ColumnUnit(header)
-	if unit == "" || cell == "" || strings.Trim(cell, spelling.Digits+"., ") != "" {
-		return cell
-	}
-
-	return cell + " " + unit
 }
 
 // skipTotal drops a last row that sums the others. Its empty type shows that it is no promotion.

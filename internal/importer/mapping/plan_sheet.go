@@ -53,7 +53,7 @@ func openPlan(file []byte, o PlanOptions) (table *spreadsheet.Table, t *Talk, er
 		}
 
 		t = NewTalk(planFile, table.Header(), "", o.Saved)
-		t.columnOptions = slices.Concat(planfile.Columns(), planfile.TypedColumns(), []string{fraction, planfile.RegularPrice, ignore})
+		t.columnOptions = slices.Concat(planfile.Columns(), planfile.TypedColumns(), []string{fraction, planfile.RegularPrice, planfile.Currency, ignore})
 		t.Map(entries)
 
 		if search.suffices(t) {

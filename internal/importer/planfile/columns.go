@@ -35,6 +35,9 @@ const (
 // RegularPrice is a column that an import compares with the catalog. It sets nothing.
 const RegularPrice = "regular_price"
 
+// Currency is a column that an import compares with the project's currency.
+const Currency = "currency"
+
 // AllProducts is the cell of a discount on everything. An empty cell is more likely a mistake.
 const AllProducts = "*"
 

@@ -113,9 +113,16 @@ func Places(column, rowType string, currency money.Currency) (int, bool) {
 		return percentPlaces, true
 	case Value:
 		return max(percentPlaces, currency.Exponent()), true
-	case SalePrice, unitPrice, bundlePrice, amountOff, Budget, RegularPrice:
-		return currency.Exponent(), true
 	}
 
-	return 0, false
+	return currency.Exponent(), HoldsAmount(column, rowType)
+}
+
+// HoldsAmount reports whether a column has money in a row of a type.
+func HoldsAmount(column, rowType string) bool {
+	if column == Value {
+		column = rowType
+	}
+
+	return slices.Contains([]string{SalePrice, unitPrice, bundlePrice, amountOff, Budget, RegularPrice}, column)
 }
