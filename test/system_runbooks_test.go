@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -281,10 +282,20 @@ func TestSystemRunbooks(t *testing.T) {
 	s.kill("n4")
 	once := s.once("n1")
 	s.firesWhile(func() {
+		var quoting sync.WaitGroup
+		defer quoting.Wait()
+
+		quoting.Go(func() {
+			cart := &wire.ValidateRequest{Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: "KEPT"}}}
+			if _, err := once.Validate(t.Context(), cart); err == nil {
+				t.Error("one node of three has quoted a cart")
+			}
+		})
+
 		if _, err := once.RedeemCode(t.Context(), "KEPT", "", &wire.Order{Amount: wire.Some[int64](1)}); err == nil {
 			t.Error("one node of three has redeemed a card")
 		}
-	}, "ScripNoLeader", "ScripNotReady", "ScripReplicaLags", "ScripChangesRefused", "ScripRequestsFailing", "ScripSlow")
+	}, "ScripNoLeader", "ScripNotReady", "ScripReplicaLags", "ScripChangesRefused", "ScripRequestsFailing", "ScripSlow", "ScripQuoteSlow")
 	if !s.get(s.ops("n1")+"/livez", nil) {
 		t.Error("a supervisor would restart a node because others are gone")
 	}
