@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/internal/money"
@@ -45,6 +46,10 @@ func (val validation) renderOffers(s *render.OrderSteps, order *wire.OrderCalcul
 	}
 
 	s.RenderOffers(order, offers, val.result.OmittedPromotions)
+
+	if notice := val.Describer().SkippedForCurrency(); notice != "" {
+		order.Notice = domain.JoinSentences(order.Notice, notice)
+	}
 }
 
 // renderRedeemedOffers is renderOffers for a redemption whose children are rendered.

@@ -143,6 +143,26 @@ func TestExclusiveOffersFaceTheWholeCombination(t *testing.T) {
 	s.wantOffers(s.price(17500, automatically, both, small).Order, "a:2000 code:500")
 }
 
+func TestPromotionSkippedForItsBudgetsCurrencyIsNamed(t *testing.T) {
+	s := newStorefront(t)
+
+	cartIn := func(currency string) string {
+		return `"order":{"currency":"` + currency + `","items":[{"product_id":"shoe","price":1000}]}`
+	}
+
+	s.promotion("at home only", `{"type":"AMOUNT","amount_off":100}`)
+
+	if notice := s.price(1000, automatically, cartIn("CHF")).Order.Notice; notice != "" {
+		t.Errorf("notice = %q, want none for an amount in another currency", notice)
+	}
+
+	s.promotion("budgeted", `{"type":"PERCENT","percent_off":10}`, `"limits":[{"scope":"per_campaign","discount_amount":5000}]`)
+
+	if notice := s.price(1000, automatically, cartIn("CHF")).Order.Notice; !strings.Contains(notice, `"budgeted" was left out`) {
+		t.Errorf("notice = %q, want the promotion's name", notice)
+	}
+}
+
 func TestSmallestPromotionsAreOmitted(t *testing.T) {
 	s := newStorefront(t)
 
