@@ -29,6 +29,10 @@ func TestHealthMetrics(t *testing.T) {
 	}
 	f("scrip_engine_campaign_limit_used_ratio", camp.ID+" Ending", 0.75)
 
+	_, err := w.shop().Try("guess", "NOBODY", "")
+	w.wants(err, wire.KeyNotFound)
+	f("scrip_engine_key_unknown_codes_total", "", 1)
+
 	const overLimit = "scrip_engine_campaign_over_limit_time_seconds"
 
 	f(overLimit, " ", 0)
@@ -46,10 +50,6 @@ func TestHealthMetrics(t *testing.T) {
 			t.Errorf("no over-limit sale of %q is reported", labels)
 		}
 	}
-
-	_, err := w.shop().Try("guess", "NOBODY", "")
-	w.wants(err, wire.KeyNotFound)
-	f("scrip_engine_key_unknown_codes_total", "", 1)
 
 	for _, dir := range []string{"first", "second"} {
 		w.clock.Advance(90e9)
