@@ -21,6 +21,7 @@ func TestUnknownFieldsAreRejected(t *testing.T) {
 		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"productId":"cap"`, 1), "order.items[1].productId", `"product_id"`},
 		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"product_id":"cap","name":"Cap"`, 1), "order.items[1].name", `"product.name"`},
 		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"product_id":"cap","colour":"red"`, 1), "order.items[1].colour", "metadata, returned_quantity"},
+		{"/v1/validations", strings.Replace(cart, `"product_id":"cap"`, `"id":"cap"`, 1), "order.items[1].id", `"product_id"`},
 		{"/v1/qualifications", `{"scenario":"ALL","options":{"limit":5,"sorting":"BEST_DEAL"}}`, "options.sorting", `"sorting_rule"`},
 		{"/v1/orders", `{"source_id":"o","state":"PAID"}`, "state", `"status"`},
 		{"/v1/vouchers/LATER", `{"gift":{"amount":1},"draft":true}`, "draft", "is not known"},
@@ -34,6 +35,17 @@ func TestUnknownFieldsAreRejected(t *testing.T) {
 	item := withoutPromotions(cart)
 	batch := s.admin(post, "/v1/redemptions/batch", `{"redemptions":[`+withFields(item, `"colour":1`)+","+item+`]}`)
 	s.has(batch, jsonFields{"results.0.error.field": "colour", "results.1.status": "200"})
+}
+
+func TestLineIDIsIgnoredBesideAProductAndAfterPayment(t *testing.T) {
+	s := startRecommendedShop(t)
+
+	for path, body := range map[string]string{
+		"/v1/validations": `{"options":{"automatic_promotions":true},"order":{"items":[{"id":"1","product_id":"cap","price":100}]}}`,
+		"/v1/orders":      `{"source_id":"o","status":"PAID","items":[{"id":"1","price":100}]}`,
+	} {
+		s.has(s.admin(post, path, body), jsonFields{"key": ""})
+	}
 }
 
 func TestRequestsAfterPaymentRejectOnlyLookalikes(t *testing.T) {

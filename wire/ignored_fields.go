@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"cmp"
 	"reflect"
 	"slices"
@@ -57,7 +58,7 @@ var itemAliases = fieldNames{"qty", "unit_price", "unitPrice"}
 
 // itemFieldByName has the place of what shop systems put on a line, by its folded name there.
 var itemFieldByName = map[string]string{
-	"name": "product.name", "title": "product.name", "productname": "product.name", "variantid": "sku_id", "itemid": "product_id",
+	"id": "product_id", "name": "product.name", "title": "product.name", "productname": "product.name", "variantid": "sku_id", "itemid": "product_id",
 }
 
 // meantInItem returns the field to use for an unknown one of an order line, or "".
@@ -175,6 +176,10 @@ const skippedFieldsMax = 256
 func (f *fields) noteSkipped() {
 	r, name := f.r, alias(f.it.key)
 
+	if name == "id" && f.object == "OrderItem" && !isVoucherifyLineID(r.d.buf[r.d.pos:]) {
+		r.lineID = r.d.pos
+	}
+
 	isKnown := slices.Contains(harmlessFields[f.object], name)
 	if isKnown || !slices.Contains(echoedFields[f.object], name) {
 		r.addSkipped(skippedField{offset: r.d.pos, name: name, valid: f.names, isKnown: isKnown})
@@ -187,6 +192,26 @@ func (r *reader) addSkipped(field skippedField) {
 	if len(r.skipped) < skippedFieldsMax && !slices.ContainsFunc(r.skipped, isRepeated) {
 		r.skipped = append(r.skipped, field)
 	}
+}
+
+// isVoucherifyLineID reports whether JSON text starts with the ID that Voucherify gives a line, which is no product's.
+func isVoucherifyLineID(text []byte) bool {
+	return bytes.HasPrefix(bytes.TrimLeft(text, " \t\r\n"), []byte(`"ordli_`))
+}
+
+// checkLineID treats the id of a line as unknown if nothing else names its product. No offer would match it.
+func (r *reader) checkLineID(line *OrderItem) {
+	names := cmp.Or(line.SourceID, line.ProductID, line.SKUID, line.Product.ID, line.Product.SourceID, line.SKU.ID, line.SKU.SourceID)
+	isHarmlessID := func(s skippedField) bool { return s.name == "id" && s.isKnown && slices.Equal(s.valid, itemFields) }
+
+	if names == "" {
+		r.skipped = slices.DeleteFunc(r.skipped, isHarmlessID)
+		r.addSkipped(skippedField{offset: r.lineID, name: "id", valid: itemFields})
+
+		slices.SortFunc(r.skipped, func(a, b skippedField) int { return cmp.Compare(a.offset, b.offset) })
+	}
+
+	r.lineID = 0
 }
 
 // decodeIgnoredDiscount reads the discount_amount of a checkout's order, which lowers no price.

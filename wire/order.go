@@ -194,6 +194,9 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 			f.done(r.deferNumber(&price))
 		}
 	}
+	if r.lineID != 0 {
+		r.checkLineID(t)
+	}
 	if f.err == nil && units != nil && !t.Quantity.Set {
 		f.err = PrefixField("qty", r.decodeDeferred(units, func(r *reader) *FieldError { return r.orderAmount(&t.Quantity) }))
 	}

@@ -17,6 +17,7 @@ type reader struct {
 	ownsBody bool // metadata may alias the body, as strings always do
 
 	line    int          // current order line
+	lineID  int          // offset of the value of its id, or 0
 	amounts []lineAmount // deferred line amounts
 
 	ignoredLimit string // path of the first field for which isIgnoredLimit holds
