@@ -23,6 +23,7 @@ type Codes struct {
 
 	filter     BloomFilter
 	filterKeys []uint64
+	groupings  groupings
 
 	common *arena.Arena
 	issues issueList
@@ -149,13 +150,14 @@ func (t *Codes) Add(issue uint32, n *NewCode, replaced Code) Code {
 	return code
 }
 
-// fillRow sets the issue and text of a new row, and counts its cost.
+// fillRow sets the issue and text of a new row, and records its cost and grouping.
 func (t *Codes) fillRow(place journal.CodePlace, row *codeRow, issue uint32, text []byte) Code {
 	s := &t.slots[place.Slot]
 
 	row.setIssue(issue)
 	row.setText(s.texts.add(s.arena, text))
 	t.rowBytes += rowCost(text)
+	t.groupings.add(t.issueAt(issue).project(), text)
 
 	return Code{table: t, row: row, place: place}
 }

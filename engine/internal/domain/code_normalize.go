@@ -56,17 +56,14 @@ const PastedBytesMax = 4 * coupon.CodeBytesMax
 
 // A code dictated by phone loses its dashes and case. Code search and the customer portal find it
 // with a bounded number of lookups, by dash position and by suffix. Every character is required, so
-// unknown codes are not revealed. Redemptions never use this search.
+// unknown codes are not revealed. Checkouts use ResolveEntered instead.
 
-const (
-	// ShortCodeChars is the length of the longest code that is not found by suffix.
-	ShortCodeChars = 7
-	CodeSeparators = " -"
-)
+// ShortCodeChars is the length of the longest code that is not found by suffix.
+const ShortCodeChars = 7
 
 func StripSeparators(text string) string {
 	return strings.Map(func(r rune) rune {
-		if strings.ContainsRune(CodeSeparators, r) {
+		if strings.ContainsRune(coupon.Separators, r) {
 			return -1
 		}
 		return r

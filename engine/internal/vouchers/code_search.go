@@ -106,7 +106,7 @@ func groupedAs(pattern string, requested []rune) (string, bool) {
 	}
 	var form []rune
 	for _, r := range pattern {
-		if !strings.ContainsRune(domain.CodeSeparators, r) {
+		if !strings.ContainsRune(coupon.Separators, r) {
 			r, requested = requested[0], requested[1:]
 		}
 		form = append(form, r)

@@ -96,7 +96,7 @@ func (svc *Service) refOf(p *catalog.Project, requested *wire.Redeemable, folded
 	case wire.ObjectPromotionStack: // deleted, but it may have a receipt
 		_, ours = svc.core.Secret.ParseCatalogID(coupon.PrefixStack, requested.ID)
 	default:
-		return svc.domain.Resolve(p, requested.ID, folded)
+		return svc.domain.ResolveEntered(p, requested.ID, folded)
 	}
 	if !ours {
 		return domain.CodeRef{}

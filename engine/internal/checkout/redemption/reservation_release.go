@@ -52,7 +52,7 @@ func (svc *Service) findReservedCode(ctx context.Context, c *core.Call, ref stri
 	if err := core.StillAllowed(c, v); err != nil {
 		return domain.CodeRef{}, nil, err
 	}
-	r, l := svc.domain.Resolve(domain.ProjectOf(c, v), ref, nil), new(shard.Look)
+	r, l := svc.domain.ResolveEntered(domain.ProjectOf(c, v), ref, nil), new(shard.Look)
 	if err := svc.domain.LookupNow(&r, l); err != nil {
 		return r, l, core.Replication(c, err)
 	}
