@@ -11,6 +11,28 @@ import (
 
 // measure sends a load, and waits for the background work that it caused.
 func (t *target) measure(ctx context.Context, w *workload, load bench.PeerLoad) (round, error) {
+	if !w.sustained {
+		return t.measureUsage(ctx, w, load)
+	}
+
+	before, err := t.progress(ctx)
+	if err != nil {
+		return round{}, err
+	}
+
+	r, err := t.measureUsage(ctx, w, load)
+	if err != nil {
+		return round{}, err
+	}
+
+	// A segment that the load has begun is paced, and often ends after it. Its CPU time counts, so it does too.
+	after, err := t.progress(ctx)
+	r.Background = after.since(before.background)
+
+	return r, err
+}
+
+func (t *target) measureUsage(ctx context.Context, w *workload, load bench.PeerLoad) (round, error) {
 	before, err := t.usage(ctx)
 	if err != nil {
 		return round{}, err

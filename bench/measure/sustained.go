@@ -145,11 +145,6 @@ func (t *target) warmUp(ctx context.Context, w *workload, step bench.PeerLoad, l
 // sendSustained is like send, but the rate includes the time until the views, points and webhook have
 // caught up. A backlog therefore lowers it.
 func (t *target) sendSustained(ctx context.Context, w *workload, load bench.PeerLoad) (round, error) {
-	before, err := t.progress(ctx)
-	if err != nil {
-		return round{}, err
-	}
-
 	events, start := t.webhookEvents(), time.Now()
 
 	r, err := t.send(ctx, w, load)
@@ -163,10 +158,7 @@ func (t *target) sendSustained(ctx context.Context, w *workload, load bench.Peer
 	}
 	r.Rate = float64(r.Requests) / time.Since(start).Seconds()
 
-	after, err := t.progress(ctx)
-	r.Background = after.since(before.background)
-
-	return r, err
+	return r, nil
 }
 
 // awaitBacklog waits until the orders so far have had their effects. Other systems have none.
