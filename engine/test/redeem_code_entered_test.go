@@ -20,6 +20,13 @@ func (w *world) wantRedeemedAs(text, want string) {
 	same(w.t, "the code for "+text, w.shop().Redeem(text, order100).Voucher.Code, want)
 }
 
+// wantNoCodeFor also requires that the decline reveals no other spelling.
+func (w *world) wantNoCodeFor(text string) {
+	w.t.Helper()
+
+	same(w.t, "resource_id", w.shop().Declined(text, order100, wire.KeyNotFound).ResourceID, text)
+}
+
 func TestCodeIsFoundWithOtherSeparators(t *testing.T) {
 	w := newWorld(t, 1)
 
@@ -45,7 +52,7 @@ func TestCodeIsFoundWithOtherSeparators(t *testing.T) {
 	}
 
 	for _, text := range []string{"7KQ2MPTF9XW5", "7KQ2MPTF9XW", "7KQ2_MPTF_9XW4", "---"} {
-		w.shop().Declined(text, order100, wire.KeyNotFound)
+		w.wantNoCodeFor(text)
 	}
 
 	w.wants(w.vouchers.DeleteVoucher(t.Context(), w.c, "SAVE-20"), wire.KeyNotFound)
@@ -58,11 +65,11 @@ func TestCodesThatDifferInSeparatorsStayDistinct(t *testing.T) {
 
 	w.wantRedeemedAs("AB-CD", "AB-CD")
 	w.wantRedeemedAs("A-BCD", "A-BCD")
-	w.shop().Declined("ABCD", order100, wire.KeyNotFound)
+	w.wantNoCodeFor("ABCD")
 
 	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "A-BCD"))
 	w.wantRedeemedAs("ABCD", "AB-CD")
-	w.shop().Declined("A-BCD", order100, wire.KeyNotFound) // it was deleted, and is no other
+	w.wantNoCodeFor("A-BCD") // it was deleted, and is no other
 }
 
 func TestCodeInTwoFormsCountsOnce(t *testing.T) {
@@ -90,6 +97,6 @@ func TestTooManyGroupingsAreNotGuessed(t *testing.T) {
 	w.wantRedeemedAs("ABC", "AB-C")
 
 	w.shop().Create("XYZ", unlimitedCode)
-	w.shop().Declined("ABC", order100, wire.KeyNotFound)
+	w.wantNoCodeFor("ABC")
 	w.wantRedeemedAs("AB-C", "AB-C")
 }

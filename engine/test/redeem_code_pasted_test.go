@@ -29,7 +29,7 @@ func TestPastedCodes(t *testing.T) {
 		for _, text := range []string{"ten\u00a0off", "TEN\u2009OFF", "TEN\u200b OFF", "ten  off", " Ten \u00a0 off"} {
 			f(text, "TEN OFF")
 		}
-		w.shop().Declined("\u200b", order100, wire.KeyNotFound)
+		w.wantNoCodeFor("\u200b")
 		w.shop().Create("Spring\u2013"+"26", many) // from now on this is a code of its own
 		f("Spring\u2013"+"26", "Spring\u2013"+"26")
 		f("Spring\u2014"+"26", "Spring-26")
