@@ -42,6 +42,7 @@ func (svc *Service) ResolveEntered(p *catalog.Project, text string, folded []byt
 
 		if l.View.Found && !svc.IsDeleted(&l.View) {
 			meant, matches = other, matches+1
+			meant.IsRegrouped = true
 		}
 	}
 

@@ -20,6 +20,8 @@ type CodeRef struct {
 	Query shard.Query
 	Group *core.ShardGroup
 	Known bool // false if no code can have this text
+	// IsRegrouped is set if the code has other separators than the text; see ResolveEntered.
+	IsRegrouped bool
 	// Hypothetical is set for a simulated code of that campaign.
 	Hypothetical *catalog.Campaign
 

@@ -36,6 +36,7 @@ var verifiedHelpers = map[string]string{
 	"Core.CheckArchive":          "the health of this node",
 	"Core.CapacityDetails":       "the text of an error",
 	"Core.CheckWritable":         "the health of this node",
+	"Shard.Groupings":            "a code that they lead to ends the speculation",
 	"Shard.OneState":             "only synchronizes with Apply",
 	"Shard.BetweenEntries":       "only synchronizes with Apply",
 	"Views.WaitFor":              "only waits",

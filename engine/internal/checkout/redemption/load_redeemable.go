@@ -133,6 +133,9 @@ func (ld *loader) resolveCodes() error {
 		if i == 0 && ref.Known && !ref.Query.ByPlace {
 			ld.buf.folded = ref.Query.Folded
 		}
+		if ref.IsRegrouped { // a newer code may have the very text, or be a second match
+			ld.endSpeculation()
+		}
 		ld.addCode(i, ref)
 		folded = nil
 	}

@@ -132,3 +132,18 @@ func TestStaleFollowerKeepsAProfileThatIsSetBack(t *testing.T) {
 		t.Errorf("newsletter = %s, want false", got)
 	}
 }
+
+func TestStaleFollowerPrefersTheCodeWithTheExactText(t *testing.T) {
+	cluster := bootstraptest.NewCluster(t, 2, bootstraptest.StableLeader)
+	leader, follower := cluster.Nodes[0], cluster.Nodes[1]
+
+	leader.Create("AB-CD", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
+
+	response := follower.RedeemWhileStale(bootstraptest.Request(t, "ABCD", `,"order":{"amount":1000}`), func() {
+		leader.Create("ABCD", `{"discount":{"type":"AMOUNT","amount_off":200}}`)
+	})
+
+	if got := response.Order.TotalDiscountAmount; got != 200 {
+		t.Errorf("deduction = %d, want 200", got)
+	}
+}
