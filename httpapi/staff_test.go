@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/auth"
 	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/sys/clock"
 )
 
@@ -267,6 +268,11 @@ func TestRedactionByRole(t *testing.T) {
 func TestHiddenCodesAreNotGuessed(t *testing.T) {
 	n := start(t, Limits{})
 	id := n.setUp(post, "/v1/vouchers/SPRING-7KQ2", tenPercentCode)["id"]
+
+	await.Until(t, "the code is listed", func() bool {
+		_, response, _ := n.asStaff("owner", http.MethodGet, "/v1/vouchers", "")
+		return strings.Contains(response, id)
+	})
 
 	f := func(role, query string, status int, finds bool) {
 		t.Helper()
