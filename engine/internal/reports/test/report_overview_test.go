@@ -288,7 +288,7 @@ func TestCodeSearchIgnoresSeparators(t *testing.T) {
 		f("abcd-1234", "", "ABCD-1234 AB-CD1234")
 		f(" - ", "", "")
 
-		_, err := w.TryAs(w.Call, "ride dc28 36ek", anOrder)
+		_, err := w.TryAs(w.Call, "abcd 1234", anOrder) // a checkout does not choose among several
 		w.Wants(err, wire.KeyNotFound)
 		person := w.Call
 		for role, want := range map[staff.Role]string{staff.Support: "voucher code", staff.Till: "voucher code", staff.Analyst: ""} {
