@@ -115,6 +115,10 @@ func (f *File) checkCartAmounts() error {
 		return fileErrorf("The file has no amounts. Add or map a column Total, or Quantity and Unit price")
 	}
 
+	if f.has(price) && !f.has(quantity) {
+		return fileErrorf("The file has unit prices, but no quantities. Map one of these columns to items.quantity: %s", strings.Join(unmapped, ", "))
+	}
+
 	return fileErrorf("The file has no recognized amounts. Map one of these columns to total_amount or items.amount: %s", strings.Join(unmapped, ", "))
 }
 
