@@ -184,7 +184,7 @@ func (t *openedToken) addPayment(c *core.Call, payment *wire.RedeemRequest) erro
 }
 
 func errOtherOrder(c *core.Call) error {
-	return core.Field(c, wire.KeyInvalidQuoteToken, "order.source_id", "is not the order of this quote_token. Quote each order on its own")
+	return core.Field(c, wire.KeyInvalidQuoteToken, "order.source_id", "is not the order of this quote_token. Repeat a payment with its order number, and quote each order on its own")
 }
 
 // bindToken ties a token without an order number to the first one that it is sent with. Keys expire before
