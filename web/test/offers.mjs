@@ -287,7 +287,7 @@ await test(async () => {
   await press('Next')
   await mia.getByRole('button', { name: /^Schedule for .*4 Jan/ }).waitFor()
 
-  // Existing codes with spaces cause a warning, and a spelling that checkout rejects is flagged.
+  // Existing codes with spaces cause a warning, and a spelling that checkout accepts is not flagged.
   await mia.goto(`${address}/console/campaigns/${sizes.id}?tab=codes`)
   await press('Add codes')
   await mia.getByText('Some codes contain a space').waitFor()
@@ -296,14 +296,23 @@ await test(async () => {
   await mia.getByRole('link', { name: 'Try with a cart' }).click() // the code is masked for this role
   await mia.getByRole('button', { name: 'Check code', exact: true }).click()
   await mia.getByRole('heading', { name: /^Declined: .*2031/ }).waitFor()
-  for (const [who, typed, said] of [[mia, code.replace(' ', ''), 'isn’t an exact match'], [olga, code.replace('-', ' '), `should be “${code}”`], [mia, code.toLowerCase(), undefined]]) {
+  for (const [who, typed] of [[mia, code.replace(' ', '')], [olga, code.replace('-', ' ')], [mia, code.toLowerCase()]]) {
     await who.goto(`${address}/console/try`)
     await who.getByRole('textbox', { name: /^Code/ }).fill(typed)
     await who.keyboard.press('Enter')
     await who.getByRole('heading', { name: /^Declined: .*2031/ }).waitFor()
     const spelling = await who.locator('.misspelt').allInnerTexts()
-    expect(`of ${typed} it says: ${spelling}`, said ? spelling.join().includes(said) : spelling.length === 0)
+    expect(`of ${typed} it says: ${spelling}`, spelling.length === 0)
     expect(`${typed} has two verdicts`, (await who.locator('.answer').count()) === 1)
+  }
+
+  // A checkout does not choose between two codes that differ only in their separators.
+  await asks(olga, 'POST', `/v1/campaigns/${sizes.id}/vouchers/${encodeURIComponent(code.replace(' ', '-'))}`, {})
+  for (const [who, said] of [[mia, 'isn’t an exact match'], [olga, 'should be “']]) {
+    await who.goto(`${address}/console/try`)
+    await who.getByRole('textbox', { name: /^Code/ }).fill(code.replace(' ', ''))
+    await who.keyboard.press('Enter')
+    await who.locator('.misspelt', { hasText: said }).first().waitFor()
   }
 
   // A step stays open while typing, however it was reached, even if the first key completes it.

@@ -127,14 +127,14 @@ export const en = {
 
   codeText: 'Discount code',
   codeTextHelp: 'Use letters and numbers that are easy to say and type. Not case-sensitive.',
-  codeHasBlank: 'This code contains a space and will be declined if customers omit it. Remove the space or use a dash.',
+  codeHasBlank: 'This code contains a space, which customers can mistake for its end. Remove the space or use a dash.',
   needsCode: 'Enter a discount code.',
   codeCount: 'Number of codes',
   badCodeCount: 'Enter the number of codes as a whole number of 1 or more.',
   codeCountHelp: 'You can add more later.',
   prefix: 'Prefix (optional)',
   prefixHelp: (code: string) => `Example: ${code}. The lookalike characters 0, O, 1 and I aren’t used.`,
-  prefixHasBlank: 'Every code will contain a space and be declined if customers omit it. Remove the space or use a dash.',
+  prefixHasBlank: 'Every code will contain a space, which customers can mistake for its end. Remove the space or use a dash.',
   noCodesNeeded: 'No code is needed. Your checkout looks up the discounts for each cart.',
 
   understood: 'Summary',
@@ -402,14 +402,14 @@ export const de: typeof en = {
 
   codeText: 'Rabattcode',
   codeTextHelp: 'Verwenden Sie einprägsame Buchstaben und Ziffern. Groß- und Kleinschreibung spielt keine Rolle.',
-  codeHasBlank: 'Der Code enthält ein Leerzeichen und wird ohne dieses abgelehnt. Entfernen Sie es oder verwenden Sie einen Bindestrich.',
+  codeHasBlank: 'Der Code enthält ein Leerzeichen, das Kunden für sein Ende halten können. Entfernen Sie es oder verwenden Sie einen Bindestrich.',
   needsCode: 'Geben Sie einen Rabattcode ein.',
   codeCount: 'Anzahl der Codes',
   badCodeCount: 'Geben Sie die Anzahl der Codes als ganze Zahl ab 1 ein.',
   codeCountHelp: 'Sie können später weitere hinzufügen.',
   prefix: 'Präfix (optional)',
   prefixHelp: (code) => `Beispiel: ${code}. Die leicht verwechselbaren Zeichen 0, O, 1 und I entfallen.`,
-  prefixHasBlank: 'Jeder Code enthält dann ein Leerzeichen und wird ohne dieses abgelehnt. Entfernen Sie es oder verwenden Sie einen Bindestrich.',
+  prefixHasBlank: 'Jeder Code enthält dann ein Leerzeichen, das Kunden für sein Ende halten können. Entfernen Sie es oder verwenden Sie einen Bindestrich.',
   noCodesNeeded: 'Kein Code nötig. Ihr Shop ruft die passenden Rabatte für jeden Warenkorb ab.',
 
   understood: 'Zusammenfassung',

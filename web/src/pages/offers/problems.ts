@@ -7,7 +7,7 @@ import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type Cur
 export type Problems = Partial<Record<keyof Form, string>>
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
 
-/** Checkout matches codes exactly, and spaces are lost when a code is read aloud. */
+/** In a sentence, a code seems to end at its first space. */
 export const hasBlank = (code: string) => /\s/.test(code.trim())
 
 const countFields = [

@@ -1,0 +1,1 @@
+import{zi as e}from"./index-C0G4b5Ah.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};
