@@ -266,7 +266,7 @@ func TestRehearsalNamesTheBadColumnOfAnExport(t *testing.T) {
 
 	for file, want := range map[string]string{
 		"Order,Date,Total,SKU,Stk,Unit price\n1,2026-11-22,10.00,TEA,2,5.00\n":      "line 2: items.quantity is empty. If the file has another name",
-		"Order,Date,SKU,Wieviel,Unit price\n1,2026-11-22,TEA,2,5.00\n":              "to items.quantity: Wieviel",
+		"Order,Date,SKU,Wieviel,Unit price\n1,2026-11-22,TEA,2,5.00\n":              "to items.quantity, total_amount or items.amount: Wieviel",
 		"Order,Date,Total,SKU,Quantity\n1,2026-11-22,10.00,TEA,2\n":                 "line 2: items.amount is empty",
 		"Order,Date,Total,SKU,Quantity,Unit price\n1,2026-11-22,10.00,TEA,2,five\n": "line 2: Unit price is not",
 	} {

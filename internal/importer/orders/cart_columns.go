@@ -116,7 +116,7 @@ func (f *File) checkCartAmounts() error {
 	}
 
 	if f.has(price) && !f.has(quantity) {
-		return fileErrorf("The file has unit prices, but no quantities. Map one of these columns to items.quantity: %s", strings.Join(unmapped, ", "))
+		return fileErrorf("The file has unit prices, but no quantities or totals. Map one of these columns to items.quantity, total_amount or items.amount: %s", strings.Join(unmapped, ", "))
 	}
 
 	return fileErrorf("The file has no recognized amounts. Map one of these columns to total_amount or items.amount: %s", strings.Join(unmapped, ", "))
