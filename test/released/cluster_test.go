@@ -14,6 +14,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -72,7 +73,10 @@ func TestDirectoriesOfOneNodeGrowToThree(t *testing.T) {
 		ctx, cancel := context.WithTimeout(context.Background(), waitMax)
 		defer cancel()
 		host := func(fs vfs.FS, dir, cluster string) *raftstore.Host {
-			h, err := raftstore.Open(raftstore.Config{FS: fs, Dir: dir, ClusterID: cluster, Network: between.Node(), SupportedVersion: anyVersion, Logger: slog.New(slog.DiscardHandler)})
+			h, err := raftstore.Open(raftstore.Config{
+				FS: fs, Dir: dir, ClusterID: cluster, Network: between.Node(), SupportedVersion: anyVersion,
+				HeartbeatTimeout: suite.ElectionTimeout, Logger: slog.New(slog.DiscardHandler),
+			})
 			if err != nil {
 				t.Fatal(err)
 			}
