@@ -8713,16 +8713,17 @@ components:
         product_id: {type: string, maxLength: 255, description: 'The product, by its ID or your source ID.'}
         sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
         related_object: {type: string, enum: [product, sku], description: 'Whether `source_id` identifies a product or a SKU.'}
-        quantity: {type: integer, minimum: 0, description: 'The number of units. Defaults to 1.'}
+        quantity: {type: number, minimum: 0, description: 'The number of units. Defaults to 1. A measured line has up to three decimals, and at most 1,000,000.'}
+        measured: {type: boolean, description: 'The quantity is a weight, length or volume. A quantity with a fraction implies it. The line counts as one item, takes no part in multibuys, and can be returned in part. *Scrip extension.*'}
         initial_quantity: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
         discount_quantity: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
-        price: {type: integer, minimum: 0, description: 'The unit price in minor units. Defaults to the price of the SKU or product.'}
-        amount: {type: integer, minimum: 0, description: 'The line total before discounts. Defaults to `price` times `quantity`.'}
-        initial_amount: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
+        price: {type: integer, description: 'The unit price in minor units. Defaults to the price of the SKU or product. Negative on a line that lowers the total, such as a returned deposit.'}
+        amount: {type: integer, description: 'The line total before discounts. Defaults to `price` times `quantity`, rounded half up.'}
+        initial_amount: {type: integer, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
         discount_amount: {type: integer, minimum: 0, description: 'Calculated by Scrip. Accepted so that you can send a response back.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
-        returned_quantity: {type: integer, minimum: 0, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
+        returned_quantity: {type: number, minimum: 0, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
         exclusive_tax_amount: {type: integer, minimum: 0, description: 'The tax of the whole line, if charged on top of its price. The order''s `amount` must include it. Returns refund it with the line. *Scrip extension.*'}
         metadata: {type: object, description: 'Your own key-value data.'}
     ItemProduct:
@@ -9142,16 +9143,17 @@ components:
         product_id: {type: string, maxLength: 255, description: 'The product, by its ID or your source ID.'}
         sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
         related_object: {type: string, enum: [product, sku], description: 'Whether `source_id` identifies a product or a SKU.'}
-        quantity: {type: integer, description: 'The number of units, including free ones.'}
+        quantity: {type: number, minimum: 0, description: 'The number of units. Defaults to 1. A measured line has up to three decimals, and at most 1,000,000.'}
+        measured: {type: boolean, description: 'The quantity is a weight, length or volume. A quantity with a fraction implies it. The line counts as one item, takes no part in multibuys, and can be returned in part. *Scrip extension.*'}
         initial_quantity: {type: integer, description: 'The number of units before free ones were added.'}
         discount_quantity: {type: integer, description: 'The number of free units.'}
-        price: {type: integer, description: 'The unit price in minor units.'}
-        amount: {type: integer, description: 'The line total before discounts.'}
+        price: {type: integer, description: 'The unit price in minor units. Defaults to the price of the SKU or product. Negative on a line that lowers the total, such as a returned deposit.'}
+        amount: {type: integer, description: 'The line total before discounts. Defaults to `price` times `quantity`, rounded half up.'}
         initial_amount: {type: integer, description: 'The amount before free items were added.'}
         discount_amount: {type: integer, description: 'The discounts on this line item, excluding its share of order discounts.'}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
-        returned_quantity: {type: integer, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
+        returned_quantity: {type: number, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
         exclusive_tax_amount: {type: integer, minimum: 0, description: 'The tax of the whole line, if charged on top of its price. The order''s `amount` must include it. Returns refund it with the line. *Scrip extension.*'}
         metadata: {type: object, description: 'Your own key-value data.'}
         applied_discount_amount: {type: integer, description: 'The part of `discount_amount` that this request deducted.'}
@@ -9242,7 +9244,7 @@ components:
         product_id: {type: string, maxLength: 255, description: 'The product, by its ID or your source ID.'}
         sku_id: {type: string, maxLength: 255, description: 'The SKU, by its ID or your source ID.'}
         line: {type: integer, minimum: 0, description: 'The zero-based index in the redemption''s `order.items`.'}
-        quantity: {type: integer, minimum: 1, description: 'The number of units to return. Defaults to 1.'}
+        quantity: {type: number, minimum: 0.001, description: 'The number of units to return. Defaults to 1. For a measured line it has up to three decimals, and defaults to all that is left.'}
     Return:
       description: 'A refund for part of an order. Once everything is returned, the order''s returns add up to the amount paid.'
       type: object
@@ -9284,8 +9286,9 @@ components:
         source_id: {type: string, description: 'Your ID for the product or SKU.'}
         product_id: {type: string, description: 'The product, by its ID or your source ID.'}
         sku_id: {type: string, description: 'The SKU, by its ID or your source ID.'}
-        quantity: {type: integer, description: 'The number of units in this return.'}
-        left_quantity: {type: integer, description: 'The number of units that the customer keeps.'}
+        quantity: {type: number, description: 'The number of units in this return.'}
+        left_quantity: {type: number, description: 'The number of units that the customer keeps.'}
+        measured: {type: boolean, description: 'The line is measured, so its quantities can have three decimals.'}
         amount: {type: integer, description: 'The refund for this line item, in minor units.'}
     ReturnedUse:
       description: The effect of a return on one code. The code remains used.
@@ -10746,6 +10749,7 @@ components:
         source_id: {type: [string, 'null']}
         name: {type: [string, 'null']}
         price: {type: [integer, 'null'], minimum: 0, description: 'The unit price, in minor units.'}
+        min_price: {type: integer, minimum: 1, description: 'The unit price below which no discount takes the product, in minor units of the project''s currency. *Scrip extension.*'}
         attributes: {type: array, items: {type: string}, description: 'The attribute names of the product''s SKUs.'}
         metadata: {type: object}
         image_url: {type: [string, 'null']}
@@ -10870,6 +10874,7 @@ components:
         product_id: {type: string}
         sku: {type: [string, 'null'], description: 'The name of the SKU.'}
         price: {type: [integer, 'null'], minimum: 0, description: 'The unit price, in minor units. Defaults to the product''s price.'}
+        min_price: {type: integer, minimum: 1, description: 'Replaces the product''s `min_price`, and is in the SKU''s currency. *Scrip extension.*'}
         currency: {type: [string, 'null']}
         attributes: {type: object}
         image_url: {type: [string, 'null']}
@@ -10887,6 +10892,7 @@ components:
         source_id: {type: string, maxLength: 255, description: 'Your identifier for the product.'}
         name: {type: [string, 'null'], maxLength: 1024}
         price: {type: [integer, 'null'], minimum: 0}
+        min_price: {type: [integer, 'null'], minimum: 0, description: 'The unit price below which no discount goes. `null` or 0 removes it. *Scrip extension.*'}
         currency: {type: string, description: 'Must match the project''s currency.'}
         attributes: {type: [array, 'null'], items: {type: string, maxLength: 255}, maxItems: 500}
         gift_card: {oneOf: [{$ref: '#/components/schemas/ProductGiftCard'}, {type: 'null'}]}
@@ -10900,6 +10906,7 @@ components:
         source_id: {type: string, maxLength: 255}
         sku: {type: [string, 'null'], maxLength: 1024}
         price: {type: [integer, 'null'], minimum: 0}
+        min_price: {type: [integer, 'null'], minimum: 0, description: 'The unit price below which no discount goes. `null` or 0 removes it. *Scrip extension.*'}
         currency: {type: [string, 'null']}
         attributes: {type: [object, 'null']}
         image_url: {type: [string, 'null'], maxLength: 1024}

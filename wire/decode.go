@@ -253,6 +253,10 @@ func (d *reflectDecoder) object(v reflect.Value) *FieldError {
 			f.done(d.r.rejectUnsupported(p.typeName, p.names[f.index]))
 			continue
 		}
+		if item, ok := v.Addr().Interface().(*ReturnItem); ok && p.names[f.index] == "quantity" {
+			f.done(d.r.returnedQuantity(item))
+			continue
+		}
 		field := &p.fields[f.index]
 		f.done(d.within(func() string { return p.names[f.index] }, v.FieldByIndex(field.index), field.rules))
 	}

@@ -2017,7 +2017,9 @@ func (v *OrderItem) append(w *writer) {
 	} else if v.RelatedObject != "" {
 		b = appendString(append(b, `,"related_object":`...), v.RelatedObject)
 	}
-	if v.Quantity.Set {
+	if v.IsMeasured() {
+		b = appendMeasured(b, v.Measure)
+	} else if v.Quantity.Set {
 		b = appendOptInt(append(b, `,"quantity":`...), v.Quantity)
 	}
 	if v.InitialQuantity.Set {
@@ -2048,7 +2050,9 @@ func (v *OrderItem) append(w *writer) {
 		v.SKU.append(w)
 		b = w.buf
 	}
-	if v.ReturnedQuantity.Set {
+	if v.ReturnedQuantity.Set && v.IsMeasured() {
+		b = appendMeasure(append(b, `,"returned_quantity":`...), Measure(v.ReturnedQuantity.Value))
+	} else if v.ReturnedQuantity.Set {
 		b = appendOptInt(append(b, `,"returned_quantity":`...), v.ReturnedQuantity)
 	}
 	if len(v.Metadata) > 0 {
@@ -2076,7 +2080,9 @@ func (v *OrderItemCalculated) append(w *writer) {
 	} else if v.RelatedObject != "" {
 		b = appendString(append(b, `,"related_object":`...), v.RelatedObject)
 	}
-	if v.Quantity.Set {
+	if v.IsMeasured() {
+		b = appendMeasured(b, v.Measure)
+	} else if v.Quantity.Set {
 		b = appendOptInt(append(b, `,"quantity":`...), v.Quantity)
 	}
 	if v.InitialQuantity.Set {
@@ -2107,7 +2113,9 @@ func (v *OrderItemCalculated) append(w *writer) {
 		v.SKU.append(w)
 		b = w.buf
 	}
-	if v.ReturnedQuantity.Set {
+	if v.ReturnedQuantity.Set && v.IsMeasured() {
+		b = appendMeasure(append(b, `,"returned_quantity":`...), Measure(v.ReturnedQuantity.Value))
+	} else if v.ReturnedQuantity.Set {
 		b = appendOptInt(append(b, `,"returned_quantity":`...), v.ReturnedQuantity)
 	}
 	if len(v.Metadata) > 0 {

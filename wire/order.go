@@ -36,7 +36,8 @@ type Order struct {
 // ListsNoItems reports whether the order was decoded with an empty list of items, rather than without one.
 func (o *Order) ListsNoItems() bool { return o.hasEmptyItems }
 
-// OrderItem is a line of the cart. Price is for one unit, Amount for the line.
+// OrderItem is a line of the cart. Price is for one unit, Amount for the line. Both are negative on a line that
+// lowers the order's amount, such as a returned deposit.
 type OrderItem struct {
 	SourceID         string      `json:"source_id,omitempty" max:"255"`
 	ProductID        string      `json:"product_id,omitempty" max:"255"`
@@ -45,13 +46,16 @@ type OrderItem struct {
 	Quantity         Opt[int64]  `json:"quantity,omitzero"`
 	InitialQuantity  Opt[int64]  `json:"initial_quantity,omitzero"`
 	DiscountQuantity Opt[int64]  `json:"discount_quantity,omitzero"`
-	Price            Opt[int64]  `json:"price,omitzero"`
-	Amount           Opt[int64]  `json:"amount,omitzero"`
-	InitialAmount    Opt[int64]  `json:"initial_amount,omitzero"`
+	Price            Opt[int64]  `json:"price,omitzero" signed:"true"`
+	Amount           Opt[int64]  `json:"amount,omitzero" signed:"true"`
+	InitialAmount    Opt[int64]  `json:"initial_amount,omitzero" signed:"true"`
 	DiscountAmount   Opt[int64]  `json:"discount_amount,omitzero"`
 	Product          ItemProduct `json:"product,omitzero"`
 	SKU              ItemProduct `json:"sku,omitzero"`
-	// ReturnedQuantity is the returned part of Quantity. In an order change, a line that sets it
+	// Measure is the quantity of goods that are weighed or measured. Quantity is then 1 or absent. Scrip extension.
+	// In JSON it replaces the quantity, and this field is true.
+	Measure Measure `json:"measured,omitzero"`
+	// ReturnedQuantity is the returned part of Quantity, or of Measure. In an order change, a line that sets it
 	// covers only the remaining units. Scrip extension.
 	ReturnedQuantity Opt[int64] `json:"returned_quantity,omitzero"`
 	Metadata         Raw        `json:"metadata,omitempty"`
@@ -86,7 +90,7 @@ var (
 	itemFields = fieldNames{"source_id", "product_id", "sku_id", "related_object", "quantity",
 		"initial_quantity", "discount_quantity", "price", "amount", "initial_amount",
 		"discount_amount", "product", "sku", "metadata", "qty", "unit_price", "unitPrice", "returned_quantity",
-		"exclusive_tax_amount"}
+		"exclusive_tax_amount", "measured"}
 	productFields  = fieldNames{"id", "source_id", "name", "sku", "price", "override", "metadata"}
 	relatedObjects = []string{"product", "sku"}
 )
@@ -153,7 +157,10 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	f := r.object(itemFields)
 	f.object, f.loose = "OrderItem", true // shops add custom fields to lines
 	decodePlainFields(&f, t)
-	var units, price, returned jx.Raw
+	var (
+		units, price, returned jx.Raw
+		counts                 lineQuantities
+	)
 	for f.next() {
 		switch f.index {
 		case 0:
@@ -165,7 +172,7 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 		case 3:
 			f.done(r.enum(&t.RelatedObject, relatedObjects))
 		case 4:
-			f.done(r.orderAmount(&t.Quantity))
+			f.done(r.quantity(&counts.ordered))
 		case 5:
 			f.done(r.orderAmount(&t.InitialQuantity))
 		case 6:
@@ -190,6 +197,8 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 			f.done(r.deferNumber(&returned))
 		case 18:
 			f.done(r.lineAmount(&t.ExclusiveTaxAmount, lineTax))
+		case 19:
+			f.done(r.bool(&counts.isMeasured))
 		default:
 			f.done(r.deferNumber(&price))
 		}
@@ -197,16 +206,49 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	if r.lineID != 0 {
 		r.checkLineID(t)
 	}
-	if f.err == nil && units != nil && !t.Quantity.Set {
-		f.err = PrefixField("qty", r.decodeDeferred(units, func(r *reader) *FieldError { return r.orderAmount(&t.Quantity) }))
-	}
-	if f.err == nil && returned != nil {
-		f.err = PrefixField("returned_quantity", r.decodeDeferred(returned, func(r *reader) *FieldError { return r.orderAmount(&t.ReturnedQuantity) }))
+	if f.err == nil && (counts != lineQuantities{} || units != nil || returned != nil) {
+		f.err = t.decodeQuantities(r, counts, units, returned)
 	}
 	if f.err == nil && price != nil && !t.Amount.Set && t.priceField() < 0 {
 		f.err = PrefixField("unit_price", r.decodeDeferred(price, func(r *reader) *FieldError { return r.lineAmount(&t.Price, linePrice) }))
 	}
+	if f.err == nil && t.IsNegative() {
+		return t.checkNegative()
+	}
 	return f.err
+}
+
+// decodeQuantities sets the quantities that decodePlainFields has not. alias and returned may be nil.
+func (t *OrderItem) decodeQuantities(r *reader, counts lineQuantities, alias, returned jx.Raw) *FieldError {
+	if t.Quantity.Set {
+		counts.ordered.whole = t.Quantity
+	}
+
+	if alias != nil && counts.ordered.IsZero() {
+		if err := r.decodeDeferred(alias, func(r *reader) *FieldError { return r.quantity(&counts.ordered) }); err != nil {
+			return PrefixField("qty", err)
+		}
+	}
+
+	if returned != nil {
+		if err := r.decodeDeferred(returned, func(r *reader) *FieldError { return r.quantity(&counts.returned) }); err != nil {
+			return PrefixField("returned_quantity", err)
+		}
+	}
+
+	return t.setQuantities(counts)
+}
+
+// checkNegative rejects a line with a negative price or amount whose other fields contradict that.
+func (t *OrderItem) checkNegative() *FieldError {
+	switch {
+	case t.Price.Value < 0 && t.Amount.Value > 0:
+		return fieldErr(KeyInvalidAmount, "price", "must not be negative on a line with a positive amount")
+	case t.ExclusiveTaxAmount.Value != 0:
+		return fieldErr(KeyInvalidAmount, "exclusive_tax_amount", "must be 0 on a negative line: include its tax in the amount")
+	}
+
+	return nil
 }
 
 // deferNumber saves a numeric alias field for later decoding and ignores other values.

@@ -38,6 +38,7 @@ type lineAmount struct {
 
 var lineAmountNames = [...]string{"price", "amount", "initial_amount", "discount_amount", "product.price", "sku.price", "exclusive_tax_amount"}
 
+// The fields up to lineInitial can be negative.
 const (
 	linePrice = iota
 	lineSum
@@ -123,14 +124,17 @@ func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	if text && err == nil || err == errNotInteger {
 		var n int64
 		if n, err = parseFixedPoint(lit); err == nil {
-			v = min(n, n/fixedPointScale) // small negatives stay negative
+			v = n / fixedPointScale
+			if n < 0 {
+				v = min(v, -1) // until it is resolved
+			}
 			r.amounts = append(r.amounts, lineAmount{r.line, field, n})
 		}
 	}
 	switch {
 	case err != nil:
 		return fieldErr(KeyInvalidPayload, "", "%v", err)
-	case v < 0:
+	case v < 0 && field > lineInitial:
 		return fieldErr(KeyInvalidAmount, "", "must not be negative")
 	}
 	*dst = Some(v)
@@ -167,7 +171,7 @@ func (o *Order) resolveLineAmounts(r *reader) *FieldError {
 		exact := a.scaled * units
 		t.amountOf(a.field).Value = roundFixedPoint(exact)
 		if exact%fixedPointScale != 0 && !t.Amount.Set && t.priceField() == a.field {
-			sum, ok := money.MulExact(exact, t.Quantity.Or(1)) // round per line, not per unit
+			sum, ok := t.times(exact) // round per line, not per unit
 			if !ok {
 				return a.fieldError(errTooLargeForText.Error())
 			}
@@ -177,8 +181,23 @@ func (o *Order) resolveLineAmounts(r *reader) *FieldError {
 	return nil
 }
 
-// roundFixedPoint rounds a non-negative fixed-point amount half up.
-func roundFixedPoint(n int64) int64 { return (n + fixedPointScale/2) / fixedPointScale }
+// times multiplies a price by the line's quantity.
+func (t *OrderItem) times(price int64) (int64, bool) {
+	if t.IsMeasured() {
+		return t.Measure.Times(price)
+	}
+
+	return money.MulExact(price, t.Quantity.Or(1))
+}
+
+// roundFixedPoint rounds a fixed-point amount half away from zero.
+func roundFixedPoint(n int64) int64 {
+	if n < 0 {
+		return -roundFixedPoint(-n)
+	}
+
+	return (n + fixedPointScale/2) / fixedPointScale
+}
 
 // priceField returns the index of the line's effective price, or -1.
 func (t *OrderItem) priceField() int {
@@ -196,7 +215,10 @@ func (o *Order) linesSum(amounts []lineAmount) (sum float64) {
 		t := &o.Items[i]
 		field, times := lineSum, 1.0
 		if !t.Amount.Set {
-			field, times = t.priceField(), float64(t.Quantity.Or(1))
+			field, times = t.priceField(), float64(t.Portions())
+		}
+		if !t.Amount.Set && t.IsMeasured() {
+			times /= float64(MeasureUnit)
 		}
 		exact := 0.0
 		if field >= 0 {
@@ -215,7 +237,7 @@ func (o *Order) linesSum(amounts []lineAmount) (sum float64) {
 func (t *OrderItem) toMinorUnits(line int) *FieldError {
 	for field := range lineAmountNames {
 		v := t.amountOf(field)
-		if v.Value > IntMax/minorPerMajor {
+		if max(v.Value, -v.Value) > IntMax/minorPerMajor {
 			return lineAmount{line: line, field: field}.fieldError(errTooLarge.Error())
 		}
 		v.Value *= minorPerMajor

@@ -68,8 +68,8 @@ func TestInvalidOrderAmounts(t *testing.T) {
 	bad(`{"items":[{"price":1},{"price":26.99}]}`, "order.items[1].price", "has a fraction")
 	bad(`{"amount":500,"items":[{"price":465.45,"quantity":9}]}`, "order.items[0].price", "has a fraction")
 	bad(`{"amount":500,"items":[{"sku":{"price":"x"}}]}`, "order.items[0].sku.price", "must be a number")
-	bad(`{"amount":500,"items":[{"price":-0.5}]}`, "order.items[0].price", "must not be negative")
-	bad(`{"amount":500,"items":[{"quantity":0.5}]}`, "order.items[0].quantity", "must be an integer")
+	bad(`{"amount":500,"items":[{"discount_amount":-0.5}]}`, "order.items[0].discount_amount", "must not be negative")
+	bad(`{"amount":500,"items":[{"quantity":0.0005}]}`, "order.items[0].quantity", "at most three decimals")
 	bad(`{"amount":500,"items":[{"product_id":true}]}`, "order.items[0].product_id", "must be a string")
 	bad(`{"amount":9007199254740991,"items":[{"price":"900719925474099","quantity":1},{"price":90071992547409}]}`, "order.items[0].price", "is too large")
 }

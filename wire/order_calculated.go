@@ -80,7 +80,7 @@ type OrderItemCalculated struct {
 	OrderItem
 	AppliedDiscountAmount      Opt[int64] `json:"applied_discount_amount,omitzero"`
 	TotalAppliedDiscountAmount Opt[int64] `json:"total_applied_discount_amount,omitzero"`
-	SubtotalAmount             Opt[int64] `json:"subtotal_amount,omitzero"`
+	SubtotalAmount             Opt[int64] `json:"subtotal_amount,omitzero" signed:"true"`
 	Object                     string     `json:"object"` // order_item
 	// AppliedPaymentAmount is as in OrderCalculated. Scrip extension.
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`

@@ -99,6 +99,8 @@ func fillWithLongest(v reflect.Value, textBytes int) {
 		v.SetString(strings.Repeat("\x00", textBytes))
 	case Opt[int64]:
 		v.Set(reflect.ValueOf(Some[int64](math.MinInt64)))
+	case Measure:
+		v.SetInt(int64(MeasureMax - 1))
 	case Opt[bool]:
 		v.Set(reflect.ValueOf(Some(false)))
 	case []OrderItem:

@@ -14,6 +14,8 @@ type Product struct {
 	CreatedAt  Time       `json:"created_at"`
 	UpdatedAt  Time       `json:"updated_at,omitzero"`
 	Object     string     `json:"object"` // product
+	// MinPrice is the price of a unit below which no discount takes it. Scrip extension.
+	MinPrice Opt[int64] `json:"min_price,omitzero"`
 	// GiftCard makes a paid order of this product issue a gift card. Scrip extension.
 	GiftCard *ProductGiftCard `json:"gift_card,omitempty"`
 	// SKUs are its variants. A collection's list of products leaves them out.
@@ -48,6 +50,8 @@ type SKU struct {
 	CreatedAt  Time       `json:"created_at"`
 	UpdatedAt  Time       `json:"updated_at,omitzero"`
 	Object     string     `json:"object"` // sku
+	// MinPrice replaces that of the product, and is in Currency. Scrip extension.
+	MinPrice Opt[int64] `json:"min_price,omitzero"`
 	// Product is in the list of a collection only.
 	Product *Product `json:"product,omitempty"`
 
@@ -61,6 +65,7 @@ type ProductPut struct {
 	SourceID   string               `json:"source_id,omitempty" max:"255"`
 	Name       Opt[string]          `json:"name,omitzero" null:"keep"`
 	Price      Opt[int64]           `json:"price,omitzero" null:"keep"`
+	MinPrice   Opt[int64]           `json:"min_price,omitzero" null:"keep"`
 	Currency   string               `json:"currency,omitempty"` // must be the project's currency
 	Attributes Opt[[]string]        `json:"attributes,omitzero" null:"keep" max:"255"`
 	Metadata   Opt[Raw]             `json:"metadata,omitzero" null:"keep"`
@@ -74,6 +79,7 @@ type SKUPut struct {
 	SourceID   string      `json:"source_id,omitempty" max:"255"`
 	SKU        Opt[string] `json:"sku,omitzero" null:"keep"`
 	Price      Opt[int64]  `json:"price,omitzero" null:"keep"`
+	MinPrice   Opt[int64]  `json:"min_price,omitzero" null:"keep"`
 	Currency   Opt[string] `json:"currency,omitzero" null:"keep" check:"currency"`
 	Attributes Opt[Raw]    `json:"attributes,omitzero" null:"keep"`
 	ImageURL   Opt[string] `json:"image_url,omitzero" null:"keep"`

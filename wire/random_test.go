@@ -23,6 +23,8 @@ func fill(rng *rand.Rand, v reflect.Value, tag reflect.StructTag) {
 	case *Time:
 		*into = Time(rng.Int64N(4e12))
 		return
+	case *Measure: // it depends on the line's other fields; see TestMeasuresSurviveEveryEncoding
+		return
 	case *Percent:
 		*into = Percent(rng.Int64N(10_001))
 		return

@@ -78,7 +78,7 @@ func TestRedeemRequestErrors(t *testing.T) {
 	bad(`{"order":{"amount":1,"amount":2}}`, "order.amount", payload, "occurs twice")
 	bad(`{"order":{"currency":"eur"}}`, "order.currency", payload, "currency code")
 	bad(`{"order":{"status":"PAYED"}}`, "order.status", payload, `did you mean "PAID"?`)
-	bad(`{"order":{"items":[{},{},{},{"quantity":1.5}]}}`, "order.items[3].quantity", payload, "integer")
+	bad(`{"order":{"items":[{},{},{},{"quantity":1.2345}]}}`, "order.items[3].quantity", payload, "three decimals")
 	bad(`{"order":{"items":[{"product":{"price":-5}}]}}`, "order.items[0].product.price", KeyInvalidAmount, "negative")
 	bad(`{"order":{"items":[`+strings.Repeat("{},", 500)+`{}]}}`, "order.items", payload, "more than 500")
 	bad(`{"customer":{"address":{"city":1}}}`, "customer.address.city", payload, "string")

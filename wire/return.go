@@ -44,7 +44,9 @@ type ReturnItem struct {
 	SKUID     string `json:"sku_id,omitempty" max:"255"`
 	// Line is the zero-based index in the redemption's order.items.
 	Line     Opt[int64] `json:"line,omitzero"`
-	Quantity Opt[int64] `json:"quantity,omitzero"` // units returned; defaults to 1
+	Quantity Opt[int64] `json:"quantity,omitzero"` // units returned; defaults to 1, or to the rest of a measured line
+	// Measure replaces Quantity for a part of a measured line.
+	Measure Measure `json:"-"`
 }
 
 // Return is the refund for part of an order. Once everything is returned, the refunds add up to the
@@ -107,6 +109,8 @@ type ReturnedItem struct {
 	Quantity  int64  `json:"quantity"` // units in this return
 	Left      int64  `json:"left_quantity"`
 	Amount    int64  `json:"amount"`
+	// Measured means that Quantity and Left are a Measure.
+	Measured bool `json:"measured,omitempty"`
 }
 
 // ReturnedUse is a return's effect on one code. The use still counts.

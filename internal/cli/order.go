@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
 type orderCmd struct {
@@ -36,7 +38,7 @@ func (c *orderCmd) Run(a *app) error {
 		t.field("To pay", formatMoney(o.TotalAmount-returned, o.Currency))
 		for i := range o.Items {
 			it := &o.Items[i]
-			t.row("Item", it.Quantity.Or(1), cmp.Or(it.Product.Name, it.SourceID, it.SKUID, it.ProductID), formatMoney(it.Amount.Value, o.Currency))
+			t.row("Item", wire.FormatPortions(it.Portions(), it.IsMeasured()), cmp.Or(it.Product.Name, it.SourceID, it.SKUID, it.ProductID), formatMoney(it.Amount.Value, o.Currency))
 		}
 		for _, id := range slices.Sorted(maps.Keys(o.Redemptions)) {
 			state := "redeemed"

@@ -39,21 +39,37 @@ func (c *cart) order() (*wire.Order, error) {
 		order.Amount = wire.Some(int64(*c.Amount))
 	}
 	for _, text := range c.Item {
-		parts := strings.Split(text, ":")
-		item := wire.OrderItem{SourceID: parts[0]}
-		for i, into := range [...]*wire.Opt[int64]{&item.Quantity, &item.Price} {
-			if len(parts) <= i+1 {
-				break
-			}
-			n, err := strconv.ParseInt(parts[i+1], 10, 64)
-			if err != nil || n < 0 || len(parts) > 3 {
-				return nil, usage(fmt.Errorf("--item %s: expected product, quantity and unit price in minor units, such as shoe:2:4999", text))
-			}
-			*into = wire.Some(n)
+		item, ok := parseItem(text)
+		if !ok {
+			return nil, usage(fmt.Errorf("--item %s: expected product, quantity and unit price in minor units, such as shoe:2:4999 or cheese:0.35:2400", text))
 		}
 		order.Items = append(order.Items, item)
 	}
 	return order, nil
+}
+
+// parseItem parses the value of --item. A quantity with a decimal point is a measure.
+func parseItem(text string) (item wire.OrderItem, ok bool) {
+	product, numbers, hasQuantity := strings.Cut(text, ":")
+	quantity, price, hasPrice := strings.Cut(numbers, ":")
+
+	var quantityErr, priceErr error
+
+	item.SourceID, item.Quantity.Set, item.Price.Set = product, hasQuantity, hasPrice
+
+	switch {
+	case strings.Contains(quantity, "."):
+		item.Measure, quantityErr = wire.ParseMeasure(quantity)
+		item.Quantity.Value = min(int64(item.Measure), 1)
+	case hasQuantity:
+		item.Quantity.Value, quantityErr = strconv.ParseInt(quantity, 10, 64)
+	}
+
+	if hasPrice {
+		item.Price.Value, priceErr = strconv.ParseInt(price, 10, 64)
+	}
+
+	return item, quantityErr == nil && priceErr == nil && item.Quantity.Value >= 0
 }
 
 // metadataOf encodes values as JSON, inferring numbers and booleans.

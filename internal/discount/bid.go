@@ -168,6 +168,10 @@ func (b *Bid) matchLines(memory *Bids) {
 
 // match tests one line, and fills in a zero lineMatch. gifts are the free units of a UNIT discount.
 func (d *Discount) match(match *lineMatch, item *Item, gifts []FreeUnits) {
+	if item.IsNegative() {
+		return
+	}
+
 	if !d.Same.admits(item) {
 		match.discountable = !d.Effect.onItems() && d.inScope(item)
 		return
@@ -183,6 +187,10 @@ func (d *Discount) match(match *lineMatch, item *Item, gifts []FreeUnits) {
 		match.discountable = match.fits != 0 && (len(d.Scopes) == 0 || d.inScope(item))
 	default:
 		match.discountable = d.inScope(item)
+	}
+
+	if item.Measure != 0 {
+		d.withoutSets(match)
 	}
 }
 

@@ -30,8 +30,7 @@ func (b *Bid) Claim(pool units.Runs) (Claim, bool) {
 	}
 
 	if b.discount.coversWholeOrder() {
-		_, _, base := b.stack.merchandise()
-		return Claim{Saving: b.discount.forSets(g.sets).amountOff(&Result{coin: b.coin}, base)}, true
+		return Claim{Saving: b.stack.wholeOrderSaving(b.discount.forSets(g.sets))}, true
 	}
 
 	claim := Claim{Saving: g.discounted.Off(), Count: g.count(), Units: g.involved()}
@@ -104,19 +103,33 @@ func (s Saving) Compare(other Saving) int {
 // SavingOn returns what an independent discount saves on a run, which must lie entirely inside or
 // outside Use.Excluded.
 func (b *Bid) SavingOn(run units.Run) Saving {
+	saving := b.savingByTerms(&run)
+	if b.stack.order.Floors == nil {
+		return saving
+	}
+
+	if room := (Saving{Amount: run.Count * b.stack.room(&run)}); saving.Compare(room) > 0 {
+		return room
+	}
+
+	return saving
+}
+
+// savingByTerms is SavingOn without minimum prices.
+func (b *Bid) savingByTerms(run *units.Run) Saving {
 	if b.use.savings != nil {
-		return b.savingWithStated(run)
+		return b.savingWithStated(*run)
 	}
 
 	taken := b.use.Once && run.Is(units.Discounted)
-	excluded := len(b.use.Excluded) > 0 && len(units.Runs{run}.In(b.use.Excluded)) > 0
+	excluded := len(b.use.Excluded) > 0 && len(units.Runs{*run}.In(b.use.Excluded)) > 0
 
-	if !b.lines[run.Line].discountable || taken || excluded || b.discount.skipsSaleItem(&run) {
+	if !b.lines[run.Line].discountable || taken || excluded || b.discount.skipsSaleItem(run) {
 		return Saving{}
 	}
 
 	if b.discount.isSale {
-		return Saving{Amount: run.Count * b.saleSaving(run.Price)}
+		return Saving{Amount: run.Count * b.saleSaving(run)}
 	}
 
 	if percent := b.discount.PercentOff; percent > 0 || b.discount.IsZeroPercent() {
@@ -124,7 +137,7 @@ func (b *Bid) SavingOn(run units.Run) Saving {
 		return Saving{amount, fraction}
 	}
 
-	return Saving{Amount: run.Count * b.amountOff(run.Price)}
+	return Saving{Amount: run.Count * b.stack.unitOff(b.discount, run, b.coin)}
 }
 
 // Try is Discount for a step that is not stored, such as one that will be rewound. Its discount does not

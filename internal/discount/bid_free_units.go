@@ -32,6 +32,10 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 		gift := &gifts[i]
 		perRound += gift.UnitOff
 
+		if gift.hasFloor() {
+			continue
+		}
+
 		wanted, ok := money.MulAmount(gift.UnitOff, rounds)
 		if !ok {
 			return grant{}, coupon.InvalidAmount
@@ -52,6 +56,10 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 		case !gift.isUnitemizedShipping(b.stack.order, &b.stack.result):
 			g.missing[i] = max(wanted-freed.Count(), 0)
 		}
+	}
+
+	if g.count() == 0 && d.GivesProductWithFloor() {
+		return grant{}, coupon.NoEffect
 	}
 
 	if lacksParcels && owed.Sum(g.missing) == 0 && !slices.ContainsFunc(g.discounted, isCharged) {
@@ -124,7 +132,7 @@ func (b *Bid) freeOrdered(gift *FreeUnits, pool units.Runs, wanted, spare int64)
 	}
 
 	for _, run := range pool {
-		if !gift.matches(&b.stack.order.Items[run.Line]) {
+		if item := &b.stack.order.Items[run.Line]; item.Measure != 0 || b.stack.floorOf(run.Line) > 0 || !gift.matches(item) {
 			continue
 		}
 

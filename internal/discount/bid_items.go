@@ -60,6 +60,11 @@ func (b *Bid) discountable(pool units.Runs) units.Runs {
 		return b.lines[run.Line].discountable && run.Price > 0 && !taken && !b.discount.skipsSaleItem(run)
 	})
 
+	// A unit at its minimum price uses up no limit. A bundle may still require it.
+	if b.stack.order.Floors != nil && len(b.discount.bundle) == 0 && b.discount.Effect.onItems() {
+		runs = runs.Where(func(run *units.Run) bool { return b.stack.room(run) > 0 })
+	}
+
 	for i := range b.discount.Scopes {
 		runs = b.withinScope(&b.discount.Scopes[i], runs)
 	}
@@ -79,13 +84,13 @@ func (b *Bid) choose(runs units.Runs, rounds int64) units.Runs {
 	switch {
 	case d.AggregatedQuantityLimit > 0:
 		runs = runs.Sort(order).First(multiply(d.AggregatedQuantityLimit, rounds))
-	case d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive:
+	case d.Effect.choosesByPrice():
 		runs = b.tiedWithFirst(runs.Sort(order))
 	}
 
 	// Units that already cost no more than a fixed price get nothing, and use up no limit.
 	if d.Effect.onItems() && d.FixedAmount > 0 {
-		runs = runs.Where(func(run *units.Run) bool { return run.Price > d.FixedAmount })
+		runs = runs.Where(func(run *units.Run) bool { return run.Price > b.stack.scaledTo(run, d.FixedAmount) })
 	}
 
 	// A unit limit prefers the most expensive, so that adding a cheaper item does not shrink the
@@ -124,7 +129,7 @@ func (b *Bid) priceAs(d *Discount, runs units.Runs) units.Runs {
 		return b.capTotal(runs.Spread(d.amountOff(&Result{coin: b.coin}, runs.Cost()), b.coin))
 	}
 
-	runs = d.priceRuns(runs, b.coin)
+	runs = d.priceRuns(b.stack, runs, b.coin)
 
 	if limit := d.traits().productCap; limit > 0 {
 		runs = b.capEach(runs, limit, units.SameArticle)
@@ -150,9 +155,13 @@ func (b *Bid) capEach(runs units.Runs, limit int64, together func(a, b *units.Ru
 	return capped
 }
 
-// capTotal limits the discount to its aggregate cap and to the order's remaining total (M1). It
-// leaves out the articles that get nothing.
+// capTotal limits the discount to the minimum prices, to its aggregate cap and to the order's remaining total (M1).
+// It leaves out the articles that get nothing.
 func (b *Bid) capTotal(runs units.Runs) units.Runs {
+	if b.stack.order.Floors != nil {
+		runs = b.stack.aboveFloors(runs)
+	}
+
 	limit := min(cmp.Or(b.discount.AggregatedAmountLimit, money.AmountMax), b.stack.result.TotalAmount)
 	runs = runs.Scale(limit, b.coin)
 

@@ -80,7 +80,7 @@ func (b *Bid) matchSavings() {
 func (b *Bid) stated(pool units.Runs) (found units.Runs) {
 	for _, saving := range *b.use.savings {
 		for _, run := range pool.In(units.Set{saving.Span}) {
-			run.Off = min(saving.Off, run.Price)
+			run.Off = min(saving.Off, b.stack.room(&run))
 			found = append(found, run)
 		}
 	}

@@ -139,7 +139,7 @@ func TestCodecRejectsTruncatedInput(t *testing.T) {
 func TestCodecBound(t *testing.T) {
 	long := strings.Repeat("x", refBytesMax)
 	d := Discount{Kind: Unit, Effect: AddNewItems, UnitOff: 1<<53 - 1, UnitType: long,
-		Product: Ref{long, long, long, 1<<53 - 1, true}, SKU: Ref{long, long, long, 1<<53 - 1, true}}
+		Product: Ref{long, long, long, 1<<53 - 1, true, false}, SKU: Ref{long, long, long, 1<<53 - 1, true, false}}
 	if err := d.Validate(); err != nil {
 		t.Fatal(err)
 	}

@@ -233,6 +233,10 @@ func keptVolumes(sold *Result, held *owed.Ledger) []Volume {
 	for i := range kept {
 		line := &sold.Lines[i]
 		kept[i] = Volume{unitsOf(line), line.Amount}.first(kept[i].Units)
+
+		if line.Measure != 0 {
+			kept[i].Units = min(kept[i].Units, 1)
+		}
 	}
 
 	return kept

@@ -136,7 +136,7 @@ func TestEvaluateDeclines(t *testing.T) {
 	f(amountOff(1), lines(-1), coupon.InvalidAmount)
 	f(amountOff(1), &Order{Items: []Item{{Quantity: 1 << 40, Price: 1 << 40, HasPrice: true}}}, coupon.InvalidAmount)
 	f(amountOff(1), &Order{HasAmount: true, Items: []Item{{Quantity: -1}}}, coupon.InvalidAmount)
-	f(amountOff(1), &Order{HasAmount: true, Items: []Item{{Amount: -1, HasAmount: true}}}, coupon.InvalidAmount)
+	f(amountOff(1), &Order{HasAmount: true, Items: []Item{{Amount: -money.AmountMax - 1, HasAmount: true}}}, coupon.InvalidAmount)
 	f(amountOff(1), &Order{HasAmount: true, Items: make([]Item, coupon.OrderItemsMax+1)}, coupon.InvalidAmount)
 }
 

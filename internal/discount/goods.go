@@ -27,8 +27,11 @@ type LineRole struct {
 	Role Role
 }
 
-// role also recognizes the built-in shipping product.
+// role also recognizes the built-in shipping product, and takes a negative line for a fee.
 func (it *Item) role() Role {
+	if it.IsNegative() {
+		return RoleFee
+	}
 	if it.Role == RoleGoods && (isShipping(it.ProductID) || isShipping(it.SKUID) || isShipping(it.SourceID)) {
 		return RoleShipping
 	}
@@ -108,7 +111,7 @@ func (s *Stack) Goods(g *Goods, given []int64) {
 		g.Left += r.unitemized()
 	}
 	less := max(0, named-r.InitialAmount)
-	g.Amount, g.Left = max(0, g.Amount-less), min(max(0, g.Left-less-o.priorDiscount(r)), r.TotalAmount)
+	g.Amount, g.Left = max(0, g.Amount-less), min(max(0, g.Left-less-o.priorDiscount(r)), r.beforeCredit())
 }
 
 // lacksPrices reports whether any merchandise line is unpriced. The unitemized amount then counts

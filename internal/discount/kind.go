@@ -122,14 +122,14 @@ func (d *Discount) amountOff(r *Result, base int64) int64 {
 }
 
 // priceRuns sets the discount of each unit, before any cap. It may split and reorder the runs.
-func (d *Discount) priceRuns(runs units.Runs, coin int64) units.Runs {
+func (d *Discount) priceRuns(s *Stack, runs units.Runs, coin int64) units.Runs {
 	switch d.Kind {
 	case Amount:
-		return amountOnRuns(d, runs, coin)
+		return amountOnRuns(d, s, runs, coin)
 	case Percent:
 		return percentOnRuns(d, runs, coin)
 	case Fixed:
-		return fixedOnRuns(d, runs)
+		return fixedOnRuns(d, s, runs)
 	}
 	return nil
 }

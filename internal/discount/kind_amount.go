@@ -33,7 +33,7 @@ func amountTraits(d *Discount) traits {
 
 func amountOnTotal(d *Discount, base int64) int64 { return min(d.AmountOff, base) }
 
-func amountOnRuns(d *Discount, runs units.Runs, coin int64) units.Runs {
+func amountOnRuns(d *Discount, s *Stack, runs units.Runs, coin int64) units.Runs {
 	switch d.Effect {
 	case ApplyToItemsProportionally:
 		return runs.Spread(d.AmountOff, coin)
@@ -41,7 +41,7 @@ func amountOnRuns(d *Discount, runs units.Runs, coin int64) units.Runs {
 		return divideEqually(runs, d.AmountOff)
 	case ApplyToItemsByQuantity:
 		for i := range runs {
-			runs[i].Off = min(d.AmountOff, runs[i].Price)
+			runs[i].Off = min(s.scaledTo(&runs[i], d.AmountOff), runs[i].Price)
 		}
 
 		return runs

@@ -21,9 +21,9 @@ func fixedTraits(d *Discount) traits { return traits{waives: d.FixedAmount == 0}
 // fixedOnTotal leaves a total below the fixed amount unchanged.
 func fixedOnTotal(d *Discount, base int64) int64 { return max(0, base-d.FixedAmount) }
 
-func fixedOnRuns(d *Discount, runs units.Runs) units.Runs {
+func fixedOnRuns(d *Discount, s *Stack, runs units.Runs) units.Runs {
 	for i := range runs {
-		runs[i].Off = fixedOnTotal(d, runs[i].Price)
+		runs[i].Off = max(0, runs[i].Price-s.scaledTo(&runs[i], d.FixedAmount))
 	}
 
 	return runs

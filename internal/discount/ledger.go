@@ -103,7 +103,7 @@ func (s *Stack) ledger(lines int, paid []int64) *owed.Ledger {
 			entry.Units[i] = s.steps[i].DiscountedUnits(line)
 		}
 
-		if first := withheld[line]; first != nil && first.Count < entry.Count {
+		if first := withheld[line]; first != nil && first.Count < s.result.Lines[line].Quantity {
 			first.Paid = owed.Prorate(entry.Paid, first.Paid, s.result.Lines[line].TotalAmount())
 			entry.Subtract(first)
 			l.Entries = append(l.Entries, *first)

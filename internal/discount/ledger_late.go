@@ -117,7 +117,7 @@ func (s *Sale) separateWithheld(l *owed.Ledger, step *Step) (withheld map[*owed.
 	// The step's positions include returned units, so any kept unit of the article takes their place.
 	for _, span := range step.allocation.withheld {
 		for k, entry := range slices.Backward(l.Entries) {
-			if s.isSameArticle(span.Line, entry.Line) {
+			if s.isSameArticle(span.Line, entry.Line) && s.Order.Items[span.Line].Measure == 0 {
 				count := min(span.Count, entry.Count-counts[k])
 				counts[k] += count
 				span.Count -= count

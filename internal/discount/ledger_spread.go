@@ -67,7 +67,8 @@ func (s *Sale) setWeights(step *Step, index int, entries []*owed.Entry) []int64 
 	for _, span := range step.Involved() {
 		if span.Line < len(entries) && s.isInSet(step, span.Line) {
 			entry := entries[span.Line]
-			weights[span.Line] += owed.Prorate(entry.From(index), min(span.Count, entry.Count), entry.Count)
+			count := s.Order.Items[span.Line].UnitsIn(entry.Count)
+			weights[span.Line] += owed.Prorate(entry.From(index), min(span.Count, count), count)
 		}
 	}
 

@@ -207,8 +207,10 @@ func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
 	for i := range items {
 		it := &items[i]
 		within = within || d.inScope(it)
-		if d.countsTowardBuy(it) && !it.isFree() {
-			bought = sumUnits(bought, d.payable(it, &Line{Quantity: it.Quantity, InitialQuantity: it.Quantity}))
+		if d.countsTowardBuy(it) && !it.isFree() && !it.IsNegative() {
+			if it.Measure == 0 {
+				bought = sumUnits(bought, d.payable(it, &Line{Quantity: it.Quantity, InitialQuantity: it.Quantity}))
+			}
 			amount, _, _ := it.amount()
 			spent = sumUnits(spent, amount)
 		}

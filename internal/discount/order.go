@@ -35,6 +35,9 @@ type Order struct {
 	tiesBySource bool // see BreakTiesBySource
 
 	Items []Item
+
+	// Floors has the minimum price of a unit of each line, or is nil if no line has one. It is not recorded.
+	Floors []int64
 }
 
 // Item is one line of an order.
@@ -43,16 +46,18 @@ type Item struct {
 
 	Quantity int64 // the caller supplies the default of 1
 	Price    int64 // of one unit, minor units; read only with HasPrice
-	Amount   int64 // of the line, minor units; with HasAmount it overrides quantity × price
+	Amount   int64 // of the line, minor units; with HasAmount it overrides quantity × price, and may be negative
 
-	// The fields from here to Role share one word, because orders are copied often.
+	// The fields from here to Measure share one word, because orders are copied often.
 
 	HasPrice, HasAmount bool
 
-	// Given is the number of units that the request's other codes make free. Neither it nor Role is
-	// recorded here.
-	Role  Role
-	Given int64
+	Role Role // not recorded here
+
+	// Measure is the wire.Measure of a measured line, which has a Quantity of 1 and an Amount, or else 0.
+	Measure int32
+
+	Given int64 // the units that the request's other codes make free; not recorded
 
 	// These replace generated IDs in ties, unless they are nil; see Order.BreakTiesBySource.
 	productSource, skuSource *string
@@ -62,17 +67,21 @@ type Item struct {
 }
 
 // IsSame reports whether two lines are the same product. Redemptions add catalog IDs that
-// shop-written orders lack, so a missing ID is ignored if a more specific one matches.
+// shop-written orders lack, so a missing ID is ignored if a more specific one matches. A measured line differs from
+// a counted one.
 func (it *Item) IsSame(as *Item) bool {
 	agree := func(a, b string, implied bool) bool { return a == b || implied && (a == "" || b == "") }
 	return it.SourceID == as.SourceID && agree(it.SKUID, as.SKUID, it.SourceID != "") &&
-		agree(it.ProductID, as.ProductID, it.SourceID != "" || it.SKUID != "")
+		agree(it.ProductID, as.ProductID, it.SourceID != "" || it.SKUID != "") && (it.Measure == 0) == (as.Measure == 0)
 }
 
 // IsAtPriceOf reports whether two lines have the same unit price.
 func (it *Item) IsAtPriceOf(as *Item) bool {
 	a, _, _ := it.amount()
 	b, _, _ := as.amount()
+	if a|b < 0 || it.Measure|as.Measure != 0 {
+		return a == b && it.Portions() == as.Portions()
+	}
 	return comparePrices(&Line{Amount: a, Quantity: it.Quantity}, &Line{Amount: b, Quantity: as.Quantity}) == 0
 }
 
@@ -103,7 +112,7 @@ func (it *Item) amount() (amount int64, known, ok bool) {
 func amountInRange(n int64) bool { return uint64(n) <= money.AmountMax }
 
 // price writes the undiscounted order to an empty r. It returns the first of InvalidAmount
-// (negative numbers, numbers or sums above money.AmountMax, more than coupon.OrderItemsMax lines),
+// (a negative sum, numbers or sums above money.AmountMax, more than coupon.OrderItemsMax lines),
 // MissingAmount (no amount and not all lines priced) and CurrencyMismatch.
 func (o *Order) price(r *Result) coupon.Outcome {
 	if len(o.Items) > coupon.OrderItemsMax || o.AlreadyDiscounted < 0 || (o.HasAmount && !amountInRange(o.Amount)) {
@@ -117,20 +126,28 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	for i := range items {
 		it := &items[i]
 		if !it.inRange() {
-			return coupon.InvalidAmount
+			if r.credit -= it.Amount; !it.IsNegative() || !amountInRange(r.credit) || !amountInRange(it.Quantity) {
+				return coupon.InvalidAmount
+			}
+
+			lines[i] = it.undiscounted(it.Amount)
+
+			continue
 		}
 		amount, known, ok := it.amount()
 		if sum += amount; !ok || !amountInRange(sum) {
 			return coupon.InvalidAmount
 		}
 		allKnown = allKnown && known
-		lines[i] = Line{Quantity: it.Quantity, InitialQuantity: it.Quantity, Amount: amount, InitialAmount: amount}
+		lines[i] = it.undiscounted(amount)
 	}
 	switch {
 	case o.HasAmount:
 		r.Amount = o.Amount
+	case allKnown && sum < r.credit:
+		return coupon.InvalidAmount
 	case allKnown:
-		r.Amount = sum
+		r.Amount = sum - r.credit
 	default:
 		return coupon.MissingAmount
 	}
@@ -139,6 +156,10 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	}
 	r.start(o, r.Amount)
 	return coupon.OK
+}
+
+func (it *Item) undiscounted(amount int64) Line {
+	return Line{Quantity: it.Quantity, InitialQuantity: it.Quantity, Measure: it.Measure, Amount: amount, InitialAmount: amount}
 }
 
 // start sets the totals of an undiscounted order.

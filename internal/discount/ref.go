@@ -21,6 +21,7 @@ type Ref struct {
 	Name     string // the product's name, or the SKU's
 	Price    int64  // of one unit, minor units; read only with HasPrice
 	HasPrice bool
+	HasFloor bool // the catalog gives the product or its SKU a minimum price; not recorded
 }
 
 // Empty reports whether the reference is zero.

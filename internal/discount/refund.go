@@ -5,7 +5,6 @@ import (
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
-	"github.com/scrip-engine/scrip/internal/money"
 )
 
 // Policy determines how discounts are treated in a partial return.
@@ -43,7 +42,7 @@ type Sale struct {
 
 // Refund is the result of one return, or the sum of several.
 type Refund struct {
-	Units []int64 // returned units per line, including added lines
+	Units []int64 // returned portions per line, including added lines; see Item.Portions
 	Rest  bool    // the unitemized amount, such as shipping, is refunded
 
 	// Lines holds the customer's refund per line, followed by the unitemized amount.
@@ -144,17 +143,13 @@ func (s *Sale) returnedBefore(sold *Result) *Refund {
 	return &Refund{Units: addSlices(make([]int64, len(sold.Lines)), s.Refunded.Units), Rest: s.Refunded.Rest}
 }
 
-// partOf prorates a line amount to some of its units.
-func partOf(amount, units int64, line *Line) int64 {
-	part, ok := money.MulDivHalfUp(amount, units, unitsOf(line))
-	if !ok {
-		panic("M5: a part of a line exceeds the line")
-	}
-	return part
+// partOf prorates a line amount to some of its portions.
+func partOf(amount, portions int64, line *Line) int64 {
+	return owed.Prorate(amount, portions, unitsOf(line))
 }
 
-// unitsOf returns a line's returnable units. A quantity of 0 counts as 1.
-func unitsOf(line *Line) int64 { return max(1, line.Quantity) }
+// unitsOf returns a line's returnable portions. A quantity of 0 counts as 1.
+func unitsOf(line *Line) int64 { return max(1, line.Portions()) }
 
 // at returns list[i], or 0 past the end.
 func at(list []int64, i int) int64 {
@@ -165,7 +160,7 @@ func at(list []int64, i int) int64 {
 }
 
 // amountsDue returns the amount due per line, followed by the unitemized amount. The sum is TotalAmount
-// even if the order amount is below its lines.
+// before any negative lines, even if the order amount is below its lines.
 func (r *Result) amountsDue(coin int64) []int64 {
 	weights := make([]int64, 0, len(r.Lines)+1)
 	unitemized := r.Amount - r.UnitemisedDiscount
@@ -175,5 +170,5 @@ func (r *Result) amountsDue(coin int64) []int64 {
 		unitemized -= r.Lines[i].Amount
 	}
 
-	return owed.Divide(r.TotalAmount, append(weights, max(unitemized, 0)), coin)
+	return owed.Divide(r.beforeCredit(), append(weights, max(unitemized, 0)), coin)
 }

@@ -16,7 +16,7 @@ func (s *Sale) RefundAt(units []int64, rest bool, kept []owed.Kept) (Refund, cou
 			return r.priceAsPaid()
 		}
 
-		repriced := r.kept.Regrant(r.listPrices(), r.books, kept)
+		repriced := r.kept.Regrant(r.listPrices(), r.books, kept, r.isMeasured)
 
 		return r.books.Round(repriced.Totals(len(r.sold.Lines))), repriced
 	})
@@ -43,7 +43,7 @@ func (r *saleReturn) listPrices() []int64 {
 }
 
 // retainedOrder returns the order without the returned items, and whether anything remains. Units added
-// by a code count as returned before ordered ones.
+// by a code count as returned before ordered ones. Negative lines are empty, since they change no price.
 func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some bool) {
 	retained := *s.Order
 	retained.Items = append([]Item(nil), s.Order.Items...)
@@ -54,18 +54,22 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 		if i >= len(retained.Items) {
 			continue
 		}
-		it, ordered := &retained.Items[i], Line{Quantity: line.InitialQuantity}
+		it, ordered := &retained.Items[i], Line{Quantity: line.InitialQuantity, Measure: line.Measure}
+		if it.IsNegative() {
+			it.Price, it.Amount = 0, 0
+			continue
+		}
 		returnedUnits := max(0, returned.Units[i]-(line.Quantity-line.InitialQuantity))
-		it.Quantity = max(0, it.Quantity-returnedUnits)
 		it.Amount -= partOf(it.Amount, returnedUnits, &ordered)
+		it.setPortions(max(0, it.Portions()-returnedUnits))
 		amount, _, _ := it.amount()
 		named += line.InitialAmount
 		left += amount
 	}
 	unitemized, _ := s.retainedUnitemized(sold, returned)
 	retained.HasAmount, retained.Amount = true, left
-	if named > sold.InitialAmount {
-		retained.Amount, _ = money.MulDivHalfUp(sold.InitialAmount, left, named)
+	if gross := sold.InitialAmount + sold.credit; named > gross {
+		retained.Amount, _ = money.MulDivHalfUp(gross, left, named)
 	}
 	retained.Amount += unitemized
 	some = some || unitemized > 0
@@ -74,5 +78,7 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 	}
 	return &retained, some
 }
+
+func (r *saleReturn) isMeasured(line int) bool { return r.sold.Lines[line].Measure != 0 }
 
 func addedUnits(line *Line) int64 { return line.Quantity - line.InitialQuantity }

@@ -30,7 +30,7 @@ func (s *Sale) refund(units []int64, rest bool, policy pricing) (Refund, coupon.
 	f.ledger = r.loadLedgers()
 
 	price, repriced := policy(r)
-	refund := owed.Settle(r.books, price)
+	refund := r.withinPayments(owed.Settle(r.books, price))
 	f.Lines, f.Steps = refund.Cash, refund.Steps
 
 	if !s.byUnit() {
@@ -84,6 +84,7 @@ func (r *saleReturn) takeBack(units []int64, rest bool) (Refund, coupon.Outcome)
 		}
 	}
 
+	r.takeBackCredit(&f)
 	r.returned = Refund{Units: addSlices(r.Refunded.Units, f.Units), Rest: r.Refunded.Rest || rest}
 
 	if kept, all := r.retainedUnitemized(&r.sold, &r.returned); kept == 0 && all > 0 && !r.returned.Rest {

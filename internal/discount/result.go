@@ -37,6 +37,7 @@ type Result struct {
 	// start and expiration.
 	Holds Interval
 
+	credit     int64  // by which negative lines lower Amount
 	coin       int64  // cash rounding unit (coin.go); 0 or 1 for none
 	parts      []part // scratch of split
 	remainders []remainder
@@ -47,6 +48,7 @@ type Line struct {
 	Quantity         int64 // with added units
 	InitialQuantity  int64 // as ordered
 	DiscountQuantity int64 // units that are free
+	Measure          int32 // see Item
 
 	Amount         int64 // with added units
 	InitialAmount  int64 // as ordered
@@ -60,8 +62,8 @@ func (l *Line) SubtotalAmount() int64 { return l.Amount - l.DiscountAmount }
 // TotalDiscountAmount returns the line's own discount plus its order share.
 func (l *Line) TotalDiscountAmount() int64 { return l.DiscountAmount + l.OrderShare }
 
-// TotalAmount returns the amount due for the line.
-func (l *Line) TotalAmount() int64 { return l.Amount - l.TotalDiscountAmount() }
+// TotalAmount returns the amount due for the line, which is 0 for a negative one.
+func (l *Line) TotalAmount() int64 { return max(l.Amount-l.TotalDiscountAmount(), 0) }
 
 // reset empties r and keeps its memory.
 func (r *Result) reset() {

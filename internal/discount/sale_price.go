@@ -48,7 +48,7 @@ func (r *Rules) AllowsSale() bool {
 // priceSale sets the saving of each unit, and leaves out those that have none.
 func (b *Bid) priceSale(runs units.Runs) units.Runs {
 	for i := range runs {
-		runs[i].Off = b.saleSaving(runs[i].Price)
+		runs[i].Off = b.saleSaving(&runs[i])
 	}
 
 	return slices.DeleteFunc(runs, func(run units.Run) bool { return run.Off == 0 })
@@ -58,9 +58,19 @@ func (b *Bid) priceSale(runs units.Runs) units.Runs {
 //
 //	30% off 0.95 is 0.29, so ten units save 2.90 and not 2.85
 //	50% off 0.01 is nothing, because only 100% makes a unit free
-func (b *Bid) saleSaving(price int64) int64 {
-	d, coin := b.discount, b.stack.coinFor(price)
-	saving := d.amountOff(&Result{coin: coin}, price)
+//
+// A measured line costs its measure of the sale price, as on the shelf: 10.5 kg at 0.66 are 6.93.
+func (b *Bid) saleSaving(run *units.Run) int64 {
+	d, price, coin := b.discount, run.Price, b.stack.coinFor(run.Price)
+
+	var saving int64
+
+	if item := &b.stack.order.Items[run.Line]; item.Measure != 0 && item.scaled(item.Price, 1) == price {
+		salePrice := item.Price - d.amountOff(&Result{coin: b.stack.coinFor(item.Price)}, item.Price)
+		saving = max(price-item.scaled(salePrice, 1), 0)
+	} else {
+		saving = b.stack.unitOff(d, run, coin)
+	}
 
 	if d.isPartialPercentage() {
 		return min(saving, max(price-coin, 0))

@@ -91,9 +91,29 @@ func (s *Stack) discountLines(d *Discount, g *grant) bool {
 // discountWholeOrder books a discount on all merchandise.
 func (s *Stack) discountWholeOrder(d *Discount) {
 	goods, unitemized, base := s.merchandise()
-	coin := s.coin()
 
-	s.deductFromOrder(d.amountOff(&Result{coin: coin}, base), goods, unitemized, coin)
+	if s.order.Floors == nil {
+		s.deductFromOrder(s.orderOff(d, base), goods, unitemized, s.coin())
+		return
+	}
+
+	shares := s.orderSharesAboveFloors(d, base, goods, unitemized)
+	s.bookShares(shares, owed.Sum(shares))
+}
+
+// wholeOrderSaving returns what discountWholeOrder would book.
+func (s *Stack) wholeOrderSaving(d *Discount) int64 {
+	goods, unitemized, base := s.merchandise()
+	if s.order.Floors == nil {
+		return s.orderOff(d, base)
+	}
+
+	return owed.Sum(s.orderSharesAboveFloors(d, base, goods, unitemized))
+}
+
+// orderOff returns the discount on a base, which negative lines can put above the remaining total (M1).
+func (s *Stack) orderOff(d *Discount, base int64) int64 {
+	return min(d.amountOff(&Result{coin: s.coin()}, base), s.result.TotalAmount)
 }
 
 // merchandise returns what an order-level discount applies to. If the order amount is below the sum of
@@ -114,7 +134,7 @@ func (s *Stack) merchandise() (goods units.Runs, unitemized, base int64) {
 
 	base = goods.Cost() + unitemized - max(itemized-r.Amount, 0) - o.priorDiscount(r)
 
-	return goods, unitemized, min(max(base, 0), r.TotalAmount)
+	return goods, unitemized, min(max(base, 0), r.beforeCredit())
 }
 
 // goodsRuns returns the units that are neither shipping nor fees. The stack owns the result.
@@ -166,7 +186,7 @@ func (s *Stack) pay(amount, coin int64) {
 // deductFromOrder divides an order-level amount among the lines of runs and the unitemized amount, in
 // proportion to what they still cost (M2).
 func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin int64) {
-	r, lines := &s.result, len(s.order.Items)
+	lines := len(s.order.Items)
 
 	// The unitemized amount takes part as one more line.
 	if unitemized > 0 {
@@ -175,7 +195,13 @@ func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin 
 		runs = s.runs.scratch
 	}
 
-	shares := s.runs.divider.Divide(runs, lines+1, amount, coin)
+	s.bookShares(s.runs.divider.Divide(runs, lines+1, amount, coin), amount)
+}
+
+// bookShares deducts an order-level amount, of which the lines and the unitemized amount have shares.
+func (s *Stack) bookShares(shares []int64, amount int64) {
+	r, lines := &s.result, len(s.order.Items)
+
 	for line := range lines {
 		r.Lines[line].OrderShare += shares[line]
 	}

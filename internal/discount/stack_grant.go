@@ -144,8 +144,7 @@ func (s *Step) WithholdsUnits() bool { return len(s.allocation.withheld) > 0 }
 
 // CombinesUnits reports whether the discount of a unit depends on the other units, as in a bundle.
 func (d *Discount) CombinesUnits() bool {
-	selectsLine := d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive
 	sharesAmount := d.Effect.isProportional() || d.Effect == ApplyToOrder || d.AggregatedAmountLimit > 0
 
-	return d.Buy.exists() || d.countsUnits() || selectsLine || sharesAmount
+	return d.Buy.exists() || d.countsUnits() || d.Effect.choosesByPrice() || sharesAmount
 }

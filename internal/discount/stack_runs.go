@@ -182,6 +182,8 @@ func (s *Stack) appendLine(runs units.Runs, index int, position rank, coin int64
 	run.Line, run.Product, run.Article = index, position.product, position.article
 
 	switch {
+	case amount < 0:
+		run.State, amount = units.Uncounted, 0
 	case line.InitialQuantity == 0:
 		run.State = units.Uncounted
 	case amount == 0 && s.order.Items[index].isFree():

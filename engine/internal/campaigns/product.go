@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
@@ -75,7 +76,10 @@ func (svc *Service) productUpsert(c *core.Call, ref string, req *wire.ProductPut
 			if req.GiftCard.Set {
 				g.GiftCard = card
 			}
-			if g.Price != nil {
+			if err := svc.editMinPrice(c, &g, req.MinPrice); err != nil {
+				return nil, err
+			}
+			if g.Price != nil || g.MinPrice != 0 {
 				if err := CheckPriceCurrency(c, req.Currency, domain.ProjectOf(c, svc.core.Catalog.View()).Currency); err != nil {
 					return nil, err
 				}
@@ -125,6 +129,9 @@ func (svc *Service) skuUpsert(c *core.Call, parent *catalog.Document, ref string
 			before := g.Metadata
 			g.SKU, g.ImageURL, g.Currency = EditedText(g.SKU, &req.SKU), EditedText(g.ImageURL, &req.ImageURL), EditedText(g.Currency, &req.Currency)
 			g.Price, g.Metadata = editedPrice(g.Price, &req.Price), EditedMetadata(g.Metadata, &req.Metadata)
+			if err := svc.editMinPrice(c, &g, req.MinPrice); err != nil {
+				return nil, err
+			}
 			if err := svc.checkProduct(c, domain.SchemaSKU, before, &g); err != nil {
 				return nil, err
 			}
@@ -138,6 +145,24 @@ func (svc *Service) skuUpsert(c *core.Call, parent *catalog.Document, ref string
 			}
 			return json.Marshal(&g)
 		}}
+}
+
+// editMinPrice applies the request's field. Null and 0 remove the minimum price.
+func (svc *Service) editMinPrice(c *core.Call, g *productindex.Content, requested wire.Opt[int64]) error {
+	if !requested.Set {
+		return nil
+	}
+
+	if g.MinPrice = requested.Or(0); g.MinPrice == 0 {
+		return nil
+	}
+
+	// Older nodes would ignore it. Activation concerns the whole log, so no request cancels it.
+	if err := svc.core.Require(context.Background(), feature.MinPrices); err != nil {
+		return core.Replication(c, err)
+	}
+
+	return nil
 }
 
 func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g *productindex.Content) error {

@@ -39,6 +39,7 @@ func (svc *Service) fillUnits(v catalog.View, project uint32, products bool, uni
 	} else {
 		g = svc.FindProduct(v, project, cmp.Or(product.ID, product.SourceID, unit), "", unit, "")
 	}
+	product.HasFloor = g.HasMinPrice()
 	if g.Product != nil {
 		fillRef(product, g.Product.ID, g.Product.Key, g.Content.Name, g.Content.Price)
 	}

@@ -56,7 +56,7 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 		goods.subtotals = append(goods.subtotals, o.keptSubtotal(i, sold))
 
 		if o.goods.saleSavings != nil {
-			kept := owed.Prorate(o.goods.saleSavings[i], item.Quantity.Value, o.goods.Items[i].Quantity.Value)
+			kept := owed.Prorate(o.goods.saleSavings[i], item.Portions(), o.goods.Items[i].Portions())
 			goods.saleSavings = append(goods.saleSavings, kept)
 		}
 	}
@@ -77,7 +77,7 @@ func (o *earningOrder) keptSubtotal(index int, sold *earningOrder) (subtotal int
 		}
 
 		units := origin.Units - origin.Returned
-		if bought := orderlines.ToItem(&sold.goods.Items[then]); bought.IsAtPriceOf(&item) && bought.Quantity >= units {
+		if bought := orderlines.ToItem(&sold.goods.Items[then]); bought.IsAtPriceOf(&item) && bought.Portions() >= units {
 			subtotal += sold.goods.subtotalOf(then, units)
 			others -= units
 		}
@@ -88,7 +88,7 @@ func (o *earningOrder) keptSubtotal(index int, sold *earningOrder) (subtotal int
 
 // subtotalOf returns the subtotal of some of an item's units.
 func (g *earningGoods) subtotalOf(item int, units int64) int64 {
-	part, _ := money.MulDivHalfUp(g.subtotals[item], units, max(g.Items[item].Quantity.Value, 1)) // at most the subtotal
+	part, _ := money.MulDivHalfUp(g.subtotals[item], units, max(g.Items[item].Portions(), 1)) // at most the subtotal
 
 	return part
 }

@@ -147,8 +147,8 @@ func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderI
 	}
 	for i, line := range lines {
 		if gone := at(back, i) - at(notYet, i); gone > 0 {
-			line.Quantity, line.Amount = wire.Some(line.Quantity.Or(1)-gone), wire.Opt[int64]{}
-			line.ExclusiveTaxAmount = wire.Opt[int64]{}
+			line.SetPortions(line.Portions() - gone)
+			line.Amount, line.ExclusiveTaxAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
 		}
 		if line.Quantity.Or(1) > 0 {
 			left = append(left, line)

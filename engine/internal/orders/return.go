@@ -148,7 +148,7 @@ func (svc *Service) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {
 	parts := [][]byte{requested, []byte(req.Reason), req.Metadata}
 	for i := range req.Items {
 		it := &req.Items[i]
-		n := binary.LittleEndian.AppendUint64(nil, uint64(it.Quantity.Or(1)))
+		n := binary.LittleEndian.AppendUint64(nil, uint64(cmp.Or(-int64(it.Measure), it.Quantity.Or(1))))
 		parts = append(parts, []byte(it.SourceID), []byte(it.ProductID), []byte(it.SKUID),
 			binary.LittleEndian.AppendUint64(n, uint64(it.Line.Or(-1))))
 	}

@@ -111,7 +111,7 @@ func (r *ItemReturn) extendGoodwill(sale *discount.Sale) (stored int64) {
 
 	earlier, kept := owed.Sum(all), sale.HeldUnits()
 	for line := range items {
-		sold := max(items[line].Quantity, 1)
+		sold := max(items[line].Portions(), 1)
 		share, _ := money.MulDivHalfUp(shares[line], sold, max(min(kept[line], sold), 1)) // at most the line's cost
 		all[line] += share
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,9 +29,20 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field, reason)
 		}
 
-		wanted := requested.Quantity.Or(1)
+		first := lines[0]
+		if items[first].IsNegative() {
+			continue // it goes back with the last of the goods
+		}
 
-		if first := lines[0]; len(lines) == 1 && wanted > done.Left(res, first)-units[first] {
+		isMeasured := items[first].Measure != 0
+		if requested.Measure != 0 && !isMeasured {
+			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field+".quantity",
+				"must be an integer, because the line was sold in whole units. Send measured: true with such lines to allow parts")
+		}
+
+		wanted := requestedPortions(requested, isMeasured, done.Left(res, first)-units[first])
+
+		if len(lines) == 1 && wanted > done.Left(res, first)-units[first] {
 			if lines, err = r.mergedLines(items, first); err != nil {
 				return nil, domain.HistoryError(r.Call, err)
 			}
@@ -43,6 +55,10 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 
 		if wanted < 1 || wanted > left {
 			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
+			if isMeasured {
+				reason = fmt.Sprintf("must be from 0.001 to %s, the quantity not yet returned", wire.Measure(left))
+			}
+
 			if left == 0 {
 				reason = "is too large: all units were already returned"
 			}
@@ -57,7 +73,25 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 		}
 	}
 
+	if len(r.Req.Items) > 0 && owed.Sum(units) == 0 && !r.Req.Rest {
+		return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, "items", "lists only negative lines, which cannot be returned. Remove them with an order change")
+	}
+
 	return units, nil
+}
+
+// requestedPortions returns the requested part of a line. The default for a measured one is what is left of it.
+func requestedPortions(requested *wire.ReturnItem, isMeasured bool, left int64) int64 {
+	switch {
+	case !isMeasured:
+		return requested.Quantity.Or(1)
+	case requested.Measure != 0:
+		return int64(requested.Measure)
+	case requested.Quantity.Set:
+		return min(requested.Quantity.Value, int64(wire.MeasureMax)) * int64(wire.MeasureUnit)
+	}
+
+	return left
 }
 
 // mergedLines returns a line of the sale, followed by those that the order shows as one with it.

@@ -60,6 +60,10 @@ func (r *ItemReturn) restateOverLimit(order *ledger.Ledger, sale *discount.Sale,
 	lines := orderstate.SaleForLedger(r.Sold)
 	remaining := order.OverLimitByCode(r.withheld.Remaining, slices.Concat(lines.Items, lines.AddedItems), kept, unitemized)
 
+	for line := range r.Sold.Order.Items {
+		kept[line] = r.Sold.Order.Items[line].UnitsIn(kept[line])
+	}
+
 	for _, stated := range r.order.Excess() {
 		now := remaining.Of(stated.Code)
 		r.withheld.Excess = append(r.withheld.Excess, stated.Lowered(now.Total(), now.UnitsAmong(kept)))

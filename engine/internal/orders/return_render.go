@@ -75,7 +75,7 @@ func (svc *Service) renderReturn(s *render.StoredOrder, rec *journal.Record, r *
 	for i, it := range s.LinesOf(res) {
 		if back.Units[i] != 0 || back.Lines[i] != 0 {
 			out.Items = append(out.Items, wire.ReturnedItem{Line: int64(i), SourceID: it.SourceID, ProductID: it.ProductID, SKUID: it.SKUID,
-				Quantity: back.Units[i], Left: r.Sum.Left(res, i), Amount: back.Lines[i]})
+				Quantity: back.Units[i], Left: r.Sum.Left(res, i), Amount: back.Lines[i], Measured: it.Measure != 0})
 		}
 	}
 	out.RestAmount = back.Lines[len(res.Lines)]

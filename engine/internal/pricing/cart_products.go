@@ -103,11 +103,23 @@ func (c *Cart) AttachProducts() {
 	for i := range c.lines {
 		it := &c.Order.Items[i]
 		it.Known, it.Role = &c.lines[i], orderlines.RoleOfProduct(c.in.Project, &c.lines[i].Item, it.Role)
+
+		if c.lines[i].HasMinPrice() {
+			c.setFloor(i)
+		}
 	}
 
 	if c.soldCart != nil {
 		c.restoreRoles()
 	}
+}
+
+func (c *Cart) setFloor(line int) {
+	if c.Order.Floors == nil {
+		c.Order.Floors = make([]int64, len(c.Order.Items))
+	}
+
+	c.Order.Floors[line] = c.lines[line].MinPrice(c.in.Project, c.Currency.String())
 }
 
 // InCollection tests a line against a collection, named by ID or name. known is false if that does

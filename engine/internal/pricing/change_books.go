@@ -96,7 +96,7 @@ func articleLines(items []discount.Item, requested []wire.OrderItem) []owed.Line
 	lines, index := linesOf(items), discount.IndexLines(items)
 
 	isEqual := func(a, b int) bool {
-		haveUnits := items[a].Quantity > 0 && items[b].Quantity > 0
+		haveUnits := items[a].Quantity > 0 && items[b].Quantity > 0 && items[a].Measure == 0
 
 		return haveUnits && items[a].IsAtPriceOf(&items[b]) && bytes.Equal(requested[a].Metadata, requested[b].Metadata)
 	}
@@ -113,10 +113,15 @@ func articleLines(items []discount.Item, requested []wire.OrderItem) []owed.Line
 	return lines
 }
 
-// hasUnitPriceOf allows for rounding, if the amount of a held line is no multiple of its quantity.
+// hasUnitPriceOf allows for rounding, if the amount of a held line is no multiple of its quantity. A measured line
+// stays the same unit when it is weighed again.
 func hasUnitPriceOf(line, held *discount.Item) bool {
 	if line.IsAtPriceOf(held) {
 		return true
+	}
+
+	if line.Measure != 0 || held.Measure != 0 {
+		return line.IsRemeasured(held)
 	}
 
 	floor, remainder, ok := money.MulDiv(ledger.CostOf(held), line.Quantity, held.Quantity)

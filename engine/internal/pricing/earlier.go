@@ -75,6 +75,11 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 	if c.Outcome != coupon.OK || !c.HasOrder {
 		return
 	}
+
+	// Minimum prices do not change what was granted.
+	floors := c.Order.Floors
+	c.Order.Floors = nil
+
 	deducted := max(c.in.Earlier.Initial-c.Stack.Result().InitialAmount, 0)
 	for i := range c.priorSteps {
 		prior := &c.priorSteps[i]
@@ -90,6 +95,8 @@ func (c *Cart) replayPriorSteps(sequence []*Verdict) {
 			c.Stack.Repeat(&discount.Step{Order: off}, false)
 		}
 	}
+
+	c.Order.Floors = floors
 	c.replaySales(sequence)
 	c.stepsBefore = len(c.Stack.Steps())
 	c.Order.AlreadyPaid = max(c.in.Earlier.OtherCards-deducted, 0)

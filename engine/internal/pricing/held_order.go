@@ -58,9 +58,12 @@ func (h *HeldOrder) redeemedUnits() func(product *discount.Item) int64 {
 				continue
 			}
 
+			var portions int64
 			for _, origin := range h.Ledger.Lines[h.Lines[i]].Origins {
-				units += origin.Units - origin.Returned
+				portions += origin.Units - origin.Returned
 			}
+
+			units += h.items[i].UnitsIn(portions)
 		}
 
 		return units
@@ -73,7 +76,7 @@ func linesOf(items []discount.Item) []owed.Line {
 
 	for i := range items {
 		cost := ledger.CostOf(&items[i])
-		lines[i].Count = max(items[i].Quantity, min(cost, 1))
+		lines[i].Count, lines[i].Measure = max(items[i].Quantity, min(cost, 1)), int64(items[i].Measure)
 
 		if items[i].IsGoods() {
 			lines[i].Value = cost

@@ -65,7 +65,7 @@ func bindingOf(r *Result, inputs []ruleInput) uint64 {
 		f.Add(line.Metadata)
 		f.Add(line.SKU.Metadata)
 		f.Add(line.Product.Metadata)
-		f.AddInt(item.Quantity)
+		f.AddInt(item.Portions())
 		f.AddInt(ledger.CostOf(item))
 
 		// Filters read a line's own name only if the catalog lacks its product.

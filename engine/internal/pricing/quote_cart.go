@@ -64,7 +64,7 @@ func outlineOf(cart *Cart, line int) lineOutline {
 	item := &cart.Order.Items[line]
 	metadata := uint8(xxhash.Sum64(cart.Completed.Items[line].Metadata)) | 1
 
-	return lineOutline{goods: goodsDigest(item), quantity: item.Quantity, metadata: metadata, amount: ledger.CostOf(item)}
+	return lineOutline{goods: goodsDigest(item), quantity: item.Portions(), metadata: metadata, amount: ledger.CostOf(item)}
 }
 
 // customerDigest is part of a keyed hash of the request's customer.
@@ -83,7 +83,7 @@ func encodeQuotedCart(r *Result) []byte {
 
 	for i := range items {
 		goods := goodsDigest(&items[i])
-		dst = appendNumbers(binary.LittleEndian.AppendUint16(dst, goods), uint64(items[i].Quantity))
+		dst = appendNumbers(binary.LittleEndian.AppendUint16(dst, goods), uint64(items[i].Portions()))
 
 		word, bit := &mayBeSeen[goods/64%64], uint64(1)<<(goods%64)
 		repeatsGoods = repeatsGoods || *word&bit != 0 && slices.Contains(seen, goods)

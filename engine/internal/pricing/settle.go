@@ -139,6 +139,11 @@ func inNewSizes(cart *Cart, moves []owed.Move) *wire.Order {
 		}
 
 		resized := cart.in.Order.Items[move.To]
+		if resized.IsMeasured() {
+			order.Items[move.From] = resized
+			continue
+		}
+
 		resized, _ = ledger.LessUnits(resized, resized.Quantity.Or(1)-move.Count)
 		resized.InitialQuantity, resized.InitialAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
 

@@ -13,7 +13,7 @@ import (
 // Product renders a product without its SKUs.
 func Product(d *catalog.Document) *wire.Product {
 	g := productContent(d)
-	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
+	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), MinPrice: optMinPrice(g), Attributes: []string{},
 		Metadata: domain.MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct, GiftCard: g.Card()}
 	if err := domain.ReadContent(g.Attributes, &out.Attributes); err != nil || out.Attributes == nil {
 		out.Attributes = []string{}
@@ -45,7 +45,7 @@ const skusShown = 500
 // SKU renders a SKU.
 func SKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	g := productContent(d)
-	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
+	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), MinPrice: optMinPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: domain.MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: domain.MetadataOr(g.Metadata),
 		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU, Barcodes: productkeys.Of(g.Metadata).Barcodes}
 	// Scrip's released format always has updated_at
@@ -56,6 +56,10 @@ func SKU(v catalog.View, d *catalog.Document) *wire.SKU {
 		out.ProductID = parent.ID
 	}
 	return out
+}
+
+func optMinPrice(g *productindex.Content) wire.Opt[int64] {
+	return wire.Opt[int64]{Value: g.MinPrice, Set: g.MinPrice != 0}
 }
 
 func optPrice(g *productindex.Content) wire.Opt[int64] {

@@ -121,6 +121,10 @@ func (g *generator) fields(owner string) {
 
 		v, isOptional := "v."+field.Names[0].Name, omit != ""
 
+		if g.measuredValue(owner, name) {
+			continue
+		}
+
 		// The statement for an optional field is an if, which can follow an else.
 		needsBlock := g.usualValue(owner, name, v) && !isOptional
 		if needsBlock {

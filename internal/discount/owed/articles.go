@@ -36,7 +36,7 @@ func articlesOf(lines []Line) (articles []Line) {
 	worth := sumByArticle(lines, values(lines))
 
 	for article, count := range sumByArticle(lines, counts(lines)) {
-		articles = append(articles, Line{Count: count, Value: worth[article], Article: article})
+		articles = append(articles, Line{Count: count, Value: worth[article], Measure: lines[article].Measure, Article: article})
 	}
 
 	return articles

@@ -39,10 +39,14 @@ func Divide(amount int64, weights []int64, coin int64) []int64 {
 	return shares
 }
 
-// Prorate returns amount × part / whole, rounded half up.
+// Prorate returns amount × part / whole, rounded half away from zero.
 func Prorate(amount, part, whole int64) int64 {
 	if part == whole {
 		return amount
+	}
+
+	if amount < 0 {
+		return -Prorate(-amount, part, whole)
 	}
 
 	share, ok := money.MulDivHalfUp(amount, part, whole)

@@ -5,6 +5,9 @@ type Line struct {
 	Count int64
 	Value int64 // that a discount on the whole order applies to; 0 for shipping and fees
 
+	// Measure is that of a measured line, which has one unit, or else 0.
+	Measure int64
+
 	// Article is the index of the order's first line whose units are interchangeable with these.
 	Article int
 }
@@ -77,7 +80,7 @@ func (g *Goods) Added() []int64 {
 	return added
 }
 
-// Carry moves an amount per line along with the units. The share of removed units is dropped.
+// Carry moves an amount per line along with the units. The share of removed units or measure is dropped.
 func (g *Goods) Carry(amounts []int64) []int64 {
 	portions := make([]Portion, len(g.Before))
 	for line := range portions {
@@ -86,7 +89,12 @@ func (g *Goods) Carry(amounts []int64) []int64 {
 
 	carried := make([]int64, len(g.After))
 	for _, move := range g.Moves {
-		carried[move.To] += portions[move.From].Take(move.Count)
+		share := portions[move.From].Take(move.Count)
+		if before, after := g.Before[move.From].Measure, g.After[move.To].Measure; after < before {
+			share = Prorate(share, after, before)
+		}
+
+		carried[move.To] += share
 	}
 
 	return carried

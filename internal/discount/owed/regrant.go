@@ -23,7 +23,7 @@ func (k *Kept) Add(line int, amount int64) {
 
 // Regrant returns a ledger of the same units with new discounts. prices are those of each line before
 // discounts, followed by the unitemized amount. Each card pays as much of the rest as it has paid.
-func (l *Ledger) Regrant(prices []int64, books Books, kept []Kept) *Ledger {
+func (l *Ledger) Regrant(prices []int64, books Books, kept []Kept, isMeasured func(line int) bool) *Ledger {
 	lines := len(prices) - 1
 	next := l.undiscounted(prices)
 	overflow := make([]int64, len(kept))
@@ -55,7 +55,7 @@ func (l *Ledger) Regrant(prices []int64, books Books, kept []Kept) *Ledger {
 		Deduct(next.All(), step, amount)
 
 		if books.Kinds[step] != Card && !kept[step].AsPaid {
-			next.countUnits(step, kept[step].Units)
+			next.countUnits(step, kept[step].Units, isMeasured)
 		}
 	}
 
@@ -104,11 +104,15 @@ func (l *Ledger) discountable(before *Ledger, step, line int) (entries []*Entry)
 	return entries
 }
 
-// countUnits assigns a step's discounted units to the entries that have a share of it.
-func (l *Ledger) countUnits(step int, units int64) {
+// countUnits assigns a step's discounted units to the entries that have a share of it. A measured line is one unit.
+func (l *Ledger) countUnits(step int, units int64, isMeasured func(line int) bool) {
 	for _, entry := range slices.Backward(l.Entries) {
 		if entry.Steps[step] > 0 {
 			entry.Units[step] = min(units, entry.Count)
+			if isMeasured(entry.Line) {
+				entry.Units[step] = min(units, 1)
+			}
+
 			units -= entry.Units[step]
 		}
 	}

@@ -110,7 +110,7 @@ type lineKey struct {
 }
 
 func keyOf(item *wire.OrderItem) lineKey {
-	return lineKey{item.SourceID, item.Product.Name, item.Quantity.Value, item.Amount.Value}
+	return lineKey{item.SourceID, item.Product.Name, item.Portions(), item.Amount.Value}
 }
 
 // countCopies returns the greatest common divisor of how often each line occurs.

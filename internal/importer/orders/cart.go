@@ -251,6 +251,10 @@ func (r *row) addCartItem(lines *Order, units, amount int64) {
 		lines.addItem(r.get(itemID), r.get(itemName), units, amount)
 	}
 
+	if units == 1 && len(lines.Items) > 0 {
+		lines.Items[len(lines.Items)-1].Measure = r.measure(r.get(quantity))
+	}
+
 	if money.CheckAmount(lines.lineSum) != nil {
 		lines.fail(r.line, "the order total is outside the allowed range for amounts")
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/codefile"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/internal/text/spelling"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Reporting tools export unrounded amounts. 22.368 can be rounded only once the file's decimal
@@ -104,6 +105,25 @@ func roundHalfUp(exact *big.Rat) int64 {
 	}
 
 	return -1
+}
+
+// measure returns a quantity that has a fraction, rounded to three decimals, or else 0.
+func (r *row) measure(count string) wire.Measure {
+	if _, isWhole := plainInteger(count); isWhole || count == "" {
+		return 0
+	}
+
+	exact := r.exactNumber(spelling.ASCII(count))
+	if exact == nil || exact.IsInt() {
+		return 0
+	}
+
+	measure := wire.Measure(roundHalfUp(exact.Mul(exact, big.NewRat(int64(wire.MeasureUnit), 1))))
+	if measure < 0 || measure > wire.MeasureMax {
+		return 0
+	}
+
+	return measure
 }
 
 // lineAmount multiplies before rounding: 1,000 units at 0.0125 cost 12.50, and 0.25 kg at 18.00 cost 4.50.

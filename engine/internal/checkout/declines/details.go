@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
@@ -28,6 +29,8 @@ func (d Describer) details(p *pricing.Verdict, c *shard.Check) (field, details s
 		return d.MissingAmountDetails()
 	case outcome == coupon.InvalidAmount && p.IsReported() && d.cart.Outcome == coupon.OK:
 		return d.excessAmountDetails(p)
+	case outcome == coupon.InvalidAmount && d.cart.Completed != nil && ledger.OrderAmount(d.cart.Completed) < 0:
+		return "order.items", ledger.NegativeOrderReason
 	}
 
 	return "", cmp.Or(d.offerDetails(p, c), declineDetails(c))
@@ -102,6 +105,8 @@ func (d Describer) noEffectDetails(p *pricing.Verdict) string {
 	switch {
 	case d.cart.Stack.Result().TotalAmount <= d.cart.Order.AlreadyPaid:
 		return "Nothing is left to pay. "
+	case discounts && (d.cart.Stack.HasUnitAtFloor() || discount.GivesProductWithFloor()):
+		return "The product cannot sell below its minimum price. "
 	case discounts && discount.ExcludeSaleItems:
 		return "The discount does not apply to sale items. "
 	case discounts && discount.NoEffectReason() != "":

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -59,7 +60,7 @@ func areUnits(lines []wire.OrderItem) bool {
 	for i := range lines {
 		line := &lines[i]
 
-		hasCounts := line.Quantity.Or(1) != 1 || line.InitialQuantity.Set || line.DiscountQuantity.Set || line.ReturnedQuantity.Set
+		hasCounts := line.Quantity.Or(1) != 1 || line.Measure != 0 || line.InitialQuantity.Set || line.DiscountQuantity.Set || line.ReturnedQuantity.Set
 		hasTotals := line.InitialAmount.Set || line.DiscountAmount.Set || line.ExclusiveTaxAmount.Set
 
 		if hasCounts || hasTotals {
@@ -80,6 +81,11 @@ func unitOf(line *wire.OrderItem) wire.OrderItem {
 	// As in a cart, the amount overrides the price.
 	if amount, quantity := line.Amount.Or(-1), line.Quantity.Or(1); amount >= 0 && quantity > 0 {
 		unit.Price = wire.Some(owed.Prorate(amount, 1, quantity))
+
+		if line.IsMeasured() {
+			perUnit, _ := money.MulDivHalfUp(amount, int64(wire.MeasureUnit), int64(line.Measure)) // 0 if out of range
+			unit.Price = wire.Some(line.Price.Or(perUnit))
+		}
 	}
 
 	return unit

@@ -122,7 +122,7 @@ func appendLines(dst []byte, r *pricing.Result, own *discount.Result, requested 
 
 	for i := range own.Lines {
 		var price int64
-		if i < len(completed) && completed[i].Price.Set {
+		if i < len(completed) && completed[i].Price.Set && completed[i].Price.Value >= 0 { // a negative one is the request's
 			price = completed[i].Price.Value + 1
 		}
 

@@ -70,6 +70,7 @@ func (w *lineWriter) line(line *wire.OrderItem) {
 
 	w.next <<= lineNumbers
 
+	w.number(int64(line.Measure), line.Measure != 0)
 	w.product(&line.Product)
 
 	if !line.SKU.IsZero() {
@@ -119,6 +120,10 @@ func (r *lineReader) line(line *wire.OrderItem) {
 
 	for _, number := range numbersOf(line) {
 		r.number(number)
+	}
+
+	if r.has() {
+		line.Measure = wire.Measure(r.Varint())
 	}
 
 	for _, product := range [...]*wire.ItemProduct{&line.Product, &line.SKU} {

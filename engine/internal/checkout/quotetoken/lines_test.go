@@ -25,6 +25,8 @@ func fill(t *rapid.T, value reflect.Value) {
 			*into = wire.Raw(`{"size":"M"}`)
 		case *wire.Opt[int64]:
 			*into = wire.Some(rapid.Int64().Draw(t, "number"))
+		case *wire.Measure:
+			*into = wire.Measure(rapid.Int64Range(1, int64(wire.MeasureMax)).Draw(t, "measure"))
 		case *wire.Opt[bool]:
 			*into = wire.Some(rapid.Bool().Draw(t, "flag"))
 		case *wire.ItemProduct:

@@ -262,7 +262,7 @@ func isQuotedOffer(now, quoted wire.AppliedOffer) bool {
 
 func isQuotedLine(now, quoted wire.OrderItemCalculated) bool {
 	sameProduct := now.SourceID == quoted.SourceID && now.ProductID == quoted.ProductID && now.SKUID == quoted.SKUID
-	sameAmounts := now.Quantity == quoted.Quantity && now.Amount == quoted.Amount && now.TotalAppliedDiscountAmount == quoted.TotalAppliedDiscountAmount
+	sameAmounts := now.Portions() == quoted.Portions() && now.Amount == quoted.Amount && now.TotalAppliedDiscountAmount == quoted.TotalAppliedDiscountAmount
 	sameShare := func(a, b wire.Adjustment) bool { return a.Offer == b.Offer && a.Amount == b.Amount }
 
 	return sameProduct && sameAmounts && slices.EqualFunc(now.Adjustments, quoted.Adjustments, sameShare)

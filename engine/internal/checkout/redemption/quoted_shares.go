@@ -70,7 +70,7 @@ func readShares(lines []wire.OrderItemCalculated) (adjusted map[string][]wire.Gi
 
 	for i := range lines {
 		line := &lines[i]
-		cost, ofItems := min(line.Amount.Value, money.AmountMax), int64(0)
+		cost, ofItems := min(max(line.Amount.Value, 0), money.AmountMax), int64(0)
 
 		for _, adjustment := range line.Adjustments {
 			if adjustment.Amount > cost-ofItems {

@@ -170,6 +170,9 @@ func (r *Redemption) identify() error {
 	if err := r.checkSchemas(); err != nil {
 		return err
 	}
+	if err := r.admitLines(!r.req.Dry); err != nil {
+		return err
+	}
 	return r.checkStoredSize()
 }
 

@@ -113,7 +113,7 @@ func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
 		return ch.declineError(&reply, err)
 	}
 
-	if err := errors.Join(ch.checkSchemas(), ch.checkStoredSize()); err != nil {
+	if err := errors.Join(ch.checkSchemas(), ch.admitLines(!ch.req.Dry), ch.checkStoredSize()); err != nil {
 		return err
 	}
 	if len(ch.Codes) == 0 && !ch.automatic.enabled {

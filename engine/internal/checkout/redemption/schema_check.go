@@ -30,3 +30,12 @@ func (in *requestState) checkSchemas() error {
 	}
 	return in.Service.domain.CheckOrderMetadata(in.View, in.Call, in.req.Order, "order.", check)
 }
+
+// admitLines is Core.AdmitLines for the request's order.
+func (in *requestState) admitLines(willStore bool) error {
+	if in.req.Order == nil {
+		return nil
+	}
+
+	return in.Service.core.AdmitLines(in.Call, in.req.Order.Items, willStore)
+}

@@ -186,6 +186,9 @@ func (val validation) begin(context.Context) error {
 			return err
 		}
 	}
+	if err := val.admitLines(false); err != nil {
+		return err
+	}
 	return val.checkStoredSize()
 }
 

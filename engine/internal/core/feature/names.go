@@ -15,6 +15,8 @@ const (
 	QuoteTokens
 	RetiredPublications
 	BenefitsPerSet
+	GrocerLines
+	MinPrices
 
 	count
 )

@@ -62,6 +62,16 @@ var table = [count]Row{
 		Title:  "`buy.get`, `buy.amount`, and an amount that repeats with `buy.repeat`",
 		Before: "Writing such a discount returns 503 `unavailable`",
 	},
+	GrocerLines: {
+		Format: 9,
+		Title:  "Order lines that are measured or negative",
+		Before: "Validating, redeeming or writing such an order returns 503 `unavailable`",
+	},
+	MinPrices: {
+		Format: 9,
+		Title:  "`min_price` of a product or SKU",
+		Before: "Setting it returns 503 `unavailable`",
+	},
 	SpreadMultibuys: {
 		Format: 9,
 		Title:  "Refunds that spread a multibuy's discount over its set",

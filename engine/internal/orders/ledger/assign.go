@@ -26,7 +26,7 @@ func newLot(line *wire.OrderItem, units int64) lot {
 func lotsOf(lines []wire.OrderItem) []lot {
 	lots := make([]lot, len(lines))
 	for i := range lines {
-		lots[i] = newLot(&lines[i], max(lines[i].Quantity.Or(1), 1))
+		lots[i] = newLot(&lines[i], max(lines[i].Portions(), 1))
 	}
 
 	return lots
@@ -44,11 +44,13 @@ func (l *Ledger) keptLots() []lot {
 
 func sameProduct(a, b *lot) bool { return a.IsSame(&b.Item) && (a.Quantity == 0) == (b.Quantity == 0) }
 
-func samePrice(a, b *lot) bool { return sameProduct(a, b) && a.IsAtPriceOf(&b.Item) }
+func samePrice(a, b *lot) bool {
+	return sameProduct(a, b) && (a.IsAtPriceOf(&b.Item) || a.IsRemeasured(&b.Item))
+}
 
 func sameArticle(a, b *lot) bool { return samePrice(a, b) && bytes.Equal(a.metadata, b.metadata) }
 
-func sameLine(a, b *lot) bool { return a.Quantity == b.Quantity && sameArticle(a, b) }
+func sameLine(a, b *lot) bool { return a.Portions() == b.Portions() && sameArticle(a, b) }
 
 // assign pairs the units of two lists and consumes them. Unchanged lines are paired first, so a line
 // whose metadata or price the shop has edited gets only the units that no other line accounts for.

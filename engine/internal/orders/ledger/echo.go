@@ -7,6 +7,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// NegativeOrderReason explains why an order whose lines add up to less than zero is rejected.
+const NegativeOrderReason = "The negative lines exceed the others. Pay the difference out separately, and send only the part that the order uses"
+
 // OrderAmount returns an order's amount, or else the sum of its lines.
 func OrderAmount(o *wire.Order) int64 {
 	if amount, ok := o.Amount.Get(); ok {

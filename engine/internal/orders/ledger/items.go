@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/internal/discount"
+	"github.com/scrip-engine/scrip/internal/discount/owed"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -33,7 +34,7 @@ func hasPrice(it *discount.Item) bool { return it.HasAmount || it.HasPrice }
 // AreSameLines compares lines, whether they carry a price or an amount.
 func AreSameLines(a, b []discount.Item) bool {
 	return slices.EqualFunc(a, b, func(a, b discount.Item) bool {
-		return a.IsSame(&b) && a.Quantity == b.Quantity && CostOf(&a) == CostOf(&b)
+		return a.IsSame(&b) && a.Portions() == b.Portions() && CostOf(&a) == CostOf(&b)
 	})
 }
 
@@ -67,7 +68,7 @@ func TotalTax(items []wire.OrderItem) (sum int64) {
 	return sum
 }
 
-// LessUnits removes units from a line, with their amount and tax. It returns false if none remain.
+// LessUnits removes portions from a line, with their amount and tax. It returns false if none remain.
 func LessUnits(line wire.OrderItem, removed int64) (wire.OrderItem, bool) {
 	line.ReturnedQuantity = wire.Opt[int64]{}
 	if removed == 0 {
@@ -75,15 +76,17 @@ func LessUnits(line wire.OrderItem, removed int64) (wire.OrderItem, bool) {
 	}
 
 	it := orderlines.ToItem(&line)
-	if removed >= it.Quantity {
+
+	portions := it.Portions()
+	if removed >= portions {
 		return line, false
 	}
 
-	line.Quantity = wire.Some(it.Quantity - removed)
-	line.ExclusiveTaxAmount.Value -= prorate(line.ExclusiveTaxAmount.Value, removed, it.Quantity) // rounded as in a return
+	line.SetPortions(portions - removed)
+	line.ExclusiveTaxAmount.Value -= prorate(line.ExclusiveTaxAmount.Value, removed, portions) // rounded as in a return
 
 	if it.HasAmount {
-		line.Amount = wire.Some(it.Amount - prorate(it.Amount, removed, it.Quantity))
+		line.Amount = wire.Some(it.Amount - prorate(it.Amount, removed, portions))
 	}
 
 	return line, true
@@ -95,9 +98,7 @@ func prorate(amount, part, whole int64) int64 {
 		return 0
 	}
 
-	share, _ := money.MulDivHalfUp(amount, min(part, whole), whole) // at most amount
-
-	return share
+	return owed.Prorate(amount, min(part, whole), whole)
 }
 
 // prorateDown is prorate, rounded down.
@@ -106,7 +107,10 @@ func prorateDown(amount, part, whole int64) int64 {
 		return 0
 	}
 
-	share, _, _ := money.MulDiv(amount, min(part, whole), whole) // at most amount
+	share, _, _ := money.MulDiv(max(amount, -amount), min(part, whole), whole) // at most amount
+	if amount < 0 {
+		return -share
+	}
 
 	return share
 }

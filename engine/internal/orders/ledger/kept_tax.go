@@ -77,7 +77,7 @@ func (l *Ledger) splitFromReturned(kept *Kept, last *Return) []int {
 
 func (r *Return) refundedTax() (refunded int64) {
 	for i, line := range r.lines() {
-		units := line.Quantity
+		units := line.Portions()
 
 		for step := range r.Steps {
 			for _, free := range r.Steps[step].Units {

@@ -66,7 +66,7 @@ func Fold(records Records) *Ledger {
 	l.Lines = make([]Line, len(l.Items))
 	for i := range l.Items {
 		item := orderlines.ToItem(&l.Items[i])
-		l.Lines[i] = Line{Item: &l.Items[i], Purchased: item.Quantity, Cost: CostOf(&item)}
+		l.Lines[i] = Line{Item: &l.Items[i], Purchased: item.Portions(), Cost: CostOf(&item)}
 	}
 
 	l.collectGifts()
@@ -136,7 +136,7 @@ func (w *Write) yieldsTo(request *Request) bool {
 		sameProduct := written.IsSame(&redeemed) || cmp.Or(redeemed.SourceID, redeemed.ProductID, redeemed.SKUID) == ""
 		sameCost := CostOf(&written) == CostOf(&redeemed) || !hasPrice(&written) || !hasPrice(&redeemed)
 
-		return sameProduct && sameCost && written.Quantity == redeemed.Quantity
+		return sameProduct && sameCost && written.Portions() == redeemed.Portions()
 	})
 }
 
@@ -147,7 +147,8 @@ func (line *Line) Kept() int64 { return max(line.Purchased, 1) - line.Returned }
 // AsOrdered returns the line in request form, with an explicit quantity and amount.
 func (line *Line) AsOrdered() wire.OrderItem {
 	item := *line.Item
-	item.Quantity, item.Amount = wire.Some(line.Purchased), wire.Some(line.Cost)
+	item.SetPortions(line.Purchased)
+	item.Amount = wire.Some(line.Cost)
 
 	return item
 }

@@ -113,10 +113,10 @@ func (all OverLimits) Moved(from, to []wire.OrderItem) (moved OverLimits) {
 // Costs returns the cost of each line of an order, followed by its unitemized amount.
 func Costs(items []wire.OrderItem, amount int64) (costs []int64) {
 	for _, item := range orderlines.AppendItems(nil, items) {
-		costs = append(costs, CostOf(&item))
+		costs = append(costs, max(CostOf(&item), 0))
 	}
 
-	return append(costs, max(amount-sum(costs), 0))
+	return append(costs, max(amount-costOfAll(items), 0))
 }
 
 // OverLimitOn returns the order's over-limit amounts before returns, on some lines. A code that several
@@ -255,7 +255,7 @@ func (l *Ledger) OverLimitByCode(amount int64, items []wire.OrderItem, kept []in
 // onKept returns the shares of the kept units, and of what is kept of the unitemized amount.
 func (o OverLimit) onKept(items []wire.OrderItem, kept []int64, unitemized int64) (shares []int64) {
 	for line := range items {
-		shares = append(shares, prorate(o.Shares[line], kept[line], max(items[line].Quantity.Or(1), 1)))
+		shares = append(shares, prorate(o.Shares[line], kept[line], max(items[line].Portions(), 1)))
 	}
 
 	return append(shares, min(o.Shares[len(items)], unitemized))

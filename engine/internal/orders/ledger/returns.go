@@ -37,7 +37,7 @@ func (r *Return) Value() (value int64) {
 	unitemized := r.Amount()
 
 	for i, line := range r.lines() {
-		units, returned := max(line.Quantity+gifts[i], 1), at(r.Refunded.Units, i)
+		units, returned := max(line.Portions()+gifts[i], 1), at(r.Refunded.Units, i)
 		cost, tax := CostOf(&line), r.Items[i].ExclusiveTaxAmount.Value
 
 		value += prorateDown(cost, returned-gifts[i], units-gifts[i]) + prorateDown(tax, returned, units)
@@ -113,7 +113,7 @@ func (l *Ledger) applyReturn(last *Return) {
 
 	for i := range returned[:len(last.Items)] {
 		unlisted := &returned[i]
-		l.ReturnedUnlisted += prorate(CostOf(&unlisted.Item), unlisted.units, max(unlisted.Quantity, 1))
+		l.ReturnedUnlisted += prorate(CostOf(&unlisted.Item), unlisted.units, max(unlisted.Portions(), 1))
 	}
 }
 

@@ -17,7 +17,7 @@ func (l *Ledger) Revision() string {
 	add(l.Amount)
 
 	for _, line := range orderlines.AppendItems(nil, l.Items) {
-		add(line.SourceID, line.ProductID, line.SKUID, line.Quantity, CostOf(&line))
+		add(line.SourceID, line.ProductID, line.SKUID, line.Portions(), CostOf(&line))
 	}
 
 	for i := range l.Requests {

@@ -88,7 +88,7 @@ func newDivision(l *Ledger, coin int64) *division {
 	d.lots = lotsOf(slices.Concat(d.kept.Items, d.kept.ChargedItems()))
 
 	for i := range d.lots {
-		d.unpaid = append(d.unpaid, CostOf(&d.lots[i].Item))
+		d.unpaid = append(d.unpaid, max(CostOf(&d.lots[i].Item), 0))
 	}
 	d.unpaid = append(d.unpaid, max(d.kept.Amount-costOfAll(d.kept.Items), 0))
 

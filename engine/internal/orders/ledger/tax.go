@@ -76,7 +76,7 @@ func (l *Ledger) repeatedLines(items []wire.OrderItem) []Line {
 	requested, listed := lotsOf(items), lotsOf(l.Items)
 
 	pair := func(item, line int, _ int64) {
-		if requested[item].Quantity == listed[line].Quantity && items[item].ExclusiveTaxAmount == l.Items[line].ExclusiveTaxAmount {
+		if requested[item].Portions() == listed[line].Portions() && items[item].ExclusiveTaxAmount == l.Items[line].ExclusiveTaxAmount {
 			repeated[item] = l.Lines[line]
 		}
 	}

@@ -149,7 +149,7 @@ func (l *Ledger) IsPricedAs(order *discount.Order, result *discount.Result) bool
 		item := orderlines.ToItem(l.Lines[i].Item)
 		units, cost, _ := l.Lines[i].WithGifts()
 
-		if !item.IsSame(&sold[i]) || units != result.Lines[i].Quantity || cost != result.Lines[i].Amount {
+		if !item.IsSame(&sold[i]) || units != result.Lines[i].Portions() || cost != result.Lines[i].Amount {
 			return false
 		}
 	}

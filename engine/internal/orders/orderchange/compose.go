@@ -230,9 +230,9 @@ func (ch *change) checkEdit(requested *wire.Order) error {
 
 	for i := range requested.Items {
 		it := &requested.Items[i]
-		if returned, maximum := it.ReturnedQuantity.Or(0), max(it.Quantity.Or(1), 1); returned < 0 || returned > maximum {
+		if returned, maximum := it.ReturnedQuantity.Or(0), max(it.Portions(), 1); returned < 0 || returned > maximum {
 			return core.Field(ch.call, wire.KeyInvalidOrder, fmt.Sprintf("order.items[%d].returned_quantity", i),
-				fmt.Sprintf("must be from 0 to %d, the quantity of the line", maximum))
+				fmt.Sprintf("must be from 0 to %s, the quantity of the line", wire.FormatPortions(maximum, it.IsMeasured())))
 		}
 	}
 
@@ -243,7 +243,10 @@ func (ch *change) checkEdit(requested *wire.Order) error {
 func (ch *change) replaceLines(requested *wire.Order) error {
 	order := ch.target
 
-	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, ch.Held.Ledger.WithoutReturned(requested))
+	measured := *requested
+	measured.Items = ledger.MeasuredAsBefore(requested.Items, order.Items)
+
+	items, err := ch.orderState.ResolvePlaceholders(ch.call, ch.Order, ch.Held.Ledger.WithoutReturned(&measured))
 	if err != nil {
 		return err
 	}

@@ -328,6 +328,8 @@ func (s *cardSale) newCard(i int, g *productindex.Item) (card journal.SoldCard, 
 		return card, s.reject(i, "", "is a gift card, but the order was paid with another gift card. "+NoCardForCards)
 	case currency != money.Currency(s.sale.Currency).String():
 		return card, s.reject(i, "", "is a gift card in "+currency+", but the order is in "+money.Currency(s.sale.Currency).String())
+	case it.Measure != 0 || it.IsNegative():
+		return card, s.reject(i, "", "is a gift card, which needs a whole quantity and a positive price")
 	case cost%it.Quantity != 0:
 		return card, s.reject(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of equal value", it.Quantity))
 	}

@@ -28,7 +28,7 @@ func readVolumes(buf []discount.Volume, stored []byte) ([]discount.Volume, error
 }
 
 // scanVolumes is the fast path, since every order with a promotion is read. It relies on valid JSON without
-// spaces, and gives up at a line that has neither a price nor an amount of its own.
+// spaces, and gives up at a line that is measured, or has neither a price nor an amount of its own.
 func scanVolumes(dst []discount.Volume, stored []byte) (_ []discount.Volume, arePriced bool) {
 	item, depth := discount.Item{Quantity: 1}, 0
 
@@ -36,6 +36,9 @@ func scanVolumes(dst []discount.Volume, stored []byte) (_ []discount.Volume, are
 		switch stored[i] {
 		case '"':
 			end := endOfString(stored, i)
+			if depth == 1 && string(stored[i+1:end]) == "measured" {
+				return dst, false
+			}
 			if depth == 1 {
 				scanLineField(&item, stored[i+1:end], stored[end:])
 			}

@@ -48,6 +48,9 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err := CheckResolved(c, "items", now.Items); err != nil {
 		return nil, err
 	}
+	if err := svc.core.AdmitLines(c, now.Items, true); err != nil {
+		return nil, err
+	}
 	if err := was.checkCurrencyChange(c, in, now.Currency); err != nil {
 		return nil, err
 	}
@@ -191,6 +194,9 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 	}
 	now.Amount.Set = true
 	now.Metadata = now.Metadata.Patch(req.Metadata)
+	if now.Amount.Value < 0 {
+		return core.Field(c, wire.KeyInvalidAmount, "items", ledger.NegativeOrderReason)
+	}
 	if money.CheckAmount(now.Amount.Value) != nil {
 		return core.Field(c, wire.KeyInvalidOrder, "amount", "exceeds the maximum order amount")
 	}

@@ -84,7 +84,7 @@ func (b *PurchasedOrder) isBalanceDue(amount, of int64) bool {
 func areSameItems(a, b []wire.OrderItem) bool {
 	return slices.EqualFunc(a, b, func(a, b wire.OrderItem) bool {
 		itemA, itemB := orderlines.ToItem(&a), orderlines.ToItem(&b)
-		return itemA.IsSame(&itemB) && itemA.Quantity == itemB.Quantity
+		return itemA.IsSame(&itemB) && itemA.Portions() == itemB.Portions()
 	})
 }
 

@@ -162,6 +162,10 @@ func (o *ShopOrder) isAsRedeemed(l *ledger.Ledger) bool {
 // renderLine renders a line without its discounts.
 func renderLine(out *wire.OrderItemCalculated, line *ledger.Line) {
 	units, cost, _ := line.WithGifts()
+	if line.Item.IsMeasured() {
+		units = 1
+	}
+
 	render.FillItem(out, line.Item, &discount.Line{Quantity: units, Amount: cost})
 
 	if len(line.Gifts) > 0 { // these identify the gifts if the order is sent back

@@ -119,6 +119,10 @@ func (r *writeReading) load() (err error) {
 		return domain.HistoryError(r.call, err)
 	}
 
+	measured := *r.request
+	measured.Items = ledger.MeasuredAsBefore(r.request.Items, r.ledger.Items)
+	r.request = &measured
+
 	ordered := ledger.AsOrdered(&r.request.Order)
 	r.written = ledger.Copy{Items: ordered.Items, Amount: ordered.Amount}
 	if r.versions, err = r.readVersions(r.call, r.project, r.order, r.ledger); err != nil {

@@ -92,6 +92,10 @@ func Cost(w *wire.OrderItem) int64 {
 	}
 
 	price, _ := productindex.PriceOf(w)
+	if price < 0 || w.Measure != 0 {
+		return ToItem(w).Amount
+	}
+
 	cost, _ := money.MulAmount(price, w.Quantity.Or(1))
 
 	return cost
@@ -103,6 +107,36 @@ func fillItem(it *discount.Item, w *wire.OrderItem) {
 	it.Quantity = w.Quantity.Or(1)
 	it.Amount, it.HasAmount = w.Amount.Get()
 	it.Price, it.HasPrice = productindex.PriceOf(w)
+
+	if w.Measure != 0 || it.Price < 0 {
+		fillAmount(it, w)
+	}
+}
+
+// fillAmount gives a measured or negative line its amount. One that is out of range makes the order invalid.
+func fillAmount(it *discount.Item, w *wire.OrderItem) {
+	amount, ok := money.MulAmount(-it.Price, it.Quantity)
+	amount = -amount
+
+	if w.IsMeasured() {
+		it.Quantity, it.Measure = 1, int32(min(w.Measure, wire.MeasureMax))
+		amount, ok = w.Measure.Times(it.Price)
+	} else if it.Price >= 0 {
+		return
+	}
+
+	if !ok {
+		amount = math.MaxInt64
+	}
+
+	if it.HasPrice && !it.HasAmount {
+		it.Amount, it.HasAmount = amount, true
+	}
+
+	// A negative price of no units is an empty line.
+	if it.Amount == 0 {
+		it.Price = max(it.Price, 0)
+	}
 }
 
 // HomeCurrency returns the project's currency.

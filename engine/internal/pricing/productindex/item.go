@@ -14,6 +14,7 @@ type Content struct {
 	Name       string                `json:"name,omitempty"`
 	SKU        string                `json:"sku,omitempty"`
 	Price      *int64                `json:"price,omitempty"`
+	MinPrice   int64                 `json:"min_price,omitempty"`
 	Currency   string                `json:"currency,omitempty"`
 	Attributes json.RawMessage       `json:"attributes,omitempty"` // names for a product, values for a SKU
 	ImageURL   string                `json:"image_url,omitempty"`
@@ -59,6 +60,23 @@ func (g *Item) Price(p *catalog.Project, currency string) (int64, bool) {
 		return *g.Content.Price, p.Currency == currency
 	}
 	return 0, false
+}
+
+// HasMinPrice reports whether the product or SKU has a minimum price in any currency.
+func (g *Item) HasMinPrice() bool {
+	return g.Product != nil && g.Content.MinPrice != 0 || g.Sku != nil && g.SKU.MinPrice != 0
+}
+
+// MinPrice returns the minimum price of a unit in a currency, or 0. The SKU's takes precedence.
+func (g *Item) MinPrice(p *catalog.Project, currency string) int64 {
+	switch {
+	case g.Sku != nil && g.SKU.MinPrice != 0 && cmp.Or(g.SKU.Currency, p.Currency) == currency:
+		return g.SKU.MinPrice
+	case g.Product != nil && p.Currency == currency:
+		return g.Content.MinPrice
+	}
+
+	return 0
 }
 
 // Metadata overlays the SKU's metadata on the product's.

@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
+	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -161,7 +162,11 @@ const futureMax = 5 * 365 * 24 * time.Hour
 // withUnitPrices restores the prices that price conditions test; the importer keeps line amounts.
 func withUnitPrices(items []wire.OrderItem) []wire.OrderItem {
 	for i := range items {
-		if it := &items[i]; it.Amount.Value%it.Quantity.Value == 0 {
+		switch it := &items[i]; {
+		case it.IsMeasured():
+			price, isInRange := money.MulDivHalfUp(it.Amount.Value, int64(wire.MeasureUnit), int64(it.Measure))
+			it.Price = wire.Opt[int64]{Value: price, Set: isInRange}
+		case it.Amount.Value%it.Quantity.Value == 0:
 			it.Price = wire.Some(it.Amount.Value / it.Quantity.Value)
 		}
 	}
