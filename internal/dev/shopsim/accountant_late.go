@@ -34,8 +34,12 @@ type cardBalances struct{ gift, points int }
 // CheckLatePayments requires that sending a quote back records it as quoted, and only once. It adds
 // offers, so it must follow the checks of the shop's books.
 func (a *Accountant) CheckLatePayments() {
+	grocer := a.newGrocer()
+	defer grocer.removeFloors()
+
 	for i := range latePayments {
 		p := &latePayment{Accountant: a, evidence: a.newTrail(), cart: newOrder(a.shop, fmt.Sprint("LATE-", i))}
+		grocer.stock(p.cart)
 
 		p.createOffers()
 		p.reserve()

@@ -29,6 +29,8 @@ type paidOrder struct {
 	gifts    []int    // the units that offers have added, by line
 	versions []object // the cart as sold, and after each change
 
+	floors map[string]int // the minimum prices of products
+
 	uses      []*use   // of the sale or the latest change
 	campaigns []string // of all its uses so far
 
@@ -55,10 +57,14 @@ func (a *Accountant) CheckPaidOrders() {
 	a.fetch(post("/v1/campaigns/"+splitCard+"/vouchers/"+splitCard, object{}), nil)
 	a.funds[splitCard] = splitCardBalance
 
-	events := a.followEvents()
+	events, grocer := a.followEvents(), a.newGrocer()
 
 	for i := range paidOrders {
 		o := &paidOrder{Accountant: a, dice: s.dice, evidence: a.newTrail(), cart: newOrder(&s, fmt.Sprint("paid-", i))}
+		if i >= paidOrders/2 {
+			o.floors = grocer.stock(o.cart)
+		}
+
 		o.sell()
 		o.checkStored()
 
@@ -71,6 +77,8 @@ func (a *Accountant) CheckPaidOrders() {
 		o.refundInFull()
 		o.evidence.equal(refundsAgree, "refund_amount of the events", events.takeRefunds(), o.refunded)
 	}
+
+	grocer.removeFloors()
 
 	// The server of a transcript runs no worker that would issue the cards.
 	if _, isTranscript := a.server.(*Transcript); !isTranscript {
@@ -130,6 +138,7 @@ func (o *paidOrder) redeem() bool {
 
 	o.paid = x.reply.Order.Total
 	o.recordUses(x)
+	o.checkFloors(x)
 
 	if !hasCard && o.chance(25) {
 		o.payInSecondRequest(card)
@@ -172,6 +181,8 @@ func (o *paidOrder) recordUses(x *exchange) {
 	for i, item := range x.reply.Order.Items {
 		if i < len(o.cart.lines) {
 			item.Quantity -= o.cart.lines[i].quantity
+		} else if item.Price < 0 {
+			item.Quantity = 0
 		}
 
 		o.gifts = append(o.gifts, item.Quantity)

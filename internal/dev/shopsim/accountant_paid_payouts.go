@@ -38,10 +38,10 @@ func (o *paidOrder) giveGoodwill() {
 	o.evidence.atMost(payoutsAddUp, "the line's refund", after.reply.Amount, before.reply.Amount)
 
 	// A line's gifts share its amounts, and so does the tax of all lines if the shop has discounted it. An advance
-	// hides the card's part of a refund.
+	// hides the card's part of a refund, and a returned deposit can limit it.
 	_, hasOwnDiscount := o.versions[0]["discount_amount"]
 	hasGifts := line < len(o.gifts) && o.gifts[line] > 0
-	isShared := o.hasAdvance || hasGifts || hasOwnDiscount && o.cart.uses(featureTax)
+	isShared := o.hasAdvance || hasGifts || o.cart.deposit > 0 || hasOwnDiscount && o.cart.uses(featureTax)
 
 	if namesLine && !isShared {
 		o.evidence.equal(payoutsAddUp, "the line's refund, with cards", o.refundedValue(after), o.refundedValue(before)-amount)

@@ -23,6 +23,7 @@ const (
 	connectorStream  = 110
 	scenarioStream   = 140
 	paidOrderStream  = 160
+	grocerStream     = 161
 )
 
 func newDice(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream)), seed} }

@@ -43,6 +43,7 @@ const (
 	resentOrderIsInert    invariant = "writing an order again alters no refund"
 	advanceCountsOnce     invariant = "a card's rollback by amount is an advance on its returns"
 	soldCardsAddUp        invariant = "a sold card is either refunded or spent"
+	floorsHold            invariant = "no discount goes below a minimum price"
 	payoutsAddUp          invariant = "goodwill, fees and store credit add up with the cash"
 	sharesAreRefunds      invariant = "a line refunds its price less its stated shares"
 
@@ -60,7 +61,7 @@ var invariants = []invariant{
 	returnsAddUp, resendIsEmpty, editsAlterNothing, repeatKeepsGoods, overLimitIsUnpaid, reportIsRedemption,
 	addedAtPagePrice, saleCountsOnce, lateIsQuoted, lateIsRecordedOnce,
 	paidIsRefundable, refundsWithinPayments, refundsAgree, resentOrderIsInert, advanceCountsOnce, soldCardsAddUp,
-	payoutsAddUp, sharesAreRefunds,
+	payoutsAddUp, sharesAreRefunds, floorsHold,
 	unchangedIsFree, sizeIsFree, undoRestores, recomputeIsChange, recomputeIsRefund, endedIsCapped,
 }
 
@@ -74,6 +75,7 @@ type Findings struct {
 	hasSales bool // a shop has had sale prices
 
 	hasCountedSales bool // an order got a sale with a limit on redemptions
+	hasFloors       bool // a product has had a minimum price
 }
 
 // NewFindings returns empty findings.
@@ -86,6 +88,7 @@ func (f *Findings) Add(other *Findings) {
 	f.Violations = append(f.Violations, other.Violations...)
 	f.hasSales = f.hasSales || other.hasSales
 	f.hasCountedSales = f.hasCountedSales || other.hasCountedSales
+	f.hasFloors = f.hasFloors || other.hasFloors
 
 	for _, rule := range invariants {
 		f.checked[rule] += other.checked[rule]
@@ -104,6 +107,8 @@ func (f *Findings) Unchecked() []string {
 			applies = f.hasSales
 		case saleCountsOnce:
 			applies = f.hasCountedSales
+		case floorsHold:
+			applies = f.hasFloors
 		}
 
 		if applies && f.checked[rule] == 0 {

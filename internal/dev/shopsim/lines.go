@@ -15,6 +15,8 @@ type line struct {
 	quantity int
 	size     string // empty without a SKU
 	motif    int    // metadata that distinguishes otherwise equal lines; 0 without
+
+	isMeasured bool // its quantity is a weight
 }
 
 // item returns the line as requests send it, without tax.
@@ -25,6 +27,10 @@ func (l line) item() object {
 	}
 	if l.motif != 0 {
 		item["metadata"] = object{"motif": l.motif}
+	}
+
+	if l.isMeasured {
+		item["measured"] = true
 	}
 
 	return item

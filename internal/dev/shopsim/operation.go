@@ -151,6 +151,7 @@ const (
 	kindPayout       Kind = "payout"
 	kindQuoteToken   Kind = "quote-token"
 	kindMailing      Kind = "mailing"
+	kindGrocersCart  Kind = "grocer's cart"
 )
 
 // object is a JSON object under construction.

@@ -12,6 +12,7 @@ type order struct {
 	features []Feature
 	named    []string // IDs of the redeemables in its requests
 	soldOut  []string // products that its promotions must not add
+	deposit  int      // returned in a negative line, which follows the others
 
 	sale    *Operation // the first redemption request, once generated
 	pending []Operation
@@ -60,7 +61,11 @@ func (o *order) cart() object {
 		}
 	}
 
-	cart := object{"source_id": o.id, "items": items, "amount": total}
+	if o.deposit > 0 {
+		items = append(items, object{"product_id": "empties", "price": -o.deposit, "quantity": 1})
+	}
+
+	cart := object{"source_id": o.id, "items": items, "amount": total - o.deposit}
 	if o.uses(featureCurrencies) {
 		cart["currency"] = secondCurrency
 	}

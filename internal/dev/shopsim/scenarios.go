@@ -68,6 +68,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, mailing(fmt.Sprint("mailing-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, grocersCart(fmt.Sprint("grocer-", start)))
+	}
+
 	return w
 }
 
