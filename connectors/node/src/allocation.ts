@@ -57,7 +57,7 @@ export function allocate(
 
   sent.forEach(({ amount = 0 }, at) => {
     const shares = allocations.map((allocation) => allocation.shares[at] ?? 0)
-    const fits = shares.every((share) => share >= 0) && sum(shares) <= amount
+    const fits = shares.every((share) => share >= 0) && sum(shares) <= Math.max(amount, 0)
     if (!fits) throw new Error(`line ${at} of the response does not match the cart`)
   })
 

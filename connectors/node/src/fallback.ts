@@ -75,7 +75,7 @@ export function withGifts(cart: Cart, discount: Omit<Discount, 'amount'>, gifts:
 function fallbackDiscount(cart: Cart, had: Discount, basis: QuoteBasis, earlier: readonly Discount[]): Omit<Discount, 'amount'> {
   const taken = totals(earlier)
   const lines: Record<string, Minor> = {}
-  for (const line of cart.lines) {
+  for (const line of cart.lines.filter(({ amount }) => amount > 0)) {
     const [quantity, amount] = basis.lines[line.id] ?? [0, 0]
     const share = line.giftOf ? 0 : had.lines[line.id] ?? 0
     const kept = Math.min(portion(share, line.quantity, quantity), portion(share, line.amount, amount), line.amount - (taken.lines[line.id] ?? 0))

@@ -43,9 +43,22 @@ export function split(amount: Minor, weights: readonly number[]): Minor[] {
   return shares.map(({ share }) => share)
 }
 
+/** Rounds a quantity to the three decimals that Scrip accepts. */
+export function roundQuantity(quantity: number, what = 'a quantity'): number {
+  if (!Number.isFinite(quantity)) throw new RangeError(`${what} must be a number, but is ${quantity}`)
+
+  return Number.isInteger(quantity) ? quantity : thousandths(quantity) / 1000
+}
+
+const thousandths = (quantity: number): number => Math.round(quantity * 1000)
+
 /** Prorates `amount` to `some` of `all` units, capped at `amount`. */
 export function portion(amount: Minor, some: number, all: number): Minor {
-  return some >= all ? amount : split(amount, [some, all - some])[0] ?? 0
+  if (some >= all) return amount
+
+  const weights = [some, all - some]
+
+  return split(amount, weights.every(Number.isInteger) ? weights : weights.map(thousandths))[0] ?? 0
 }
 
 /**

@@ -209,7 +209,7 @@ function boughtLines(cart: Omit<Cart, 'codes'>): Line[] {
 function discountOf(cart: Cart, code: string, terms: Terms, itemShares: readonly number[]): Omit<Discount, 'amount'> {
   const shareOf = (at: number, most: number) => {
     const share = whole(itemShares[at] ?? 0, 'a share')
-    if (at >= itemShares.length || share < 0 || share > most) throw new Error(`line ${at} of the response does not match the cart`)
+    if (at >= itemShares.length || share < 0 || share > Math.max(most, 0)) throw new Error(`line ${at} of the response does not match the cart`)
     return share
   }
   const bought = boughtLines(cart)

@@ -1,6 +1,6 @@
 // An order in Scrip's format: undiscounted lines, and each code's discount.
 
-import { portion, scaleDiscounts, sum, whole } from './money'
+import { portion, roundQuantity, scaleDiscounts, sum, whole } from './money'
 import type { Minor, Order, OrderLine, Promotion } from './shapes'
 import { type Item, itemOf, shippingItem, tierObject, voucher } from './wire'
 
@@ -61,7 +61,7 @@ export function saleOf(order: Order): Sale {
   // Round the paid amount, then add the discounts. Rounded independently, they could exceed the line.
   const paid = (line: OrderLine) => line.amount + (line.tax ?? 0) - sum(order.discounts.map((d) => d.lines[line.id] ?? 0))
   const items = lines.map((line, at) => itemOf({
-    ...line, quantity: keptOf(line), amount: kept(line, paid(line)) + sum(given.map((g) => g.items[at] ?? 0)),
+    ...line, quantity: keptOf(line), measured: line.measured || !Number.isInteger(line.quantity), amount: kept(line, paid(line)) + sum(given.map((g) => g.items[at] ?? 0)),
   }))
   const rest = order.total - sum(all.map(paid))
   const total = sum(lines.map((line) => kept(line, paid(line)))) + (order.restReturned ? Math.min(rest, 0) : rest)
@@ -74,11 +74,17 @@ export function saleOf(order: Order): Sale {
 }
 
 export function keptOf(line: OrderLine): number {
-  return line.quantity - (line.returned ?? 0)
+  return roundQuantity(line.quantity - (line.returned ?? 0))
 }
 
-/** Whether the value of returned units depends on rounding: unit amounts differ by a cent, or the order costs less than its lines. */
+/**
+ * Whether the value of returned units depends on rounding: unit amounts differ by a cent, a fraction is returned, or the order costs less
+ * than its lines. A negative line limits refunds, so it counts too.
+ */
 export function needsRounding(order: Order, line: OrderLine): boolean {
+  const hasFraction = ![line.quantity, line.returned ?? 0].every(Number.isInteger)
+  if (hasFraction || order.lines.some(({ amount }) => amount < 0)) return true
+
   const { amount, items } = soldOf(order)
   const figures = [line.amount + (line.tax ?? 0), ...order.discounts.map((d) => d.lines[line.id] ?? 0)]
   return amount < sum(items.map((item) => item.amount ?? 0)) || (keptOf(line) > 0 && figures.some((figure) => figure % line.quantity !== 0))
@@ -95,17 +101,19 @@ export function averageRefund(order: Order, lineId: string | undefined): Minor |
 }
 
 export function checkFigures(order: Order): void {
-  const within = (value: number, most: number, what: string) => {
-    if (whole(value, what) < 0 || value > most) throw new RangeError(`${what} is ${value}, but must be from 0 to ${most}`)
+  const inRange = (value: number, most: number, what: string) => {
+    if (!(value >= 0 && value <= most)) throw new RangeError(`${what} is ${value}, but must be from 0 to ${most}`)
   }
+  const within = (value: number, most: number, what: string) => inRange(whole(value, what), most, what)
   const any = Number.MAX_SAFE_INTEGER
   within(order.total, any, 'the total')
   within(order.goodwill ?? 0, any, 'the goodwill')
   within(sum(order.discounts.map((d) => d.shipping)), order.shipping ?? 0, 'the discount on shipping')
   for (const line of order.lines.filter((l) => l.quantity !== 0)) {
-    within(line.amount, any, `the amount of line ${line.id}`)
-    within(line.returned ?? 0, line.quantity, `the returned quantity of line ${line.id}`)
-    within(sum(order.discounts.map((d) => d.lines[line.id] ?? 0)), line.amount, `the discount on line ${line.id}`)
+    const amount = whole(line.amount, `the amount of line ${line.id}`)
+
+    inRange(line.returned ?? 0, line.quantity, `the returned quantity of line ${line.id}`)
+    within(sum(order.discounts.map((d) => d.lines[line.id] ?? 0)), Math.max(amount, 0), `the discount on line ${line.id}`)
   }
   for (const discount of order.discounts) {
     const parts = sum(order.lines.map((line) => discount.lines[line.id] ?? 0)) + discount.shipping

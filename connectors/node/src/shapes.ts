@@ -21,10 +21,13 @@ export interface Line {
   /** The variant ID that discounts refer to, such as its SKU. */
   skuId?: string
   name?: string
+  /** A weight, length or volume can have three decimals. */
   quantity: number
+  /** Marks a whole quantity as a weight, length or volume. One with a fraction always is. */
+  measured?: boolean
   /**
    * The line total after the shop's promotions and before Scrip's, including tax if prices do. Use the shop's total, not price ×
-   * quantity.
+   * quantity. It is negative for a returned deposit.
    */
   amount: Minor
   /** The code for which the shop has added this line as a gift. See `Quote.gifts`. */

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { inspect } from 'node:util'
-import { whole } from './money'
+import { roundQuantity, whole } from './money'
 import type { Customer, Line, Minor } from './shapes'
 
 export interface Request {
@@ -84,6 +84,7 @@ export interface Item {
   product?: { source_id?: string; name?: string }
   sku?: { source_id?: string }
   quantity?: number
+  measured?: boolean
   amount?: Minor
   metadata?: Record<string, unknown>
   discount_quantity?: number
@@ -105,7 +106,8 @@ export function itemOf(line: Line): Item {
     product_id: line.productId,
     sku_id: line.skuId || undefined,
     product: line.name ? { name: line.name } : undefined,
-    quantity: whole(line.quantity, `the quantity of line ${line.id}`),
+    quantity: roundQuantity(line.quantity, `the quantity of line ${line.id}`),
+    measured: line.measured || undefined,
     amount: whole(line.amount, `the amount of line ${line.id}`),
     metadata: line.metadata,
   }

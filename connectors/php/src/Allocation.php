@@ -51,7 +51,7 @@ final class Allocation
 
         foreach ($sent as $at => $item) {
             $shares = array_column(array_column($byId, 'shares'), $at);
-            if (min([0, ...$shares]) < 0 || array_sum($shares) > $item['amount']) {
+            if (min([0, ...$shares]) < 0 || array_sum($shares) > max($item['amount'], 0)) {
                 throw new UnexpectedValueException("line $at of the response does not match the cart");
             }
         }
@@ -62,7 +62,7 @@ final class Allocation
     /** Free units join a line of the same product, if there is one. The shop keeps them in a line of their own. */
     private static function allocateItem(array $byId, int $at, array $item, array $sent): void
     {
-        $addedUnits = ($item['quantity'] ?? 0) - ($sent['quantity'] ?? 0);
+        $addedUnits = (int) (($item['quantity'] ?? 0) - ($sent['quantity'] ?? 0));
         $addedValue = ($item['amount'] ?? 0) - ($sent['amount'] ?? 0);
 
         // A tier that was edited or deleted since the sale no longer shows its gift. It is the offer that waives whole units.

@@ -21,8 +21,8 @@ final class Input
     private const ANY_ORDER = ['id' => 'name', 'status' => 'status', 'cartId' => '?name', 'placedAt' => '?text', 'cards' => '?map[]', 'discounts' => '?map'];
     private const PARTS = [
         'line' => [
-            'id' => 'name', 'productId' => 'name', 'quantity' => 'count', 'amount' => 'count',
-            'skuId' => '?text', 'name' => '?text', 'giftOf' => '?text', 'metadata' => '?map', 'returned' => '?count', 'tax' => '?whole',
+            'id' => 'name', 'productId' => 'name', 'quantity' => 'quantity', 'amount' => 'whole', 'measured' => '?flag',
+            'skuId' => '?text', 'name' => '?text', 'giftOf' => '?text', 'metadata' => '?map', 'returned' => '?quantity', 'tax' => '?whole',
         ],
         'item' => ['productId' => 'name', 'price' => 'count', 'skuId' => '?text', 'name' => '?text', 'metadata' => '?map'],
         'customer' => ['id' => '?text', 'email' => '?text', 'phone' => '?text', 'name' => '?text', 'metadata' => '?map'],
@@ -68,6 +68,11 @@ final class Input
         return self::fields($part, self::PARTS[$kind], $kind);
     }
 
+    private static function isFraction(mixed $value): bool
+    {
+        return is_numeric($value) && $value > 0 && $value < PHP_INT_MAX && preg_match('/^\d+$/D', (string) $value) === 0;
+    }
+
     private static function requireUniqueLineIds(array $basket, string $path): array
     {
         $twice = array_key_first(array_filter(array_count_values(array_column($basket['lines'], 'id')), static fn (int $times): bool => $times > 1));
@@ -103,6 +108,7 @@ final class Input
             'name' => $value === '' ? $wrong('a non-empty string') : self::read($value, 'text', $path),
             'whole' => Money::whole($value, $path),
             'count' => Money::whole($value, $path) >= 0 ? (int) $value : $wrong('0 or more'),
+            'quantity' => self::isFraction($value) ? Money::quantity((float) $value) : self::read($value, 'count', $path),
             'currency' => is_string($value) && preg_match('/^[a-z]{3}$/iD', $value) ? $value : $wrong('three letters, such as EUR'),
             // Scrip's own API spells it with one l.
             'status' => $value === 'canceled' ? 'cancelled' : (in_array($value, self::STATUSES, true) ? $value : $wrong('one of ' . implode(', ', self::STATUSES))),

@@ -83,7 +83,7 @@ final class Kept
     {
         $taken = self::totals($earlier);
         $lines = [];
-        foreach ($cart['lines'] as $line) {
+        foreach (array_filter($cart['lines'], static fn (array $line): bool => $line['amount'] >= 0) as $line) {
             [$quantity, $amount] = $basis['lines'][$line['id']] ?? [0, 0];
             $share = isset($line['giftOf']) ? 0 : $had['lines'][$line['id']] ?? 0;
             $left = $line['amount'] - ($taken['lines'][$line['id']] ?? 0);

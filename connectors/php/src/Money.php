@@ -82,9 +82,24 @@ final class Money
     }
 
     /** Prorates $amount to $some of $all units, capped at $amount. */
-    public static function portion(int $amount, int $some, int $all): int
+    public static function portion(int $amount, int|float $some, int|float $all): int
     {
-        return $some >= $all ? $amount : self::split($amount, [$some, $all - $some])[0];
+        if ($some >= $all) {
+            return $amount;
+        }
+
+        $scale = is_int($some) && is_int($all) ? 1 : 1000;
+        $weight = static fn (int|float $units): int => $scale === 1 ? $units : (int) round($units * $scale);
+
+        return self::split($amount, [$weight($some), $weight($all - $some)])[0];
+    }
+
+    /** Rounds a quantity to the three decimals that Scrip accepts. A whole one is an integer. */
+    public static function quantity(int|float $quantity): int|float
+    {
+        $rounded = is_int($quantity) ? $quantity : round($quantity, 3);
+
+        return is_float($rounded) && floor($rounded) === $rounded ? (int) $rounded : $rounded;
     }
 
     /**

@@ -19,7 +19,7 @@ final class Note
     public bool $named = false;
     public bool $cancelled = false;
     public ?string $written = null;
-    /** @var ?array{digest: string, lineIds: list<string>, places: int, returned: array<string, int>, restReturned: bool} */
+    /** @var ?array{digest: string, lineIds: list<string>, places: int, returned: array<string, int|float>, restReturned: bool} */
     public ?array $basket = null;
     public string $given = '';
     /** @var list<array{code: string, said: int, amount: int, redemption: ?string}> */

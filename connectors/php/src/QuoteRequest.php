@@ -276,7 +276,7 @@ final class QuoteRequest
         };
         $lines = [];
         foreach ($this->bought() as $at => $line) {
-            $lines[$line['id']] = $share($at, $line['amount']);
+            $lines[$line['id']] = $share($at, max($line['amount'], 0));
         }
         $shipping = $this->cart['shipping'] ?? 0;
         $free = in_array(Wire::SHIPPING, array_column([$terms, ...$terms['units'] ?? []], 'unit_type'), true);

@@ -95,7 +95,7 @@ final class Redemptions
         $rest = $this->basket['restReturned'] && !$known['restReturned'];
         $quantities = array_filter($rest ? array_pad($quantities, $known['places'], 1) : $quantities);
         if ($quantities !== [] || $rest) {
-            $items = array_map(static fn (int $line, int $quantity): array => ['line' => $line, 'quantity' => $quantity], array_keys($quantities), $quantities);
+            $items = array_map(static fn (int $line, int|float $quantity): array => ['line' => $line, 'quantity' => $quantity], array_keys($quantities), $quantities);
             $request = $this->steps->keyed("/v1/redemptions/{$code['redemption']}/returns", ['items' => $items, 'rest' => $rest, 'policy' => 'KEEP']);
             $effect = ['kind' => 'return', 'returned' => $this->basket['returned'], 'restReturned' => $this->basket['restReturned']];
             yield ['request' => $request, 'effect' => $effect, 'refunds' => $this->averageRefunds()];
@@ -218,9 +218,9 @@ final class Redemptions
         return $refunds;
     }
 
-    private function newlyReturned(int|string $lineId): int
+    private function newlyReturned(int|string $lineId): int|float
     {
-        return ($this->basket['returned'][$lineId] ?? 0) - ($this->note->basket['returned'][$lineId] ?? 0);
+        return Money::quantity(($this->basket['returned'][$lineId] ?? 0) - ($this->note->basket['returned'][$lineId] ?? 0));
     }
 
     /** Payments by one card are summed, since Scrip would treat them as duplicates. */

@@ -41,7 +41,7 @@ final class Sale
         self::checkFigures($order, $all, $off);
         // Sort the lines, or a different database order would look like an edit.
         usort($all, static fn (array $one, array $other): int => strcmp((string) $one['id'], (string) $other['id']));
-        $units = static fn (array $line): int => $line['quantity'] - ($line['returned'] ?? 0);
+        $units = static fn (array $line): int|float => Money::quantity($line['quantity'] - ($line['returned'] ?? 0));
         $lines = array_values(array_filter($all, $units));
         $kept = static fn (array $line, int $amount): int => Money::portion($amount, $units($line), $line['quantity']);
         $restReturned = $order['restReturned'] ?? false;
@@ -67,18 +67,24 @@ final class Sale
         foreach ($lines as $at => $line) {
             $total += $kept($line, $paid($line));
             $amount = $kept($line, $paid($line)) + array_sum(array_column(array_column($given, 'items'), $at));
-            $items[] = Wire::item(['quantity' => $units($line), 'amount' => $amount] + $line);
+            $measured = ($line['measured'] ?? false) || is_float($line['quantity']);
+            $items[] = Wire::item(['quantity' => $units($line), 'measured' => $measured, 'amount' => $amount] + $line);
         }
         $lineIds = array_map('strval', array_column($lines, 'id'));
         return new self($lineIds, [...$items, ...$shipping], max($total, 0) + array_sum(array_column($given, 'amount')), $given);
     }
 
     /**
-     * Whether the value of returned units depends on rounding: unit amounts differ by a cent, or the order costs less than its
-     * lines.
+     * Whether the value of returned units depends on rounding: unit amounts differ by a cent, a fraction is returned, or the order
+     * costs less than its lines. A negative line limits refunds, so it counts too.
      */
     public static function needsRounding(array $order, array $line): bool
     {
+        $hasFraction = is_float($line['quantity']) || is_float($line['returned']);
+        if ($hasFraction || min(array_column($order['lines'], 'amount')) < 0) {
+            return true;
+        }
+
         $sold = self::sold($order);
         $shares = array_map(static fn (array $discount): int => $discount['lines'][$line['id']] ?? 0, $order['discounts']);
         $figures = [$line['amount'] + ($line['tax'] ?? 0), ...$shares];
@@ -96,7 +102,7 @@ final class Sale
         self::within($off['shipping'], $order['shipping'] ?? 0, 'the discount on shipping');
         foreach ($lines as $line) {
             self::within($line['returned'] ?? 0, $line['quantity'], "the returned quantity of line {$line['id']}");
-            self::within($off['lines'][$line['id']] ?? 0, $line['amount'], "the discount on line {$line['id']}");
+            self::within($off['lines'][$line['id']] ?? 0, max($line['amount'], 0), "the discount on line {$line['id']}");
         }
         foreach ($order['discounts'] as $discount) {
             $parts = array_sum(array_intersect_key($discount['lines'], array_column($order['lines'], null, 'id'))) + $discount['shipping'];
@@ -109,7 +115,7 @@ final class Sale
         }
     }
 
-    private static function within(int $value, int $most, string $what): void
+    private static function within(int|float $value, int|float $most, string $what): void
     {
         if ($value > $most) {
             throw new RangeException("$what is $value, but must be from 0 to $most");

@@ -31,6 +31,7 @@ final class Wire
             'sku_id' => self::text($line['skuId'] ?? null),
             'product' => self::omitNulls(['name' => self::text($line['name'] ?? null)]) ?: null,
             'quantity' => $line['quantity'],
+            'measured' => ($line['measured'] ?? false) ?: null,
             'amount' => $line['amount'],
             'metadata' => self::metadata($line),
         ]);

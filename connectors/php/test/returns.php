@@ -78,7 +78,28 @@ $undoneEdits = static function (Server $server): void {
     }
 };
 
+$groceries = static function (Server $server): void {
+    $server->api('/v1/vouchers/KILO', ['discount' => ['type' => 'FIXED', 'fixed_amount' => 1800, 'effect' => 'APPLY_TO_ITEMS']]);
+
+    $shop = new Player(time() * 1000, static fn (array $request) => $server->shop->send($request, Server::PATIENT_MILLIS));
+    $basket = ['currency' => 'USD', 'lines' => [
+        ['id' => '1', 'productId' => 'cheese', 'quantity' => 2.5, 'amount' => 6000],
+        ['id' => '2', 'productId' => 'empties', 'quantity' => 3, 'amount' => -330],
+    ]];
+    $quote = $shop->play(['quote' => ['id' => 'cart', 'codes' => ['KILO']] + $basket]);
+    $order = ['id' => '17', 'cartId' => 'cart', 'status' => 'paid', 'total' => 4170, 'discounts' => $quote['discounts']] + $basket;
+
+    foreach ([[0, 4170], ['0.350', 3540], [0.5, 3270]] as [$returned, $toPay]) {
+        $order['lines'][0]['returned'] = $returned;
+        $shop->play(['settle' => $order]);
+
+        $stored = $server->api('/v1/orders/17');
+        Check::same($stored['total_amount'] - ($stored['returned_amount'] ?? 0), $toPay, "$returned kg returned");
+    }
+};
+
 return [
+    'weighed goods and a returned deposit are sold and returned' => Server::around($groceries),
     'an order without codes follows edits that undo each other' => Server::around($undoneEdits),
     'goodwill is recorded once, and lowered if its goods come back: no code' => Server::around($goodwill([])),
     'goodwill is recorded once, and lowered if its goods come back: a code' => Server::around($goodwill(['TEN'])),
