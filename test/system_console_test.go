@@ -121,6 +121,12 @@ func TestSystemConsoleOrderRefunds(t *testing.T) {
 	runPages(t, "order-refunds.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsoleGrocer(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "grocer.mjs", start(t, t.TempDir()), 0)
+}
+
 func TestSystemConsoleStorefront(t *testing.T) {
 	t.Parallel()
 

@@ -86,6 +86,16 @@ export function readInteger(typed: string): number | undefined {
   return /^\d{1,9}$/.test(digits) ? Number(digits) : undefined
 }
 
+/** Rounds to the three decimals of a measured quantity, which removes floating-point noise. */
+export const roundQuantity = (quantity: number): number => Math.round(quantity * 1000) / 1000
+
+/** Parses a weight, length or volume. A point or comma always starts its decimals. */
+export function readMeasure(typed: string): number | undefined {
+  const text = typed.trim().replace(',', '.')
+
+  return /^(\d{1,4}(\.\d{0,3})?|\.\d{1,3})$/.test(text) ? Number(text) : undefined
+}
+
 /** Currencies with minor units but no cash fractions (Unicode CLDR, currencyData). */
 const withoutCoins = new Set('AFN ALL AMD COP CRC CZK GYD HUF IDR IRR KPW LAK LBP MGA MMK MNT MUR NOK PKR RSD SEK SLL SOS SYP TWD TZS UZS YER'.split(' '))
 

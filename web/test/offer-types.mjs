@@ -163,6 +163,18 @@ async function discounts() {
   await page.locator('.note.ok').waitFor()
   assert.equal(await total('THREE', cart({ film: 3, lens: 2 })), 16500)
 
+  await create('Buy X get Y', 'SETS', { value: async () => {
+    for (const product of ['lens', 'strap', 'case', 'film']) await pick(product)
+    await choose('The cheaper ones of each set')
+  } })
+  assert.equal(await total('SETS', cart({ lens: 1, strap: 1, case: 1, film: 1 })), 10800)
+
+  await create('Amount off order', 'EVERY', { value: async () => {
+    await fill('Discount value', '$10')
+    await fill('Repeat for every', '100')
+  } })
+  assert.equal(await total('EVERY', cart({ lens: 3, strap: 5 })), 32000)
+
   await create('Bundle', 'BUNDLE', { value: async () => {
     await fill('Quantity', '3')
     await pick('film')

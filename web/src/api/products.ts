@@ -44,11 +44,11 @@ export class Taken extends Error {
 }
 
 /** Creates a product. Checks the ID first, because the route upserts. */
-export const create = change(async (body: { source_id: string; name: string; price: number | null } & Card) => {
+export const create = change(async (body: { source_id: string; name: string; price: number | null; min_price: number | null } & Card) => {
   const there = await unwrap(api.GET('/v1/products/{productId}', at(body.source_id))).catch(ignoreNotFound)
   if (there) throw new Taken(there.name || body.source_id)
   return unwrap(api.POST('/v1/products', { body }))
 }, 'products')
-export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => unwrap(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products', 'promotions')
+export const save = (id: string) => change((body: { name: string | null; price: number | null; min_price: number | null } & Card) => unwrap(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products', 'promotions')
 /** The deleted product's page is still open, so it is not refetched. */
 export const remove = (id: string) => change(() => unwrap(api.DELETE('/v1/products/{productId}', at(id))), ['products', 'page'], ['products', 'name'])

@@ -1,4 +1,5 @@
 import type { components } from '../api/schema'
+import { roundQuantity } from '../formats'
 import { isInName } from '../spelling'
 import type { Items } from './labels'
 
@@ -18,16 +19,28 @@ export const ofCollection = ({ id, name }: Collection) => cartItemOf({ object: '
 /** An item outside every collection. */
 export const other = (name: string): CartItem => ({ name, item: { source_id: 'scrip:other' } })
 
+const depositId = 'scrip:deposit'
+
+/** A credit for returned bottles or crates. Its price is negative. */
+export const deposit = (name: string): CartItem => ({ name, item: { source_id: depositId } })
+export const isDeposit = ({ item }: CartItem): boolean => item.source_id === depositId
+
 export const keyOf = ({ item, price }: CartItem) => JSON.stringify([item, price])
 
 /** Adjusts a line's quantity, removing the line at zero. */
 export function change(lines: Line[], item: CartItem & { price: number }, by: number): Line[] {
   const all = lines.some((l) => keyOf(l) === keyOf(item)) ? lines : [...lines, { ...item, quantity: 0 }]
-  return all.map((l) => (keyOf(l) === keyOf(item) ? { ...l, quantity: l.quantity + by } : l)).filter((l) => l.quantity > 0)
+  return all.map((l) => (keyOf(l) === keyOf(item) ? { ...l, quantity: roundQuantity(l.quantity + by) } : l)).filter((l) => l.quantity > 0)
 }
 
-export const totalOf = (lines: Line[]) => lines.reduce((sum, l) => sum + l.price * l.quantity, 0)
-export const unitsOf = (lines: Line[]) => lines.reduce((sum, l) => sum + l.quantity, 0)
+/** A quantity with a fraction is a weight, length or volume, and counts as one item. */
+export const isMeasured = ({ quantity }: Line): boolean => !Number.isInteger(quantity)
+
+/** Rounds half away from zero, as the server does. */
+export const amountOf = ({ price, quantity }: Line): number => Math.sign(price) * Math.round((Math.abs(price) * Math.round(quantity * 1000)) / 1000)
+
+export const totalOf = (lines: Line[]) => lines.reduce((sum, l) => sum + amountOf(l), 0)
+export const unitsOf = (lines: Line[]) => lines.reduce((sum, l) => sum + (isMeasured(l) ? 1 : l.quantity), 0)
 
 /** Lines without a product keep their name, so the order stays readable. */
 export const orderOf = (lines: Line[]): Schemas['Order'] => ({

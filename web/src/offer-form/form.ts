@@ -115,8 +115,20 @@ export const canBeCapped = (form: Form, amount: Amount) => grows(form, amount) &
 
 export const readCap = (form: Form, amount: Amount) => (canBeCapped(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
 
+/** Reports whether the discount is an amount off the whole order, in one currency. */
+export function canRepeatPerSpent(form: Form, amount: Amount): boolean {
+  const off = readDiscount(form, amount)
+  const isAmount = typeof off === 'object' && 'money' in off
+
+  return isAmount && form.offer === 'order' && form.products === 'all' && form.values.length === 0 && !isSale(form)
+}
+
+export const readPerSpent = (form: Form, amount: Amount): number | undefined => (canRepeatPerSpent(form, amount) && amount(form.perSpent)) || undefined
+
 /** Returns the maximum discount per use, if bounded. */
 export function maxDiscountOf(form: Form, amount: Amount) {
+  if (readPerSpent(form, amount)) return undefined
+
   const off = readDiscount(form, amount)
   return hasScope(form) && !grows(form, amount) && typeof off === 'object' && 'money' in off ? off.money : readCap(form, amount)
 }
@@ -171,7 +183,8 @@ function offerDiscount(form: Form, amount: Amount): Discount | undefined {
   if (!value) return undefined
   if (form.offer === 'bundle') return { ...value, effect: 'APPLY_TO_ITEMS', bundle: bundleOf(form.bundle) }
   if (form.offer === 'flash') return { ...value, effect: perUnitEffect(value), applicable_to: toTargets(form.targets) }
-  const cap = readCap(form, amount)
+  const [cap, perSpent] = [readCap(form, amount), readPerSpent(form, amount)]
+  if (perSpent) return { ...value, effect: 'APPLY_TO_ORDER', buy: { amount: perSpent } }
   if (form.products !== 'some') return { ...value, ...(cap && { amount_limit: cap }), effect: isSale(form) ? perUnitEffect(value) : 'APPLY_TO_ORDER' }
   return { ...value, ...(cap && { aggregated_amount_limit: cap }), effect: amountEffects[perIn(form, amount) ?? 'line'], applicable_to: toTargets(form.targets) }
 }
@@ -242,7 +255,9 @@ const clearable = ['amount_limit', 'aggregated_amount_limit', 'aggregated_quanti
 /** An update that keeps the type is merged into the stored discount, so removed fields must be null. */
 export function discountPatch(was: Discount | undefined, now: Discount): Discount {
   const removed = clearable.filter((field) => was?.type === now.type && (was[field] || field === 'aggregated_amount_limit' || (field === 'amount_limit' && now.type === 'PERCENT')))
-  return { ...Object.fromEntries(removed.map((field) => [field, null])), ...now }
+  const losesSets = was?.buy?.get && now.buy && !now.buy.get
+
+  return { ...Object.fromEntries(removed.map((field) => [field, null])), ...now, ...(losesSets && { buy: { ...now.buy, get: null } }) }
 }
 
 /** Returns only the fields changed since the last save. */

@@ -31,10 +31,13 @@ export type OfferFields = {
   price: string
   buyQuantity: string
   getQuantity: string
-  getFrom: 'same' | 'other'
+  /** With "sets", the cheaper units of each set are discounted, instead of the cheapest of the order. */
+  getFrom: 'same' | 'sets' | 'other'
   getTargets: string[]
   getPercent: string
   oncePerOrder: boolean
+  /** What earns an amount off the order each time. Empty if it applies once. */
+  perSpent: string
   /** The ID of the product or SKU that is added for free, in the quantity getQuantity. */
   gift: string
   giftEffect: (typeof giftEffects)[number]
@@ -60,7 +63,7 @@ export type OfferFields = {
 
 export const blankOffer: OfferFields = {
   offer: 'order', targets: [], pricing: 'price', price: '',
-  buyQuantity: '1', getQuantity: '1', getFrom: 'same', getTargets: [], getPercent: '100', oncePerOrder: false,
+  buyQuantity: '1', getQuantity: '1', getFrom: 'same', getTargets: [], getPercent: '100', oncePerOrder: false, perSpent: '',
   gift: '', giftEffect: 'ADD_MISSING_ITEMS',
   bundle: [{ quantity: '2', targets: [], fullPrice: false }], counting: 'together', excludeSaleItems: false,
   units: '', unitsPerCustomer: '', months: '', subscribers: '', points: '1', rewardPoints: '', reward: '',
@@ -76,7 +79,7 @@ export const hasScope = ({ offer }: OfferFields) => offer === 'order' || offer =
 /** Counting per product or SKU needs one list of products throughout the offer. */
 export function canCountSeparately(form: OfferFields): boolean {
   const areEqual = (lists: string[][]) => new Set(lists.map((keys) => String(keys.toSorted()))).size === 1
-  if (form.offer === 'buyGet') return form.getFrom === 'same' || areEqual([form.targets, form.getTargets])
+  if (form.offer === 'buyGet') return form.getFrom !== 'other' || areEqual([form.targets, form.getTargets])
 
   return form.offer === 'bundle' && areEqual(form.bundle.map((row) => row.targets))
 }
@@ -99,9 +102,12 @@ export function buyGetDiscount(form: OfferFields): Discount | undefined {
   if (!buy || !get || !percent || form.targets.length === 0) return undefined
   const value = { type: 'PERCENT' as const, percent_off: percent }
   const of = toTargets(form.targets)
+  const repeat = form.oncePerOrder ? 1 : unlimitedRepeat
   if (form.getFrom === 'same') {
-    return { ...value, effect: 'APPLY_TO_CHEAPEST', aggregated_quantity_limit: get, applicable_to: of, buy: { quantity: buy + get, of, repeat: form.oncePerOrder ? 1 : unlimitedRepeat } }
+    return { ...value, effect: 'APPLY_TO_CHEAPEST', aggregated_quantity_limit: get, applicable_to: of, buy: { quantity: buy + get, of, repeat } }
   }
+  if (form.getFrom === 'sets') return { ...value, effect: 'APPLY_TO_ITEMS', applicable_to: of, buy: { quantity: buy, get, of, repeat } }
+
   // In a bundle, a unit that is in both selections cannot qualify for its own discount.
   const bundle = [{ quantity: buy, of, full_price: true }, { quantity: get, of: toTargets(form.getTargets) }]
   return { ...value, effect: 'APPLY_TO_ITEMS', bundle, ...(form.oncePerOrder && { aggregated_quantity_limit: get }) }
@@ -117,8 +123,20 @@ export function readBuyGet(d: Discount) {
   }
   const { quantity = 0, repeat = 1, of } = d.buy ?? {}
   const sameProducts = String(toKeys(of)) === String(toKeys(d.applicable_to))
-  if (d.effect !== 'APPLY_TO_CHEAPEST' || !limit || quantity <= limit || !sameProducts || ![1, unlimitedRepeat].includes(repeat)) return undefined
-  return { buy: quantity - limit, get: limit, of: of ?? [], other: undefined, once: repeat === 1 }
+  if (!sameProducts || ![1, unlimitedRepeat].includes(repeat)) return undefined
+
+  const terms = { of: of ?? [], other: undefined, once: repeat === 1 }
+  if (d.buy?.get) return { ...terms, buy: quantity, get: d.buy.get }
+
+  return d.effect === 'APPLY_TO_CHEAPEST' && limit && quantity > limit ? { ...terms, buy: quantity - limit, get: limit } : undefined
+}
+
+/** Returns what earns a discount of an amount for every sum spent, if the wizard can edit it. */
+function readPerSpent(d: Discount): number | undefined {
+  const isPlain = d.type === 'AMOUNT' && d.effect === 'APPLY_TO_ORDER' && !d.applicable_to?.length && !d.amounts?.length && !d.currency && !d.aggregated_amount_limit
+  const hasOtherTerms = Boolean(d.buy?.of?.length) || d.buy?.repeat !== unlimitedRepeat
+
+  return isPlain && !hasOtherTerms ? (d.buy?.amount ?? undefined) : undefined
 }
 
 export function giftDiscount(form: OfferFields): Discount | undefined {
@@ -166,7 +184,7 @@ export function offerTypeOf(c: Campaign): OfferType | undefined {
   const buyGet = readBuyGet(d)
   if (buyGet) return arePickable(buyGet.of) && arePickable(buyGet.other ?? buyGet.of) ? 'buyGet' : undefined
   const capped = Boolean(d.amount_limit || d.aggregated_amount_limit)
-  if (d.buy || d.aggregated_quantity_limit || (capped && d.amounts?.length)) return undefined
+  if ((d.buy && !readPerSpent(d)) || d.aggregated_quantity_limit || (capped && d.amounts?.length)) return undefined
   if (readGift(d)) return 'gift'
   if (d.type === 'UNIT') return isFreeShipping(d) && d.effect === 'ADD_MISSING_ITEMS' && d.unit_off === 1 ? 'shipping' : undefined
   if (d.bundle?.length) return !capped && d.bundle.every((item) => arePickable(item.of)) ? 'bundle' : undefined
@@ -197,12 +215,15 @@ export function offerFieldsOf(c: Campaign, { currency, field, typed, point }: Fo
   if (gift) return { ...form, gift: gift.id, getQuantity: String(gift.quantity), giftEffect: gift.effect }
   const buyGet = readBuyGet(d)
   if (buyGet) {
+    const sameOrSets = d.buy?.get ? 'sets' : 'same'
+
     return {
       ...form, buyQuantity: String(buyGet.buy), targets: toKeys(buyGet.of), oncePerOrder: buyGet.once,
-      getQuantity: String(buyGet.get), getFrom: buyGet.other ? 'other' : 'same', getTargets: toKeys(buyGet.other), getPercent: String(d.percent_off).replace('.', point),
+      getQuantity: String(buyGet.get), getFrom: buyGet.other ? 'other' : sameOrSets, getTargets: toKeys(buyGet.other), getPercent: String(d.percent_off).replace('.', point),
     }
   }
   const write = (d.currency ?? currency) === currency ? field : typed // a foreign price must not pass for a local one
   const bundle = d.bundle?.map((item) => ({ quantity: String(item.quantity), targets: toKeys(item.of), fullPrice: item.full_price ?? false }))
-  return { ...form, pricing: d.type === 'FIXED' ? 'price' : 'discount', price: d.fixed_amount ? write(d.fixed_amount, d.currency) : '', bundle: bundle ?? form.bundle }
+  const perSpent = readPerSpent(d)
+  return { ...form, perSpent: perSpent ? field(perSpent) : '', pricing: d.type === 'FIXED' ? 'price' : 'discount', price: d.fixed_amount ? write(d.fixed_amount, d.currency) : '', bundle: bundle ?? form.bundle }
 }

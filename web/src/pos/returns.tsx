@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
 import { api, unwrap, RequestError } from '../api/client'
-import { keyOf, type Line } from '../cart/lines'
+import { amountOf, isMeasured, keyOf, type Line } from '../cart/lines'
 import { newKey } from './operations'
 import { refundsOf, type LastSale, type Return } from './last-sale'
 import { Sign } from './sign'
@@ -24,17 +24,19 @@ export function Returns({ last, lines, format, onBack }: { last: LastSale; lines
   const [announcement, setAnnouncement] = useState('')
   const [confirming, setConfirming] = useState(false)
   const keys = useRef(new Map<number, string>()) // idempotency keys by line, until a response arrives
-  const take = async (line: number, name: string) => {
+  const take = async (line: number, sold: Line) => {
+    const { name } = sold
+    const part: Line = { ...sold, quantity: isMeasured(sold) ? sold.quantity : 1 }
     const headers = { 'Idempotency-Key': keys.current.get(line) ?? newKey() }
     keys.current.set(line, headers['Idempotency-Key'])
     setConfirming(true)
     try {
-      const done = await unwrap(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(requestTimeout) }))
+      const done = await unwrap(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: part.quantity }], reason: 'till' }, signal: AbortSignal.timeout(requestTimeout) }))
       keys.current.delete(line)
       onBack(last, done)
       const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
       const worth = done.redemptions.reduce((sum, r) => sum + Math.abs(r.discount_amount ?? 0), done.amount + onCards)
-      const isRounded = onCards > 0 && Math.abs(worth - (lines[line]?.price ?? 0)) === 1
+      const isRounded = onCards > 0 && Math.abs(worth - amountOf(part)) === 1
       setAnnouncement([t.isBack(name), onCards > 0 && t.returnedToCard(format.money(onCards)), isRounded && t.centRounded].filter(Boolean).join(' '))
     } catch (e) {
       const refused = e instanceof RequestError && isFinal(e)
@@ -47,7 +49,7 @@ export function Returns({ last, lines, format, onBack }: { last: LastSale; lines
   return (
     <details className="returns">
       <summary>{t.takeBack}<Sign name="down" size={18} /></summary>
-      {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={confirming || l.quantity === 0} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
+      {lines.map((l, i) => l.price >= 0 && <button key={keyOf(l)} type="button" className="big plain" disabled={confirming || l.quantity === 0} onClick={() => void take(i, l)}>{isMeasured(l) ? t.takeBackPart(format.count(l.quantity), l.name) : t.takeBackOne(l.name)}</button>)}
       <p role="status">{announcement}</p>
     </details>
   )

@@ -1,7 +1,7 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { canBeCapped, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from '../../offer-form/form'
+import { canBeCapped, canRepeatPerSpent, hasFixedValue, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from '../../offer-form/form'
 import { hasDiscountValue, hasScope, isProgram, readPercent, setsPrice, type CurrencyAmount } from '../../offer-form/offer-types'
 
 export type Problems = Partial<Record<keyof Form, string>>
@@ -61,6 +61,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
       say(!form.capped, 'capped', o.unanswered(o.cap))
       say(form.capped === 'yes' && !amount(form.cap), 'cap', noMoney(form.cap))
     }
+    say(canRepeatPerSpent(form, amount) && form.perSpent.trim() !== '' && !amount(form.perSpent), 'perSpent', noMoney(form.perSpent))
     say(!form.products, 'products', o.unanswered(o.products))
     say(form.products === 'some' && form.targets.length === 0, 'targets', o.productsNone)
   }

@@ -58,7 +58,7 @@ function useDealLabel() {
 
     const value = d.type === 'PERCENT' ? f.percent(d.percent_off ?? 0) : f.money(d.amount_off ?? d.fixed_amount, d.currency)
     const deal = readBuyGet(d)
-    if (deal?.of.length) {
+    if (deal?.of.length && !d.buy?.get) {
       const [buy, get] = [units(deal.buy, deal.of), deal.other ? units(deal.get, deal.other) : f.count(deal.get)]
       return [d.percent_off === 100 ? w.buyGetFree(buy, get) : w.buyGetOff(buy, get, value), deal.once && t.o.s.per.order].filter(Boolean).join(', ')
     }

@@ -6,7 +6,7 @@ import { UnitInput } from '../../unit-input'
 import { CurrencyAmounts } from './currency-amounts'
 import { DiscountOptions } from './discount-options'
 import { Choice } from './fields'
-import { canBeCapped, hasFixedValue, isSale, perIn, readCount, readDiscount, spendUnit, type Form } from '../../offer-form/form'
+import { canBeCapped, canRepeatPerSpent, hasFixedValue, isSale, perIn, readCount, readDiscount, readPerSpent, spendUnit, type Form } from '../../offer-form/form'
 import { GiftField } from './gift-field'
 import { giftEffects, type BundleRow, type OfferType } from '../../offer-form/offer-types'
 import type { StepProps } from './problems'
@@ -77,7 +77,8 @@ function AmountOff(step: StepProps) {
           { value: 'no', label: t.o.capNo },
         ]} />
       )}
-      <OtherCurrencies {...step} />
+      {canRepeatPerSpent(form, f.amount) && <NumberField {...step} field="perSpent" label={t.wizard.perSpent} help={t.wizard.perSpentHelp} unit={f.currency} />}
+      {!readPerSpent(form, f.amount) && <OtherCurrencies {...step} />}
     </>
   )
 }
@@ -109,6 +110,7 @@ function BuyGet(step: StepProps) {
         <NumberField {...step} field="getQuantity" label={w.quantity} help={w.getHelp} />
         <Choice label={t.o.products} value={form.getFrom} onChange={(getFrom) => set({ getFrom })} options={[
           { value: 'same', label: w.sameProducts, help: w.cheapestFirst },
+          { value: 'sets', label: w.perSet, help: w.perSetHelp },
           { value: 'other', label: w.otherProducts, help: w.expensiveFirst, more: <ProductField value={form.getTargets} error={wrong.getTargets} onChange={(getTargets) => set({ getTargets })} /> },
         ]} />
         <NumberField {...step} field="getPercent" label={t.o.takesOff} help={w.percentHelp} unit="%" />

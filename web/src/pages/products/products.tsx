@@ -59,7 +59,8 @@ export function EditProduct({ product: p, close }: { product: Product | undefine
   const [name, setName] = useState(p?.name ?? '')
   const [id, setId] = useState('')
   const [price, setPrice] = useState(p?.price != null ? f.field(p.price) : '')
-  const [wrong, setWrong] = useState<{ price?: boolean; least?: boolean; most?: boolean }>({})
+  const [minPrice, setMinPrice] = useState(p?.min_price ? f.field(p.min_price) : '')
+  const [wrong, setWrong] = useState<{ price?: boolean; minPrice?: boolean; least?: boolean; most?: boolean }>({})
   const gives = usePermission()('balances', 'change')
   const [campaign, setCampaign] = useState(p?.gift_card?.campaign ?? '')
   const cardCampaign = useQuery({ ...campaigns.one(campaign), enabled: gives && campaign !== '' })
@@ -75,13 +76,14 @@ export function EditProduct({ product: p, close }: { product: Product | undefine
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const amount = price.trim() ? f.amount(price) : null
+    const floor = minPrice.trim() ? f.amount(minPrice) : null
     const [least, most, sells] = [f.amount(bounds.least, currency) ?? 0, f.amount(bounds.most, currency) ?? 0, gives && campaign !== '']
-    const found = { price: amount === undefined, least: sells && least < 1, most: sells && most < 1 }
+    const found = { price: amount === undefined, minPrice: floor === undefined, least: sells && least < 1, most: sells && most < 1 }
     setWrong(found)
-    if (amount === undefined || found.least || found.most) return
+    if (amount === undefined || floor === undefined || found.least || found.most) return
     const card = gives ? { gift_card: sells ? { campaign, min_amount: least, max_amount: most } : null } : {}
-    if (p) save.mutate({ name: name.trim() || null, price: amount, ...card })
-    else make.mutate({ source_id: id.trim(), name: name.trim(), price: amount, ...card })
+    if (p) save.mutate({ name: name.trim() || null, price: amount, min_price: floor, ...card })
+    else make.mutate({ source_id: id.trim(), name: name.trim(), price: amount, min_price: floor, ...card })
   }
   return (
     <Modal opened onClose={close} centered title={p ? t.g.changeProduct : t.g.addProduct} closeButtonProps={{ 'aria-label': t.close }}>
@@ -89,6 +91,8 @@ export function EditProduct({ product: p, close }: { product: Product | undefine
         {!p && <TextInput ref={idField} label={t.g.inShop} value={id} error={taken} onChange={(e) => { setId(e.currentTarget.value); if (taken) make.reset() }} maxLength={255} pattern=".*\S.*" required data-autofocus />}
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={1024} />
         <UnitInput label={t.g.price} value={price} error={wrong.price && f.notMoney(price, t.g.badPrice, t.otherMoney)} inputMode="decimal" onChange={(e) => setPrice(e.currentTarget.value)} unit={f.currency} />
+        <UnitInput label={t.g.minPrice} description={t.g.minPriceHelp} value={minPrice} error={wrong.minPrice && f.notMoney(minPrice, t.g.badPrice, t.otherMoney)} inputMode="decimal"
+          onChange={(e) => setMinPrice(e.currentTarget.value)} unit={f.currency} />
         {gives && <CardCampaign value={campaign} onChange={setCampaign} />}
         {cardCampaign.error && <Failed error={cardCampaign.error} again={() => void cardCampaign.refetch()} />}
         {gives && campaign && (['least', 'most'] as const).map((bound) => (

@@ -8,7 +8,7 @@ import { useFormat } from '../../format'
 import { MoneyInput } from '../../money-input'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
-import { edited, nameOf, priceOf, retainedQuantity, wholeNumber } from './order-lines'
+import { edited, nameOf, priceOf, quantityFor, retainedQuantity, wholeNumber } from './order-lines'
 import { ReasonInput } from './reason-input'
 
 type Schemas = components['schemas']
@@ -56,15 +56,15 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const money = (typed: string) => f.amount(typed, o.currency)
   const badMoney = (typed: string) => money(typed) === undefined && f.notMoney(typed, t.desk.sumUnclear, t.otherMoney, o.currency)
   const used = added.filter((a) => a.what.trim() || a.price.trim())
-  const wrong = lines.length === 0 ? money(amount) === undefined : keeps.some((n) => wholeNumber(n) === undefined) || used.some((a) => !a.what.trim() || !wholeNumber(a.quantity) || money(a.price) === undefined)
-  const keepsNothing = lines.length === 0 ? money(amount) === 0 : used.length === 0 && keeps.every((n) => wholeNumber(n) === 0)
+  const wrong = lines.length === 0 ? money(amount) === undefined : keeps.some((typed, n) => quantityFor(lines[n], typed) === undefined) || used.some((a) => !a.what.trim() || !wholeNumber(a.quantity) || money(a.price) === undefined)
+  const keepsNothing = lines.length === 0 ? money(amount) === 0 : used.length === 0 && keeps.every((typed, n) => quantityFor(lines[n], typed) === 0)
   const body = () => ({
     reason,
     ...(keepsNothing && frees && { redeemables: [] }),
     ...(!keepsNothing && { options: { automatic_promotions: true } }),
     order: lines.length === 0 ? { amount: money(amount) ?? 0 } : {
       items: [
-        ...lines.map((line, n) => edited(line, wholeNumber(keeps[n] ?? '') ?? 0)),
+        ...lines.map((line, n) => edited(line, quantityFor(line, keeps[n] ?? '') ?? 0)),
         ...used.map((a) => ({ product_id: a.what.trim(), quantity: wholeNumber(a.quantity) ?? 1, price: money(a.price) ?? 0 })),
       ],
     },
@@ -98,7 +98,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
                 <td>{nameOf(line, t.desk.shipping)}</td>
                 <td className="num">{priceOf(line) !== undefined && f.money(priceOf(line), o.currency)}</td>
                 <td className="num few">
-                  <TextInput aria-label={t.desk.keepsOf(nameOf(line, t.desk.shipping) ?? '')} value={keeps[n] ?? ''} error={wholeNumber(keeps[n] ?? '') === undefined && t.desk.wholeNumber} disabled={done} inputMode="numeric" autoComplete="off"
+                  <TextInput aria-label={t.desk.keepsOf(nameOf(line, t.desk.shipping) ?? '')} value={keeps[n] ?? ''} error={quantityFor(line, keeps[n] ?? '') === undefined && (line.measured ? t.desk.badMeasure : t.desk.wholeNumber)} disabled={done} inputMode={line.measured ? 'decimal' : 'numeric'} autoComplete="off"
                     onChange={(e) => { edit(); setKeeps(keeps.with(n, e.currentTarget.value)) }} />
                 </td>
               </tr>

@@ -1,5 +1,6 @@
 import type { components } from '../../api/schema'
 import { isShipping } from '../../cart/labels'
+import { readMeasure, roundQuantity } from '../../formats'
 
 type Line = components['schemas']['OrderItemCalculated']
 
@@ -16,21 +17,29 @@ export function nameOf(line: Pick<Line, 'product_id' | 'sku_id' | 'source_id' | 
 }
 
 /** Returns the unit price. A line may have only an amount, which need not divide evenly. */
-export function priceOf({ price, amount, quantity = 1 }: Line) {
+export function priceOf({ price, amount, quantity = 1, measured }: Line) {
+  if (measured) return price
+
   return price ?? (amount !== undefined && amount % quantity === 0 ? amount / quantity : undefined)
 }
 
 /** Returns the quantity net of returns. */
-export const retainedQuantity = (line: Line) => (line.quantity ?? 1) - (line.returned_quantity ?? 0)
+export const retainedQuantity = (line: Line) => roundQuantity((line.quantity ?? 1) - (line.returned_quantity ?? 0))
+
+/** A negative line goes back with the last of the goods. */
+export const isReturnable = (line: Line): boolean => retainedQuantity(line) > 0 && (line.amount ?? 0) >= 0
 
 /** Parses a quantity. */
 export const wholeNumber = (typed: string) => (/^\d{1,6}$/.test(typed.trim()) ? Number(typed) : undefined)
+
+/** Parses a quantity of a line, which has decimals if that is measured. */
+export const quantityFor = (line: Line | undefined, typed: string): number | undefined => (line?.measured ? readMeasure(typed) : wholeNumber(typed))
 
 /** Returns a line with a new quantity. The server prices reductions. */
 export function edited(line: Line, keeps: number): components['schemas']['OrderItem'] {
   const { applied_discount_amount: _applied, total_applied_discount_amount: _all, subtotal_amount: _rest, object: _object, ...asked } = line
   const had = line.quantity ?? 1
-  if (keeps <= had) return { ...asked, returned_quantity: had - keeps }
+  if (keeps <= had) return { ...asked, returned_quantity: roundQuantity(had - keeps) }
   const { amount, returned_quantity: _back, ...more } = asked
   return { ...more, quantity: keeps, ...(line.price === undefined && amount !== undefined && { amount: Math.round((amount * keeps) / had) }) }
 }

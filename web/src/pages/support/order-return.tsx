@@ -13,12 +13,13 @@ import { discountsOf } from './line-discounts'
 import { LineDiscounts } from './order-items'
 import {
   hasUnitemizedCharges,
+  isReturnable,
   nameOf,
   priceOf,
+  quantityFor,
   retainedQuantity,
   returnedGoods,
   returnedLine,
-  wholeNumber,
 } from './order-lines'
 import { ReasonInput } from './reason-input'
 import { RefundBreakdown } from './refund-breakdown'
@@ -36,7 +37,7 @@ type Props = {
 export function ReturnItems({ order, redemptions, offered }: Props & { offered: boolean }) {
   const { t } = useText()
   const [opened, dialog] = useDisclosure(false)
-  const hasItemsLeft = order.items?.some((line) => retainedQuantity(line) > 0)
+  const hasItemsLeft = order.items?.some(isReturnable)
   const hasChargesLeft = returnedGoods(order) < order.amount
 
   return (
@@ -61,7 +62,7 @@ export function ReturnItems({ order, redemptions, offered }: Props & { offered: 
 
 /** Parses a quantity of at most the line's remaining units. An empty field is zero. */
 function readQuantity(typed: string | undefined, line: Line): number | undefined {
-  const quantity = wholeNumber(typed || '0')
+  const quantity = quantityFor(line, typed || '0')
   return quantity !== undefined && quantity <= retainedQuantity(line) ? quantity : undefined
 }
 
@@ -185,7 +186,7 @@ function Quantities({
 }: QuantitiesProps) {
   const { t } = useText()
   const f = useFormat()
-  const returnable = [...lines.entries()].filter(([, line]) => retainedQuantity(line) > 0)
+  const returnable = [...lines.entries()].filter(([, line]) => isReturnable(line))
   if (returnable.length === 0) return null
 
   return (
@@ -222,7 +223,7 @@ function Quantities({
                   placeholder="0"
                   error={readQuantity(values[position], line) === undefined && t.returns.badQuantity(remaining)}
                   disabled={disabled}
-                  inputMode="numeric"
+                  inputMode={line.measured ? 'decimal' : 'numeric'}
                   autoComplete="off"
                   onChange={(e) => onChange(values.with(position, e.currentTarget.value))}
                 />

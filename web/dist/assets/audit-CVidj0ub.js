@@ -1,1 +1,0 @@
-import{ca as e}from"./index-C0G4b5Ah.js";import{Y as t,ot as n}from"./labels-D4VxC0ss.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>n(t.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

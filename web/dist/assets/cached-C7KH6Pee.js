@@ -1,1 +1,0 @@
-import{zi as e}from"./index-C0G4b5Ah.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,1 +1,0 @@
-import{$i as e,Ei as t,oi as n,xa as r}from"./index-C0G4b5Ah.js";import{ct as i}from"./labels-D4VxC0ss.js";var a=i();function o({of:i}){let{t:o}=t();return n().includes(i)&&a.jsx(r,{variant:`default`,renderRoot:t=>a.jsx(e,{to:`/jobs/import`,search:{campaign:``,of:i},...t}),children:o.j.importList})}export{o as t};

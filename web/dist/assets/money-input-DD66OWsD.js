@@ -1,1 +1,0 @@
-import{ha as e}from"./index-C0G4b5Ah.js";import{ct as t,pt as i,ut as r}from"./labels-D4VxC0ss.js";import{n}from"./typing-DrF3KYGt.js";var a=i(r(),1),o=t();function s({onText:t,error:i,...r}){let[s,c]=a.useState(0),[l,u]=n(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&i,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

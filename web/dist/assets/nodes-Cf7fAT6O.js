@@ -1,1 +1,0 @@
-import{ca as e}from"./index-C0G4b5Ah.js";import{Y as t,ot as n}from"./labels-D4VxC0ss.js";var r=e({queryKey:[`nodes`],queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

@@ -1,1 +1,0 @@
-import{Ei as e,ha as t}from"./index-C0G4b5Ah.js";import{ct as n}from"./labels-D4VxC0ss.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{E as e}from"./sale-number-CeTlrOuF.js";import{Ei as t}from"./index-C0G4b5Ah.js";function n(){let{language:n}=t();return t=>t.campaign_type===`PROMOTION`?e(t.name):t.display_names?.[n]||t.display_name||t.name}export{n as t};

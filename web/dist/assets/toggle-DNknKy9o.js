@@ -1,1 +1,0 @@
-import{An as e,Ci as t,Ei as n,Yi as r}from"./index-C0G4b5Ah.js";function i(){let{t:i}=n();return(n,a)=>r(e(n.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};

@@ -1,1 +1,0 @@
-import{ha as e}from"./index-C0G4b5Ah.js";import{ct as t}from"./labels-D4VxC0ss.js";var n=t();function r({unit:t,...r}){return t?n.jsx(e,{...r,"aria-label":`${r[`aria-label`]??r.label} (${t})`,rightSection:n.jsx(`span`,{className:`unit`,"aria-hidden":`true`,children:t}),rightSectionWidth:t.length>3?60:48}):n.jsx(e,{...r})}export{r as t};
