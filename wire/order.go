@@ -206,7 +206,7 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	if r.lineID != 0 {
 		r.checkLineID(t)
 	}
-	if f.err == nil && (counts != lineQuantities{} || units != nil || returned != nil) {
+	if f.err == nil && (counts.isMeasured || !counts.ordered.IsZero() || units != nil || returned != nil) {
 		f.err = t.decodeQuantities(r, counts, units, returned)
 	}
 	if f.err == nil && price != nil && !t.Amount.Set && t.priceField() < 0 {

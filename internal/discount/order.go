@@ -125,12 +125,13 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	r.Lines = lines
 	for i := range items {
 		it := &items[i]
-		if !it.inRange() {
+		// The limit is all ones, so one test clears nearly every line.
+		if !amountInRange(it.Quantity|it.Price|it.Amount) && !it.inRange() {
 			if r.credit -= it.Amount; !it.IsNegative() || !amountInRange(r.credit) || !amountInRange(it.Quantity) {
 				return coupon.InvalidAmount
 			}
 
-			lines[i] = it.undiscounted(it.Amount)
+			lines[i].start(it, it.Amount)
 
 			continue
 		}
@@ -139,7 +140,7 @@ func (o *Order) price(r *Result) coupon.Outcome {
 			return coupon.InvalidAmount
 		}
 		allKnown = allKnown && known
-		lines[i] = it.undiscounted(amount)
+		lines[i].start(it, amount)
 	}
 	switch {
 	case o.HasAmount:
@@ -158,8 +159,10 @@ func (o *Order) price(r *Result) coupon.Outcome {
 	return coupon.OK
 }
 
-func (it *Item) undiscounted(amount int64) Line {
-	return Line{Quantity: it.Quantity, InitialQuantity: it.Quantity, Measure: it.Measure, Amount: amount, InitialAmount: amount}
+// start sets the amounts of an undiscounted line. A composite literal would be built and then copied.
+func (l *Line) start(it *Item, amount int64) {
+	l.Quantity, l.InitialQuantity, l.DiscountQuantity, l.Measure = it.Quantity, it.Quantity, 0, it.Measure
+	l.Amount, l.InitialAmount, l.DiscountAmount, l.OrderShare = amount, amount, 0, 0
 }
 
 // start sets the totals of an undiscounted order.

@@ -202,12 +202,14 @@ func (s *Stack) deductFromOrder(amount int64, runs units.Runs, unitemized, coin 
 func (s *Stack) bookShares(shares []int64, amount int64) {
 	r, lines := &s.result, len(s.order.Items)
 
-	for line := range lines {
-		r.Lines[line].OrderShare += shares[line]
+	ordered, rest := r.Lines[:lines], amount-shares[lines]
+
+	for line, share := range shares[:lines] {
+		ordered[line].OrderShare += share
+		rest -= share
 	}
 
 	// Added units have no run, but cost something if their discount was capped.
-	rest := amount - owed.Sum(shares)
 	for line := 0; rest > 0 && line < len(r.Lines); line++ {
 		share := min(rest, r.Lines[line].TotalAmount())
 		r.Lines[line].OrderShare += share

@@ -62,20 +62,35 @@ func (w *lineWriter) line(line *wire.OrderItem) {
 	w.text(line.RelatedObject)
 	w.text(asText(line.Metadata))
 
-	for i, number := range numbersOf(line) {
-		if number.Set {
-			w.buf, w.present = binary.AppendVarint(w.buf, number.Value), w.present|w.next<<i
-		}
-	}
-
-	w.next <<= lineNumbers
+	// This is the order of numbersOf, whose array would cost more than the encoding.
+	w.optional(&line.Quantity)
+	w.optional(&line.Price)
+	w.optional(&line.Amount)
+	w.optional(&line.ExclusiveTaxAmount)
+	w.optional(&line.ReturnedQuantity)
+	w.optional(&line.InitialQuantity)
+	w.optional(&line.InitialAmount)
+	w.optional(&line.DiscountQuantity)
+	w.optional(&line.DiscountAmount)
 
 	w.number(int64(line.Measure), line.Measure != 0)
-	w.product(&line.Product)
 
-	if !line.SKU.IsZero() {
-		w.product(&line.SKU)
+	for _, product := range [...]*wire.ItemProduct{&line.Product, &line.SKU} {
+		if isEmpty(product) {
+			w.next <<= productFields
+		} else {
+			w.product(product)
+		}
 	}
+}
+
+const productFields = 8
+
+// isEmpty is ItemProduct.IsZero without the copy.
+func isEmpty(product *wire.ItemProduct) bool {
+	textBytes := len(product.ID) + len(product.SourceID) + len(product.Name) + len(product.SKU) + len(product.Metadata)
+
+	return textBytes == 0 && !product.Price.Set && !product.Override.Set
 }
 
 func (w *lineWriter) product(product *wire.ItemProduct) {
@@ -99,10 +114,22 @@ func (w *lineWriter) text(text string) {
 
 func (w *lineWriter) number(value int64, isSet bool) {
 	if isSet {
-		w.buf, w.present = binary.AppendVarint(w.buf, value), w.present|w.next
+		w.put(value)
 	}
 
 	w.next <<= 1
+}
+
+func (w *lineWriter) optional(number *wire.Opt[int64]) {
+	if number.Set {
+		w.put(number.Value)
+	}
+
+	w.next <<= 1
+}
+
+func (w *lineWriter) put(value int64) {
+	w.buf, w.present = binary.AppendVarint(w.buf, value), w.present|w.next
 }
 
 type lineReader struct {
