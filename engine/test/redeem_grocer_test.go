@@ -99,7 +99,10 @@ func TestNegativeLinePaysForGoods(t *testing.T) {
 			w.wants(err, wire.KeyInvalidRollbackParams)
 
 			w.wantCashBack(`{"policy":"`+policy+`","items":[{"line":0}]}`, 675)
-			w.wantCashBack(`{"policy":"`+policy+`","items":[{"line":0},{"line":1,"quantity":3}]}`, 345)
+
+			last := w.wantCashBack(`{"policy":"`+policy+`","items":[{"line":0},{"line":1,"quantity":3}]}`, 345)
+			same(t, "the notice names the deposit", strings.Contains(strings.Join(last.Notices, ""), "3.30"), true)
+
 			w.wantCancellation(0)
 		})
 	}
@@ -137,6 +140,7 @@ func TestOrderBelowZeroIsRejected(t *testing.T) {
 
 	_, err := w.tryStack("", "TEN", groceries(empties))
 	w.wants(err, wire.KeyInvalidAmount)
+	same(t, "the error names the cause", strings.Contains(err.Error(), "negative lines exceed"), true)
 
 	_, err = w.putOrder(`{"source_id":"1","items":[` + empties + `]}`)
 	w.wants(err, wire.KeyInvalidAmount)
@@ -179,6 +183,44 @@ func TestMinPriceHoldsAgainstEveryOffer(t *testing.T) {
 
 	same(t, "min_price after null", w.shop().Product(`{"source_id":"boot","min_price":null}`).MinPrice.Set, false)
 	w.wantCashBack(`{"policy":"RECOMPUTE","items":[{"line":0}]}`, 5000)
+}
+
+func TestSaleKeepsItsMinPrice(t *testing.T) {
+	for name, test := range map[string]struct {
+		atSale, later string
+		total         int64
+	}{
+		"removed": {"3800", "null", 4800},
+		"added":   {"null", "3800", 3000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newGrocery(t)
+			w.shop().Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50}}`)
+			w.shop().Product(`{"source_id":"rum","min_price":` + test.atSale + `}`)
+			w.sellGroceries("HALF", test.total, goodsLine("rum", 1, 4000), goodsLine("bread", 4, 500))
+			w.shop().Product(`{"source_id":"rum","min_price":` + test.later + `}`)
+
+			w.changes("1", `{"order":{"items":[`+goodsLine("rum", 1, 4000)+`,`+goodsLine("bread", 3, 500)+`]}}`, "-250 0")
+			w.wantCashBack(`{"policy":"RECOMPUTE","items":[{"line":1}]}`, 250)
+		})
+	}
+}
+
+func TestPercentageFollowsALapsedSale(t *testing.T) {
+	w := newGrocery(t)
+
+	cart := strings.Replace(groceries(cheeseLine("2.5"), twoBeers), `"status":"PAID",`, "", 1)
+	token := w.validateStack("TEN", cart+`,"session":{"key":"cart","paying":true}`).QuoteToken
+	w.updateCampaign("Cheese", `{"expiration_date":"2001-01-01T00:00:00Z"}`)
+
+	var sale wire.RedeemResponse
+	w.ok(w.redemption.Redeem(t.Context(), w.shop().Keyed("payment"), &wire.RedeemRequest{QuoteToken: token}, &sale))
+	same(t, "amounts beyond a limit", len(sale.BeyondLimit), 1)
+
+	w.wantCashBack(`{"policy":"RECOMPUTE","items":[{"line":1}]}`, 675)
+	w.wantCashBack(`{"policy":"RECOMPUTE","items":[{"line":0,"quantity":0.5}]}`, 810)
+	w.changes("1", `{"order":{"items":[`+cheeseLine("0.5")+`]}}`, "-3105 0")
+	w.changes("1", `{"order":{"items":[`+cheeseLine("0.25")+`]}}`, "-405 0")
 }
 
 func TestGrocerLinesWaitForTheirFormat(t *testing.T) {

@@ -36,7 +36,7 @@ type Order struct {
 
 	Items []Item
 
-	// Floors has the minimum price of a unit of each line, or is nil if no line has one. It is not recorded.
+	// Floors has the minimum price of a unit of each line, or is nil if no line has one. It is not recorded here.
 	Floors []int64
 }
 

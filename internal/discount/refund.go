@@ -53,6 +53,9 @@ type Refund struct {
 	// These are set only for a sale that was priced by unit.
 	ledger        *owed.Ledger // the current prices, or nil if they are those of the sale
 	retainedUnits []int64      // see Sale.RetainedUnits; not stored
+
+	// Unrefunded is what negative lines have paid of all returned goods so far. It is not stored.
+	Unrefunded int64
 }
 
 // Total returns the amount refunded to the customer.

@@ -19,7 +19,11 @@ async function setMinimumPrice(admin) {
 }
 
 async function openRegister(admin) {
-  const { token } = await asks(admin, 'POST', '/staff/v1/members', { email: 'till@shop.example', name: 'Till', role: 'till' })
+  const { token } = await asks(admin, 'POST', '/staff/v1/members', {
+    email: 'till@shop.example',
+    name: 'Till',
+    role: 'till',
+  })
   const till = await person()
 
   await till.goto(`${address}/console/welcome#${token}`)

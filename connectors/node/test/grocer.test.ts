@@ -16,7 +16,11 @@ for (const automaticPromotions of [true, false]) {
 
     const order = { ...paidOrder('17', cart, quote), cartId: cart.id }
 
-    for (const [returned, toPay] of [[0, 4170], [0.35, 3540], [0.5, 3270]]) {
+    for (const [returned, toPay] of [
+      [0, 4170],
+      [0.35, 3540],
+      [0.5, 3270],
+    ]) {
       const stored = await settle({ ...order, lines: [{ ...cheese, returned }, empties] })
 
       assert.equal(Number(stored.total_amount) - Number(stored.returned_amount ?? 0), toPay, `${returned} kg returned`)

@@ -128,6 +128,7 @@ func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, se
 		return nil, err
 	}
 	out.Replayed = reply.Replayed
+	r.noteUnrefunded(out)
 	out.Debts = e.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 	e.redemption.Metrics.Returns.Inc()
 	if err := r.cancelReturnedCards(ctx, out); err != nil {
@@ -185,6 +186,8 @@ type ItemReturn struct {
 	withheld orderstate.Withheld // set by Command
 	payout   orderstate.Payout   // set by Command
 	spent    []int64             // from the returned gift cards, by line; set by Command
+
+	unrefunded int64 // see discount.Refund; set by Command
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.
@@ -286,6 +289,7 @@ func (r *ItemReturn) Command(ctx context.Context) (*shard.Reversal, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.unrefunded = back.Unrefunded
 	moved, err := r.settle(&back, sum)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)

@@ -56,6 +56,8 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 		case decline != coupon.OK:
 			return nil, rollbackError(c, decline, id, true)
 		default:
+			r.noteUnrefunded(out)
+
 			return out, nil
 		}
 	}

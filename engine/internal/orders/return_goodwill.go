@@ -91,6 +91,10 @@ func (r *ItemReturn) roomForGoodwill(unpaid owed.Unpaid) ([]int64, error) {
 		return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, "line", "is not the line of an item that was purchased")
 	}
 
+	if namesLine && r.Sold.Order.Items[named].IsNegative() {
+		return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, "line", "is a negative line, for which nothing was paid")
+	}
+
 	for line := range room {
 		isAdded := line >= purchased && line < len(room)-1
 		if !isAdded && (!namesLine || named == int64(line)) {

@@ -35,11 +35,6 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 		}
 
 		isMeasured := items[first].Measure != 0
-		if requested.Measure != 0 && !isMeasured {
-			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field+".quantity",
-				"must be an integer, because the line was sold in whole units. Send measured: true with such lines to allow parts")
-		}
-
 		wanted := requestedPortions(requested, isMeasured, done.Left(res, first)-units[first])
 
 		if len(lines) == 1 && wanted > done.Left(res, first)-units[first] {
@@ -53,16 +48,7 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 			left += done.Left(res, line) - units[line]
 		}
 
-		if wanted < 1 || wanted > left {
-			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
-			if isMeasured {
-				reason = fmt.Sprintf("must be from 0.001 to %s, the quantity not yet returned", wire.Measure(left))
-			}
-
-			if left == 0 {
-				reason = "is too large: all units were already returned"
-			}
-
+		if reason := checkQuantity(requested, isMeasured, wanted, left); reason != "" {
 			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field+".quantity", reason)
 		}
 
@@ -78,6 +64,22 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 	}
 
 	return units, nil
+}
+
+// checkQuantity returns why the wanted portions of a line cannot be returned, or "".
+func checkQuantity(requested *wire.ReturnItem, isMeasured bool, wanted, left int64) string {
+	switch {
+	case requested.Measure != 0 && !isMeasured:
+		return "must be an integer, because the line was sold in whole units. Send measured: true with such lines to allow parts"
+	case wanted >= 1 && wanted <= left:
+		return ""
+	case left == 0:
+		return "is too large: all units were already returned"
+	case isMeasured:
+		return fmt.Sprintf("must be from 0.001 to %s, the quantity not yet returned", wire.Measure(left))
+	}
+
+	return fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
 }
 
 // requestedPortions returns the requested part of a line. The default for a measured one is what is left of it.

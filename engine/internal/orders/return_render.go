@@ -1,6 +1,8 @@
 package orders
 
 import (
+	"cmp"
+
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
@@ -38,6 +40,17 @@ func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *journal.Re
 		out.Redemptions = append(out.Redemptions, use)
 	}
 	return out, nil
+}
+
+// noteUnrefunded states what the shop owes beyond the refunds, because a negative line paid it.
+func (r *ItemReturn) noteUnrefunded(out *wire.Return) {
+	if r.unrefunded == 0 {
+		return
+	}
+
+	currency := cmp.Or(out.Currency, domain.ProjectOf(r.Call, r.Service.core.Catalog.View()).Currency)
+	out.Notices = append(out.Notices, "Refunds end at the amount paid. Negative lines paid "+wire.Money(r.unrefunded, currency)+
+		" of the goods returned so far: refund that separately.")
 }
 
 // renderReturn renders a return without its per-code refunds.

@@ -3,6 +3,7 @@ package pricing
 import (
 	"slices"
 
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
 	"github.com/scrip-engine/scrip/internal/coupon"
@@ -83,6 +84,15 @@ func (c *Cart) Start() coupon.Outcome {
 	}
 
 	return c.Outcome
+}
+
+// OutcomeDetails explains an order that costs less than nothing, or returns "".
+func (c *Cart) OutcomeDetails() string {
+	if c.Completed != nil && ledger.OrderAmount(c.Completed) < 0 {
+		return ledger.NegativeOrderReason
+	}
+
+	return ""
 }
 
 // restart returns the cart to its state before the request's offers, which are about to be applied in a

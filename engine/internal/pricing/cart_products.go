@@ -105,21 +105,25 @@ func (c *Cart) AttachProducts() {
 		it.Known, it.Role = &c.lines[i], orderlines.RoleOfProduct(c.in.Project, &c.lines[i].Item, it.Role)
 
 		if c.lines[i].HasMinPrice() {
-			c.setFloor(i)
+			c.setFloor(i, c.lines[i].MinPrice(c.in.Project, c.Currency.String()))
 		}
 	}
 
 	if c.soldCart != nil {
-		c.restoreRoles()
+		c.restoreSoldFacts()
 	}
 }
 
-func (c *Cart) setFloor(line int) {
+func (c *Cart) setFloor(line int, price int64) {
 	if c.Order.Floors == nil {
+		if price == 0 {
+			return
+		}
+
 		c.Order.Floors = make([]int64, len(c.Order.Items))
 	}
 
-	c.Order.Floors[line] = c.lines[line].MinPrice(c.in.Project, c.Currency.String())
+	c.Order.Floors[line] = price
 }
 
 // InCollection tests a line against a collection, named by ID or name. known is false if that does
@@ -152,11 +156,12 @@ func (c *Cart) soldLine(i int) *saleterms.Line {
 	return &c.soldCart.Lines[i]
 }
 
-// restoreRoles keeps sold lines the merchandise, shipping or fees that they were.
-func (c *Cart) restoreRoles() {
+// restoreSoldFacts keeps sold lines the merchandise, shipping or fees that they were, with their minimum prices.
+func (c *Cart) restoreSoldFacts() {
 	for i := range c.Order.Items {
 		if facts, wasSold := c.soldCart.Lines[i].Facts(); wasSold {
 			c.Order.Items[i].Role = facts.Role
+			c.setFloor(i, facts.MinPrice)
 		}
 	}
 }

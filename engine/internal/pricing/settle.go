@@ -1,6 +1,8 @@
 package pricing
 
 import (
+	"slices"
+
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
@@ -40,6 +42,7 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 		after := owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant)
 
 		offer := a.offer(booked[a], byTerms[a], after)
+		base.deductLapsed(&offer, a.retained)
 		offer.OnAdded = onAddedUnits(&r.Cart, priced[a.picked].step)
 		offer.ListsGifts = r.Input.Change.Terms.IsReported && !r.Input.Change.IgnoresLimits
 		change.Offers = append(change.Offers, offer)
@@ -100,6 +103,51 @@ func onAddedUnits(cart *Cart, step discount.Step) []int64 {
 type baseline struct {
 	goods           owed.Goods // from its lines to those of the change
 	booked, byTerms []redemptionGrant
+
+	lapsed []int64 // by line: the item discounts of a late payment that have no redemption; nil without any
+}
+
+// deductLapsed takes a percentage off the prices that the lapsed discounts left, as the quote did. Those have no terms, so
+// the offer was evaluated on the list prices. With 50.00 of a lapsed sale on 100.00, 10% is 5.00 instead of 10.00.
+func (b *baseline) deductLapsed(offer *owed.Offer, retained *Verdict) {
+	if b.lapsed == nil || retained == nil || retained.Held.Discount == nil {
+		return
+	}
+
+	excess := make([]int64, len(b.lapsed))
+	for line, amount := range b.lapsed {
+		excess[line] = min(retained.Held.Discount.PercentOff.Of(amount), max(offer.Before.Lines[line]-offer.Booked.Lines[line], 0))
+	}
+
+	less := func(lines, amounts []int64) []int64 {
+		lines = slices.Clone(lines)
+		for line, amount := range amounts {
+			lines[line] = max(lines[line]-amount, 0)
+		}
+
+		return lines
+	}
+
+	offer.Before.Lines, offer.After.Lines = less(offer.Before.Lines, excess), less(offer.After.Lines, b.goods.Carry(excess))
+}
+
+// lapsedShares returns baseline.lapsed for the held lines.
+func (c *Change) lapsedShares() (shares []int64) {
+	for _, one := range c.Held.OverLimit {
+		if !slices.Contains(c.ItemOffers, one.Code) {
+			continue
+		}
+
+		if shares == nil {
+			shares = make([]int64, len(c.Held.Items))
+		}
+
+		for line := range shares {
+			shares[line] += one.Shares[line]
+		}
+	}
+
+	return shares
 }
 
 // priceBaseline evaluates the baseline of a change with the given moves.
@@ -116,6 +164,10 @@ func priceBaseline(cart *Cart, onTerms func(*wire.Order) (*Result, error), moves
 	resizing := goodsSince(&resized.Cart, rep.Held)
 	for i := range base.booked {
 		base.booked[i].Lines = resizing.Carry(base.booked[i].Lines)
+	}
+
+	if lapsed := rep.lapsedShares(); lapsed != nil {
+		base.lapsed = resizing.Carry(lapsed)
 	}
 
 	priced := pricedOffers(resized)

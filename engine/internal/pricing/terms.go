@@ -220,6 +220,10 @@ func (t termsRecorder) lineFacts(r *saleterms.Record, i int, requested *wire.Ord
 		facts.Family = t.cart.lines[i].Family()
 	}
 
+	if floors := t.cart.Order.Floors; floors != nil {
+		facts.MinPrice = floors[i]
+	}
+
 	if priced && !item.HasPrice {
 		facts.Price = wire.Some(price)
 	}

@@ -27,8 +27,8 @@ type Books struct {
 	Coin  int64  // the smallest amount that can be refunded
 }
 
-// paid returns the part of a that cash and cards cover.
-func (b Books) paid(a Amounts) int64 {
+// Paid returns the part of a that cash and cards cover.
+func (b Books) Paid(a Amounts) int64 {
 	paid := Sum(a.Cash)
 
 	for i, amount := range a.Steps {
@@ -77,7 +77,7 @@ func (b Books) Share(held, kept Amounts) Amounts {
 		}
 	}
 
-	payments := Divide(Prorate(max(b.paid(b.Amounts), 0), b.paid(kept), b.paid(held)), payers, b.Coin)
+	payments := Divide(Prorate(max(b.Paid(b.Amounts), 0), b.Paid(kept), b.Paid(held)), payers, b.Coin)
 	share := Amounts{Cash: b.spread(payments[0], kept.Cash), Steps: payments[1:]}
 
 	for i, kind := range b.Kinds {
@@ -123,11 +123,11 @@ func (b Books) Round(price Amounts) Amounts {
 		rounded.Steps[i] = b.roundPart(price.Steps[i], b.Steps[i])
 	}
 
-	cards, booked, due := b.paid(rounded), Sum(b.Cash), Sum(price.Cash)
+	cards, booked, due := b.Paid(rounded), Sum(b.Cash), Sum(price.Cash)
 
 	cash := b.roundPart(due, booked)
 	if booked%b.Coin == 0 && cards%b.Coin == 0 && due <= booked {
-		cash = min(max(b.nearestCoin(b.paid(price))-cards, 0), booked)
+		cash = min(max(b.nearestCoin(b.Paid(price))-cards, 0), booked)
 	}
 
 	rounded.Cash = b.spread(cash, price.Cash)

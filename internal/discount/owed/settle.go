@@ -60,7 +60,7 @@ func (l *Ledger) Book(books Books, previous *Ledger) {
 	lines := len(books.Cash) - 1
 	price := l.Totals(lines)
 
-	uncollected := books.paid(price) - books.paid(books.Amounts)
+	uncollected := books.Paid(price) - books.Paid(books.Amounts)
 	if uncollected <= 0 {
 		return
 	}

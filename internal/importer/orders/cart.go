@@ -167,6 +167,10 @@ func (a *cartAssembler) finish() error {
 // total: 31.90 after a discount of 5.00, with 4.50 shipping and 2.40 tax, has goods of 30.00.
 func (a *cartAssembler) settleAmounts() {
 	c := &a.cart
+	if a.lines.lineSum < 0 {
+		a.lines.fail(c.Line, a.columnName(lineTotal, price)+creditNote)
+	}
+
 	c.Codes, c.BadLines = a.totals.Codes, a.lines.Bad
 	if a.has(shipping) && a.shipping.Bad == "" {
 		c.Shipping = wire.Some(a.shipping.Amount)
@@ -232,15 +236,20 @@ func (r *row) addCartLine(lines *Order) {
 		return
 	}
 
+	sign := int64(1)
+	if isNegative(cmp.Or(amount, unitPrice)) { // such as a returned deposit
+		sign, amount, unitPrice = -1, withoutMinus(amount), withoutMinus(unitPrice)
+	}
+
 	switch {
 	case isNegative(count):
 		lines.fail(r.line, r.columnName(quantity)+creditNote)
 	case amount != "":
 		units, _ := r.units(lines, quantity, cmp.Or(count, "1"))
-		r.addCartItem(lines, units, r.money(lines, lineTotal, amount))
+		r.addCartItem(lines, units, sign*r.money(lines, lineTotal, amount))
 	case unitPrice != "":
 		units, _ := r.units(lines, quantity, count)
-		r.addCartItem(lines, units, r.lineAmount(lines, count, unitPrice))
+		r.addCartItem(lines, units, sign*r.lineAmount(lines, count, unitPrice))
 	default:
 		lines.fail(r.line, r.columnName(lineTotal, price)+" is empty")
 	}
@@ -255,7 +264,7 @@ func (r *row) addCartItem(lines *Order, units, amount int64) {
 		lines.Items[len(lines.Items)-1].Measure = r.measure(r.get(quantity))
 	}
 
-	if money.CheckAmount(lines.lineSum) != nil {
+	if money.CheckAmount(max(lines.lineSum, -lines.lineSum)) != nil {
 		lines.fail(r.line, "the order total is outside the allowed range for amounts")
 	}
 }

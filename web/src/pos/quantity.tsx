@@ -25,12 +25,28 @@ export function Quantity({ line, done }: Props): ReactElement {
     <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
       <label>
         {t.quantityOf(line.name)}
-        <input value={text} inputMode="decimal" autoComplete="off" autoFocus required aria-invalid={isRejected} onChange={(e) => setText(e.currentTarget.value)} />
+        <input
+          value={text}
+          inputMode="decimal"
+          autoComplete="off"
+          autoFocus
+          required
+          aria-invalid={isRejected}
+          onChange={(e) => setText(e.currentTarget.value)}
+        />
       </label>
-      {isRejected && <p className="wrong" role="alert">{t.badQuantity}</p>}
+      {isRejected && (
+        <p className="wrong" role="alert">
+          {t.badQuantity}
+        </p>
+      )}
       <div className="pair">
-        <button type="submit" className="big plain">{t.setQuantity}</button>
-        <button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button>
+        <button type="submit" className="big plain">
+          {t.setQuantity}
+        </button>
+        <button type="button" className="big plain" onClick={() => done()}>
+          {t.cancel}
+        </button>
       </div>
     </form>
   )

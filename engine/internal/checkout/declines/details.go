@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/orderlines"
@@ -29,8 +28,8 @@ func (d Describer) details(p *pricing.Verdict, c *shard.Check) (field, details s
 		return d.MissingAmountDetails()
 	case outcome == coupon.InvalidAmount && p.IsReported() && d.cart.Outcome == coupon.OK:
 		return d.excessAmountDetails(p)
-	case outcome == coupon.InvalidAmount && d.cart.Completed != nil && ledger.OrderAmount(d.cart.Completed) < 0:
-		return "order.items", ledger.NegativeOrderReason
+	case outcome == coupon.InvalidAmount && d.cart.OutcomeDetails() != "":
+		return "order.items", d.cart.OutcomeDetails()
 	}
 
 	return "", cmp.Or(d.offerDetails(p, c), declineDetails(c))

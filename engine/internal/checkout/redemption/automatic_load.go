@@ -252,7 +252,7 @@ func (co *checkout) checkCart() error {
 		field, details := co.Describer().MissingAmountDetails()
 		return core.Field(co.Call, ev.Cart.Outcome.Key(), field, details)
 	case ev.Cart.Outcome != coupon.OK:
-		return core.Declined(co.Call, ev.Cart.Outcome, "")
+		return core.Declined(co.Call, ev.Cart.Outcome, ev.Cart.OutcomeDetails())
 	case co.isCancelled():
 		field, details := co.Describer().CancelledOrderDetails()
 		return core.Field(co.Call, coupon.OrderRules.Key(), field, details)

@@ -19,7 +19,7 @@ import (
 //	offers:      count, then flags u8, slot, ordinal, campaign, tier, index,
 //	             [time], [category, zone], [budget, units, gifts], [rules: count, then ordinal, answers]
 //	lines:       count, then flags u8, [role u8, product and SKU as ID and source ID, metadata], [price],
-//	             [family]
+//	             [family], [minimum price]
 //	collections: count, then flags u8, name, answers
 //	fields:      count, then key
 //	[confined rows: count, then tier, answers]
@@ -52,7 +52,8 @@ const (
 	lineOwnsSKUMetadata
 	lineHasDetails
 	lineHasPrice
-	lineHasFamily // needs format 7
+	lineHasFamily   // needs format 7
+	lineHasMinPrice // needs format 9
 )
 
 const (
@@ -254,7 +255,8 @@ func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 		flag(l.OwnsSKUMetadata, lineOwnsSKUMetadata) |
 		flag(hidesProduct || hidesSKU || !isPlain, lineHasDetails) |
 		flag(l.Price.Set, lineHasPrice) |
-		flag(l.Family != "", lineHasFamily)
+		flag(l.Family != "", lineHasFamily) |
+		flag(l.MinPrice != 0, lineHasMinPrice)
 
 	dst = append(dst, flags)
 
@@ -271,6 +273,10 @@ func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 
 	if flags&lineHasFamily != 0 {
 		dst = appendText(dst, l.Family)
+	}
+
+	if flags&lineHasMinPrice != 0 {
+		dst = appendNumbers(dst, uint64(l.MinPrice))
 	}
 
 	return dst
@@ -301,6 +307,10 @@ func (in *decoder) line(item *wire.OrderItem) LineFacts {
 
 	if flags&lineHasFamily != 0 {
 		l.Family = in.text()
+	}
+
+	if flags&lineHasMinPrice != 0 {
+		l.MinPrice = int64(in.Uvarint())
 	}
 
 	if flags&lineShowsProduct != 0 {

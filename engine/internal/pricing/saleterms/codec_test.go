@@ -49,7 +49,7 @@ func drawRecord(t *rapid.T) (r *Record, items []wire.OrderItem) {
 	}
 
 	for range oneOf(t, 0, 1, 4, 9) {
-		l := LineFacts{Role: oneOf(t, discount.RoleGoods, discount.RoleFee), Product: identity(), SKU: identity()}
+		l := LineFacts{Role: oneOf(t, discount.RoleGoods, discount.RoleFee), Product: identity(), SKU: identity(), MinPrice: oneOf[int64](t, 0, 5000)}
 		l.OwnsProductMetadata, l.OwnsSKUMetadata = flag(), flag()
 		l.Metadata, l.Price = oneOf(t, nil, wire.Raw(`{"a":1}`)), oneOf(t, wire.Opt[int64]{}, wire.Some(number()))
 		r.Lines = append(r.Lines, l)

@@ -81,6 +81,8 @@ type LineFacts struct {
 
 	Metadata wire.Raw        // the catalog's values for Record.Fields
 	Price    wire.Opt[int64] // the catalog's, if the line states no unit price
+
+	MinPrice int64 // of a unit, or 0
 }
 
 // Identity names a product or SKU of the catalog. It is zero if there was none.

@@ -163,6 +163,7 @@ const futureMax = 5 * 365 * 24 * time.Hour
 func withUnitPrices(items []wire.OrderItem) []wire.OrderItem {
 	for i := range items {
 		switch it := &items[i]; {
+		case it.IsNegative():
 		case it.IsMeasured():
 			price, isInRange := money.MulDivHalfUp(it.Amount.Value, int64(wire.MeasureUnit), int64(it.Measure))
 			it.Price = wire.Opt[int64]{Value: price, Set: isInRange}

@@ -70,6 +70,22 @@ func TestGoodsShippingAndTax(t *testing.T) {
 	}
 }
 
+func TestWeightsAndDeposits(t *testing.T) {
+	w := newWorld(t)
+
+	const file = `Order,Date,SKU,Quantity,Unit price
+1,2025-03-23,DEPOSIT,3,-1.10
+1,2025-03-23,CHEESE,2.5,24.00
+2,2025-03-23,DEPOSIT,1,-3.30
+`
+
+	for discount, want := range map[string]int64{tenPercent: 600, `{"type":"FIXED","fixed_amount":1800,"effect":"APPLY_TO_ITEMS"}`: 1500} {
+		r := w.backtest(w.draft(discount, ""), `{}`, file).Report
+		w.equal("cost of "+discount, r.GrossCost, want)
+		w.equal("errors", r.Coverage.Errors, []string{"line 4: Unit price is negative, as in a credit note"})
+	}
+}
+
 // The cost is the same whether a file has lines, totals or both, and in any sequence of rows.
 func TestCostOfRandomExports(t *testing.T) {
 	w := newWorld(t)

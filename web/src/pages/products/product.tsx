@@ -39,7 +39,12 @@ export function ProductPage() {
   }
 
   const variants = product.skus?.total
-  const facts = [product.source_id, product.price != null && f.money(product.price), product.min_price && t.g.neverBelow(f.money(product.min_price)), variants && t.g.variants(variants)]
+  const facts = [
+    product.source_id,
+    product.price != null && f.money(product.price),
+    product.min_price && t.g.neverBelow(f.money(product.min_price)),
+    variants && t.g.variants(variants),
+  ]
 
   return (
     <>
