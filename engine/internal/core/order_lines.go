@@ -10,13 +10,12 @@ import (
 // AdmitLines ensures that every node can read some order lines. Unless they will be stored, it only checks that it
 // could.
 func (co *Core) AdmitLines(c *Call, lines []wire.OrderItem, willStore bool) error {
-	format := feature.GrocerLines.Format()
-	if co.CatLog.ActiveVersion() >= format || !hasGrocerLine(lines) {
+	if co.isActive(feature.GrocerLines) || !hasGrocerLine(lines) {
 		return nil
 	}
 
 	if !willStore {
-		return co.CheckCommand(c, format)
+		return co.CheckCommand(c, feature.GrocerLines.Format())
 	}
 
 	// Activation concerns the whole log, so no request cancels it.

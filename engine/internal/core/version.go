@@ -30,6 +30,9 @@ func (co *Core) clusterFeatures() feature.Set {
 	return feature.UpTo(co.MaxLogVersion)
 }
 
+// isActive reports whether the log already has the format of f.
+func (co *Core) isActive(f feature.Feature) bool { return f.Format() <= co.CatLog.ActiveVersion() }
+
 // Require ensures that f is active. A single node activates it automatically if it supports it. In a
 // cluster an operator must, since it prevents downgrading.
 func (co *Core) Require(ctx context.Context, f feature.Feature) error {
