@@ -42,22 +42,17 @@ type lineOutline struct {
 }
 
 func goodsDigest(item *discount.Item) uint16 {
-	const (
-		multiplier    = 31
-		hashOfNothing = 0xef46db3751d8e999 // most lines have only one of the IDs
-	)
+	const multiplier = 31
 
-	var digest uint64
-	for _, id := range [...]string{item.ProductID, item.SKUID, item.SourceID} {
-		hash := uint64(hashOfNothing)
-		if id != "" {
-			hash = xxhash.Sum64String(id)
-		}
+	return uint16((hashOfID(item.ProductID)*multiplier+hashOfID(item.SKUID))*multiplier + hashOfID(item.SourceID))
+}
 
-		digest = digest*multiplier + hash
+func hashOfID(id string) uint64 {
+	if id == "" { // most lines have only one of the IDs
+		return 0xef46db3751d8e999
 	}
 
-	return uint16(digest)
+	return xxhash.Sum64String(id)
 }
 
 func outlineOf(cart *Cart, line int) lineOutline {

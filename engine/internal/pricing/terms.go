@@ -170,9 +170,13 @@ func (t termsRecorder) recordMentions(r *saleterms.Record, p *Verdict) {
 
 // recordLines adds the facts of each line, once all mentions are known.
 func (t termsRecorder) recordLines(r *saleterms.Record) {
-	requested := t.in.Order.Items
-	for i := range t.cart.Order.Items {
-		r.Lines = append(r.Lines, t.lineFacts(r, i, &requested[i]))
+	requested, count := t.in.Order.Items, len(t.cart.Order.Items)
+
+	r.Lines = slices.Grow(r.Lines[:0], count)[:count]
+	clear(r.Lines)
+
+	for i := range r.Lines {
+		t.fillLineFacts(r, i, &requested[i])
 	}
 
 	answers := slices.Grow(t.termsBuf.answers[:0], len(r.Collections)*len(r.Lines))
@@ -195,12 +199,12 @@ func (t termsRecorder) recordLines(r *saleterms.Record) {
 	t.termsBuf.answers = answers
 }
 
-func (t termsRecorder) lineFacts(r *saleterms.Record, i int, requested *wire.OrderItem) (facts saleterms.LineFacts) {
-	item := &t.cart.Order.Items[i]
+func (t termsRecorder) fillLineFacts(r *saleterms.Record, i int, requested *wire.OrderItem) {
+	facts, item := &r.Lines[i], &t.cart.Order.Items[i]
 	price, priced := int64(0), false
 
 	if sold := t.cart.soldLine(i); sold != nil {
-		facts, _ = sold.Facts()
+		*facts, _ = sold.Facts()
 		facts.Metadata, price, priced = sold.Product(r.Fields)
 	} else {
 		facts.Role = item.Role
@@ -227,6 +231,4 @@ func (t termsRecorder) lineFacts(r *saleterms.Record, i int, requested *wire.Ord
 	if priced && !item.HasPrice {
 		facts.Price = wire.Some(price)
 	}
-
-	return facts
 }

@@ -102,7 +102,11 @@ func (r *Record) appendAll(dst []byte, items []wire.OrderItem) []byte {
 
 	dst = appendNumbers(dst, uint64(len(r.Lines)))
 	for i := range r.Lines {
-		dst = r.Lines[i].append(dst, &items[i])
+		if line := &r.Lines[i]; line.isEmpty() {
+			dst = append(dst, 0) // no flags
+		} else {
+			dst = line.append(dst, &items[i])
+		}
 	}
 
 	dst = appendNumbers(dst, uint64(len(r.Collections)))
@@ -240,6 +244,14 @@ func (in *decoder) offer(soldAt int64) OfferRef {
 }
 
 func shownIdentity(p *wire.ItemProduct) Identity { return Identity{p.ID, p.SourceID} }
+
+// isEmpty reports whether the catalog contributed nothing, as in a project without products.
+func (l *LineFacts) isEmpty() bool {
+	textBytes := len(l.Product.ID) + len(l.Product.SourceID) + len(l.SKU.ID) + len(l.SKU.SourceID) + len(l.Family) + len(l.Metadata)
+	ownsMetadata := l.OwnsProductMetadata || l.OwnsSKUMetadata
+
+	return textBytes == 0 && l.Role == discount.RoleGoods && !ownsMetadata && !l.Price.Set && l.MinPrice == 0
+}
 
 func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
 	showsProduct := l.Product.ID != "" && l.Product == shownIdentity(&item.Product)
