@@ -42,7 +42,9 @@ func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
 	}
 
 	returned := []wire.ReturnItem{{ProductID: "jacket"}}
-	negative := &wire.RedeemRequest{Order: jacket(-1), Options: wire.Options{AutomaticPromotions: true}}
+	invalid := jacket(6000)
+	invalid.Items[0].Quantity = wire.Some[int64](-1)
+	negative := &wire.RedeemRequest{Order: invalid, Options: wire.Options{AutomaticPromotions: true}}
 
 	for name, test := range map[string]struct {
 		err   error
@@ -52,9 +54,9 @@ func TestEmbeddedRequestsPassTheChecksOfTheAPI(t *testing.T) {
 		"policy":     {second(e.ReturnFromOrder(ctx, c, "o", &wire.ReturnRequest{Items: returned, Policy: "recompute"})), "policy"},
 		"status":     {second(e.UpdateOrder(ctx, c, "o", &wire.OrderPut{Order: wire.Order{Status: "CANCELLED"}})), "status"},
 		"rollback":   {second(e.RollBackOrder(ctx, c, "o", &wire.RollbackRequest{Amount: wire.Some[int64](-1)})), "amount"},
-		"change":     {e.ChangeOrder(ctx, c, "o", &wire.OrderChange{Order: jacket(-1)}, new(wire.RedeemResponse)), "order.items[0].price"},
-		"validation": {e.Validate(ctx, c, negative, new(wire.ValidationResponse)), "order.items[0].price"},
-		"redemption": {e.Redeem(ctx, c, negative, new(wire.RedeemResponse)), "order.items[0].price"},
+		"change":     {e.ChangeOrder(ctx, c, "o", &wire.OrderChange{Order: invalid}, new(wire.RedeemResponse)), "order.items[0].quantity"},
+		"validation": {e.Validate(ctx, c, negative, new(wire.ValidationResponse)), "order.items[0].quantity"},
+		"redemption": {e.Redeem(ctx, c, negative, new(wire.RedeemResponse)), "order.items[0].quantity"},
 	} {
 		if failure, ok := errors.AsType[*wire.Error](test.err); !ok || failure.Field != test.field {
 			t.Errorf("%s: error = %v, want one for the field %s", name, test.err, test.field)
