@@ -25,6 +25,8 @@ type retirer struct {
 
 func (rt *retirer) applyRetire(h *Header, body []byte, r *Reply) error {
 	q := &rt.body
+	q.KeepsGroupings = false
+
 	if err := q.fields(codec.NewDecoder(body)).End(); err != nil {
 		return err
 	}
@@ -46,6 +48,12 @@ func (rt *retirer) applyRetire(h *Header, body []byte, r *Reply) error {
 
 		return rt.residence.mustStay(code, &rt.view)
 	})
+
+	if q.KeepsGroupings {
+		for _, ordinal := range ordinals {
+			rt.codes.KeepGrouping(rt.codes.At(h.Slot, ordinal))
+		}
+	}
 
 	if len(ordinals) > 0 {
 		batch, codes := rt.codes.Retire(h.Slot, ordinals)

@@ -17,6 +17,9 @@ const RetireCodesMax = 1024
 // code is not retired. That needs format 9.
 type Retire struct {
 	Ordinals []uint32 // ascending
+
+	// KeepsGroupings lets a checkout find the codes without their separators, also after a restore. It needs format 9.
+	KeepsGroupings bool
 }
 
 func (r *Retire) fields(c *codec.Coder) *codec.Coder {
@@ -25,6 +28,11 @@ func (r *Retire) fields(c *codec.Coder) *codec.Coder {
 	for i := range r.Ordinals {
 		c.U32(&r.Ordinals[i])
 		c.Check(i == 0 || r.Ordinals[i-1] < r.Ordinals[i], "order of codes")
+	}
+
+	if c.More(r.KeepsGroupings) {
+		c.Bool(&r.KeepsGroupings)
+		c.Check(r.KeepsGroupings, "flag of groupings")
 	}
 
 	return c

@@ -70,7 +70,7 @@ func (p *pair) retire() {
 		}
 
 		h := Header{Kind: journal.KindRetire, Slot: code.place.Slot, Epoch: 1, NotAfter: tables.AlwaysUntil}
-		cmd := AppendRetire(AppendHeader(nil, &h), &Retire{Ordinals: []uint32{uint32(code.place.Seq)}})
+		cmd := AppendRetire(AppendHeader(nil, &h), &Retire{Ordinals: []uint32{uint32(code.place.Seq)}, KeepsGroupings: code.place.Slot%2 == 0})
 
 		if reply := p.apply(p.m.now, journal.KindRetire, cmd)[0]; reply.Seq != 0 {
 			p.m.event(&Header{Kind: journal.KindRetire}, h.Slot, journal.KindRetire)

@@ -3,6 +3,7 @@ package test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/shard/tables"
 	"github.com/scrip-engine/scrip/wire"
@@ -56,6 +57,17 @@ func TestCodeIsFoundWithOtherSeparators(t *testing.T) {
 	}
 
 	w.wants(w.vouchers.DeleteVoucher(t.Context(), w.c, "SAVE-20"), wire.KeyNotFound)
+}
+
+func TestRetiredCodeIsFoundWithoutItsDashAfterRestart(t *testing.T) {
+	m := newEndedMailing(t)
+	same(t, "retired codes", m.retireDead(retireDelay), mailingCodes)
+
+	m.restartFromSnapshot()
+	m.shop().Declined("OLD00007", order100, wire.KeyVoucherExpired)
+
+	m.endIn("Mailing", time.Hour)
+	same(t, "the code", m.shop().Redeem("OLD00007", `,"customer":{"source_id":"bob"}`+tenDollars).Voucher.Code, "OLD-00007")
 }
 
 func TestCodesThatDifferInSeparatorsStayDistinct(t *testing.T) {

@@ -157,7 +157,7 @@ func (t *Codes) fillRow(place journal.CodePlace, row *codeRow, issue uint32, tex
 	row.setIssue(issue)
 	row.setText(s.texts.add(s.arena, text))
 	t.rowBytes += rowCost(text)
-	t.groupings.add(t.issueAt(issue).project(), text)
+	t.groupings.all.add(t.issueAt(issue).project(), text)
 
 	return Code{table: t, row: row, place: place}
 }

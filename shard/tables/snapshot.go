@@ -35,6 +35,9 @@ const (
 	// snapshotVersionPublications is written once a publication has been retired or issues have been packed.
 	// It adds the packed pages, and the head of the publications' chain in each slot that has meters.
 	snapshotVersionPublications = 7
+	// snapshotVersionGroupings is written once the grouping of a retired code has been kept. It adds those, before
+	// the journal.
+	snapshotVersionGroupings = 8
 )
 
 // Snapshot is a point-in-time view of a shard. WriteTo may run concurrently with Apply.
@@ -51,6 +54,7 @@ type Snapshot struct {
 	creations       capturedCreations
 	hasRetired      bool
 	hasPublications bool // retired ones
+	groupings       capturedGroupings
 	customers       capturedCustomers
 	reservations    capturedReservations
 	cancelled       bucketList
@@ -89,6 +93,7 @@ func (s *Set) Snapshot() *Snapshot {
 		creations:       s.Codes.captureCreations(),
 		hasRetired:      s.Codes.LastRetirement() != 0,
 		hasPublications: s.Meters.hasRetired(),
+		groupings:       s.Codes.groupings.kept,
 		customers:       s.Customers.capture(),
 		reservations:    s.Reservations.capture(),
 		cancelled:       s.Conflicts.cancelled.list(),

@@ -34,7 +34,7 @@ func newSnapshotReader(in *bufio.Reader) *snapshotReader {
 	}
 
 	r.version = r.u16()
-	if r.version == 0 || r.version > snapshotVersionPublications {
+	if r.version == 0 || r.version > snapshotVersionGroupings {
 		r.fail("version")
 	}
 

@@ -42,6 +42,10 @@ func (s *Set) Restore(in io.Reader) error {
 		s.Conflicts.cancelled.read(r)
 	}
 
+	if r.version >= snapshotVersionGroupings {
+		s.Codes.groupings.read(r)
+	}
+
 	s.Journal.readRecords(r, s.hasReferences, s.Receipts.reindex)
 	s.Codes.verify(r)
 	s.Receipts.verify(r)

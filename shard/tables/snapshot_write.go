@@ -40,6 +40,11 @@ func (snap *Snapshot) write(w *snapshotWriter) (int64, error) {
 
 	w.section("reservations", snap.reservations.write)
 	w.section("cancelled", snap.cancelled.write)
+
+	if w.version >= snapshotVersionGroupings {
+		w.section("groupings", snap.groupings.write)
+	}
+
 	w.section("journal", func(w *snapshotWriter) { snap.tables.Journal.writeRecords(w, &snap.journal) })
 	w.flush(true)
 
@@ -49,6 +54,8 @@ func (snap *Snapshot) write(w *snapshotWriter) (int64, error) {
 // version returns the oldest version that can hold the state.
 func (snap *Snapshot) version() uint16 {
 	switch {
+	case len(snap.groupings) > 0:
+		return snapshotVersionGroupings
 	case snap.hasPublications || snap.creations.issues.packed > 0:
 		return snapshotVersionPublications
 	case snap.hasRetired:

@@ -57,12 +57,24 @@ func (p *retirePass) run(ctx context.Context, isSelected codeSelector) error {
 	return p.packIssues(ctx)
 }
 
+func (p *retirePass) addRows(ctx context.Context, kind journal.Kind, slot uint16, ordinals []uint32) error {
+	keepsGroupings := kind == journal.KindRetire && p.node.Features().Has(feature.RetiredGroupings)
+	if keepsGroupings {
+		if err := p.node.Require(ctx, feature.RetiredGroupings); err != nil {
+			return err
+		}
+	}
+
+	cmd := shard.AppendRetire(p.header(kind, slot), &shard.Retire{Ordinals: ordinals, KeepsGroupings: keepsGroupings})
+
+	return p.add(ctx, cmd, len(ordinals))
+}
+
 // retireRows retires the codes or publications that find returns for each slot.
 func (p *retirePass) retireRows(ctx context.Context, kind journal.Kind, find func(slot uint16) []uint32) error {
 	for slot := range uint16(coupon.Slots) {
 		for ordinals := range slices.Chunk(find(slot), entryCodesMax) {
-			cmd := shard.AppendRetire(p.header(kind, slot), &shard.Retire{Ordinals: ordinals})
-			if err := p.add(ctx, cmd, len(ordinals)); err != nil {
+			if err := p.addRows(ctx, kind, slot, ordinals); err != nil {
 				return err
 			}
 		}

@@ -14,6 +14,7 @@ const (
 	ConfinedRows
 	QuoteTokens
 	RetiredPublications
+	RetiredGroupings
 	BenefitsPerSet
 	GrocerLines
 	MinPrices

@@ -57,6 +57,11 @@ var table = [count]Row{
 		Title:  "Freeing the memory of a retired code's publication",
 		Before: "Each retired code that was assigned keeps 43 to 114 bytes of the budget",
 	},
+	RetiredGroupings: {
+		Format: 9,
+		Title:  "Finding a retired code without its dashes, after a restart",
+		Before: "A code that is retired then is found that way only while another code has its dashes in the same places",
+	},
 	BenefitsPerSet: {
 		Format: 9,
 		Title:  "`buy.get`, `buy.amount`, and an amount that repeats with `buy.repeat`",
