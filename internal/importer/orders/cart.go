@@ -245,23 +245,22 @@ func (r *row) addCartLine(lines *Order) {
 	case isNegative(count):
 		lines.fail(r.line, r.columnName(quantity)+creditNote)
 	case amount != "":
-		units, _ := r.units(lines, quantity, cmp.Or(count, "1"))
-		r.addCartItem(lines, units, sign*r.money(lines, lineTotal, amount))
+		r.addCartItem(lines, cmp.Or(count, "1"), sign*r.money(lines, lineTotal, amount))
 	case unitPrice != "":
-		units, _ := r.units(lines, quantity, count)
-		r.addCartItem(lines, units, sign*r.lineAmount(lines, count, unitPrice))
+		r.addCartItem(lines, count, sign*r.lineAmount(lines, count, unitPrice))
 	default:
 		lines.fail(r.line, r.columnName(lineTotal, price)+" is empty")
 	}
 }
 
-func (r *row) addCartItem(lines *Order, units, amount int64) {
+func (r *row) addCartItem(lines *Order, count string, amount int64) {
+	units, _ := r.units(lines, quantity, count)
 	if units > 0 {
 		lines.addItem(r.get(itemID), r.get(itemName), units, amount)
 	}
 
 	if units == 1 && len(lines.Items) > 0 {
-		lines.Items[len(lines.Items)-1].Measure = r.measure(r.get(quantity))
+		lines.Items[len(lines.Items)-1].Measure = r.measure(count)
 	}
 
 	if money.CheckAmount(max(lines.lineSum, -lines.lineSum)) != nil {

@@ -105,6 +105,12 @@ func (r *row) units(o *Order, fld field, cell string) (n int64, whole bool) {
 	if n, ok := plainInteger(cell); ok && n <= unitsMax {
 		return n, true
 	}
+
+	// Only the file's decimal separator tells whether 2.000 is two.
+	if exact := r.exactNumber(spelling.ASCII(cell)); exact != nil && exact.IsInt() && exact.Num().Int64() <= unitsMax {
+		return exact.Num().Int64(), true
+	}
+
 	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
 		if _, err := strconv.ParseFloat(cell, 64); err != nil {
 			r.rejectCell(o, fld, cell, ", which is not a quantity")

@@ -86,6 +86,20 @@ func TestWeightsAndDeposits(t *testing.T) {
 	}
 }
 
+// Scales write three decimals, also for a whole quantity.
+func TestWholeQuantityWithThreeDecimals(t *testing.T) {
+	w := newWorld(t)
+	draft := w.draft(`{"type":"FIXED","fixed_amount":1800,"effect":"APPLY_TO_ITEMS"}`, "")
+
+	for _, file := range []string{
+		"Order,Date,SKU,Quantity,Unit price\n1,2025-03-23,CHEESE,2.000,24.00\n",
+		"Order,Date,SKU,Quantity,Line total\n1,2025-03-23,CHEESE,2.000,48.00\n",
+		"Order;Date;SKU;Quantity;Unit price\n1;2025-03-23;CHEESE;2,000;24,00\n",
+	} {
+		w.equal("cost of "+file, w.backtest(draft, `{}`, file).Report.GrossCost, int64(1200))
+	}
+}
+
 // The cost is the same whether a file has lines, totals or both, and in any sequence of rows.
 func TestCostOfRandomExports(t *testing.T) {
 	w := newWorld(t)
