@@ -4,8 +4,11 @@ import (
 	"encoding/binary"
 	"math/bits"
 	"slices"
+	"strings"
 	"unicode/utf8"
 	"unsafe"
+
+	"github.com/segmentio/asm/ascii"
 )
 
 // Plain text is the same in a Go string and in a JSON string: ASCII without quotes, backslashes and
@@ -14,6 +17,9 @@ import (
 const (
 	wordBytes     = 8
 	halfWordBytes = 4
+
+	// From this size on, as for a quote token, vector instructions are faster than words.
+	longTextBytes = 256
 )
 
 func isPlain(c byte) bool { return c-' ' < utf8.RuneSelf-' ' && c != '"' && c != '\\' }
@@ -74,6 +80,10 @@ func appendString(dst []byte, s string) []byte {
 	// The last word overlaps the one before it.
 	switch {
 	case len(s) >= wordBytes:
+		if len(s) >= longTextBytes {
+			return appendLongString(dst, s)
+		}
+
 		last := len(s) - wordBytes
 
 		for offset := 0; offset < last; offset += wordBytes {
@@ -106,4 +116,12 @@ func appendString(dst []byte, s string) []byte {
 	}
 
 	return dst[:len(dst)+size]
+}
+
+func appendLongString(dst []byte, s string) []byte {
+	if !ascii.ValidPrintString(s) || strings.Contains(s, `"`) || strings.Contains(s, `\`) {
+		return appendEscapedString(dst, s)
+	}
+
+	return append(append(append(dst, '"'), s...), '"')
 }

@@ -12,7 +12,12 @@ import (
 func TestSpecialByteAtEveryPosition(t *testing.T) {
 	t.Parallel()
 
+	sizes := []int{longTextBytes - 1, longTextBytes, longTextBytes + 1}
 	for size := range 3*wordBytes + 2 {
+		sizes = append(sizes, size)
+	}
+
+	for _, size := range sizes {
 		for position := range size {
 			for _, special := range []string{`"`, `\`, "\x00", "\x1f", "\x80", "\xff"} {
 				text := strings.Repeat("a", position) + special + strings.Repeat("~", size-position-1)
@@ -27,6 +32,15 @@ func TestSpecialByteAtEveryPosition(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestLongPlainText(t *testing.T) {
+	t.Parallel()
+
+	text := strings.Repeat("a-_~", longTextBytes)
+	if got, want := string(appendString([]byte("x"), text)), `x"`+text+`"`; got != want {
+		t.Errorf("JSON = %s, want %s", got, want)
 	}
 }
 

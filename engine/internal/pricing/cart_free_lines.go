@@ -26,7 +26,13 @@ func (c *Cart) normalizeFreeItemLines() {
 		given int64 // cost of the units that an earlier response added
 	)
 
-	for i := range c.in.Order.Items {
+	requested := c.in.Order.Items
+
+	for i := range requested {
+		if isPurchase := requested[i].Quantity.Set && !requested[i].InitialQuantity.Set; isPurchase {
+			continue
+		}
+
 		bought, isEchoed, hasFree := c.purchasedQuantity(i)
 		if !hasFree {
 			continue
