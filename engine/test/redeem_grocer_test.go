@@ -108,6 +108,33 @@ func TestNegativeLinePaysForGoods(t *testing.T) {
 	}
 }
 
+// Three beers cost 13.50 after the code, and are returned one by one.
+func TestReturnsNameWhatADepositPaid(t *testing.T) {
+	type step struct{ cash, separately, soFar int64 }
+
+	returnsByDeposit := map[int64][]step{
+		1000: {{350, 100, 100}, {0, 450, 550}, {0, 450, 1000}},
+		1200: {{150, 300, 300}, {0, 450, 750}, {0, 450, 1200}},
+	}
+
+	for _, policy := range []string{"KEEP", "RECOMPUTE"} {
+		for deposit, steps := range returnsByDeposit {
+			t.Run(fmt.Sprint(policy, deposit), func(t *testing.T) {
+				w := newGrocery(t)
+				w.sellGroceries("TEN", 1350-deposit, `{"product_id":"beer","quantity":3,"price":500}`, fmt.Sprintf(`{"product_id":"empties","price":%d}`, -deposit))
+
+				for _, want := range steps {
+					notice := strings.Join(w.wantCashBack(`{"policy":"`+policy+`","items":[{"line":0}]}`, want.cash).Notices, "")
+
+					if !strings.HasPrefix(notice, "Refund "+wire.Money(want.separately, "USD")) || !strings.HasSuffix(notice, wire.Money(want.soFar, "USD")+".") {
+						t.Errorf("notice = %q, want %d, and %d so far", notice, want.separately, want.soFar)
+					}
+				}
+			})
+		}
+	}
+}
+
 func TestNegativeLineIsChanged(t *testing.T) {
 	w := newGrocery(t)
 	w.sellGroceries("TEN", 1350, twoBeers)

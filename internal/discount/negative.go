@@ -15,6 +15,13 @@ import (
 // IsNegative reports whether the line lowers the order's amount.
 func (it *Item) IsNegative() bool { return it.Amount < 0 }
 
+// addCredit books a negative line. It reports false for any other, and for amounts that are out of range.
+func (r *Result) addCredit(it *Item) bool {
+	r.credit -= it.Amount
+
+	return it.IsNegative() && amountInRange(r.credit) && amountInRange(it.Quantity)
+}
+
 // beforeCredit returns the remaining total without the negative lines.
 func (r *Result) beforeCredit() int64 { return r.TotalAmount + r.credit }
 
@@ -33,6 +40,30 @@ func (r *saleReturn) takeBackCredit(f *Refund) {
 	for line := range r.sold.Lines {
 		f.Units[line] = r.Refunded.Left(&r.sold, line)
 	}
+}
+
+// Unrefunded is the part of returned goods that negative lines have paid, which no refund covers.
+type Unrefunded struct {
+	Amount int64 // of one return
+	Total  int64 // with the earlier returns
+}
+
+// unrefunded returns by how much the negative lines exceed the kept goods. Unless those were repriced, the ledger has
+// their cost, because price also includes a share of what earlier returns could not refund.
+func (r *saleReturn) unrefunded(price owed.Amounts, isRepriced bool) Unrefunded {
+	if r.sold.credit == 0 {
+		return Unrefunded{}
+	}
+
+	lines := len(r.sold.Lines)
+	excessOver := func(goods owed.Amounts) int64 { return max(r.sold.credit-r.books.Paid(goods), 0) }
+
+	total := excessOver(price)
+	if !isRepriced {
+		total = max(total, excessOver(r.kept.Totals(lines)))
+	}
+
+	return Unrefunded{Amount: max(total-excessOver(r.held.Totals(lines)), 0), Total: total}
 }
 
 // withinPayments limits the cash of a refund to what is left of the cash payment. The cards get the excess, as far

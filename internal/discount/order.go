@@ -71,15 +71,18 @@ type Item struct {
 // a counted one.
 func (it *Item) IsSame(as *Item) bool {
 	agree := func(a, b string, implied bool) bool { return a == b || implied && (a == "" || b == "") }
-	return it.SourceID == as.SourceID && agree(it.SKUID, as.SKUID, it.SourceID != "") &&
-		agree(it.ProductID, as.ProductID, it.SourceID != "" || it.SKUID != "") && (it.Measure == 0) == (as.Measure == 0)
+	areCountedAlike := (it.Measure == 0) == (as.Measure == 0)
+
+	return it.SourceID == as.SourceID && areCountedAlike && agree(it.SKUID, as.SKUID, it.SourceID != "") &&
+		agree(it.ProductID, as.ProductID, it.SourceID != "" || it.SKUID != "")
 }
 
 // IsAtPriceOf reports whether two lines have the same unit price.
 func (it *Item) IsAtPriceOf(as *Item) bool {
 	a, _, _ := it.amount()
 	b, _, _ := as.amount()
-	if a|b < 0 || it.Measure|as.Measure != 0 {
+
+	if hasNegative, hasMeasure := a < 0 || b < 0, it.Measure != 0 || as.Measure != 0; hasNegative || hasMeasure {
 		return a == b && it.Portions() == as.Portions()
 	}
 	return comparePrices(&Line{Amount: a, Quantity: it.Quantity}, &Line{Amount: b, Quantity: as.Quantity}) == 0
@@ -127,7 +130,7 @@ func (o *Order) price(r *Result) coupon.Outcome {
 		it := &items[i]
 		// The limit is all ones, so one test clears nearly every line.
 		if !amountInRange(it.Quantity|it.Price|it.Amount) && !it.inRange() {
-			if r.credit -= it.Amount; !it.IsNegative() || !amountInRange(r.credit) || !amountInRange(it.Quantity) {
+			if !r.addCredit(it) {
 				return coupon.InvalidAmount
 			}
 

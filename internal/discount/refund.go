@@ -54,8 +54,7 @@ type Refund struct {
 	ledger        *owed.Ledger // the current prices, or nil if they are those of the sale
 	retainedUnits []int64      // see Sale.RetainedUnits; not stored
 
-	// Unrefunded is what negative lines have paid of all returned goods so far. It is not stored.
-	Unrefunded int64
+	Unrefunded Unrefunded // not stored
 }
 
 // Total returns the amount refunded to the customer.

@@ -32,7 +32,7 @@ func (s *Sale) refund(units []int64, rest bool, policy pricing) (Refund, coupon.
 	price, repriced := policy(r)
 	refund := r.withinPayments(owed.Settle(r.books, price))
 	f.Lines, f.Steps = refund.Cash, refund.Steps
-	f.Unrefunded = max(r.sold.credit-r.books.Paid(price), 0)
+	f.Unrefunded = r.unrefunded(price, repriced != nil)
 
 	if !s.byUnit() {
 		return f, coupon.OK

@@ -187,7 +187,7 @@ type ItemReturn struct {
 	payout   orderstate.Payout   // set by Command
 	spent    []int64             // from the returned gift cards, by line; set by Command
 
-	unrefunded int64 // see discount.Refund; set by Command
+	unrefunded discount.Unrefunded // set by Command
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.

@@ -44,13 +44,13 @@ func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *journal.Re
 
 // noteUnrefunded states what the shop owes beyond the refunds, because a negative line paid it.
 func (r *ItemReturn) noteUnrefunded(out *wire.Return) {
-	if r.unrefunded == 0 {
+	if r.unrefunded.Amount == 0 {
 		return
 	}
 
 	currency := cmp.Or(out.Currency, domain.ProjectOf(r.Call, r.Service.core.Catalog.View()).Currency)
-	out.Notices = append(out.Notices, "Refunds end at the amount paid. Negative lines paid "+wire.Money(r.unrefunded, currency)+
-		" of the goods returned so far: refund that separately.")
+	out.Notices = append(out.Notices, "Refund "+wire.Money(r.unrefunded.Amount, currency)+" separately: a negative line paid that part of these goods. "+
+		"With earlier returns, that makes "+wire.Money(r.unrefunded.Total, currency)+".")
 }
 
 // renderReturn renders a return without its per-code refunds.

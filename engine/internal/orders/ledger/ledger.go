@@ -40,9 +40,9 @@ type Ledger struct {
 type Line struct {
 	Item *wire.OrderItem
 
-	Purchased int64 // units, before returns
-	Cost      int64 // of those units
-	Returned  int64 // of those units
+	Purchased int64 // portions, before returns; see wire.OrderItem.Portions
+	Cost      int64 // of those portions
+	Returned  int64 // of those portions
 
 	// Origins has the positions of the purchased units. Units that the shop added later have none.
 	Origins []Origin

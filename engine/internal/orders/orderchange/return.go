@@ -51,13 +51,13 @@ func (svc *Service) PriceReturn(ctx context.Context, c *core.Call, r Return) ([]
 	}
 
 	ch := &change{Service: svc, replaced: replaced}
-	ch.Held = pricing.NewHeldOrder(ch.head(r.Order, stored), sold)
+	ch.Held = pricing.NewHeldOrder(ch.head(r.Order, stored), sold.WithoutCredit())
 
 	if err := ch.loadEarlier(stored); err != nil {
 		return nil, err
 	}
 
-	remaining := pricing.NewHeldOrder(ch.Held.Head, sold.AfterReturn(r.forLedger()))
+	remaining := pricing.NewHeldOrder(ch.Held.Head, sold.AfterReturn(r.forLedger()).WithoutCredit())
 
 	discounts, err := ch.priceKept(ctx, remaining)
 	if err != nil {
