@@ -55,7 +55,7 @@ type OrderItem struct {
 	// Measure is the quantity of goods that are weighed or measured. Quantity is then 1 or absent. Scrip extension.
 	// In JSON it replaces the quantity, and this field is true.
 	Measure Measure `json:"measured,omitzero"`
-	// ReturnedQuantity is the returned part of Quantity, or of Measure. In an order change, a line that sets it
+	// ReturnedQuantity is the returned part of Portions. In an order change, a line that sets it
 	// covers only the remaining units. Scrip extension.
 	ReturnedQuantity Opt[int64] `json:"returned_quantity,omitzero"`
 	Metadata         Raw        `json:"metadata,omitempty"`
@@ -206,7 +206,8 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 	if r.lineID != 0 {
 		r.checkLineID(t)
 	}
-	if f.err == nil && (counts.isMeasured || !counts.ordered.IsZero() || units != nil || returned != nil) {
+	hasCounts, hasDeferredCounts := counts.isMeasured || !counts.ordered.IsZero(), units != nil || returned != nil
+	if f.err == nil && (hasCounts || hasDeferredCounts) {
 		f.err = t.decodeQuantities(r, counts, units, returned)
 	}
 	if f.err == nil && price != nil && !t.Amount.Set && t.priceField() < 0 {

@@ -132,7 +132,10 @@ func (b *Bid) freeOrdered(gift *FreeUnits, pool units.Runs, wanted, spare int64)
 	}
 
 	for _, run := range pool {
-		if item := &b.stack.order.Items[run.Line]; item.Measure != 0 || b.stack.floorOf(run.Line) > 0 || !gift.matches(item) {
+		item := &b.stack.order.Items[run.Line]
+
+		canBeFree := item.Measure == 0 && b.stack.floorOf(run.Line) == 0
+		if !canBeFree || !gift.matches(item) {
 			continue
 		}
 

@@ -31,8 +31,17 @@ func (l *Line) Portions() int64 {
 	return l.Quantity
 }
 
+// isCountedAt reports whether the line consists of whole units at a price.
+func (l *Line) isCountedAt(price int64) bool {
+	amount, ok := money.MulAmount(price, l.Quantity)
+
+	return ok && amount == l.Amount && l.Measure == 0
+}
+
 func (it *Item) setPortions(portions int64) {
-	if it.Quantity = it.UnitsIn(portions); it.Measure != 0 {
+	it.Quantity = it.UnitsIn(portions)
+
+	if it.Measure != 0 {
 		it.Measure = int32(portions)
 	}
 }

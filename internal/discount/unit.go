@@ -76,14 +76,18 @@ func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 func (u *FreeUnits) price(o *Order, r *Result) (price int64, into int) {
 	like := -1
 	for i := range r.Lines {
-		if it := r.item(o, i); it.HasPrice && it.Price >= 0 && u.matches(it) && (like < 0 || isBefore(it, r.item(o, like))) {
+		it := r.item(o, i)
+
+		pricesGift := it.HasPrice && it.Price >= 0 && u.matches(it)
+		if pricesGift && (like < 0 || isBefore(it, r.item(o, like))) {
 			like = i
 		}
 	}
 	switch {
 	case like >= 0:
 		price = r.item(o, like).Price
-		if plain, ok := money.MulAmount(price, r.Lines[like].Quantity); ok && plain == r.Lines[like].Amount && r.Lines[like].Measure == 0 {
+
+		if r.Lines[like].isCountedAt(price) {
 			return price, like
 		}
 	case u.SKU.HasPrice:

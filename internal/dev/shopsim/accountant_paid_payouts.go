@@ -41,7 +41,8 @@ func (o *paidOrder) giveGoodwill() {
 	// hides the card's part of a refund, and a returned deposit can limit it.
 	_, hasOwnDiscount := o.versions[0]["discount_amount"]
 	hasGifts := line < len(o.gifts) && o.gifts[line] > 0
-	isShared := o.hasAdvance || hasGifts || o.cart.deposit > 0 || hasOwnDiscount && o.cart.uses(featureTax)
+	hasSharedTax := hasOwnDiscount && o.cart.uses(featureTax)
+	isShared := o.hasAdvance || hasGifts || hasSharedTax || o.cart.deposit > 0
 
 	if namesLine && !isShared {
 		o.evidence.equal(payoutsAddUp, "the line's refund, with cards", o.refundedValue(after), o.refundedValue(before)-amount)

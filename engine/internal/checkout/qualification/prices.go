@@ -60,10 +60,11 @@ func areUnits(lines []wire.OrderItem) bool {
 	for i := range lines {
 		line := &lines[i]
 
-		hasCounts := line.Quantity.Or(1) != 1 || line.Measure != 0 || line.InitialQuantity.Set || line.DiscountQuantity.Set || line.ReturnedQuantity.Set
+		isOneUnit := line.Quantity.Or(1) == 1 && line.Measure == 0
+		hasCounts := line.InitialQuantity.Set || line.DiscountQuantity.Set || line.ReturnedQuantity.Set
 		hasTotals := line.InitialAmount.Set || line.DiscountAmount.Set || line.ExclusiveTaxAmount.Set
 
-		if hasCounts || hasTotals {
+		if !isOneUnit || hasCounts || hasTotals {
 			return false
 		}
 	}

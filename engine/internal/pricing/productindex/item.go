@@ -64,13 +64,15 @@ func (g *Item) Price(p *catalog.Project, currency string) (int64, bool) {
 
 // HasMinPrice reports whether the product or SKU has a minimum price in any currency.
 func (g *Item) HasMinPrice() bool {
-	return g.Product != nil && g.Content.MinPrice != 0 || g.Sku != nil && g.SKU.MinPrice != 0
+	return g.Product != nil && g.Content.MinPrice != 0 || g.hasSKUMinPrice()
 }
+
+func (g *Item) hasSKUMinPrice() bool { return g.Sku != nil && g.SKU.MinPrice != 0 }
 
 // MinPrice returns the minimum price of a unit in a currency, or 0. The SKU's takes precedence.
 func (g *Item) MinPrice(p *catalog.Project, currency string) int64 {
 	switch {
-	case g.Sku != nil && g.SKU.MinPrice != 0 && cmp.Or(g.SKU.Currency, p.Currency) == currency:
+	case g.hasSKUMinPrice() && cmp.Or(g.SKU.Currency, p.Currency) == currency:
 		return g.SKU.MinPrice
 	case g.Product != nil && p.Currency == currency:
 		return g.Content.MinPrice

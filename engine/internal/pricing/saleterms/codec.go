@@ -247,10 +247,11 @@ func shownIdentity(p *wire.ItemProduct) Identity { return Identity{p.ID, p.Sourc
 
 // isEmpty reports whether the catalog contributed nothing, as in a project without products.
 func (l *LineFacts) isEmpty() bool {
-	textBytes := len(l.Product.ID) + len(l.Product.SourceID) + len(l.SKU.ID) + len(l.SKU.SourceID) + len(l.Family) + len(l.Metadata)
-	ownsMetadata := l.OwnsProductMetadata || l.OwnsSKUMetadata
+	idBytes := len(l.Product.ID) + len(l.Product.SourceID) + len(l.SKU.ID) + len(l.SKU.SourceID) + len(l.Family)
+	hasMetadata := len(l.Metadata) > 0 || l.OwnsProductMetadata || l.OwnsSKUMetadata
+	hasPrices := l.Price.Set || l.MinPrice != 0
 
-	return textBytes == 0 && l.Role == discount.RoleGoods && !ownsMetadata && !l.Price.Set && l.MinPrice == 0
+	return idBytes == 0 && !hasMetadata && !hasPrices && l.Role == discount.RoleGoods
 }
 
 func (l *LineFacts) append(dst []byte, item *wire.OrderItem) []byte {
