@@ -119,8 +119,10 @@ export const readCap = (form: Form, amount: Amount) => (canBeCapped(form, amount
 export function canRepeatPerSpent(form: Form, amount: Amount): boolean {
   const off = readDiscount(form, amount)
   const isAmount = typeof off === 'object' && 'money' in off
+  const isOnWholeOrder = form.offer === 'order' && form.products === 'all' && !isSale(form)
+  const hasOneCurrency = form.values.length === 0
 
-  return isAmount && form.offer === 'order' && form.products === 'all' && form.values.length === 0 && !isSale(form)
+  return isAmount && isOnWholeOrder && hasOneCurrency
 }
 
 export const readPerSpent = (form: Form, amount: Amount): number | undefined => (canRepeatPerSpent(form, amount) && amount(form.perSpent)) || undefined

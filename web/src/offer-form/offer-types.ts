@@ -133,10 +133,14 @@ export function readBuyGet(d: Discount) {
 
 /** Returns what earns a discount of an amount for every sum spent, if the wizard can edit it. */
 function readPerSpent(d: Discount): number | undefined {
-  const isPlain = d.type === 'AMOUNT' && d.effect === 'APPLY_TO_ORDER' && !d.applicable_to?.length && !d.amounts?.length && !d.currency && !d.aggregated_amount_limit
-  const hasOtherTerms = Boolean(d.buy?.of?.length) || d.buy?.repeat !== unlimitedRepeat
+  const isAmountOffOrder = d.type === 'AMOUNT' && d.effect === 'APPLY_TO_ORDER'
+  const namesProducts = Boolean(d.applicable_to?.length || d.buy?.of?.length)
+  const namesCurrencies = Boolean(d.amounts?.length || d.currency)
+  const isLimited = Boolean(d.aggregated_amount_limit) || d.buy?.repeat !== unlimitedRepeat
 
-  return isPlain && !hasOtherTerms ? (d.buy?.amount ?? undefined) : undefined
+  if (!isAmountOffOrder || namesProducts || namesCurrencies || isLimited) return undefined
+
+  return d.buy?.amount ?? undefined
 }
 
 export function giftDiscount(form: OfferFields): Discount | undefined {
@@ -184,7 +188,9 @@ export function offerTypeOf(c: Campaign): OfferType | undefined {
   const buyGet = readBuyGet(d)
   if (buyGet) return arePickable(buyGet.of) && arePickable(buyGet.other ?? buyGet.of) ? 'buyGet' : undefined
   const capped = Boolean(d.amount_limit || d.aggregated_amount_limit)
-  if ((d.buy && !readPerSpent(d)) || d.aggregated_quantity_limit || (capped && d.amounts?.length)) return undefined
+  const hasOtherCondition = d.buy && !readPerSpent(d)
+  const hasOtherLimit = d.aggregated_quantity_limit || (capped && d.amounts?.length)
+  if (hasOtherCondition || hasOtherLimit) return undefined
   if (readGift(d)) return 'gift'
   if (d.type === 'UNIT') return isFreeShipping(d) && d.effect === 'ADD_MISSING_ITEMS' && d.unit_off === 1 ? 'shipping' : undefined
   if (d.bundle?.length) return !capped && d.bundle.every((item) => arePickable(item.of)) ? 'bundle' : undefined
