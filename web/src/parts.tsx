@@ -64,11 +64,11 @@ export function Note({ tone = 'plain', action, children }: { tone?: Tone; action
  * Shows an error, its outcome and a remedy. kept replaces "no changes were made" after a partial
  * success. readAnew is called if an approval request hits a version conflict.
  */
-export function Failed({ error, again, kept, readAnew }: { error: unknown; again?: () => void; kept?: ReactNode; readAnew?: () => Promise<void> }) {
+export function Failed({ error, again, kept, readAnew, labelOf }: FailedProps) {
   const { t } = useText()
   const errorDetails = useErrorDetails()
   const apiError = error instanceof RequestError ? error.answer : undefined
-  const details = isVersionConflict(error) ? t.olderCopy : apiError?.validation_rule_id ? apiError.details : errorDetails(apiError) // rule messages are user text
+  const details = isVersionConflict(error) ? t.olderCopy : apiError?.validation_rule_id ? apiError.details : errorDetails(apiError, labelOf) // rule messages are user text
 
   const needsApproval = error instanceof RequestError && apiError?.key === 'release_required' && error.request
   if (needsApproval) return <ApprovalPrompt refused={error} kept={kept} readAnew={readAnew} />
@@ -80,6 +80,15 @@ export function Failed({ error, again, kept, readAnew }: { error: unknown; again
       {apiError?.request_id && <span className="sub">{t.request} <span className="mono">{apiError.request_id}</span></span>}
     </Note>
   )
+}
+
+interface FailedProps {
+  error: unknown
+  again?: () => void
+  kept?: ReactNode
+  readAnew?: () => Promise<void>
+  /** Returns the form's label for a field of the API. */
+  labelOf?: (field: string) => string | undefined
 }
 
 /** Server details may lack a final period. */

@@ -10,15 +10,21 @@ export function useServerMessage() {
   return <T extends string | undefined>(text: T) => (text && words ? words.say(text) : text)
 }
 
-/** Translates an error's details by key, or else by matching their English. */
+type ErrorDetails = Pick<components['schemas']['Error'], 'details' | 'keyed_details' | 'field'>
+
+/** Translates an error's details by key, or else by matching their English. labelOf replaces the name of its field. */
 export function useErrorDetails() {
   const { t } = useText()
   const serverMessage = useServerMessage()
 
-  return (error: Pick<components['schemas']['Error'], 'details' | 'keyed_details'> | undefined) => {
+  return (error: ErrorDetails | undefined, labelOf?: (field: string) => string | undefined) => {
     const { key = '', params = [] } = error?.keyed_details ?? {}
     const text = t.serverMessages[key]
+    const details = typeof text === 'function' ? text(...params) : (text ?? serverMessage(error?.details))
 
-    return typeof text === 'function' ? text(...params) : (text ?? serverMessage(error?.details))
+    const field = error?.field ?? ''
+    const label = labelOf?.(field)
+
+    return label && details?.startsWith(field) ? `${label}:${details.slice(field.length).replace(/^:/, '')}` : details
   }
 }

@@ -99,7 +99,7 @@ await test(async () => {
   expect(`the shop heard ${heard}`, heard.length === 3 && heard[2].startsWith('ev_test_'))
   await box.getByRole('button', { name: 'Close' }).click()
 
-  await olga.getByRole('button', { name: 'Concurrency' }).click()
+  await olga.getByRole('button', { name: 'Edit' }).click()
   await box.getByLabel('Maximum concurrent requests').fill('64')
   await examine(olga, 'webhook concurrency')
   const saved = olga.waitForResponse((response) => response.request().method() === 'PUT')

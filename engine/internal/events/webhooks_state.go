@@ -80,6 +80,7 @@ type pendingEvent struct {
 
 	// Not persisted. event is nil if it must be reread.
 	event    *wire.Event
+	id       string // of the event, once it has been read
 	before   string
 	inFlight bool
 	sentAt   int64 // when the last request began
@@ -126,17 +127,23 @@ func (s *webhookState) pending() (all []*pendingEvent) {
 	return all
 }
 
-// retrySummary returns the number of events being retried, the earliest failure and the next attempt.
+// retrySummary returns the earliest failure, the next attempt, and the number of undelivered events that have been
+// read. That is 0 unless some have failed.
 func (s *webhookState) retrySummary() (count, since, next int64) {
-	for _, w := range s.pending() {
+	pending := s.pending()
+
+	for _, w := range pending {
 		if w.since == 0 {
 			continue
 		}
-		if count++; count == 1 {
-			since, next = w.since, w.next
+
+		if count == 0 {
+			count, since, next = int64(len(pending)), w.since, w.next
 		}
+
 		since, next = min(since, w.since), min(next, w.next)
 	}
+
 	return count, since, max(next, s.Next)
 }
 

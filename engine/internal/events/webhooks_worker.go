@@ -93,6 +93,7 @@ func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *we
 			ended = l.handleResult(ctx, &a)
 		case <-t.C:
 			e.webhookQueue.cursors.Store(d.Ordinal, l.cursor())
+			l.dropResent()
 			l.maybeCheckpoint(ctx)
 		}
 	}
@@ -251,6 +252,7 @@ func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
 		w.event, w.before = &event, before
 	}
 	event, before, round := w.event, w.before, l.limit.round
+	w.id = event.ID
 	w.inFlight, w.sentAt, w.event = true, l.e.core.Clock.UnixMilli(), nil
 	l.count(w, 1)
 	l.senders.Go(func() {

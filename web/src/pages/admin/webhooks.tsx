@@ -5,17 +5,16 @@ import { useState, type FormEvent } from 'react'
 import type { components } from '../../api/schema'
 import * as webhooks from '../../api/webhooks'
 import { ActionButton } from '../../confirm'
-import { MultiSelect, Select } from '../../dropdowns'
+import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { EmptyState, Failed, Note, PageHead, Section, Loading } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { usePermission, useProject } from '../../session'
 import { useText } from '../../text'
 import { TestEvent } from './test-event'
+import { allEvents, EditWebhook, NewWebhook } from './webhook-form'
 
 type Hook = components['schemas']['Webhook']
-const all = '*'
-const defaultConcurrency = 8
 
 /** Webhooks, their status and recent deliveries. */
 export function Webhooks() {
@@ -23,13 +22,12 @@ export function Webhooks() {
   const project = useProject()?.id
   const { hook: shown } = useSearch({ from: '/in/webhooks' })
   const change = usePermission()('access', 'change')
-  const [adds, setAdds] = useState(false)
   const [secret, setSecret] = useState<string>()
   const list = useQuery({ ...webhooks.of(project ?? ''), enabled: project !== undefined })
   const selected = list.data?.data.find((h) => h.id === shown)
   return (
     <>
-      <PageHead title={t.webhooks} lead={t.w.lead}>{change && <Button onClick={() => setAdds(true)}>{t.w.add}</Button>}</PageHead>
+      <PageHead title={t.webhooks} lead={t.w.lead}>{change && project && <NewWebhook project={project} onCreated={(h) => setSecret(h.secret)} />}</PageHead>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.data.length === 0 ? <EmptyState title={t.w.none}><p>{t.w.noneHelp}</p></EmptyState> : !list.error && (
         <table className="stack">
@@ -41,7 +39,6 @@ export function Webhooks() {
         </table>
       )}
       {selected && project && <Deliveries hook={selected} project={project} change={change} />}
-      {project && <NewHook open={adds} project={project} close={() => setAdds(false)} made={(h) => { setAdds(false); setSecret(h.secret) }} />}
       <Secret value={secret} close={() => setSecret(undefined)} />
     </>
   )
@@ -53,10 +50,12 @@ function Row({ hook: h, project, change, told }: Actions & { told: (secret: stri
   const { t } = useText()
   const f = useFormat()
   const serverMessage = useServerMessage()
+  const disableQuestion = h.waiting ? `${t.w.drops(h.waiting)} ${t.w.switchOffSure}` : t.w.switchOffSure
+
   return (
     <tr>
       <td className="wide"><Link to="/webhooks" search={{ hook: h.id }} className="row">{h.target_url}</Link></td>
-      <td className="wide">{h.events.includes(all) ? t.w.every : h.events.length === 1 ? (t.w.types[h.events[0] ?? ''] ?? h.events[0]) : t.w.count(h.events.length)}</td>
+      <td className="wide">{h.events.includes(allEvents) ? t.w.every : h.events.length === 1 ? (t.w.types[h.events[0] ?? ''] ?? h.events[0]) : t.w.count(h.events.length)}</td>
       <td className="wide">
         <span className={h.failing_since ? 'state bad' : h.active ? 'state running' : 'state paused'}>{h.failing_since ? `${t.w.waits(h.waiting ?? 1)} ${t.w.since(f.time(h.failing_since))}` : h.active ? t.w.on : t.w.off}</span>
         {h.error && <span className="sub">{serverMessage(h.error)}{h.next_at && `. ${t.w.next(f.time(h.next_at))}`}</span>}
@@ -66,50 +65,14 @@ function Row({ hook: h, project, change, told }: Actions & { told: (secret: stri
         {change && (
           <div className="acts end">
             <TestEvent receiver={h.id} events={h.events} />
-            <Concurrency hook={h} project={project} />
+            <EditWebhook hook={h} project={project} />
             <NewSecret hook={h} project={project} told={told} />
-            {h.active ? <ActionButton label={t.w.switchOff} question={t.w.switchOffSure} change={webhooks.setEnabled(project, h.id, false)} /> : <ActionButton label={t.w.switchOn} change={webhooks.setEnabled(project, h.id, true)} />}
+            {h.active ? <ActionButton label={t.w.switchOff} question={disableQuestion} change={webhooks.setEnabled(project, h.id, false)} /> : <ActionButton label={t.w.switchOn} change={webhooks.setEnabled(project, h.id, true)} />}
             <ActionButton danger label={t.remove} question={t.w.removeSure(h.target_url)} change={webhooks.remove(project, h.id)} />
           </div>
         )}
       </td>
     </tr>
-  )
-}
-
-function ConcurrencyInput({ value, onChange }: { value: string; onChange: (value: string) => void }) {
-  const { t } = useText()
-  return <TextInput type="number" min={1} max={256} label={t.w.maxConcurrency} description={t.w.maxConcurrencyHelp} value={value} onChange={(e) => onChange(e.currentTarget.value)} required data-autofocus />
-}
-
-/** Edits the maximum number of requests in flight. */
-function Concurrency({ hook, project }: { hook: Hook; project: string }) {
-  const { t } = useText()
-  const [open, setOpen] = useState(false)
-  const [value, setValue] = useState('')
-  const save = useMutation({ ...webhooks.setConcurrency(project, hook.id), onSuccess: () => setOpen(false) })
-
-  const edit = () => {
-    save.reset()
-    setValue(String(hook.max_concurrency ?? defaultConcurrency))
-    setOpen(true)
-  }
-  const submit = (e: FormEvent) => {
-    e.preventDefault()
-    save.mutate(Number(value))
-  }
-
-  return (
-    <>
-      <Button variant="default" onClick={edit}>{t.w.concurrency}</Button>
-      <Modal opened={open} onClose={() => setOpen(false)} title={t.w.concurrency} centered closeButtonProps={{ 'aria-label': t.close }}>
-        <form className="form" onSubmit={submit}>
-          <ConcurrencyInput value={value} onChange={setValue} />
-          {save.error && <Failed error={save.error} />}
-          <Button type="submit" loading={save.isPending}>{t.save}</Button>
-        </form>
-      </Modal>
-    </>
   )
 }
 
@@ -160,40 +123,6 @@ function Deliveries({ hook, project, change }: Actions) {
         </tbody>
       </table>
     </Section>
-  )
-}
-
-function NewHook({ open, close, made, project }: { open: boolean; close: () => void; made: (hook: Hook) => void; project: string }) {
-  const { t } = useText()
-  const [url, setURL] = useState('')
-  const [events, setEvents] = useState([all])
-  const [concurrency, setConcurrency] = useState(String(defaultConcurrency))
-  const create = useMutation({
-    ...webhooks.create(project),
-    onSuccess: (hook) => {
-      setURL('')
-      setEvents([all])
-      setConcurrency(String(defaultConcurrency))
-      made(hook)
-    },
-  })
-  const submit = (e: FormEvent) => {
-    e.preventDefault()
-    if (events.length > 0) create.mutate({ target_url: url, events, max_concurrency: Number(concurrency) })
-  }
-  // "All events" and specific types are mutually exclusive; the latest selection wins.
-  const choose = (next: string[]) => setEvents(next.at(-1) === all ? [all] : next.filter((type) => type !== all))
-  const data = [{ value: all, label: t.w.every }, ...Object.entries(t.w.types).map(([value, label]) => ({ value, label }))]
-  return (
-    <Modal opened={open} onClose={close} title={t.w.add} centered closeButtonProps={{ 'aria-label': t.close }}>
-      <form className="form" onSubmit={submit}>
-        <TextInput type="url" label={t.w.address} description={t.w.addressHelp} value={url} onChange={(e) => setURL(e.currentTarget.value)} autoComplete="off" required data-autofocus />
-        <MultiSelect label={t.w.events} description={t.w.eventsHelp} data={data} value={events} onChange={choose} error={events.length === 0 && t.w.eventsMissing} searchable required nothingFoundMessage={t.nothingFound} />
-        <ConcurrencyInput value={concurrency} onChange={setConcurrency} />
-        {create.error && <Failed error={create.error} />}
-        <Button type="submit" loading={create.isPending}>{t.w.add}</Button>
-      </form>
-    </Modal>
   )
 }
 
