@@ -7545,7 +7545,7 @@ paths:
       operationId: updatePortalProfile
       tags: [Customer portal]
       summary: Update the profile
-      description: 'The identifying fields `source_id`, `email` and `phone` cannot be changed. *Scrip extension.*'
+      description: 'The identifying fields `source_id`, `email` and `phone` cannot be changed, and metadata cannot be removed. `null` clears any other field. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -7553,7 +7553,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/CustomerRequest'}
+            schema: {$ref: '#/components/schemas/CustomerUpdate'}
             example: {birthdate: '1990-05-17'}
       responses:
         '200':

@@ -38,7 +38,7 @@ func portalRoutes(e *engine.Services) []route {
 		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalHistory},
 		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalRedemptions},
 		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(e.Access.PortalProfile)},
-		{method: put, path: "/portal/v1/profile", name: "portal.update_profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: publicCustomer},
+		{method: put, path: "/portal/v1/profile", name: "portal.update_profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: updatePortalProfile},
 		{method: del, path: "/portal/v1/profile", name: "portal.delete", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: deletePortalCustomer},
 		{method: get, path: "/portal/v1/consents", name: "portal.consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(e.Access.PublicConsents)},
 		{method: put, path: "/portal/v1/consents", name: "portal.update_consents", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: updatePortalConsents},
@@ -193,6 +193,16 @@ func portalRedemptions(x *exchange) error {
 		return q.err
 	}
 	return x.respond(x.server.engine.Access.PortalRedemptions(x.ctx, x.call, x.shopper, p))
+}
+
+// updatePortalProfile handles PUT /portal/v1/profile.
+func updatePortalProfile(x *exchange) error {
+	req, err := decode[wire.CustomerUpdate, wire.CustomerAnswer](x)
+	if err != nil {
+		return err
+	}
+
+	return x.respond(x.server.engine.Access.UpdatePortalProfile(x.ctx, x.call, x.shopper, req))
 }
 
 // deletePortalCustomer handles DELETE /portal/v1/profile.

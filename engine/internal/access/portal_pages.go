@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine/internal/checkout/qualification"
+	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing"
@@ -255,6 +256,32 @@ func (p *Service) PortalProfile(ctx context.Context, c core.Call, s auth.Shopper
 		return nil, err
 	}
 	return p.customers.Customer(ctx, *call, core.AsShopper(call).ID)
+}
+
+// UpdatePortalProfile changes or clears fields of the signed-in customer's profile. It removes no metadata, which is
+// the shop's.
+func (p *Service) UpdatePortalProfile(ctx context.Context, c core.Call, s auth.Shopper, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
+	call, err := p.authenticatedShopper(&c, &s, redemption.AllowUpdateCustomer)
+	if err != nil {
+		return nil, err
+	}
+
+	stored, err := p.customers.Customer(ctx, *call, core.AsShopper(call).ID)
+	if err != nil {
+		return nil, err
+	}
+
+	identifiers := wire.Customer{ID: req.ID, SourceID: req.SourceID, Email: req.Email.Value, Phone: req.Phone.Value}
+	if err := stripIdentifiers(&c, &identifiers, stored); err != nil {
+		return nil, err
+	}
+
+	update := wire.CustomerUpdate{Name: req.Name, Description: req.Description, Birthdate: req.Birthdate, Birthday: req.Birthday, Address: req.Address}
+	if len(req.Metadata.Value) > 0 {
+		update.Metadata = wire.Some(wire.Raw(nil).Fill(req.Metadata.Value))
+	}
+
+	return p.customers.UpdateCustomer(ctx, *call, stored.ID, &update)
 }
 
 // PortalConsents grants or withdraws the signed-in customer's consents.

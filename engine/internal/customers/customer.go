@@ -240,7 +240,10 @@ func (svc *Service) DeleteCustomerPermanently(ctx context.Context, c core.Call, 
 	if err != nil {
 		return nil, err
 	}
+
 	customer := svc.domain.CustomerID(id)
+	svc.domain.AuditCustomer(ctx, &c, "customer.deleted", customer, nil)
+
 	return &wire.PermanentDeletion{ID: "rtf_" + strings.TrimPrefix(customer, coupon.PrefixCustomer), CreatedAt: wire.Time(svc.core.Clock.UnixMilli()),
 		RelatedObjectID: customer, RelatedObject: "customer", Status: wire.AsyncDone, Data: wire.DeletedData{Customer: 1}, Object: "pernament_deletion"}, nil
 }

@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { skipEmptyPages } from '../pagination'
-import { change, type Key } from './mutation'
+import { withoutWaiting, type Key } from './mutation'
 import { api, unwrap, omitEmpty } from './client'
 import { customersLike } from './customer-search'
 
@@ -23,4 +23,5 @@ export const page = (search: string, from: string) => queryOptions({
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/customers/{customerId}', { signal, ...at(id) })) })
 export const consents = queryOptions({ queryKey: keys.consents, queryFn: ({ signal }) => unwrap(api.GET('/v1/consents', { signal })), staleTime: 60_000 })
 
-export const erase = (id: string) => change(() => unwrap(api.POST('/v1/customers/{customerId}/permanent-deletion', at(id))), 'customers', 'codes', 'orders', 'publications', 'redemptions', 'refusals')
+/** Does not wait for the refetches, since that of the customer fails. */
+export const erase = (id: string) => withoutWaiting(() => unwrap(api.POST('/v1/customers/{customerId}/permanent-deletion', at(id))), 'customers', 'found', 'codes', 'orders', 'publications', 'redemptions', 'refusals')

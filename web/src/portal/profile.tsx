@@ -1,5 +1,6 @@
 import { useEffect, useState, type FormEvent } from 'react'
 import { api, unwrap } from '../api/client'
+import type { components } from '../api/schema'
 import { useDayField } from '../day-field'
 import { formatDay } from '../days'
 import { picture, takeFocus } from './code'
@@ -15,6 +16,8 @@ type Consent = { id: string; name: string; given: boolean }
 export function You({ known, format, onChange }: { known: Snapshot; format: Format; onChange: () => Promise<void> }) {
   const { t, language, locale, speak } = useText()
   const [profile, setProfile] = useState<Profile>()
+  // The address is replaced as a whole, and the form lacks some of its fields.
+  const [storedAddress, setStoredAddress] = useState<components['schemas']['Address']>()
   const [consents, setConsents] = useState<Consent[]>([])
   const [announcement, setAnnouncement] = useState('')
   const [unsaved, setUnsaved] = useState(false)
@@ -23,6 +26,7 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
     Promise.all([unwrap(api.GET('/portal/v1/profile')), unwrap(api.GET('/portal/v1/consents'))]).then(([c, all]) => {
       const { line_1 = '', postal_code = '', city = '' } = c.address ?? {}
       setProfile((typed) => typed ?? { name: c.name ?? '', email: c.email ?? '', phone: c.phone ?? '', birthdate: c.birthdate ?? '', line_1: line_1 ?? '', postal_code: postal_code ?? '', city: city ?? '' })
+      setStoredAddress(c.address ?? undefined)
       const metadata = c.metadata as Record<string, unknown>
       setConsents(all.consents.data.map((consent) => ({ id: consent.id, name: consent.display_name || consent.name, given: metadata[consent.id] === true })))
     }, () => setAnnouncement(t.noNetwork))
@@ -45,9 +49,12 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
   const birthdate = useDayField(profile?.birthdate ?? '', (day) => set('birthdate')({ currentTarget: { value: day } }))
   const save = (e: FormEvent) => {
     e.preventDefault()
-    if (!profile) return
-    const { name, birthdate, line_1, postal_code, city } = profile
-    void change(() => unwrap(api.PUT('/portal/v1/profile', { body: { name, ...(birthdate && { birthdate }), address: { line_1, postal_code, city } } })), async () => {
+    if (!profile || birthdate.half) return
+
+    const { name, line_1, postal_code, city } = profile
+    const body = { name: name || null, birthdate: profile.birthdate || null, address: { ...storedAddress, line_1, postal_code, city } }
+
+    void change(() => unwrap(api.PUT('/portal/v1/profile', { body })), async () => {
       setUnsaved(false)
       setAnnouncement(t.saved)
       await onChange()

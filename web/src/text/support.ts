@@ -110,6 +110,7 @@ export const en = {
     no: 'No',
     unsaid: 'Not set',
     erase: 'Erase personal data',
+    eraseDone: 'The customer’s personal data was erased.',
     eraseSure: 'The customer’s name, addresses and other personal data will be erased, including from any restored backup. Orders and redemptions are kept anonymously. This can’t be undone.',
     erased: 'Erased',
 
@@ -315,6 +316,7 @@ export const de: typeof en = {
     no: 'Nein',
     unsaid: 'Keine Angabe',
     erase: 'Personendaten löschen',
+    eraseDone: 'Die Personendaten des Kunden wurden gelöscht.',
     eraseSure: 'Name, Adressen und andere personenbezogene Daten werden gelöscht, auch aus wiederhergestellten Sicherungen. Bestellungen und Einlösungen bleiben anonym erhalten. Dies kann nicht rückgängig gemacht werden.',
     erased: 'Gelöscht',
 

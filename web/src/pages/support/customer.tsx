@@ -12,7 +12,7 @@ import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
 import { exactTotal, List, useTotalLabel, type Counted } from '../../list'
-import { Failed, PageHead, Section, type State } from '../../parts'
+import { Failed, Note, PageHead, Section, type State } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { StoreCredit } from './store-credit'
@@ -29,9 +29,23 @@ const declinesShown = 5 // they come first, and must not push the codes off the 
 
 export function Customer() {
   const { t } = useText()
+  const { id } = useParams({ from: '/in/customers/$id' })
+  const [erased, setErased] = useState<string>()
+
+  if (erased !== id) return <StoredCustomer customerId={id} onErased={() => setErased(id)} />
+
+  return (
+    <>
+      <PageHead crumb={<Link to="/customers" search={{ q: '', cursor: '' }}>{t.customers}</Link>} title={t.desk.nameless} />
+      <Note tone="ok">{t.desk.eraseDone}</Note>
+    </>
+  )
+}
+
+function StoredCustomer({ customerId, onErased }: { customerId: string; onErased: () => void }) {
+  const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const { id: customerId } = useParams({ from: '/in/customers/$id' })
   const customer = useQuery(customers.one(customerId))
   const c = customer.data
   if (customer.error) return <Failed error={customer.error} again={() => void customer.refetch()} />
@@ -44,7 +58,7 @@ export function Customer() {
         lead={[c.email, c.phone, t.desk.customerSince(f.day(c.created_at))].filter(Boolean).join(' · ')}>
         {may('hand_out', 'change') && <AssignCode customer={c} />}
         {may('codes', 'change') && may('goodwill', 'change') && <StoreCredit card={{ holder: c.id }} />}
-        {may('customers', 'change') && <ActionButton danger label={t.desk.erase} question={t.desk.eraseSure} change={customers.erase(c.id)} />}
+        {may('customers', 'change') && <ActionButton danger label={t.desk.erase} question={t.desk.eraseSure} change={customers.erase(c.id)} then={onErased} />}
       </PageHead>
       <dl className="figs">
         <div><dt>{t.desk.ordersCount}</dt><dd>{f.count(o?.total_count)}{may('redemptions') && <Uncounted customer={c.id} counted={o?.total_count ?? 0} />}</dd></div>
