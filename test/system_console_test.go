@@ -127,6 +127,12 @@ func TestSystemConsoleGrocer(t *testing.T) {
 	runPages(t, "grocer.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsoleOwnerTasks(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "owner-tasks.mjs", start(t, t.TempDir(), "--webhook-networks", "127.0.0.0/8"), 0)
+}
+
 func TestSystemConsoleStorefront(t *testing.T) {
 	t.Parallel()
 

@@ -22,10 +22,10 @@ export function SettingsSection({ id, title, disabled, children }: { id: string;
 }
 
 /** A switch that shows its dependent fields while it is on. */
-export function Toggle({ label, checked, onChange, children }: { label: string; checked: boolean; onChange: (on: boolean) => void; children: ReactNode }) {
+export function Toggle({ label, description, checked, onChange, children }: { label: string; description?: string; checked: boolean; onChange: (on: boolean) => void; children: ReactNode }) {
   return (
     <div role="group" aria-label={label}>
-      <Switch label={label} checked={checked} withThumbIndicator={false} onChange={(e) => onChange(e.currentTarget.checked)} />
+      <Switch label={label} description={description} checked={checked} withThumbIndicator={false} onChange={(e) => onChange(e.currentTarget.checked)} />
       {checked && <div className="dependent-fields">{children}</div>}
     </div>
   )

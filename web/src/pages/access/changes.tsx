@@ -7,6 +7,7 @@ import { shortName } from '../../campaign-name'
 import { useMemberName } from '../../member-name'
 import { useFormat } from '../../format'
 import { usePermission } from '../../session'
+import { useSettingLabels } from '../../setting-labels'
 import { useText } from '../../text'
 import { endOf } from '../../zone'
 import { useScopeLabel, webShop } from '../branches/limit-scope'
@@ -14,7 +15,7 @@ import { useScopeLabel, webShop } from '../branches/limit-scope'
 type Change = AuditEntry['changes'][number]
 
 /** Reports whether a field holds an API enum rather than user text. */
-const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effect|quantity|evaluation|defaults|idempotency_source|email_identity|object|channel|gift_cards|_rule|_mode|cause|consent|allow|category_hierarchy)$/.test(field)
+const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effect|quantity|evaluation|defaults|idempotency_source|email_identity|object|channel|gift_cards|_rule|_mode|cause|consent|allow|category_hierarchy|repricing)$/.test(field)
 
 /** Reports whether a field is internal to the wizard or server. */
 const isNote = ({ field }: Change, event: string) =>
@@ -115,10 +116,13 @@ export function Changes({ entry }: { entry: AuditEntry }) {
   const { t } = useText()
   const label = useLabel(entry)
   const valueLabel = useValueLabel(entry.event)
+  const settingLabels = useSettingLabels()
+  const settings = entry.event.startsWith('project.') ? settingLabels : undefined
+
   const lines = entry.changes.filter((c) => !isNote(c, entry.event)).map((c) => {
-    const [before, after] = [c.before, c.after].map((value) => (value === undefined ? undefined : valueLabel(value, c)))
+    const [before, after] = [c.before, c.after].map((value) => (value === undefined ? undefined : (settings?.valueOf(c.field, value) ?? valueLabel(value, c))))
     const isLabelled = (before !== undefined) === (c.before !== undefined) && (after !== undefined) === (c.after !== undefined)
-    return { key: c.field + (c.currency ?? ''), name: label(c.field), isSaid: isLabelled, before, after, whole: c.currency ? 'nowrap' : undefined }
+    return { key: c.field + (c.currency ?? ''), name: settings?.labelOf(c.field) ?? label(c.field), isSaid: isLabelled, before, after, whole: c.currency ? 'nowrap' : undefined }
   })
   const named = lines.filter((l) => l.name && (l.isSaid || entry.event.endsWith('.updated')))
   return (

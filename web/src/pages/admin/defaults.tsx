@@ -1,5 +1,6 @@
 import type { Project } from '../../api/client'
 import { Note } from '../../parts'
+import { useSettingLabels } from '../../setting-labels'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 
@@ -8,18 +9,9 @@ type Defaults = Project['defaults']
 /** Selects a project's defaults. */
 export function DefaultsField({ value, onChange }: { value: Defaults; onChange: (v: Defaults) => void }) {
   const { t } = useText()
+  const { options } = useSettingLabels()
 
-  return (
-    <Choice
-      label={t.u.defaults}
-      value={value}
-      onChange={onChange}
-      options={[
-        { value: '2027-01', label: t.u.defaultsScrip, help: t.u.defaultsScripHelp },
-        { value: 'voucherify', label: t.u.defaultsVoucherify, help: t.u.defaultsVoucherifyHelp },
-      ]}
-    />
-  )
+  return <Choice label={t.u.defaults} value={value} onChange={onChange} options={options.defaults} />
 }
 
 /** Warns of what a change to some defaults does to existing codes. */

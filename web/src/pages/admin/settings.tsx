@@ -12,6 +12,7 @@ import { useFormat } from '../../format'
 import { zones, type Formats } from '../../formats'
 import { Failed, Note, PageHead } from '../../parts'
 import { usePermission, useProject } from '../../session'
+import { useSettingLabels } from '../../setting-labels'
 import { SettingsSection, Toggle } from '../../settings-section'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
@@ -88,6 +89,7 @@ function Edit({ project }: { project: Project }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
+  const { options, labelOf } = useSettingLabels()
   const [was, setWas] = useState(() => formOf(project, f))
   const [form, setForm] = useState(was)
   const [wrong, setWrong] = useState<{ days?: string; minutes?: string; sessions?: string; aDay?: string; sold?: string; releases?: boolean }>({})
@@ -144,8 +146,8 @@ function Edit({ project }: { project: Project }) {
         <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
       </SettingsSection>
       <SettingsSection id="checkout" title={t.navigation.settings.checkout} disabled={fixed}>
-        <Choice label={t.u.email} value={form.email} onChange={(email) => set({ email })} options={[{ value: 'address', label: t.u.emailAddress }, { value: 'mailbox', label: t.u.emailMailbox }]} />
-        <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
+        <Choice label={t.u.email} description={t.u.emailHelp} value={form.email} onChange={(email) => set({ email })} options={options.email_identity} />
+        <TextInput label={t.u.sessions} description={t.u.sessionsHelp} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
         <TextInput
           label={t.u.reservationMinutes}
           description={t.u.reservationMinutesHelp}
@@ -157,7 +159,7 @@ function Edit({ project }: { project: Project }) {
         {(readCount(form.minutes) ?? 0) > reservationMinutesDefault && <Note tone="warn">{t.u.publicReservations}</Note>}
       </SettingsSection>
       <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
-        <Toggle label={t.u.window} checked={form.window} onChange={(window) => set({ window })}>
+        <Toggle label={t.u.window} description={t.u.windowHelp} checked={form.window} onChange={(window) => set({ window })}>
           <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} />
         </Toggle>
       </SettingsSection>
@@ -173,7 +175,7 @@ function Edit({ project }: { project: Project }) {
       <SettingsSection id="integrations" title={t.navigation.settings.integrations} disabled={fixed}>
         <DefaultsField value={form.defaults} onChange={(defaults) => set({ defaults })} />
         {changes.defaults && <DefaultsChange to={changes.defaults} />}
-        <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
+        <Choice label={t.u.twice} description={t.u.twiceHelp} value={form.twice} onChange={(twice) => set({ twice })} options={options.idempotency_source} />
         <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
         {form.origins.length > 0 && (
           <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>
@@ -184,8 +186,8 @@ function Edit({ project }: { project: Project }) {
       <Fixed project={project} />
       {fixed ? <p className="dim pad">{t.u.readOnly}</p> : (
         <footer className="saving">
-          {save.error && <Failed error={save.error} />}
-          {saveReleases.error && <Failed error={saveReleases.error} kept={save.isSuccess ? t.u.savedButReleases : undefined} />}
+          {save.error && <Failed error={save.error} labelOf={labelOf} />}
+          {saveReleases.error && <Failed error={saveReleases.error} labelOf={labelOf} kept={save.isSuccess ? t.u.savedButReleases : undefined} />}
           {(save.isSuccess || saveReleases.isSuccess) && !unsaved && <Note tone="ok">{t.u.saved}</Note>}
           <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* stays focusable */>{t.save}</Button>
         </footer>

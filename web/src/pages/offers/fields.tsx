@@ -9,9 +9,9 @@ import { cityOf } from './summary'
 type Option<V extends string> = { value: V; label: string; help?: string; more?: ReactNode; disabled?: boolean }
 
 /** A radio group whose options can reveal more fields. */
-export function Choice<V extends string>({ label, value, options, error, onChange }: { label: string; value: V | ''; options: Option<V>[]; error?: string | undefined; onChange: (v: V) => void }) {
+export function Choice<V extends string>({ label, description, value, options, error, onChange }: { label: string; description?: string; value: V | ''; options: Option<V>[]; error?: string | undefined; onChange: (v: V) => void }) {
   return (
-    <Radio.Group label={label} value={value} error={error} onChange={(v) => onChange(v as V)} className="choice">
+    <Radio.Group label={label} description={description} value={value} error={error} onChange={(v) => onChange(v as V)} className="choice">
       {options.map((o) => (
         <div key={o.value}>
           <Radio value={o.value} label={o.label} description={o.help} disabled={o.disabled ?? false} data-unanswered={error ? '' : undefined} />

@@ -1,0 +1,1 @@
+import{Vi as e}from"./index-BqKzrJUq.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};
