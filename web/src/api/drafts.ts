@@ -2,10 +2,33 @@ import { changesOf, codesOf, createOf, discountPatch, draftKey, kinds, type Amou
 import { reopened, unansweredIn } from '../offer-form/unanswered'
 import { read as readCampaign, removeDraft } from './campaigns'
 import { withoutWaiting, change, quiet } from './mutation'
-import { api, unwrap, RequestError, type Campaign } from './client'
+import { api, ignoreNotFound, unwrap, RequestError, type Campaign } from './client'
 
 /** The saved state of a wizard form. */
-export type Saved = { id: string; body: Create; rules: string[]; tier: string | undefined; extra?: Partial<Extra>; at: number; /** Detects concurrent edits. */ stamp: string }
+export type Saved = {
+  id: string
+  body: Create
+  rules: string[]
+  tier: string | undefined
+  extra?: Partial<Extra>
+  at: number
+  /** The draft's last change. */
+  stamp: string
+  /** The stored terms that the form shows. Any others come from another user or tab. */
+  terms: string
+}
+
+/** The draft was launched, edited or given other codes since the form loaded it. Nothing was written. */
+export class DraftChanged extends Error {}
+
+export const isDraft = (c: Campaign) => c.creation_status === 'DRAFT'
+
+/** Returns all of a draft that a launch puts into effect, except its codes. */
+export function storedTerms(c: Campaign): string {
+  const { metadata: _, updated_at: _at, vouchers_count: _count, vouchers_generation_status: _status, async_action_id: _job, codes_warning: _warning, ...terms } = c
+
+  return JSON.stringify(terms)
+}
 
 const path = (campaignId: string) => ({ params: { path: { campaignId } } })
 
@@ -51,11 +74,12 @@ export const inProgress = {
     return (kept.stamp === stampOf(c) && kept.form) || {}
   },
   keep: ({ id, stamp }: Saved, form: Form) => sessionStorage.setItem(`${unsavedName}-${id}`, JSON.stringify({ stamp, form })),
+  forget: (id: string) => sessionStorage.removeItem(`${unsavedName}-${id}`),
 }
 
 const kindOf = (b: Create) => b.campaign_type ?? b.voucher?.type
 
-export const savedOf = (c: Campaign, body: Create, rules: string[]): Saved => ({ id: c.id, body, rules, tier: c.promotion?.tiers?.[0]?.id, extra: extraOf(c), at: Date.parse(stampOf(c)), stamp: stampOf(c) })
+const savedOf = (c: Campaign, body: Create, rules: string[]): Saved => ({ id: c.id, body, rules, tier: c.promotion?.tiers?.[0]?.id, extra: extraOf(c), at: Date.parse(stampOf(c)), stamp: stampOf(c), terms: storedTerms(c) })
 
 /** Stores Extra in the draft. If the project's schema rejects the metadata, only the form retains it. */
 async function note(id: string, extra: Extra | null): Promise<void> {
@@ -67,21 +91,28 @@ async function note(id: string, extra: Extra | null): Promise<void> {
   }
 }
 
-type SaveRequest = { form: Form; saved: Saved | undefined; zone: string; amount: Amount }
+type SaveRequest = { form: Form; saved: Saved | undefined; zone: string; amount: Amount; /** The user has been told that the draft loses its codes. */ replacesCodes?: boolean }
 
 const rulesIn = (form: Form) => (form.who === 'some' ? form.rules : [])
 const extraIn = (form: Form, amount: Amount): Extra => ({ kind: form.kind, count: form.count, text: form.text, unanswered: unansweredIn(form, amount) })
+
+/** The state of a draft that a form was just built from. Opening it must not write, which would outdate its approval request. */
+export const asOpened = (c: Campaign, form: Form, zone: string, amount: Amount): Saved => ({ ...savedOf(c, createOf(form, zone, amount), rulesIn(form)), extra: extraIn(form, amount) })
 
 /** Reports whether the draft matches the form. A step is saved only by Next. */
 export const isSaved = ({ form, saved, zone, amount }: SaveRequest) =>
   JSON.stringify([createOf(form, zone, amount), rulesIn(form), extraIn(form, amount)]) === JSON.stringify([saved?.body, saved?.rules, saved?.extra])
 
-/** Saves the changed fields. Changing the campaign type creates a new draft. */
-async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Saved> {
+/** Saves the changed fields. Changing the campaign type or existing codes creates a new draft. */
+async function saveDraft({ form, saved, zone, amount, replacesCodes }: SaveRequest): Promise<Saved> {
   const body = createOf(form, zone, amount)
   const rules = rulesIn(form)
+
+  const before = saved && (await readCampaign(saved.id))
+  if (before && !isDraft(before)) throw new DraftChanged()
+
   let now = saved
-  if (saved && kindOf(saved.body) !== kindOf(body)) {
+  if (saved && (replacesCodes || kindOf(saved.body) !== kindOf(body))) {
     await removeDraft(saved.id)
     now = undefined
   }
@@ -102,44 +133,62 @@ async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Sa
     await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, action } }))
   }
   if (becomesSale) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: { sale: true } }))
-  return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
+
+  // Another user's edits stay unknown to the form, so that its review asks for a reload.
+  const after = await readCampaign(now.id)
+  const hasOtherEdits = before?.id === now.id && storedTerms(before) !== now.terms
+
+  return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(after), terms: hasOtherEdits ? now.terms : storedTerms(after) }
 }
 
 export const save = quiet(withoutWaiting(saveDraft, 'campaigns', 'promotions', 'preflight'))
 
-/** The idempotency key prevents a second batch. */
-async function generateCodes(form: Form, id: string): Promise<void> {
+async function hasCodesOf(draft: Campaign, form: Form): Promise<boolean> {
+  if (draft.vouchers_count !== codesOf(form)) return false
+  if (form.kind !== 'shared') return true
+
+  const code = await unwrap(api.GET('/v1/vouchers/{code}', { params: { path: { code: form.text.trim() } } })).catch(ignoreNotFound)
+
+  return code?.campaign_id === draft.id
+}
+
+/** Gives a draft exactly the codes of the form. An earlier attempt may have created them. */
+async function ensureCodes(draft: Campaign, form: Form): Promise<void> {
+  if (draft.vouchers_count > 0 || draft.async_action_id) {
+    if (draft.async_action_id || !(await hasCodesOf(draft, form))) throw new DraftChanged()
+    return
+  }
+
   const count = codesOf(form)
-  const header = { 'Idempotency-Key': `wizard-${id}-${count}` }
-  const there = await readCampaign(id)
-  if (there.vouchers_count === 0) {
-    if (form.kind === 'shared') {
-      await unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers/{code}', { params: { path: { campaignId: id, code: form.text.trim() }, header }, body: {} }))
-    } else if (count > 0) {
-      await unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path: { campaignId: id }, query: { vouchers_count: count }, header }, body: {} }))
-    }
+  const header = { 'Idempotency-Key': `wizard-${draft.id}-${stampOf(draft)}-${count}` }
+
+  if (form.kind === 'shared') {
+    await unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers/{code}', { params: { path: { campaignId: draft.id, code: form.text.trim() }, header }, body: {} }))
+  } else if (count > 0) {
+    await unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path: { campaignId: draft.id }, query: { vouchers_count: count }, header }, body: {} }))
   }
 }
 
-async function enable(id: string): Promise<void> {
-  await note(id, null)
-  await unwrap(api.POST('/v1/campaigns/{campaignId}/enable', path(id)))
-}
+/** Creates the codes and enables the campaign, if it still has the reviewed terms. A retry finds it launched. */
+export const start = change(async ({ form, saved: { id, terms } }: { form: Form; saved: Saved }): Promise<void> => {
+  const draft = await readCampaign(id)
+  if (!isDraft(draft)) return
+  if (storedTerms(draft) !== terms) throw new DraftChanged()
 
-/** Generates the codes and enables the campaign. */
-export const start = change(async ({ form, id }: { form: Form; id: string }): Promise<void> => {
-  await generateCodes(form, id)
-  await enable(id)
+  await ensureCodes(draft, form)
+
+  if (draftKey in (draft.metadata ?? {})) await note(id, null)
+  await unwrap(api.POST('/v1/campaigns/{campaignId}/enable', path(id)))
 }, 'campaigns', 'codes', 'promotions')
 
 /** Creates a draft with one code. If the code is rejected, the draft is deleted to free its name. */
-export const withCode = quiet(withoutWaiting(async (asked: Omit<SaveRequest, 'saved'>): Promise<string> => {
-  const { id } = await saveDraft({ ...asked, saved: undefined })
+export const withCode = quiet(withoutWaiting(async (asked: Omit<SaveRequest, 'saved'>): Promise<Saved> => {
+  const saved = await saveDraft({ ...asked, saved: undefined })
   try {
-    await generateCodes(asked.form, id)
+    await ensureCodes(await readCampaign(saved.id), asked.form)
   } catch (e) {
-    if (e instanceof RequestError && e.answer?.outcome === 'not_done') await unwrap(api.DELETE('/v1/campaigns/{campaignId}', path(id)))
+    if (e instanceof RequestError && e.answer?.outcome === 'not_done') await unwrap(api.DELETE('/v1/campaigns/{campaignId}', path(saved.id)))
     throw e
   }
-  return id
+  return saved
 }, 'campaigns', 'codes'))

@@ -4,10 +4,10 @@ import { Link, useNavigate } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import { withAnnouncement } from '../../api/mutation'
 import { isDuplicate } from '../../api/client'
-import { start, unsaved, withCode } from '../../api/drafts'
+import { DraftChanged, start, unsaved, withCode } from '../../api/drafts'
 import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
-import { Failed } from '../../parts'
+import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { useApprovalLabels } from '../approvals/campaign'
 import { MinimumOrder, useCommonRules } from './conditions'
@@ -32,10 +32,10 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
   const [wrong, setWrong] = useState<Problems>({})
   const body = useFocusInvalid(wrong)
   const common = useCommonRules()
-  const begin = useMutation({ ...withAnnouncement(start, () => t.plan.started(form.name.trim())), onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
+  const begin = useMutation({ ...withAnnouncement(start, () => t.plan.started(form.name.trim())), onSuccess: (_, { saved: { id } }) => navigate({ to: '/campaigns/$id', params: { id } }) })
   const make = useMutation({
     ...withCode,
-    onSuccess: (id) => begin.mutate({ form, id }),
+    onSuccess: (saved) => begin.mutate({ form, saved }),
     onError: (e) => isDuplicate(e) && setWrong({ text: t.plan.taken }),
   })
   const set = (changes: Partial<Form>) => {
@@ -45,7 +45,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
   }
   const submit = async (e: FormEvent<HTMLFormElement>) => {
     e.preventDefault()
-    if (make.data) return begin.mutate({ form, id: make.data })
+    if (make.data) return begin.mutate({ form, saved: make.data })
     const found: Problems = Object.assign({}, ...[2, 3, 4, 5].map((step) => problemsOf(step, form, t, f)))
     if (e.currentTarget.querySelector('[type=date]:invalid')) found.end = t.halfDay // a partial date would mean no expiration
     else if (found.end) found.end = t.plan.dayOver
@@ -58,6 +58,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
     void navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })
   }
   const error = wrong.text ? undefined : (common.error ?? make.error ?? begin.error)
+  const toDraft = make.data && <Link to="/campaigns/$id" params={{ id: make.data.id }}>{t.plan.toDraft}</Link>
   return (
     <Modal opened onClose={close} centered title={t.plan.newCode} closeButtonProps={{ 'aria-label': t.close }}>
       <form ref={body} className="form wide" noValidate onSubmit={(e) => void submit(e)}>
@@ -72,7 +73,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
           <Checkbox label={t.plan.onceEach} description={t.o.personHelp} checked={form.person === 'some'} onChange={(e) => set({ person: e.currentTarget.checked ? 'some' : 'ever' })} />
         </fieldset>
         <p className="dim">{sentence(form) || t.plan.newCodeLead}</p>
-        {error && <Failed error={error} kept={make.data && <>{t.plan.codeKept(form.text.trim())} <Link to="/campaigns/$id" params={{ id: make.data }}>{t.plan.toDraft}</Link></>} />}
+        {error instanceof DraftChanged ? <Note tone="warn">{t.plan.draftEdited} {toDraft}</Note> : error && <Failed error={error} kept={toDraft && <>{t.plan.codeKept(form.text.trim())} {toDraft}</>} />}
         <div className="acts end">
           {!make.isSuccess && <Button variant="default" onClick={toWizard}>{t.plan.more}</Button>}
           <Button type="submit" loading={common.pending || make.isPending || begin.isPending}>{make.isSuccess ? (asking?.start ?? t.o.startNow) : t.plan.make}</Button>

@@ -1,13 +1,13 @@
 import { Button, CopyButton, Modal } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { IconCheck, IconCode } from '@tabler/icons-react'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
-import { deleteDraft, one } from '../../api/campaigns'
+import { deleteDraft } from '../../api/campaigns'
 import { withAnnouncement } from '../../api/mutation'
 import { isDuplicate, type Campaign } from '../../api/client'
-import { isSaved, save, savedOf, start, inProgress, unsaved, withMetadata, type Saved } from '../../api/drafts'
+import { asOpened, DraftChanged, isDraft, isSaved, save, start, storedTerms, inProgress, unsaved, withMetadata, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, stateOf, StatusBadge } from '../../parts'
 import { useText } from '../../text'
@@ -15,6 +15,7 @@ import { instantOf } from '../../zone'
 import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
 import { Backtest } from '../backtests/backtest'
+import { CodesReplaced, DraftEdited, Launched, useDraft, wantsOtherCodes } from './draft-state'
 import { useFocusInvalid } from './fields'
 import { blank, codesOf, createOf, formOf, minimumOrderOf, restored, type Form } from '../../offer-form/form'
 import { DeleteDraft } from './lifecycle'
@@ -47,16 +48,23 @@ export function NewCampaign() {
   const asked = useSearch({ from: '/in/campaigns/new' })
   const [{ draft, from }] = useState(asked) // the wizard updates the URL later
   const named = draft || from
-  const known = useQuery({ ...one(named), enabled: Boolean(named) })
+  const { query: known, codes, isLoading } = useDraft(named)
   const c = known.data
+
+  // The wizard must keep its state when a launch creates codes.
+  const [hasOpened, setOpened] = useState(false)
+  const isReady = c !== undefined && !(draft && (isLoading || known.isFetching))
+  if (isReady && !hasOpened) setOpened(true)
+
   if (known.error && !c) return <Failed error={known.error} again={() => void known.refetch()} />
-  if (named && !c) return null
+  if (named && !hasOpened) return <div aria-busy="true" />
   if (!c) {
     const { handed, ...kept } = unsaved.read()
     return <Wizard first={restored(blank, kept)} stored={undefined} offered={Boolean(kept.name) && !handed} />
   }
   const there = formOf(c, f)
-  if (draft) return <Wizard first={{ ...withMetadata(there, c), ...inProgress.read(c) }} stored={savedOf(c, createOf(withMetadata(there, c), f.zone, f.amount), there.rules)} offered={false} />
+  const opened = { ...withMetadata(there, c), ...codes }
+  if (draft) return <Wizard first={{ ...opened, ...inProgress.read(c) }} stored={asOpened(c, opened, f.zone, f.amount)} offered={false} />
   return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
 
@@ -91,7 +99,11 @@ function Wizard({ first, stored, offered }: Props) {
   const isDone = (at: number) => Object.keys(problems(at)).length === 0
   const open = questions.find((at) => !isDone(at) || (at === 3 && !program && minimumOrderOf(form))) ?? last // the first incomplete step, counting an unsaved minimum
   const stepNames = program ? [...t.o.stepNames.slice(0, 1), t.wizard.rewards, t.limits, t.programs.review] : t.o.stepNames
-  const at = useStep(Math.min(open, stepNames.length, saved ? last : last - 1), saved?.id) // only a draft can be checked
+  const { query: current, codes, isLoading: awaitsCodes } = useDraft(saved?.id)
+  const replacesCodes = codes !== undefined && wantsOtherCodes(form, codes)
+  const isLaunched = current.data !== undefined && !isDraft(current.data)
+  const canReview = saved && !replacesCodes
+  const at = useStep(Math.min(open, stepNames.length, canReview ? last : last - 1), saved?.id)
   const set = (changes: Partial<Form>) => {
     const next = { ...form, ...changes }
     setForm(next)
@@ -130,12 +142,13 @@ function Wizard({ first, stored, offered }: Props) {
       inProgress.keep(now, asked.form)
       unsaved.forget()
     },
-    onError: showNameTaken,
+    onError: (e) => (e instanceof DraftChanged ? current.refetch() : showNameTaken(e)),
   })
   const begin = useMutation({
     ...withAnnouncement(start, () => (stateOf({ start_date: createOf(form, f.zone, f.amount).start_date ?? '' }) === 'scheduled' ? t.plan.scheduled : t.plan.started)(form.name.trim())),
-    onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }),
+    onSuccess: (_, { saved: { id } }) => navigate({ to: '/campaigns/$id', params: { id } }),
     onError: async (e) => {
+      await current.refetch() // it may have codes by now
       if (form.kind !== 'shared' || !isDuplicate(e)) return
       await navigate({ search: { step: last - 1, draft, from: '' } })
       setWrong({ text: t.plan.codeTaken })
@@ -150,13 +163,14 @@ function Wizard({ first, stored, offered }: Props) {
   const go = async (next: number) => {
     const found = problems(at)
     if (next > at && Object.keys(found).length > 0) return setWrong(found)
+    begin.reset() // its request for approval may be about other terms
     if (program && saved) return discard.mutate() // the draft is of the previous offer type
     if (program) return next > stepNames.length ? newProgram.create(form) : navigate({ search: { step: next, draft: '', from: '' } })
     const whole = await common.settled(form)
     if (!whole) return undefined // the page shows the error
     if (whole !== form) set(whole)
     const savable = isDone(1) && isDone(2)
-    const id = savable ? (await keep.mutateAsync({ form: whole, saved, zone: f.zone, amount: f.amount }).catch(() => undefined))?.id : draft
+    const id = savable ? (await keep.mutateAsync({ form: whole, saved, zone: f.zone, amount: f.amount, replacesCodes }).catch(() => undefined))?.id : draft
     if (savable && !id) return undefined
     return navigate({ search: { step: next, draft: id ?? '', from: '' } })
   }
@@ -169,16 +183,23 @@ function Wizard({ first, stored, offered }: Props) {
   const unkept = !isSaved({ form, saved, zone: f.zone, amount: f.amount })
   const behind = at === last && unkept
   useEffect(() => {
-    if (behind && saved && !keep.isPending && !keep.isError) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
+    if (behind && canReview && !isLaunched && !keep.isPending && !keep.isError) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
   })
   const launch = () => {
     const late = questions.find((step) => !isDone(step)) // its end may have passed while the page was open
     if (late) void go(late).then(() => setWrong(problems(late)))
-    else if (saved) begin.mutate({ form, id: saved.id })
+    else if (saved) begin.mutate({ form, saved })
   }
   const Fields = (program ? programForms : forms)[at - 1]
   const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
   const begins = form.begins === 'at' && stateOf({ start_date: instantOf(form.start, f.zone) ?? '' }) === 'scheduled' && when(form.start)
+  const isSettled = !keep.isPending && !current.isFetching
+  const isEdited = at === last && saved && isSettled && current.data && storedTerms(current.data) !== saved.terms
+  const canLaunch = canReview && !isEdited && !awaitsCodes && !behind && !keep.isPending && !keep.isError
+  const isLaunchExplained = begin.error instanceof DraftChanged || (form.kind === 'shared' && isDuplicate(begin.error))
+
+  if (current.data && isLaunched && !begin.isPending) return <Launched campaign={current.data} />
+
   return (
     <>
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StatusBadge state="draft" />} lead={sentence(form)}>
@@ -215,17 +236,19 @@ function Wizard({ first, stored, offered }: Props) {
             </div>
           )}
           {!Fields && <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}>{saved && <Backtest campaignId={saved.id} codes={codesOf(form)} />}<Review form={form} go={(step) => void go(step)} /></Preflight>}
+          {codes && replacesCodes && <CodesReplaced codes={codes} keep={() => set(codes)} />}
+          {saved && isEdited && <DraftEdited id={saved.id} />}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {newProgram.error && !isDuplicate(newProgram.error) && <Failed error={newProgram.error} />}
           {discard.error && <Failed error={discard.error} />}
           {common.error && <Failed error={common.error} />}
-          {begin.error && !(form.kind === 'shared' && isDuplicate(begin.error)) && <Failed error={begin.error} kept={t.plan.draftKept} />}
+          {begin.error && !isLaunchExplained && <Failed error={begin.error} kept={t.plan.draftKept} />}
           <footer className="finish">
             {at > 1 && <Button variant="default" onClick={() => void go(at - 1)}>{t.o.back}</Button>}
             <span className="gap" />
             {at < last && <Button type="submit" loading={keep.isPending || common.pending || discard.isPending || newProgram.isPending}>{at < stepNames.length ? t.o.nextStep : asking ? t.o.keepDraft : t.o.startNow}</Button>}
             {at === last && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/$id" params={{ id: saved?.id ?? '' }} {...props} />}>{t.o.keepDraft}</Button>}
-            {at === last && <Button loading={begin.isPending} disabled={!saved || behind || keep.isPending || keep.isError} onClick={launch}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
+            {at === last && <Button loading={begin.isPending} disabled={!canLaunch} onClick={launch}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
           </footer>
         </form>
       </div>

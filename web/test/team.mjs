@@ -1,0 +1,26 @@
+// Helpers for tests with several team members.
+import { asks, examine, person } from './browser.mjs'
+
+/** Invites a member, and returns their signed-in page. */
+export async function join(admin, role) {
+  const { token } = await asks(admin, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name: role, role })
+  const page = await person()
+  await asks(page, 'POST', '/staff/v1/links', { token, password: 'another good password' })
+
+  return page
+}
+
+export const button = (scope, name) => scope.getByRole('button', { name, exact: true })
+
+/** Examines a page. With PICTURES, it also saves it to that folder as on a desktop and a phone. */
+export async function inspect(page, name) {
+  await examine(page, name)
+  if (!process.env.PICTURES) return
+
+  const size = page.viewportSize()
+  await page.emulateMedia({ colorScheme: 'light' })
+  await page.screenshot({ path: `${process.env.PICTURES}/${name}.png`, fullPage: true })
+  await page.setViewportSize({ width: 360, height: 760 })
+  await page.screenshot({ path: `${process.env.PICTURES}/${name}-phone.png`, fullPage: true })
+  await page.setViewportSize(size)
+}
