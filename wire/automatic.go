@@ -59,6 +59,9 @@ type ExplainedPromotion struct {
 	Applied    bool   `json:"applied"`
 	Amount     int64  `json:"amount"`
 
+	// PriceList is the name of the list that has it as a row, while that plan is stored.
+	PriceList string `json:"price_list,omitempty"`
+
 	// Reason is set if it was not applied. With LostIneligible, Key, Details and Lacks are those of
 	// the decline.
 	Reason  string `json:"reason,omitempty"`

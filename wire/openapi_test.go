@@ -55,7 +55,7 @@ func described() map[string]reflect.Type {
 		BacktestRequest{}, Backtest{}, BacktestReport{}, BacktestCoverage{}, BacktestDay{}, BacktestDecline{}, BacktestDiscount{}, BacktestCompetitor{}, BacktestCaveat{}, BacktestWarning{},
 		PromotionResults{}, CurrencyResults{}, ProductPromotion{}, CollectionName{},
 		DiscountCosts{}, CampaignCost{}, DiscountSums{}, OrderChanged{}, CardReplacement{}, EventWhy{},
-		PromotionPlan{}, PlanCounts{}, PlanPromotion{}, PlanChange{}, PlanField{}, PlanProblem{}, PlanOverlap{}, PlanContender{}, PromotionsChange{},
+		PromotionPlan{}, PlanCounts{}, PlanPriceChange{}, PlanPromotion{}, PlanChange{}, PlanField{}, PlanProblem{}, PlanOverlap{}, PlanContender{}, PromotionsChange{},
 		Branch{}, BranchPut{}, Till{}, TillPut{}, BranchBudget{}, DaySums{}, DayRow{},
 		Product{}, SKUsOfProduct{}, SKU{}, ProductPut{}, SKUPut{}, ProductCollection{}, CollectionItem{}, ProductCollectionCreate{},
 		MetadataChange{}, Segment{}, SegmentCreate{}, SegmentName{}, Category{}, CategoryPut{}, MetadataSchema{}, MetadataSchemaPut{},

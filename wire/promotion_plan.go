@@ -38,6 +38,10 @@ type PromotionPlan struct {
 	// Prices lists the changed promotions that will run, with the largest reduction first. It is absent
 	// from plans that were stored before format 7.
 	Prices []PlanPrice `json:"prices,omitempty"`
+	// PriceChanges lists the prices that applying the plan now would change, with the largest fall first. It
+	// is absent once the plan is applied or outdated. MorePriceChanges reports that it may be incomplete.
+	PriceChanges     []PlanPriceChange `json:"price_changes,omitempty"`
+	MorePriceChanges bool              `json:"more_price_changes,omitempty"`
 
 	// Errors lists the invalid rows of a file. Skipped lists the promotions that an undo leaves alone.
 	Errors  []PlanProblem `json:"errors"`
@@ -47,7 +51,7 @@ type PromotionPlan struct {
 	Overlaps  []PlanOverlap   `json:"overlaps"`
 	NeverWins []PlanPromotion `json:"never_wins"`
 	// NoEffect holds those of NeverWins that would save nothing even without other promotions, such as
-	// a price above the regular one.
+	// a price above the regular one, and that replace no lower price.
 	NoEffect []PlanPromotion `json:"no_effect,omitempty"`
 	// Notes are warnings that do not stop the plan.
 	Notes []string `json:"notes"`
@@ -126,6 +130,23 @@ type PlanProduct struct {
 
 	// StackedWith lists the other promotions that contribute to FinalAmount.
 	StackedWith []PlanPromotion `json:"stacked_with,omitempty"`
+}
+
+// PlanPriceChange is what a product or SKU costs in a cart of its own, without and with a plan.
+type PlanPriceChange struct {
+	// ID is the source ID, or else the ID.
+	ID   string `json:"id"`
+	Name string `json:"name"`
+
+	// The amounts are for Quantity units.
+	Quantity     int64 `json:"quantity"`
+	BeforeAmount int64 `json:"before_amount"`
+	AfterAmount  int64 `json:"after_amount"`
+
+	StartDate      Time `json:"start_date,omitzero"`
+	ExpirationDate Time `json:"expiration_date,omitzero"`
+	// Channel is set if the change applies only online, or only in some or all stores.
+	Channel string `json:"channel,omitempty" enum:"online,stores"`
 }
 
 // PlanField is a changed column. Its values are written as in an exported plan.

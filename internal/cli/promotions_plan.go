@@ -40,6 +40,9 @@ func showPlan(a *app, plan *wire.PromotionPlan) error {
 		showFirst(t, plan.Prices, func(p wire.PlanPrice) {
 			t.row("price", p.ID, formatPlanProduct(p.Product, plan.Currency), formatPlanScope(&p))
 		})
+		showFirst(t, plan.PriceChanges, func(c wire.PlanPriceChange) {
+			t.row("price change", c.ID, formatPriceChange(&c, plan.Currency))
+		})
 		showFirst(t, plan.Changes, func(c wire.PlanChange) { t.row(c.Action, c.ID, c.Name, formatPlanFields(c.Fields)) })
 		showStartingOffers(t, plan)
 		showFirst(t, plan.Overlaps, func(o wire.PlanOverlap) { t.row("overlap", formatOverlapScope(&o), formatContenders(o.Promotions)) })
@@ -156,6 +159,19 @@ func formatPlanProduct(p *wire.PlanProduct, currency string) string {
 
 	for _, other := range p.StackedWith {
 		text += ", with " + other.Name
+	}
+
+	return text
+}
+
+func formatPriceChange(c *wire.PlanPriceChange, currency string) string {
+	text := formatPlanProduct(&wire.PlanProduct{Name: c.Name, Quantity: c.Quantity, RegularAmount: c.BeforeAmount, FinalAmount: c.AfterAmount}, currency)
+
+	switch c.Channel {
+	case wire.PlanOnline:
+		return text + ", online"
+	case wire.PlanInStores:
+		return text + ", in stores"
 	}
 
 	return text

@@ -64,10 +64,12 @@ type debtLedger interface {
 	HasEarnings(project uint32) bool
 }
 
-// planStore holds the promotion plans that wait for approval.
+// planStore holds the promotion plans.
 type planStore interface {
 	// IsStale reports whether a plan can no longer be applied as it was previewed.
 	IsStale(v catalog.View, project uint32, id string) bool
+	// PriceListOf returns the name of the price list that added a campaign, or "".
+	PriceListOf(v catalog.View, m *catalog.Campaign) string
 }
 
 // noFeatures is the default for every hook, so that packages can be tested in isolation.
@@ -96,3 +98,5 @@ func (noFeatures) Debts(context.Context, *core.ShardGroup, uint64) ([]wire.Debt,
 func (noFeatures) HasEarnings(uint32) bool { return false }
 
 func (noFeatures) IsStale(catalog.View, uint32, string) bool { return true }
+
+func (noFeatures) PriceListOf(catalog.View, *catalog.Campaign) string { return "" }

@@ -58,6 +58,13 @@ export const en = {
   highest: (measure: string) => `${measure}, highest first`,
   lowest: (measure: string) => `${measure}, lowest first`,
   countedTwice: 'A unit with two promotions counts for both.',
+  priceChanges: {
+    title: 'Prices before and after',
+    help: 'Largest fall first, before codes and order discounts',
+    partial: 'Largest fall first. The plan may change more prices than are listed',
+    product: 'Product',
+    channels: { online: 'Online only', stores: 'In stores only' },
+  },
   prices: {
     title: 'Price',
     help: 'Largest reduction first, before codes and order discounts',
@@ -186,6 +193,13 @@ export const de: typeof en = {
   highest: (measure) => `${measure}, absteigend`,
   lowest: (measure) => `${measure}, aufsteigend`,
   countedTwice: 'Ein Stück mit zwei Aktionen zählt für beide.',
+  priceChanges: {
+    title: 'Preise vorher und nachher',
+    help: 'Größte Senkung zuerst, vor Codes und Bestellrabatten',
+    partial: 'Größte Senkung zuerst. Der Plan kann mehr Preise ändern, als hier stehen',
+    product: 'Produkt',
+    channels: { online: 'Nur online', stores: 'Nur in Filialen' },
+  },
   prices: {
     title: 'Preis',
     help: 'Größter Nachlass zuerst, vor Codes und Bestellrabatten',

@@ -135,7 +135,8 @@ func (d *draft) complete(ctx context.Context, applied catalog.View) error {
 
 // price adds the overlaps and prices that result from a trial.
 func (d *draft) price(ctx context.Context, applied catalog.View, trial catalog.PlanTrial) error {
-	prices := d.newPriceSearch(d.qualification.NewContest(d.call, applied, trial.View, d.currency), trial.Campaigns)
+	contest := d.qualification.NewContest(d.call, applied, trial.View, d.currency)
+	prices := d.newPriceSearch(contest, trial.Campaigns)
 
 	if err := d.findOverlaps(ctx, prices, slices.Concat(trial.Campaigns, d.unchanged)); err != nil {
 		return err
@@ -143,6 +144,7 @@ func (d *draft) price(ctx context.Context, applied catalog.View, trial catalog.P
 
 	prices.finish()
 	d.addPrices(prices, trial)
+	d.addPriceChanges(applied, contest, trial)
 
 	return nil
 }

@@ -16,10 +16,6 @@ const refreshTimeout = 10 * time.Second
 // refreshPrices gives a waiting plan the prices that applying it now would set. They depend on the catalog
 // and on other promotions, whose edits do not make the plan stale.
 func (svc *Service) refreshPrices(ctx context.Context, heap *lease, v catalog.View, changes []catalog.PromotionChange, plan *wire.PromotionPlan) {
-	if len(plan.Prices) == 0 {
-		return
-	}
-
 	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
 	defer cancel()
 
@@ -31,11 +27,11 @@ func (svc *Service) refreshPrices(ctx context.Context, heap *lease, v catalog.Vi
 		return
 	}
 
-	plan.Notes = append(notesOnDeeperCuts(plan.Prices, current, v.Time()), plan.Notes...)
-	plan.Prices = current
+	plan.Notes = append(notesOnDeeperCuts(plan.Prices, current.Prices, v.Time()), plan.Notes...)
+	plan.Prices, plan.PriceChanges, plan.MorePriceChanges = current.Prices, current.PriceChanges, current.MorePriceChanges
 }
 
-func (svc *Service) priceAgain(ctx context.Context, heap *lease, applied catalog.View, changes []catalog.PromotionChange) ([]wire.PlanPrice, error) {
+func (svc *Service) priceAgain(ctx context.Context, heap *lease, applied catalog.View, changes []catalog.PromotionChange) (*wire.PromotionPlan, error) {
 	select {
 	case svc.refreshing <- struct{}{}:
 		defer func() { <-svc.refreshing }()
@@ -62,7 +58,7 @@ func (svc *Service) priceAgain(ctx context.Context, heap *lease, applied catalog
 
 	err = d.price(ctx, applied, trial)
 
-	return d.preview.Prices, err
+	return &d.preview, err
 }
 
 // notesOnDeeperCuts names the rows that reduce a price further than they did.

@@ -159,6 +159,23 @@ func (svc *Service) PromotionPlan(ctx context.Context, c core.Call, id string) (
 	return out, nil
 }
 
+// PriceListOf returns the name of the price list that added a campaign. It returns "" for other campaigns,
+// and once the list's plan is deleted.
+func (svc *Service) PriceListOf(v catalog.View, m *catalog.Campaign) string {
+	if m.Listing == nil {
+		return ""
+	}
+
+	var h header
+
+	plan := v.Document(m.Listing.List)
+	if plan == nil || json.Unmarshal(plan.Body, &h) != nil {
+		return ""
+	}
+
+	return h.Job.File.Name
+}
+
 // findCreated finds a campaign that an applied plan created.
 func findCreated(v catalog.View, plan *catalog.Document, sourceID string) (*catalog.Campaign, bool) {
 	for m := range v.CampaignsBySourceID(plan.Project, sourceID) {
@@ -247,6 +264,9 @@ func (d *draft) pages() ([]catalog.DocumentEntry, error) {
 	preview := d.preview
 	preview.File, preview.FileNotes, preview.Name, preview.Prices = nil, nil, "", nil
 	removeStandings(&preview)
+
+	// These are computed whenever a waiting plan is read.
+	preview.PriceChanges, preview.MorePriceChanges = nil, false
 
 	changes, changesErr := catalog.PlanPages(catalog.PlanChanges, d.changes)
 	reversals, reversalsErr := catalog.PlanPages(partReversals, d.reversals)

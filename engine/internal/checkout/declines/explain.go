@@ -177,6 +177,7 @@ func (d Describer) ExplainPromotions() (all []wire.ExplainedPromotion) {
 		}
 
 		one := wire.ExplainedPromotion{ID: p.Requested.ID, Name: p.Tier.Name, CampaignID: p.Campaign.ID, Lines: d.cart.MatchedLines(p)}
+		one.PriceList = d.svc.domain.Hooks.Plans.PriceListOf(d.svc.core.Catalog.View(), p.Campaign)
 
 		switch {
 		case slices.Contains(d.result.Applied, p):

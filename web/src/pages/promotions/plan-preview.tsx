@@ -9,6 +9,7 @@ import { useText } from '../../text'
 import { useDates } from '../offers/terms'
 import { PagedTable } from './paged-table'
 import { FileNotes } from './plan-file-notes'
+import { PriceChanges } from './plan-price-changes'
 import { Skipped } from './plan-problems'
 import { usePromotionLabel, variantNames } from './plan-promotion'
 import { PlanTable } from './plan-table'
@@ -56,6 +57,7 @@ export function PlanPreview({ plan }: { plan: Plan }) {
       ))}
       <FileNotes notes={plan.file_notes} />
       <Skipped rows={plan.skipped} />
+      <PriceChanges plan={plan} />
       <PlanTable plan={plan} />
       <Overlaps plan={plan} />
     </div>
