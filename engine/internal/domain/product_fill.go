@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
 	"github.com/scrip-engine/scrip/internal/catalog"
+	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,22 +31,49 @@ func (svc *Service) fillUnits(v catalog.View, project uint32, products bool, uni
 	if unit == discount.ShippingUnit || unit == discount.ShippingSource {
 		fillRef(product, discount.ShippingUnit, discount.ShippingSource, discount.ShippingName, nil)
 	}
-	if !products {
-		return
-	}
+
 	g := productindex.Item{}
-	if !sku.Empty() {
+
+	switch {
+	case !products:
+	case !sku.Empty():
 		g = svc.FindProduct(v, project, product.ID, cmp.Or(sku.ID, sku.SourceID, unit), "", wire.ObjectSKU)
-	} else {
+	default:
 		g = svc.FindProduct(v, project, cmp.Or(product.ID, product.SourceID, unit), "", unit, "")
 	}
-	product.HasFloor = g.HasMinPrice()
+
 	if g.Product != nil {
 		fillRef(product, g.Product.ID, g.Product.Key, g.Content.Name, g.Content.Price)
 	}
 	if g.Sku != nil {
 		fillRef(sku, g.Sku.ID, g.Sku.Key, g.SKU.SKU, g.SKU.Price)
 	}
+
+	// Like a product with a minimum price, a deleted one is never a free item.
+	product.HasFloor = g.HasMinPrice() || g.Product == nil && svc.isDeletedGift(unit, product, sku)
+}
+
+// GivesDeletedProduct reports whether a gift of a resolved discount is no longer in the catalog.
+func (svc *Service) GivesDeletedProduct(d *discount.Discount) bool {
+	isDeleted := func(u discount.FreeUnits) bool {
+		return u.Product.HasFloor && svc.isDeletedGift(u.UnitType, &u.Product, &u.SKU)
+	}
+
+	return isDeleted(discount.FreeUnits{UnitType: d.UnitType, Product: d.Product, SKU: d.SKU}) || slices.ContainsFunc(d.Units, isDeleted)
+}
+
+// isDeletedGift reports whether a resolved gift has nothing but an ID that this cluster generated. A shop
+// can supply one with a source ID or a name without the catalog.
+func (svc *Service) isDeletedGift(unit string, product, sku *discount.Ref) bool {
+	if product.SourceID != "" || sku.SourceID != "" || product.Name != "" {
+		return false
+	}
+
+	id := cmp.Or(sku.ID, product.ID, unit)
+	_, isProduct := svc.core.Secret.ParseCatalogID(coupon.PrefixProduct, id)
+	_, isSKU := svc.core.Secret.ParseCatalogID(coupon.PrefixSKU, id)
+
+	return isProduct || isSKU
 }
 
 func fillRef(to *discount.Ref, id, source, name string, price *int64) {

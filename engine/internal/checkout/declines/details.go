@@ -104,6 +104,8 @@ func (d Describer) noEffectDetails(p *pricing.Verdict) string {
 	switch {
 	case d.cart.Stack.Result().TotalAmount <= d.cart.Order.AlreadyPaid:
 		return "Nothing is left to pay. "
+	case discounts && d.svc.domain.GivesDeletedProduct(discount):
+		return "The free product was deleted from the catalog. "
 	case discounts && (d.cart.Stack.HasUnitAtFloor() || discount.GivesProductWithFloor()):
 		return "The product cannot sell below its minimum price. "
 	case discounts && discount.ExcludeSaleItems:

@@ -2,6 +2,8 @@ package redemption_test
 
 import (
 	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
 const (
@@ -104,4 +106,24 @@ func TestUnavailableGiftIsNotAddedForAUnitThatAnotherPromotionTook(t *testing.T)
 	if order.Amount != 2800 {
 		t.Errorf("amount = %d, want 2800 without a second mug", order.Amount)
 	}
+}
+
+func TestDeletedProductIsNoGift(t *testing.T) {
+	s := newStorefront(t)
+	mug := s.Product(`{"source_id":"mug","name":"Mug","price":800}`)
+	gift := `{"type":"UNIT","unit_off":1,"unit_type":"` + mug.ID + `","effect":"ADD_MISSING_ITEMS"}`
+
+	s.promotion("gift", gift)
+	code := s.offer(gift)
+	s.wantOffers(s.price(2000, automatically, orderOf("before", "1*pot@2000")).Order, "gift:800")
+
+	s.OK(s.Campaigns.DeleteProduct(s.Context(), s.Call, mug.ID))
+	s.promotion("pots", percentOffItems(20, "pot"))
+
+	order := s.sell(1600, automatically, orderOf("after", "1*pot@2000")).Order
+	if s.wantOffers(order, "pots:400"); len(order.Items) != 1 {
+		t.Errorf("lines = %d, want 1", len(order.Items))
+	}
+
+	s.rejects(wire.KeyNoEffect, withCodes(code), orderOf("code", "1*pot@2000"))
 }
