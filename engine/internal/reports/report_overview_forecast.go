@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
-	"github.com/scrip-engine/scrip/engine/internal/checkout/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/internal/catalog"
@@ -148,7 +147,7 @@ func (s *overviewBuilder) forecastChange(ctx context.Context, stored, changed *c
 				}
 			}
 		}
-		a.UsedUp = redemption.IsUsedUp(changed, l.Measure, a.Limit, a.Used)
+		a.UsedUp = s.e.redemption.IsUsedUp(changed, l.Measure, a.Limit, a.Used)
 		r.limitedBy(l.Measure, a)
 	}
 	s.countCodes(r, counts)

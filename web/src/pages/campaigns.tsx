@@ -98,7 +98,7 @@ function Rows({ rows }: { rows: overview.Progress[] | undefined }) {
       {rows?.map((p) => (
         <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
           <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{shortName(p.campaign.name)}</Link><span className="sub">{[p.campaign.campaign_type !== 'PROMOTION' && p.campaign.display_name, offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
-          <td className="a2"><StatusBadge state={p.state} word={p.campaign.archived ? t.wizard.archived : undefined} /><span className="sub">{dates(p)}</span></td>
+          <td className="a2"><StatusBadge state={p.attention === 'used_up' ? 'usedUp' : p.state} word={p.campaign.archived ? t.wizard.archived : undefined} /><span className="sub">{dates(p)}</span></td>
           <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
           <td className="taken-of" data-l={g.uses}>{p.uses ? <LimitUsage of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
           <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <LimitUsage of={p.budget} write={f.wholeMoney} /> : '–'}</td>

@@ -62,8 +62,8 @@ func (ld *loader) isWrongStore(p *loadedCode) bool {
 func (svc *Service) RenderLimitUsage(c *catalog.Campaign, l *offerterms.Limit, subject string) wire.LimitUsage {
 	take := svc.domain.UsageFor(l, &tables.CodeView{Campaign: c.Ordinal}, subject)
 	m := svc.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
-	out := wire.LimitUsage{CampaignLimit: render.Limit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: IsUsedUp(c, l.Measure, l.Most, m.Used)}
-	out.AllReserved = !out.UsedUp && IsUsedUp(c, l.Measure, l.Most, m.Used+m.Reserved)
+	out := wire.LimitUsage{CampaignLimit: render.Limit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: svc.IsUsedUp(c, l.Measure, l.Most, m.Used)}
+	out.AllReserved = !out.UsedUp && svc.IsUsedUp(c, l.Measure, l.Most, m.Used+m.Reserved)
 	if l.Within.Until != coupon.ForEver {
 		out.From, out.Until = wire.Time(l.Within.From), wire.Time(l.Within.Until)
 	}

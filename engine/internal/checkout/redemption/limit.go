@@ -141,12 +141,33 @@ func (svc *Service) AdvancePeriods(ctx context.Context, call *core.Call, g *core
 
 // IsUsedUp reports whether a limit cannot cover another use. Budgets rarely reach zero, since an
 // oversized discount is declined in full. Reservations do not count.
-func IsUsedUp(m *catalog.Campaign, measure string, maximum, used int64) bool {
-	if measure == wire.MeasureDiscountAmount {
-		// a promotion's discounts are in its tiers
-		if d, _, err := discount.DecodeDiscount(m.Voucher.Discount); err == nil {
-			return maximum-used < d.MinCost()
+func (svc *Service) IsUsedUp(m *catalog.Campaign, measure string, maximum, used int64) bool {
+	if measure != wire.MeasureDiscountAmount {
+		return used >= maximum
+	}
+
+	return maximum-used < svc.minCost(m)
+}
+
+// minCost returns the least that one use takes from a campaign's budget.
+func (svc *Service) minCost(m *catalog.Campaign) int64 {
+	if d, _, err := discount.DecodeDiscount(m.Voucher.Discount); err == nil {
+		return d.MinCost()
+	}
+
+	// A promotion's discounts are in its tiers.
+	var least int64
+
+	for _, d := range svc.domain.TiersOf(svc.core.Catalog.View(), m.Ordinal) {
+		tier, isReadable := svc.domain.Tiers.Of(d)
+		if !isReadable || tier.Off || tier.End != 0 && tier.End <= svc.core.Clock.UnixMilli() {
+			continue
+		}
+
+		if cost := tier.CompiledDiscount.MinCost(); least == 0 || cost < least {
+			least = cost
 		}
 	}
-	return used >= maximum
+
+	return max(least, 1)
 }

@@ -39,7 +39,7 @@ export function useCampaignProblem() {
     const lasts = a?.missing && !asked ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
     const head = `${going(p)}.`
     switch (attention) {
-      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, !asked && a?.used_up && remainingOf(a) > 0 && t.br.tooLittle(write(remainingOf(a))), lasts].filter(Boolean).join(' ') }
+      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [p.campaign.automatic ? g.nowSkipped : g.nowRefused, !asked && a?.used_up && remainingOf(a) > 0 && t.br.tooLittle(write(remainingOf(a))), lasts].filter(Boolean).join(' ') }
       case 'limit_refuses': return { when: g.now, urgent: true, refuses: true, head, more: [a?.used_up || a?.all_reserved ? g.nowRefused : g.largerRefused, lasts].filter(Boolean).join(' ') }
       case 'target_missing': return { when: g.now, urgent: true, head, more: g.targetMissingWhy }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }

@@ -77,7 +77,7 @@ export function Campaign() {
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={shortName(c.name)} state={<StatusBadge state={draft ? 'draft' : stateOf(c)} word={c.archived ? t.wizard.archived : undefined} />}
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={shortName(c.name)} state={<StatusBadge state={draft ? 'draft' : progress?.attention === 'used_up' ? 'usedUp' : stateOf(c)} word={c.archived ? t.wizard.archived : undefined} />}
         lead={<Lead c={c} />}>
         {['running', 'scheduled'].includes(stateOf(c)) && <Button variant="default" renderRoot={(props) => <Link to="/live/$id" params={{ id: c.id }} {...props} />}>{t.wizard.liveView}</Button>}
         {may('offers', 'change') && (

@@ -73,7 +73,7 @@ export function PromotionRows({ progress, results, isSelected, onToggle, isMovin
           </div>
         </td>
         <td className="a2">
-          <StatusBadge state={only ? tierState(only, state) : state} />
+          <StatusBadge state={progress.attention === 'used_up' ? 'usedUp' : only ? tierState(only, state) : state} />
           <span className="sub hide-s">{dates(campaign.start_date, campaign.expiration_date)}</span>
         </td>
         <MeasureCells results={results} />
