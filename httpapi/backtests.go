@@ -88,7 +88,12 @@ func exportBacktest(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	write, err := x.server.engine.Backtests.BacktestCSV(x.ctx, x.call, id)
+	q := x.query()
+	amounts := q.oneOf("amounts", wire.AmountsMinor, wire.AmountsMajor)
+	if q.err != nil {
+		return q.err
+	}
+	write, err := x.server.engine.Backtests.BacktestCSV(x.ctx, x.call, id, amounts)
 	if err != nil {
 		return err
 	}

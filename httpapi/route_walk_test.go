@@ -182,13 +182,13 @@ func TestRulesOnPersonalDataRevealNoOrders(t *testing.T) {
 	n := startPlantedShop(t)
 
 	file := n.want(200, "ivo", get, "/v1/backtests/{backtestId}/orders.csv", "")
-	n.has(file, ",discount_amount,net_cost,result\n", "\n'"+formula+",")
-	if got, want := strings.Count(file, ",,,withheld\n"), strings.Count(file, "\n")-1; got != want {
+	n.has(file, ",discount_amount,net_cost,result,competitors\n", "\n'"+formula+",")
+	if got, want := strings.Count(file, ",,,withheld,\n"), strings.Count(file, "\n")-1; got != want {
 		t.Errorf("withheld results = %d, want %d:\n%s", got, want, file)
 	}
 	n.has(n.want(200, "ivo", get, "/v1/backtests/{backtestId}", ""), `"largest":[]`)
 
-	n.has(n.want(200, "sue", get, "/v1/backtests/{backtestId}/orders.csv", ""), "\n'"+formula+",", ",applied\n")
+	n.has(n.want(200, "sue", get, "/v1/backtests/{backtestId}/orders.csv", ""), "\n'"+formula+",", ",applied,\n")
 	n.has(n.want(200, "sue", get, "/v1/backtests/{backtestId}", ""), `"largest":[{`)
 }
 

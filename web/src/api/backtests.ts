@@ -53,4 +53,4 @@ function create(campaignId: string, { orders, ...request }: Request & { orders: 
 
 export const start = (campaignId: string) => quiet(change((request: Parameters<typeof create>[1]) => create(campaignId, request), key))
 export const cancel = quiet(change((backtestId: string) => unwrap(api.POST('/v1/backtests/{backtestId}/cancel', { params: { path: { backtestId } } })), key))
-export const file = (backtestId: string) => unwrap(api.GET('/v1/backtests/{backtestId}/orders.csv', { params: { path: { backtestId }, query: { for: 'spreadsheet' } }, parseAs: 'blob' }))
+export const file = (backtestId: string) => unwrap(api.GET('/v1/backtests/{backtestId}/orders.csv', { params: { path: { backtestId }, query: { for: 'spreadsheet', amounts: 'major' } }, parseAs: 'blob' }))

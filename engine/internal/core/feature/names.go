@@ -18,6 +18,7 @@ const (
 	BenefitsPerSet
 	GrocerLines
 	MinPrices
+	BacktestCompetitors
 
 	count
 )

@@ -77,6 +77,11 @@ var table = [count]Row{
 		Title:  "`min_price` of a product or SKU",
 		Before: "Setting it returns 503 `unavailable`",
 	},
+	BacktestCompetitors: {
+		Format: 9,
+		Title:  "`competitors` in the per-order results of a backtest",
+		Before: "The column is empty, also later",
+	},
 	SpreadMultibuys: {
 		Format: 9,
 		Title:  "Refunds that spread a multibuy's discount over its set",

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/core/feature"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,6 +26,8 @@ type run struct {
 	zone      *time.Location
 	campaigns []*campaign // the tested one, those that the request names, then the live promotions
 	terms     string
+
+	namesCompetitors bool // in the results
 
 	progress                 atomic.Int64 // percent
 	sourceBytes, replayBytes atomic.Int64 // estimated memory of the two goroutines
@@ -51,6 +54,14 @@ func (r *run) execute(ctx context.Context) (*wire.BacktestReport, error) {
 	}
 	r.loadLivePromotions()
 	r.campaigns[0].codes = r.job.Request.VouchersCount.Or(r.campaigns[0].codes)
+
+	r.namesCompetitors = len(r.campaigns) > 1 && r.core.Features().Has(feature.BacktestCompetitors)
+	if r.namesCompetitors {
+		if err := r.core.Require(ctx, feature.BacktestCompetitors); err != nil {
+			return nil, core.Replication(r.call, err)
+		}
+	}
+
 	if r.job.Upload.Name == "" {
 		return r.replay(ctx, r.sorted(r.projectOrders))
 	}

@@ -25,6 +25,7 @@ type scenario struct {
 
 	// Buffers for one order.
 	ranked    []*entrant
+	applied   []*campaign // those that discount it
 	combined  []*redemption.ReplayCode
 	evaluated []*redemption.ReplayCode // the codes of the evaluator's last call
 	results   []redemption.ReplayResult
@@ -111,7 +112,7 @@ func (s *scenario) issueCode(e *entrant) (err error) {
 // checkout redeems the best offers for the evaluator's order and sets each entrant's outcome. It
 // returns the total discount and the number of redemptions.
 func (s *scenario) checkout(entersCode bool) (discount, redemptions int64, err error) {
-	s.ranked, s.evaluated = s.ranked[:0], s.evaluated[:0]
+	s.ranked, s.applied, s.evaluated = s.ranked[:0], s.applied[:0], s.evaluated[:0]
 	for _, e := range slices.Backward(s.entrants) { // the tested campaign loses ties
 		e.outcome = outcome{offered: entersCode || e.isPromotion()}
 		if e.outcome.offered {
@@ -138,6 +139,9 @@ func (s *scenario) checkout(entersCode bool) (discount, redemptions int64, err e
 		e.outcome.ReplayResult, results = total(results[:n]), results[n:]
 		if err := s.count(e); err != nil {
 			return 0, 0, err
+		}
+		if e.outcome.Applied {
+			s.applied = append(s.applied, e.campaign)
 		}
 		discount += e.outcome.Discount
 	}

@@ -102,6 +102,7 @@ func (s *scenario) redeemSelection() (discount, redemptions int64, err error) {
 		candidates[i].owner.record(result)
 
 		if result.Applied {
+			s.applied = append(s.applied, candidates[i].owner.campaign)
 			discount += result.Discount
 			redemptions++
 		}

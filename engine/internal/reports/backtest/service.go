@@ -185,8 +185,9 @@ func (s *Service) CancelBacktest(ctx context.Context, c core.Call, id string) (*
 	return s.Backtest(ctx, c, id)
 }
 
-// BacktestCSV returns a function that writes the per-order results as CSV.
-func (s *Service) BacktestCSV(ctx context.Context, c core.Call, id string) (func(context.Context, io.Writer) error, error) {
+// BacktestCSV returns a function that writes the per-order results as CSV. Amounts are in minor units,
+// unless amounts is wire.AmountsMajor.
+func (s *Service) BacktestCSV(ctx context.Context, c core.Call, id, amounts string) (func(context.Context, io.Writer) error, error) {
 	j, err := s.findJob(ctx, &c, id)
 	if err != nil {
 		return nil, err
@@ -199,7 +200,7 @@ func (s *Service) BacktestCSV(ctx context.Context, c core.Call, id string) (func
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	withhold := j.hidesOrders(&c, report)
+	export := resultsExport{withhold: j.hidesOrders(&c, report), inMajorUnits: amounts == wire.AmountsMajor}
 
 	if err := s.checkResults(ctx, &c, j.Results); err != nil {
 		return nil, err
@@ -210,7 +211,7 @@ func (s *Service) BacktestCSV(ctx context.Context, c core.Call, id string) (func
 			return err
 		}
 
-		return errors.Join(exportResults(s.base.Reports.WhileOpen(&c, w), f, withhold), release())
+		return errors.Join(export.copy(s.base.Reports.WhileOpen(&c, w), f), release())
 	}, nil
 }
 

@@ -49,7 +49,7 @@ func TestPermissions(t *testing.T) {
 		w.Wants(err, c.read)
 		_, err = w.service.Backtests(w.Context(), c.call, campaign, queries.Page{})
 		w.Wants(err, c.read)
-		_, err = w.service.BacktestCSV(w.Context(), c.call, id)
+		_, err = w.service.BacktestCSV(w.Context(), c.call, id, "")
 		w.Wants(err, c.read)
 		_, err = w.create(c.call, campaign, `{}`, "")
 		w.Wants(err, c.write)
@@ -103,7 +103,7 @@ func TestInvalidOrdersAreSkippedAndReported(t *testing.T) {
 `)
 	c := b.Report.Coverage
 	w.equal("orders, invalid orders and errors", []any{c.Orders, c.Invalid, len(c.Errors)}, "[5 3 3]") // the rows of order 1 disagree
-	w.equal("first row", w.rows(b.ID)[0], `[8,"x" 2025-03-01T00:00:00.000Z USD 100 10 10 applied]`)
+	w.equal("first row", w.rows(b.ID)[0], `[8,"x" 2025-03-01T00:00:00.000Z USD 100 10 10 applied ]`)
 }
 
 func TestMemoryLimit(t *testing.T) {
@@ -135,7 +135,7 @@ func TestJobLifecycle(t *testing.T) {
 	w.OK(err)
 	w.equal("ID of a retry", retry.ID, first.ID)
 	w.equal("uploads", w.filesAfterCleanup(), 1)
-	_, err = w.service.BacktestCSV(w.Context(), w.Call, first.ID)
+	_, err = w.service.BacktestCSV(w.Context(), w.Call, first.ID, "")
 	w.Wants(err, wire.KeyNotFound)
 
 	w.Close()

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount"
@@ -30,7 +31,8 @@ type simulation struct {
 
 	count, latest int64 // orders so far, and the time of the last
 	profile       wire.Customer
-	seed          []byte // "<seed>:", with room for an order's source ID
+	seed          []byte   // "<seed>:", with room for an order's source ID
+	names         []string // a buffer of competitorsOfOrder
 }
 
 type customer struct {
@@ -50,7 +52,9 @@ func (h *history) add(o *order, spent, redemptions int64) {
 }
 
 func newSimulation(r *run, results *bufio.Writer) *simulation {
-	return &simulation{run: r, customers: map[coupon.ID]*customer{}, tally: newTally(r), rows: newResultsWriter(results, r.project.Currency),
+	rows := &resultsWriter{w: results, currency: r.project.Currency, namesCompetitors: r.namesCompetitors}
+
+	return &simulation{run: r, customers: map[coupon.ID]*customer{}, tally: newTally(r), rows: rows,
 		seed: fmt.Appendf(make([]byte, 0, 2*orderNumberBytesMax), "%d:", r.job.Request.Seed.Value)}
 }
 
@@ -147,7 +151,25 @@ func (s *simulation) checkout(o *order, who *customer) error {
 		who.counted = true
 		s.tally.report.Customers++
 	}
-	return cmp.Or(s.tally.add(o, entersCode, result, net), s.rows.write(o, result, net))
+	return cmp.Or(s.tally.add(o, entersCode, result, net), s.rows.write(o, result, net, s.competitorsOfOrder()))
+}
+
+// competitorsOfOrder names the other campaigns that discount the last order, with or without the tested one.
+func (s *simulation) competitorsOfOrder() []string {
+	s.names = s.names[:0]
+	tested := s.campaigns[0]
+
+	for _, shop := range s.scenarios {
+		for _, c := range shop.applied {
+			if c != tested {
+				s.names = append(s.names, c.Name)
+			}
+		}
+	}
+
+	slices.Sort(s.names)
+
+	return slices.Compact(s.names)
 }
 
 // entersCode decides by a hash, so that the same orders enter a code in every run with that seed.

@@ -124,7 +124,7 @@ func (w *world) backtest(campaign, request, file string) *wire.Backtest {
 // rows returns the per-order results without their header.
 func (w *world) rows(id string) [][]string {
 	w.Helper()
-	write, err := w.service.BacktestCSV(w.Context(), w.Call, id)
+	write, err := w.service.BacktestCSV(w.Context(), w.Call, id, "")
 	w.OK(err)
 	var file bytes.Buffer
 	w.OK(write(w.Context(), &file))
