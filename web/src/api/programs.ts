@@ -152,6 +152,10 @@ export const setRewardPrice = (campaignId: string, assignmentId: string, points:
 export const setRewardValue = (campaignId: string, amount: number) =>
   unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...at(campaignId), body: { voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: amount } } } }))
 
+/** Takes a reward out of a program. Its campaign stays, so the codes that members have bought remain valid. */
+export const removeReward = (campaignId: string, assignmentId: string) => change(() =>
+  unwrap(api.DELETE('/v1/loyalties/{campaignId}/rewards/{assignmentId}', { params: { path: { campaignId, assignmentId } } })).catch(ignoreNotFound), 'campaigns')
+
 export const renameReward = (rewardId: string, name: string) => unwrap(api.PUT('/v1/rewards/{rewardId}', { params: { path: { rewardId } }, body: { name } }))
 
 export type Edit = () => Promise<unknown>

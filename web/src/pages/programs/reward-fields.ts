@@ -18,7 +18,13 @@ export type RewardField = {
   parse: (typed: string) => programs.Edit | undefined
 }
 
-export type RewardGroup = { id: string; title: string; fields: RewardField[]; campaignId?: string | undefined }
+export type RewardGroup = {
+  id: string
+  title: string
+  fields: RewardField[]
+  campaignId?: string | undefined
+  remove?: ReturnType<typeof programs.removeReward>
+}
 
 type Context = { program: Campaign; t: Text; f: Formats }
 
@@ -97,7 +103,9 @@ function rewardGroup(reward: programs.Reward, campaign: Campaign | undefined, co
   }
 
   const fields = [...(reward.points ? [price] : []), ...valueFields(campaign, context, reward), name]
-  return { id: reward.id, title: reward.name, fields, campaignId: campaign?.id }
+  const remove = programs.removeReward(program.id, reward.assignmentId)
+
+  return { id: reward.id, title: reward.name, fields, campaignId: campaign?.id, remove }
 }
 
 export function rewardGroups({ rules, rewards, campaigns }: programs.Terms, context: Context): RewardGroup[] {

@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import type { Campaign } from '../../api/client'
 import * as programs from '../../api/programs'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { LeaveGuard } from '../../leave-guard'
 import { Failed, Note, Section } from '../../parts'
@@ -76,7 +77,7 @@ function RewardForm({ groups, reload }: { groups: RewardGroup[]; reload: () => P
 
   return (
     <form ref={formElement} className="fields pad" noValidate onSubmit={submit}>
-      {groups.map(({ id, title, fields, campaignId }) => (
+      {groups.map(({ id, title, fields, campaignId, remove }) => (
         <fieldset key={id} className="field-group">
           <legend>{title}</legend>
           {fields.map((field) => (
@@ -95,6 +96,17 @@ function RewardForm({ groups, reload }: { groups: RewardGroup[]; reload: () => P
             <Link to="/campaigns/$id" params={{ id: campaignId }} search={{ tab: 'settings' }}>
               {t.programs.rewardCampaign}
             </Link>
+          )}
+          {remove && (
+            <div className="acts">
+              <ActionButton
+                danger
+                label={t.programs.removeReward}
+                about={title}
+                question={t.programs.removeRewardSure(title)}
+                change={remove}
+              />
+            </div>
           )}
         </fieldset>
       ))}
