@@ -21,7 +21,10 @@ const nameOf = (offers: Offer[], id: string) => offers.find((offer) => offer.id 
 export function Promotions({ order, promotions: tiers, lines, offers, currency }: CartProps) {
   const text = useText().t.tried.automatic
 
-  const promotions = usePromotionNames(tiers)
+  const promotions = usePromotionNames(tiers).map((promotion) => ({
+    ...promotion,
+    name: promotion.price_list ? text.ofList(promotion.name, promotion.price_list) : promotion.name,
+  }))
   const renamed = (offer: Offer) => ({
     ...offer,
     name: promotions.find(({ id }) => id === offer.id)?.name ?? offer.name,

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { one as codeOf } from '../../api/codes'
 import * as overview from '../../api/overview'
-import type { Explained, TryResult } from '../../api/try'
+import type { Explained, Explanation, TryResult } from '../../api/try'
 import type { Line } from '../../cart/lines'
 import { capital, cartLabels, type Requirement } from '../../cart/labels'
 import { useFormat } from '../../format'
@@ -9,6 +9,7 @@ import { Section } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
+import { useTargetName } from '../products/targets'
 import { useReplacement } from '../support/replaced'
 import { Checks } from './checks'
 import { Promotions } from './promotions'
@@ -24,11 +25,23 @@ const endChars = 4
 const refuses = (result: Explained) => result.checks?.some((c) => c.passed === false) === true && !result.valid
 const failed = (result: Explained, check: string) => result.checks?.find((c) => c.name === check && c.passed === false)
 
+/** Names the units that offers added to the cart. They are free, so they save the customer nothing on it. */
+function addedItems(order: Explanation['order'], nameOf: (id: string) => string): string {
+  const added = (order?.items ?? []).flatMap((item) => {
+    const count = (item.quantity ?? 0) - (item.initial_quantity ?? item.quantity ?? 0)
+
+    return count > 0 ? `${count} × ${item.product?.name ?? nameOf(item.sku_id ?? item.product_id ?? item.source_id ?? '')}` : []
+  })
+
+  return added.join(', ')
+}
+
 /** Returns the blocking code, if any, and its explanation for the user and (tell) the customer. */
 function useVerdict({ answer: { whole: { order }, offers, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useServerMessage()
+  const nameOf = useTargetName()
   const w = cartLabels(t.cart, f, currency)
   const stops = codes.find((result) => refuses(result) && !result.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((result) => !result.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
@@ -49,8 +62,10 @@ function useVerdict({ answer: { whole: { order }, offers, codes, voucher = '', w
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
-    const cartTitle = offers?.length ? t.tried.automatic.total(f.money(order?.total_applied_discount_amount, currency)) : t.tried.automatic.none
-    return verdict('ok', codes.length > 0 ? title : cartTitle, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
+    const cartTitle = off > 0 ? t.tried.automatic.total(f.money(off, currency)) : offers?.length ? t.tried.automatic.applies : t.tried.automatic.none
+    const pays = order && (off > 0 ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.pays(f.money(order.total_amount, currency)))
+    const gifts = addedItems(order, nameOf)
+    return verdict('ok', codes.length > 0 ? title : cartTitle, [pays ?? t.tried.withoutCart, gifts && t.tried.addsFree(gifts), until])
   }
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
   if (needs && !withLines && needs.some((n) => n.kind === 'item' || n.of || n.except)) { // no items were entered
