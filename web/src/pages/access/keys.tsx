@@ -71,7 +71,7 @@ export function Keys() {
 function NewKey({ open, close, made }: { open: boolean; close: () => void; made: (key: Key) => void }) {
   const { t } = useText()
   const [name, setName] = useState('')
-  const [role, setRole] = useState<Role>('CHECKOUT')
+  const [role, setRole] = useState<Role>('SHOP')
   const [scopes, setScopes] = useState<string[]>([])
   const [networks, setNetworks] = useState<string[]>([])
   const [days, setDays] = useState('0')
