@@ -179,6 +179,11 @@ func (c *Client) RejectsCSV(ctx context.Context, job string, w io.Writer) error 
 	return c.download(ctx, w, "async-actions", job, "rejects.csv")
 }
 
+// DeletedCSV streams the codes that a bulk deletion deleted. It does not retry.
+func (c *Client) DeletedCSV(ctx context.Context, job string, w io.Writer) error {
+	return c.download(ctx, w, "async-actions", job, "deleted.csv")
+}
+
 func (c *Client) download(ctx context.Context, w io.Writer, path ...string) error {
 	return c.receive(ctx, readCall(path...), w)
 }

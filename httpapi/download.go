@@ -126,3 +126,25 @@ func exportRejectsCSV(x *exchange) error {
 		return st.server.engine.Bulk.RejectsCSV(st.ctx, st.call, job.ID, sheet(w))
 	})
 }
+
+// exportDeletedCSV handles GET /v1/async-actions/{asyncActionId}/deleted.csv.
+func exportDeletedCSV(x *exchange) error {
+	id, err := x.idParam()
+	if err != nil {
+		return err
+	}
+
+	sheet, err := x.forSpreadsheet()
+	if err != nil {
+		return err
+	}
+
+	write, err := x.server.engine.Bulk.DeletedCSV(x.ctx, x.call, id)
+	if err != nil {
+		return err
+	}
+
+	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="deleted-codes.csv"`)
+
+	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error { return write(st.ctx, sheet(w)) })
+}

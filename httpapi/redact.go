@@ -98,6 +98,12 @@ func (x *exchange) redact() {
 	if res.IsBodyStream() || !bytes.HasPrefix(res.Header.ContentType(), []byte("application/json")) {
 		return
 	}
+
+	// The dry run of an upload describes the caller's own file.
+	if x.dry && x.route.body.upload() {
+		x.redaction.codes = false
+	}
+
 	body, err := x.redaction.apply(res.Body())
 	if err != nil {
 		x.server.log.Error("failed to mask a response", "route", x.route.name, "error", err)
@@ -128,6 +134,7 @@ func (h redaction) walk(v any) any {
 			v[i] = h.walk(v[i])
 		}
 	case map[string]any:
+		h.codes = h.codes && !isCatalogJob(v)
 		if h.codes {
 			maskAdjustments(v)
 		}
@@ -161,6 +168,13 @@ func (h redaction) walk(v any) any {
 	}
 	return v
 }
+
+// isCatalogJob reports whether v is a job whose failed rows have a product's source ID as their code.
+func isCatalogJob(v map[string]any) bool {
+	return v["object"] == "async_action" && slices.Contains(catalogJobs[:], v["type"])
+}
+
+var catalogJobs = [...]any{wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata, wire.AsyncSKUsImport}
 
 // identifiesCustomer reports whether a field can identify or locate a customer: source and tracking IDs,
 // which may be email addresses, and order and event metadata.

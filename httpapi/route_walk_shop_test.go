@@ -61,6 +61,9 @@ var plantedShop = []struct{ name, path, body string }{
 
 	{"asyncActionId", "/v1/campaigns/{campaignId}/import", `[{"code":"ZZCODE-0001"},{"code":"{F}","redemption":{"quantity":-5}}]`},
 	{"PINS", "/v1/campaigns/{GIFTS}/vouchers?vouchers_count=2", `{"draw_pin":true}`},
+	{"SPARE", "/v1/campaigns", `{"name":"Spare",` + tenPercent + `}`},
+	{"", "/v1/campaigns/{SPARE}/vouchers/ZZCODE-0006", `{}`},
+	{"DELETION", "/v1/vouchers/bulk/matching", `{"campaign_id":"{SPARE}","delete":true}`},
 	{"backtestId", "/v1/campaigns/{campaignId}/backtests", `{}`},
 	{"planId", "/v1/promotion-plans/importCSV", "id,name,type,value,products\nP-1,{F},percent_off,5,*\n"},
 	{"exportId", "/v1/exports", `{"exported_object":"order"}`},
@@ -78,6 +81,7 @@ var walkPaths = strings.NewReplacer(
 	"/referrals/members/{memberId}", "/referrals/members/{REFERRAL}",
 	"/campaigns/{campaignId}/transactions", "/campaigns/{GIFTS}/transactions",
 	"{asyncActionId}/pins.csv", "{PINS}/pins.csv",
+	"{asyncActionId}/deleted.csv", "{DELETION}/deleted.csv",
 	"{offerId}", "{campaignId}?customer={customerId}",
 	"{resource}", "product",
 	"{userId}", "{ivo}",

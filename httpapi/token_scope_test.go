@@ -26,6 +26,7 @@ var beyondScope = map[string]string{
 	"GET /v1/events/stream":                             "exports",
 	"GET /v1/campaigns/{campaignId}/codes.csv":          "exports",
 	"GET /v1/async-actions/{asyncActionId}/rejects.csv": "exports",
+	"GET /v1/async-actions/{asyncActionId}/deleted.csv": "exports",
 	"GET /v1/async-actions/{asyncActionId}/pins.csv":    "exports",
 }
 

@@ -480,6 +480,12 @@ func tellCampaignLife(s *surface, made *wire.Campaign) {
 	if len(campaigns.Data) != 1 || len(jobs.Data) < 4 {
 		s.Errorf("%d campaigns, %d jobs", len(campaigns.Data), len(jobs.Data))
 	}
+	removed, err := s.c.ChangeMatching(s.ctx, &wire.MatchingChange{CampaignID: made.ID, Search: "C-CSV-2", Delete: true})
+	s.job(removed, err)(1, 0)
+	var deleted bytes.Buffer
+	if s.ok(s.c.DeletedCSV(s.ctx, removed.AsyncActionID, &deleted)); deleted.String() != "Code\nC-CSV-2\n" {
+		s.Errorf("deleted codes = %q, want C-CSV-2", deleted.String())
+	}
 	a, err := s.c.DeleteCampaign(s.ctx, "summer sale")
 	s.ok(err)
 	_, err = s.c.Wait(s.ctx, a.AsyncActionID, nil)

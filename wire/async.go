@@ -100,6 +100,8 @@ type AsyncAction struct {
 	// PINsUntil is when the generated PINs at GET /v1/async-actions/{id}/pins.csv expire. Scrip
 	// extension.
 	PINsUntil Time `json:"pins_until,omitzero"`
+	// ListsDeleted reports that GET /v1/async-actions/{id}/deleted.csv has the job's codes. Scrip extension.
+	ListsDeleted bool `json:"lists_deleted,omitempty"`
 	// PromotionPlan marks the job of a promotion plan. Scrip extension.
 	PromotionPlan bool `json:"promotion_plan,omitempty"`
 	// Campaign names the job's campaign. It is empty if there are several. Scrip extension.
@@ -136,6 +138,8 @@ type AsyncFailure struct {
 	Code   string `json:"code,omitempty"`
 	Row    int64  `json:"row,omitempty"`
 	Reason string `json:"reason"`
+	// Details explains Reason. Lists of jobs omit it, as do jobs whose rows the caller may not read.
+	Details string `json:"details,omitempty"`
 }
 
 // MetadataChange is the body of bulk metadata updates such as POST /v1/customers/metadata/async.

@@ -19,8 +19,8 @@ const (
 	concurrencyMin = 2
 	// rowConcurrency is enough to fill a log entry while the previous one is written.
 	rowConcurrency = 256
-	// UndoableMax is the number of bulk updates that can be undone. Each retains a file of a few
-	// hundred bytes per code.
+	// UndoableMax is the number of bulk updates that can be undone, and of bulk deletions that list
+	// their codes. Each retains a file of up to a few hundred bytes per code.
 	UndoableMax = 10
 	// UploadsMax limits concurrent uploads.
 	UploadsMax = 16

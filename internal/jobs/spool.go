@@ -175,10 +175,19 @@ func (r *Runner) removeOrphans() {
 	r.inherited = nil
 }
 
-// neededUploads returns the uploads of active and undoable jobs.
+// retainingKinds are the jobs whose file outlasts them: to undo an update, or to list what was deleted.
+var retainingKinds = [...]string{wire.AsyncVouchersMatching, wire.AsyncVouchersMatchingDelete}
+
+// neededUploads returns the uploads of active jobs, and the retained ones.
 func (r *Runner) neededUploads() map[string]bool {
 	names := map[string]bool{}
-	for _, job := range append(r.cfg.Host.ActiveJobs(), r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax)...) {
+
+	needing := r.cfg.Host.ActiveJobs()
+	for _, kind := range retainingKinds {
+		needing = append(needing, r.cfg.Host.FinishedJobs(kind, UndoableMax)...)
+	}
+
+	for _, job := range needing {
 		names[job.Spool] = true
 	}
 	return names
@@ -186,10 +195,13 @@ func (r *Runner) neededUploads() map[string]bool {
 
 // dropUndoable removes files beyond UndoableMax. Several jobs may have finished together.
 func (r *Runner) dropUndoable() {
-	all := r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax+concurrencyMax)
-	for _, job := range all[min(len(all), UndoableMax):] {
-		if _, err := r.cfg.FS.Stat(r.path(job.Spool)); err == nil {
-			r.Discard(job.Spool)
+	for _, kind := range retainingKinds {
+		all := r.cfg.Host.FinishedJobs(kind, UndoableMax+concurrencyMax)
+
+		for _, job := range all[min(len(all), UndoableMax):] {
+			if _, err := r.cfg.FS.Stat(r.path(job.Spool)); err == nil {
+				r.Discard(job.Spool)
+			}
 		}
 	}
 }

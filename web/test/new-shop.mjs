@@ -53,7 +53,7 @@ async function setUp(admin) {
   assert.deepEqual([project.currency, project.time_zone], ['EUR', 'Europe/Berlin'])
 }
 
-/** A marketer cannot change settings or import codes, but can import products. */
+/** A marketer cannot change settings, but can import products. */
 async function importProducts(admin) {
   const marketer = await join(admin, 'marketer')
 
@@ -62,7 +62,7 @@ async function importProducts(admin) {
 
   await step(marketer, 'Import products').click()
   await marketer.getByLabel('Drop a file here or browse').waitFor({ state: 'attached' })
-  assert.equal(await marketer.getByRole('radio').count(), 0)
+  assert.ok(await marketer.getByRole('radio', { name: 'Products' }).isChecked())
 
   await upload(marketer, 'products.csv', catalog)
   await marketer.getByRole('button', { name: /^Import \d/ }).click()

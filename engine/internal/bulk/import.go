@@ -119,7 +119,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, err
 	}
 	i := &fileImport{req: req, found: found, put: put, Studied: analysis, size: size, collections: collections, segments: b.planSegments(&c, analysis)}
-	if err := b.checkFileCapacity(ctx, &c, i); err != nil {
+	if err := cmp.Or(b.authorizeImport(ctx, &c, i), b.checkFileCapacity(ctx, &c, i)); err != nil {
 		b.Jobs.Runner.Discard(name)
 		return nil, nil, core.AsWire(&c, err)
 	}

@@ -24,7 +24,15 @@ func (b *Bulk) AsyncAction(ctx context.Context, c core.Call, id string) (*wire.A
 	if !ok {
 		return nil, core.Missing(&c, "async_action", id)
 	}
-	return b.renderJob(job), nil
+
+	out := b.renderJob(job)
+	if job.Status.Finished() && len(job.Failures) > 0 && b.mayReadDetails(&c, job) {
+		if err := b.addDetails(ctx, job, out.Result.Failed); err != nil {
+			b.core.WarnThrottled("job-details", "failed to read why the rows of a job failed", "job", job.ID, "error", err)
+		}
+	}
+
+	return out, nil
 }
 
 func (b *Bulk) isUndoable(job *catalog.Job) bool {
@@ -37,11 +45,7 @@ func (b *Bulk) isUndoable(job *catalog.Job) bool {
 	case wire.AsyncPromotionsUpdate:
 		return b.plans.CanUndo(job)
 	case wire.AsyncVouchersMatching:
-		for _, stored := range b.core.Catalog.View().FinishedJobs(job.Kind, jobs.UndoableMax) {
-			if stored.Ordinal == job.Ordinal {
-				return true
-			}
-		}
+		return b.keepsRows(job)
 	}
 	return false
 }
@@ -87,7 +91,7 @@ func (b *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	case wire.AsyncVouchersMatching:
 		out.Type = wire.AsyncVouchersUpdate
 	}
-	out.CanUndo, out.Campaign = b.isUndoable(j), b.campaignOfJob(j)
+	out.CanUndo, out.ListsDeleted, out.Campaign = b.isUndoable(j), b.listsDeleted(j), b.campaignOfJob(j)
 	if out.File, _ = jobs.KeptOf(j); out.CanUndo {
 		out.UndoneAt = wire.Time(b.undoneAt(j))
 	}

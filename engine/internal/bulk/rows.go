@@ -291,6 +291,9 @@ func (b *Bulk) authorizeCardChanges(ctx context.Context, c *core.Call, put *cata
 		if err := r.Lookup(&l); err != nil || !l.View.Found {
 			return domain.WireError(c, err)
 		}
+		if err := domain.AuthorizeCardEdit(c, l.View.IsGift); err != nil {
+			return err
+		}
 		setsHolder := req.HolderID.Value != "" || req.Holder != nil
 		if setsHolder || req.PIN.Set && !l.View.PIN.IsZero() {
 			return vouchers.AuthorizeCardIssue(c, l.View.IsGift && l.View.Balance > 0)

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -48,6 +49,9 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 	if job.Kind == wire.AsyncVouchersMatching {
 		return b.undoMatching(ctx, &c, job)
 	}
+	if err := b.authorizeUndo(&c, job); err != nil {
+		return nil, err
+	}
 	list, into := io.Pipe()
 	created, maker := make(chan int64, 1), makerOf(job)
 	go func() {
@@ -79,6 +83,19 @@ func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 		return nil, err
 	}
 	return &wire.Accepted{AsyncActionID: reply.ID}, nil
+}
+
+// authorizeUndo applies domain.AuthorizeCardEdit to the codes that a job created.
+func (b *Bulk) authorizeUndo(c *core.Call, job *catalog.Job) error {
+	if domain.CanGrantValue(c) {
+		return nil
+	}
+
+	err := b.eachCreated(makerOf(job), func(_ *core.ShardGroup, created []tables.CodeView) error {
+		return domain.AuthorizeCardEdit(c, slices.ContainsFunc(created, func(v tables.CodeView) bool { return v.IsGift }))
+	})
+
+	return domain.WireError(c, err)
 }
 
 func makerOf(job *catalog.Job) *jobs.Maker {

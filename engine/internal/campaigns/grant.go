@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/productindex"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/catalog/campaignfield"
 	"github.com/scrip-engine/scrip/wire"
@@ -50,8 +51,9 @@ func (svc *Service) AuthorizeCatalogGrant(c *core.Call, body catalog.Body) error
 		return svc.authorizeDocumentGrant(c, v, b)
 	case *catalog.PutJob:
 		switch campaign := v.Campaign(b.Campaign); b.Kind {
-		case wire.AsyncVoucherImport, wire.AsyncCampaignImport: // the file may contain cards
-			return domain.AuthorizeGrant(c, nil, new(domain.Grant))
+		case wire.AsyncVoucherImport, wire.AsyncCampaignImport:
+			// A file can create campaigns and rules. Package bulk has checked it for cards.
+			return vouchers.AuthorizeCardIssue(c, !c.Caller.May(staff.Offers, staff.Change))
 		case wire.AsyncGenerate:
 			return vouchers.AuthorizeCardIssue(c, campaign != nil && domain.IsCardCampaign(campaign))
 		}

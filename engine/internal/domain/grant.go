@@ -51,6 +51,17 @@ func AuthorizeGrant(c *core.Call, previous, current *Grant) error {
 	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance")
 }
 
+// AuthorizeCardEdit keeps a team member who manages codes, but not balances, from editing, disabling or
+// deleting a card: it holds what a customer has paid for. It passes if isCard is false.
+func AuthorizeCardEdit(c *core.Call, isCard bool) error {
+	role := c.Caller.Staff
+	if !isCard || !role.May(staff.Codes, staff.Change) || CanGrantValue(c) {
+		return nil
+	}
+
+	return core.Fail(c, wire.KeyForbidden, role.Named()+" cannot change or delete gift cards and loyalty cards")
+}
+
 // IsCardCampaign reports whether a campaign's codes hold money or points.
 func IsCardCampaign(m *catalog.Campaign) bool {
 	return m.Voucher.Type == wire.VoucherGift || m.Voucher.Type == wire.VoucherLoyalty

@@ -81,6 +81,9 @@ func (svc *Service) AuthorizeCardChange(c *core.Call, v *tables.CodeView, set wi
 	if domain.CanGrantValue(c) {
 		return nil
 	}
+	if err := domain.AuthorizeCardEdit(c, v.IsGift); err != nil {
+		return err
+	}
 	var q shard.Update
 	patchTime(&q, tables.SpecFrom, &q.Set.From, set.StartDate)
 	patchTime(&q, tables.SpecUntil, &q.Set.Until, set.ExpirationDate)

@@ -42,6 +42,9 @@ func (svc *Service) updateVoucher(ctx context.Context, c core.Call, ref string, 
 	if err != nil {
 		return nil, err
 	}
+	if err := domain.AuthorizeCardEdit(&c, l.View.IsGift); err != nil {
+		return nil, err
+	}
 	view := svc.core.Catalog.View()
 	svc.domain.ResolveDates(domain.ProjectOf(&c, view), view.Campaign(l.View.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
 	id, err := svc.identifyVoucherUpdate(&c, *req)
@@ -252,6 +255,9 @@ func (svc *Service) SetVoucherEnabled(ctx context.Context, c core.Call, ref stri
 	if err != nil {
 		return nil, err
 	}
+	if err := domain.AuthorizeCardEdit(&c, l.View.IsGift); err != nil {
+		return nil, err
+	}
 	if on && !l.HasReceipt {
 		if err := svc.authorizeCardUpdate(&c, &l.View, &shard.Update{Clear: tables.SpecDisabled}); err != nil {
 			return nil, err
@@ -275,6 +281,9 @@ func (svc *Service) DeleteVoucher(ctx context.Context, c core.Call, ref string) 
 	}
 	r, l, err := svc.domain.FindToChange(ctx, &c, ref, journal.KindDelete, svc.callersKey(&c, core.OpDelete))
 	if err != nil {
+		return err
+	}
+	if err := domain.AuthorizeCardEdit(&c, l.View.IsGift); err != nil {
 		return err
 	}
 	if err := checkDeletable(&c, &l.View); err != nil && !l.HasReceipt {

@@ -132,7 +132,7 @@ func (r Right) String() string { return [...]string{"none", "own", "read", "chan
 var rights = [...]string{
 	//             owner admin marketer support finance analyst till auditor checkout shop
 	Offers:      "w w w r r r - r - r",
-	Codes:       "w w r r r - - - - -",
+	Codes:       "w w w r r - - - - -",
 	HandOut:     "w w - w - - - - - -",
 	Code:        "w w w r r - r - r r",
 	Try:         "w w w w - - w - w w",

@@ -47,7 +47,7 @@ func TestRoleRestrictions(t *testing.T) {
 	f(Finance, Liability, Read)
 	f(Marketer, Customers, None)
 	f(Analyst, Codes, None)
-	f(Marketer, Codes, Read)
+	f(Marketer, Codes, Change)
 	f(Marketer, Balances, None)
 }
 

@@ -29,13 +29,4 @@ export const cancel = (id: string) => replace(keys.one(id), () => unwrap(api.POS
 export const undo = (id: string) => change(() => unwrap(api.POST('/v1/async-actions/{asyncActionId}/undo', at(id))), 'jobs')
 export const pins = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/pins.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
 export const rejects = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
-/** Rejection messages by row number. The file's columns are row, code, key and message. */
-export const reasons = (id: string, enabled: boolean) => queryOptions({
-  queryKey: ['jobs', 'reasons', id] as Key,
-  queryFn: async ({ signal }) => {
-    const text = await unwrap(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { signal, ...at(id), parseAs: 'text' }))
-    const rows = text.matchAll(/^(\d+),(?:"(?:[^"]|"")*"|[^,\n]*),\w+,(?:"((?:[^"]|"")*)"|(.*))/gm)
-    return Object.fromEntries(Array.from(rows, ([, row = '', quoted, plain = '']) => [row, quoted?.replaceAll('""', '"') ?? plain]))
-  },
-  enabled, staleTime: Infinity,
-})
+export const deleted = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/deleted.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))

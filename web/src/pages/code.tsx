@@ -56,6 +56,7 @@ function CodeDetails({ v }: { v: Voucher }) {
   const replaced = useReplacement(v)
   codes.usePolling(v.id, Boolean(replaced && v.gift?.balance)) // refunds to a lost card move to its replacement
   const isCard = Boolean(v.gift ?? v.loyalty_card)
+  const canChange = may('codes', 'change') && (!isCard || may('balances', 'change'))
   const givesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
   const couldPay = useCouldPay([v])(v)
   const takesGoodwill = givesGoodwill && couldPay
@@ -69,9 +70,9 @@ function CodeDetails({ v }: { v: Voucher }) {
         <div className={folds && !further ? 'further folded' : 'further'}>
           {!isCard && may('try') && <Button variant="default" renderRoot={(props) => <Link to="/try" state={{ tryCode: sees_codes ? v.code : v.id }} {...props} />}>{t.tried.onACart}</Button>}
           {sees_codes && <FullCode v={v} />}
-          {may('codes', 'change') && <ActionButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.setEnabled(v.id, v.active === false)} />}
-          {!may('codes', 'change') && !replaced && <ToggleHint off={v.active === false} />}
-          {may('codes', 'change') && <ChangeCode v={v} />}
+          {canChange && <ActionButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.setEnabled(v.id, v.active === false)} />}
+          {!canChange && !replaced && <ToggleHint off={v.active === false} />}
+          {canChange && <ChangeCode v={v} />}
           {Boolean(v.gift?.balance) && may('balances', 'change') && may('goodwill', 'change') && <Deduct v={v} />}
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
         </div>
@@ -161,7 +162,7 @@ function Limits({ v }: { v: Voucher }) {
     [t.pin.name, v.has_pin && t.pin.has],
     [t.trace.idInFiles, v.gift && may('liability') && v.id],
   ].filter(([, value]) => value)
-  if (facts.length === 0 && !may('codes', 'change')) return null
+  if (facts.length === 0 && !(may('codes', 'change') && may('balances', 'change'))) return null
   return (
     <Section title={facts.length === 0 ? t.pin.name : v.gift ? t.desk.details : t.limits}>
       {facts.length > 0 && <dl className="sums">{facts.map(([name, value]) => <div key={String(name)}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>}

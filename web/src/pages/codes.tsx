@@ -41,6 +41,7 @@ export function Codes() {
   const next = list.data?.next_cursor
   const active = only ? [{ active: { conditions: { $is: [String(only === 'on')] } } }] : []
   const which = { ...(q && { search: q }), ...(campaign && { campaign_id: campaign }), ...(active[0] && { filters: active[0] as never }), ...(!q && !campaign && !only && { all: true }) }
+  const canChangeAll = may('codes', 'change') && (sees_codes || !(q || only)) // the count of a filter could reveal a code
   const totalLabel = useTotalLabel()
   const empty = (
     <EmptyState title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>
@@ -53,7 +54,7 @@ export function Codes() {
       <PageHead title={t.codes} lead={<><span role="status">{list.data && !list.isPlaceholderData && totalLabel(list.data, Boolean(q || campaign || only))}</span> {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
         <SavedFilters list="codes" />
         {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
-        {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
+        {filtered && canChangeAll && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
         {campaign && <AddCodes campaign={campaign} />}
         <NewCode filled />
       </PageHead>

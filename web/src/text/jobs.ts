@@ -103,6 +103,7 @@ export const en = {
     many: {
       title: 'Bulk edit codes',
       button: 'Bulk edit',
+      downloadDeleted: 'Download deleted codes',
       which: { all: 'All', on: 'Enabled', off: 'Disabled' },
       what: 'Action',
       acts: { disable: 'Disable', enable: 'Enable', start: 'Change start date', end: 'Change expiration date', limit: 'Change usage limit', delete: 'Delete' },
@@ -133,7 +134,7 @@ export const en = {
       nothing: 'All of these codes already have this setting.',
       balances: n('This includes # card with a balance or points that will be lost.', 'This includes # cards with a balance or points that will be lost.'),
       wayBack: 'This runs as a background job that you can stop or undo.',
-      noWayBack: 'This can’t be undone.',
+      noWayBack: 'This can’t be undone. Owners and admins can download a list of the deleted codes afterwards.',
       typeCount: (count: string) => `Enter ${count} to confirm`,
     },
     more: {
@@ -287,6 +288,7 @@ export const de: typeof en = {
     many: {
       title: 'Codes gesammelt bearbeiten',
       button: 'Massenbearbeitung',
+      downloadDeleted: 'Gelöschte Codes herunterladen',
       which: { all: 'Alle', on: 'Aktiviert', off: 'Deaktiviert' },
       what: 'Aktion',
       acts: { disable: 'Deaktivieren', enable: 'Aktivieren', start: 'Startdatum ändern', end: 'Ablaufdatum ändern', limit: 'Einlöselimit ändern', delete: 'Löschen' },
@@ -317,7 +319,7 @@ export const de: typeof en = {
       nothing: 'Alle Codes haben diese Einstellung bereits.',
       balances: m('Darunter ist # Karte, deren Guthaben oder Punkte verloren gehen.', 'Darunter sind # Karten, deren Guthaben oder Punkte verloren gehen.'),
       wayBack: 'Die Änderung läuft im Hintergrund und lässt sich abbrechen oder rückgängig machen.',
-      noWayBack: 'Dies kann nicht rückgängig gemacht werden.',
+      noWayBack: 'Dies kann nicht rückgängig gemacht werden. Inhaber und Admins können danach eine Liste der gelöschten Codes herunterladen.',
       typeCount: (count) => `Zum Löschen ${count} eingeben`,
     },
     more: {

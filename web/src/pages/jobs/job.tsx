@@ -21,8 +21,6 @@ import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
 
-/** Above this row count, the reasons file is too large to load. */
-const reasonsMax = 10_000
 /** Codes up to this length do not wrap. */
 const unbrokenMax = 24
 
@@ -71,18 +69,17 @@ export function JobPage() {
     onSuccess: async (file) => saveFile(`${id}.rejects.csv`, new Blob(['\ufeff', byLines(await (file as unknown as Blob).text())], { type: 'text/csv' })),
   })
   const pins = useMutation({ ...jobs.pins(id), onSuccess: (file) => saveFile(`${id}.pins.csv`, file as unknown as Blob) })
+  const deleted = useMutation({ ...jobs.deleted(id), onSuccess: (file) => saveFile(`${id}.deleted.csv`, file as unknown as Blob) })
   const j = job.data
-  const failed = j && !j.promotion_plan && jobs.isFinished(j) ? (j.result?.failed_count ?? 0) : 0
-  const reasons = useQuery(jobs.reasons(id, failed > 0 && failed <= reasonsMax && may('exports')))
   if (job.error) return <Failed error={job.error} again={() => void job.refetch()} />
   if (!j) return null
   if (j.promotion_plan) return <Navigate to="/promotions/plans/$id" params={{ id }} search={{ undoes }} replace />
   const r = j.result
   const imported = j.type.includes('IMPORT')
   // Users locate rows by line number, which differs from the row index.
-  const lines = r?.failed.some((failure) => lineOf(reasons.data?.[failure.row ?? 0]).line)
+  const lines = r?.failed.some((failure) => lineOf(failure.details).line)
   const left = r?.failed.toSorted((a, b) => Number(a.reason === 'duplicate_found') - Number(b.reason === 'duplicate_found') || (a.row ?? 0) - (b.row ?? 0)).map((failure) => {
-    const { line, rest } = lineOf(reasons.data?.[failure.row ?? 0])
+    const { line, rest } = lineOf(failure.details)
     const message = imported && failure.reason === 'duplicate_found' && j.type.includes('VOUCHERS') ? t.j.l.thereOrTwice : reason(rest)
     return { code: failure.code, at: lines ? line : failure.row, why: message || (t.refusals[failure.reason] ?? t.errors[failure.reason] ?? (failure.reason === 'left_out' ? t.j.leftOut : failure.reason)) }
   })
@@ -91,7 +88,9 @@ export function JobPage() {
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[j.type] ?? j.type} state={<JobState job={j} />} lead={[j.file?.name, f.time(j.created_at)].filter(Boolean).join(', ')}>
         {!jobs.isFinished(j) && !j.cancelled_at && may('offers', 'change') && <ActionButton key={id} label={t.j.cancel} question={t.j.cancelSure} change={jobs.cancel(id)} />}
         {j.can_undo && may('codes', 'change') && <ActionButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(created) => navigate({ to: '/jobs/$id', params: { id: created.async_action_id }, search: { undoes: id } })} />}
+        {j.lists_deleted && may('exports') && <Button variant="default" loading={deleted.isPending} onClick={() => deleted.mutate()}>{t.j.many.downloadDeleted}</Button>}
       </PageHead>
+      {deleted.error && <Failed error={deleted.error} />}
       {j.campaign && may('offers') && may('codes') && <ToCodes campaign={j.campaign} />}
       {j.file?.differing && <Conflicts rows={j.file.differing} over />}
       {j.undone_at && imported && <Note>{t.j.later.stayed}</Note>}

@@ -72,7 +72,8 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = usePermission()
-  const changes = may('codes', 'change') && !search && Boolean(found.data?.vouchers.length)
+  const hasCards = c.campaign_type === 'GIFT_VOUCHERS' || c.campaign_type === 'LOYALTY_PROGRAM'
+  const changes = may('codes', 'change') && (!hasCards || may('balances', 'change')) && !search && Boolean(found.data?.vouchers.length)
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
   const hasPoints = c.campaign_type === 'LOYALTY_PROGRAM'
@@ -184,7 +185,7 @@ export function DeclineReasons({ campaign, linked }: { campaign: Campaign; linke
   return (
     <Section title={t.whyRefused} aside={linked && all > 0 ? <Link from="/campaigns/$id" to="." search={{ ...place, tab: 'refused' }}>{t.o.allRefusals(f.count(all))}</Link> : counts.data && t.sinceStart(f.time(Date.parse(counts.data.since) > Date.parse(campaign.created_at) ? counts.data.since : campaign.created_at))}>
       {counts.error && <Failed error={counts.error} again={() => void counts.refetch()} />}
-      {counts.data && rows.length === 0 && <p className="dim pad">{t.nothingRefused}</p>}
+      {counts.data && rows.length === 0 && <p className="dim pad">{campaign.automatic ? t.going.skipsUncounted : t.nothingRefused}</p>}
       {rows.length > 0 && campaign.updated_at && <SinceChange campaign={campaign.id} at={campaign.updated_at} all={all} />}
       <table className="why reasons"><tbody>
         {rows.map((r) => (

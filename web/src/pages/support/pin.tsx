@@ -13,7 +13,7 @@ export function PIN({ card }: { card: Voucher }) {
   const f = useFormat()
   const may = usePermission()
   const [drawn, setDrawn] = useState<string>()
-  const changes = may('codes', 'change') && (card.has_pin || card.type !== 'DISCOUNT_VOUCHER')
+  const changes = may('codes', 'change') && (card.type === 'DISCOUNT_VOUCHER' ? card.has_pin : may('balances', 'change'))
   if (!changes && !card.pin_wait_until) return null
   return (
     <div className="pad">
