@@ -1709,9 +1709,10 @@ paths:
       operationId: exportBacktest
       tags: [Campaigns]
       summary: Download the results of a backtest
-      description: 'Streams a row per order, with amounts in minor units. `result` is `applied`, `not_entered` or the key of a decline. It is `withheld`, without costs, if a rule tests personal data and the caller cannot read customers. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      description: 'Streams a row per order. `competitors` names the other campaigns that discount it with or without the tested one, separated by `|`. `result` is `applied`, `not_entered` or the key of a decline. It is `withheld`, without costs, if a rule tests personal data and the caller cannot read customers. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
       parameters:
         - {name: backtestId, in: path, required: true, schema: {type: string}, description: 'The ID of the backtest.'}
+        - {name: amounts, in: query, schema: {type: string, enum: [minor, major], default: minor}, description: 'The unit of amounts: `1250` or `12.50`.'}
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
@@ -4259,6 +4260,22 @@ paths:
       tags: [Jobs]
       summary: Download a job's rejected rows
       description: 'The columns are `row`, `code`, `reason` (an error key) and `details`. Row 0 describes a failure of the whole job. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/AsyncActionId'
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Success.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/async-actions/{asyncActionId}/deleted.csv:
+    get:
+      operationId: exportDeletedCodes
+      tags: [Jobs]
+      summary: Download the codes that a job deleted
+      description: 'The only column is `Code`. Available for the last ten bulk deletions. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/ForSpreadsheet'
@@ -10494,6 +10511,7 @@ components:
         campaign_id: {type: string, description: 'The ID of its campaign.'}
         applied: {type: boolean, description: 'Whether it was selected.'}
         amount: {type: integer, description: 'Its discount in minor units, or 0.'}
+        price_list: {type: string, description: 'The name of the price list that has it as a row, while that plan is stored.'}
         reason: {type: string, enum: [ineligible, exhausted, better_tier, outbid, excluded, limit, no_effect], description: 'Why it was not selected.'}
         key: {type: string, description: 'The error key of an ineligible promotion.'}
         details: {type: string, description: 'The details of that error.'}
@@ -12370,7 +12388,9 @@ components:
         skipped: {type: array, items: {$ref: '#/components/schemas/PlanProblem'}, description: 'The promotions that an undo leaves alone.'}
         overlaps: {type: array, items: {$ref: '#/components/schemas/PlanOverlap'}, description: 'The first 1,000 overlaps of a file, or of an undo that needs approval.'}
         never_wins: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The rows that checkout selects for none of their products, at catalog prices.'}
-        no_effect: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'Those of `never_wins` that would save nothing even without other promotions, such as a price above the regular one.'}
+        no_effect: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'Those of `never_wins` that would save nothing even without other promotions, such as a price above the regular one, and that replace no lower price.'}
+        price_changes: {type: array, items: {$ref: '#/components/schemas/PlanPriceChange'}, description: 'The prices that applying the plan now would change, with the largest fall first. A file has them, and so does any plan that needs approval, until it is applied or outdated. Promotions with rules or a spent limit are ignored.'}
+        more_price_changes: {type: boolean, description: 'Whether `price_changes` may be incomplete. It has at most 1,000 entries, from about 10,000 products.'}
         notes: {type: array, items: {type: string}, description: 'Warnings that do not stop the plan.'}
         file_notes: {type: array, items: {type: string}, description: 'How the file was read, and what was not imported. Absent from plans that were stored before format 8.'}
         file: {$ref: '#/components/schemas/ImportReport', description: 'How the file of a preview was read.'}
@@ -12429,6 +12449,19 @@ components:
         regular_amount: {type: integer}
         final_amount: {type: integer}
         stacked_with: {type: array, items: {$ref: '#/components/schemas/PlanPromotion'}, description: 'The other promotions that contribute to `final_amount`.'}
+    PlanPriceChange:
+      description: What a product or SKU costs in a cart of its own, without and with a plan.
+      type: object
+      required: [after_amount, before_amount, id, name, quantity]
+      properties:
+        id: {type: string, description: 'The source ID, or else the ID.'}
+        name: {type: string}
+        quantity: {type: integer, description: 'The number of units that the amounts are for.'}
+        before_amount: {type: integer}
+        after_amount: {type: integer}
+        start_date: {type: string, format: date-time, description: 'Absent if the price changes at once.'}
+        expiration_date: {type: string, format: date-time}
+        channel: {type: string, enum: [online, stores], description: 'Set if the change applies only online, or only in some or all stores.'}
     PlanField:
       description: 'A column with its values as in an export. An `expiration_date` of `now` is the time at which the plan is applied.'
       type: object
@@ -12500,6 +12533,7 @@ components:
         file: {$ref: '#/components/schemas/ImportedFile', description: 'The file of a code import. *Scrip extension.*'}
         undone_at: {type: string, format: date-time, description: 'When the job that undid this one finished. *Scrip extension.*'}
         pins_until: {type: string, format: date-time, description: 'The deadline for downloading PINs from `GET /v1/async-actions/{id}/pins.csv`. *Scrip extension.*'}
+        lists_deleted: {type: boolean, description: 'Whether `GET /v1/async-actions/{id}/deleted.csv` has the codes that the job deleted. *Scrip extension.*'}
         campaign: {type: string, description: 'The name of the job''s campaign. Omitted if there are several. *Scrip extension.*'}
         cancelled_at: {type: string, format: date-time, description: 'When the job was canceled. Its status becomes `FAILED` shortly afterward, unless no work remained. *Scrip extension.*'}
         result: {$ref: '#/components/schemas/AsyncResult'}
@@ -12727,6 +12761,7 @@ components:
         code: {type: string}
         row: {type: integer}
         reason: {type: string}
+        details: {type: string, description: 'Explains `reason`, for a recent job that is read by its ID. Without the `exports` scope, only imports of products and the caller''s own imports of codes have it. *Scrip extension.*'}
     OAuthTokenState:
       description: The status of an access token. No details are returned for inactive tokens.
       type: object

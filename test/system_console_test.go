@@ -121,6 +121,24 @@ func TestSystemConsoleOrderRefunds(t *testing.T) {
 	runPages(t, "order-refunds.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsoleLaunch(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "launch.mjs", start(t, t.TempDir()), 0)
+}
+
+func TestSystemConsolePreviews(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "previews.mjs", start(t, t.TempDir()), 0)
+}
+
+func TestSystemConsoleCodeFiles(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "code-files.mjs", start(t, t.TempDir()), 0)
+}
+
 func TestSystemConsoleGrocer(t *testing.T) {
 	t.Parallel()
 
