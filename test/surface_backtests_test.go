@@ -32,7 +32,7 @@ func tellBacktests(s *surface) {
 	}
 	var results strings.Builder
 	s.ok(s.c.BacktestCSV(s.ctx, job.ID, &results))
-	if !strings.HasSuffix(results.String(), ",3000,0,0,quantity_exceeded\n") {
+	if !strings.HasSuffix(results.String(), ",3000,0,0,quantity_exceeded,\n") {
 		s.Errorf("results: %s", &results)
 	}
 	job, err = s.c.CancelBacktest(s.ctx, job.ID)
