@@ -74,6 +74,11 @@ func (c *Client) TillDay(ctx context.Context) (*wire.DaySums, error) {
 	return get[wire.DaySums](ctx, c, readCall("till", "day"))
 }
 
+// SaleReceipt is Receipt for a key that cannot read orders. It takes only the order's ID.
+func (c *Client) SaleReceipt(ctx context.Context, orderID string) (*wire.Receipt, error) {
+	return get[wire.Receipt](ctx, c, readCall("till", "sales", orderID))
+}
+
 // StorePromotions returns the promotion tiers that a point of sale redeems before the request's codes.
 func (c *Client) StorePromotions(ctx context.Context, req *wire.ValidateRequest) (*wire.PromotionValidation, error) {
 	q := queryCall(nil, "till", "promotions")

@@ -161,6 +161,16 @@ func (c *Client) RollBackOrder(ctx context.Context, order string, req *wire.Roll
 	return send[wire.RollbacksResponse](ctx, c, writeCall(http.MethodPost, opts, "orders", order, "rollbacks"), cmp.Or(req, new(wire.RollbackRequest)))
 }
 
+// CancelOrder cancels an order, given its ID or source ID, and refunds it. req may be nil. Options: Key.
+func (c *Client) CancelOrder(ctx context.Context, order string, req *wire.OrderCancellation, opts ...Option) (*wire.OrderCalculated, error) {
+	return send[wire.OrderCalculated](ctx, c, writeCall(http.MethodPost, opts, "orders", order, "cancellation"), cmp.Or(req, new(wire.OrderCancellation)))
+}
+
+// Receipt returns the money of an order, given its ID or source ID.
+func (c *Client) Receipt(ctx context.Context, order string) (*wire.Receipt, error) {
+	return get[wire.Receipt](ctx, c, readCall("orders", order, "receipt"))
+}
+
 // ReleaseSession releases a session's reservation of a code, if any.
 func (c *Client) ReleaseSession(ctx context.Context, code, session string) error {
 	return c.do(ctx, writeCall(http.MethodDelete, nil, "vouchers", code, "sessions", session), nil)

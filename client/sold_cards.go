@@ -23,6 +23,11 @@ func (c *Client) ActivateCard(ctx context.Context, code string, req *wire.CardAc
 	return send[wire.SoldCard](ctx, c, writeCall(http.MethodPost, nil, "vouchers", code, "activation"), req)
 }
 
+// TopUpCard sells credit for a gift card that is in use.
+func (c *Client) TopUpCard(ctx context.Context, code string, req *wire.CardTopUp) (*wire.BalanceResponse, error) {
+	return send[wire.BalanceResponse](ctx, c, writeCall(http.MethodPost, nil, "vouchers", code, "top-ups"), req)
+}
+
 // ReplaceCard blocks a lost gift card and returns a new card with its balance. Repeated calls
 // return the same card.
 func (c *Client) ReplaceCard(ctx context.Context, code string, req *wire.CardReplacement) (*wire.Voucher, error) {

@@ -316,6 +316,30 @@ paths:
               example: {number: 1, order_id: ord_…, status: DELIVERED, campaign_id: camp_…, amount: 2500, currency: USD, channel: page, code: PLASTIC-0001,
                 object: sold_gift_card}
         default: {$ref: '#/components/responses/Error'}
+  /v1/vouchers/{code}/top-ups:
+    post:
+      operationId: topUpCard
+      tags: [Gift cards]
+      summary: Sell a top-up for a gift card
+      description: 'Adds credit that the customer has paid for. The amount must fit a gift card product of the card''s campaign and, without the `balances` permission, the daily sales limit. It counts as a card sale in the day''s totals. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/Code'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CardTopUp'}
+            example: {amount: 1000, source_id: 'register-7/121'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BalanceResponse'}
+              example: {amount: 1000, total: 3500, balance: 3500, type: gift_voucher, object: balance, operation_type: MANUAL, related_object: {type: voucher,
+                id: v_…}}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/replacement:
     post:
       operationId: replaceCard
@@ -1059,6 +1083,21 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DaySums'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/till/sales/{orderId}:
+    get:
+      operationId: getSaleReceipt
+      tags: [Stores and registers]
+      summary: Retrieve the receipt of a sale
+      description: 'For callers who take returns but cannot read orders. It accepts only the order''s `id`, not its `source_id`. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/OrderId'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Receipt'}
         default: {$ref: '#/components/responses/Error'}
   /v1/discount-costs:
     get:
@@ -4033,6 +4072,45 @@ paths:
                 object: customer}, related_object_type: voucher, related_object_id: v_…}], order: {source_id: web-1009, status: CREATED, amount: 10700,
                 total_discount_amount: 1605, total_amount: 9095, total_applied_discount_amount: 1605, metadata: {}, customer_id: cust_…, referrer_id: null,
                 object: order}}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/orders/{orderId}/cancellation:
+    post:
+      operationId: cancelOrder
+      tags: [Refunds]
+      summary: Cancel an order
+      description: 'Does what an update with the status `CANCELED` does, and needs only the `cancel` permission. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/OrderId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OrderCancellation'}
+            example: {}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderCalculated'}
+              example: {id: ord_…, source_id: web-1009, status: CANCELED, amount: 10700, total_discount_amount: 0, total_amount: 10700,
+                total_applied_discount_amount: 0, metadata: {}, customer_id: cust_…, referrer_id: null, object: order}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/orders/{orderId}/receipt:
+    get:
+      operationId: getReceipt
+      tags: [Refunds]
+      summary: Retrieve the receipt of an order
+      description: 'The order''s items and money, ready to be displayed. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/OrderId'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Receipt'}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/{orderId}/gift-cards:
     get:
@@ -9009,11 +9087,39 @@ components:
             order_version: {type: string, maxLength: 255, description: 'The `version` of the order that you have read. If the order has changed since, the request fails with `outdated_copy`. *Scrip extension.*'}
             keep_codes: {type: boolean, description: 'With the status `CANCELED`, leaves the order''s codes and promotions used. Cards, points and cash are refunded regardless. *Scrip extension.*'}
             past: {type: boolean, description: 'Marks a pre-migration order, which counts toward the customer''s history but earns nothing. Can only be set at creation. *Scrip extension.*'}
+    Receipt:
+      description: 'An order''s money, without codes or customer data. `amount` less `returned_amount`, `discount_amount` and `card_amount` is `total_amount`, unless the order is reversed or canceled.'
+      type: object
+      required: [amount, card_amount, charges_amount, created_at, discount_amount, items, object, order_id, returned_amount, state, total_amount, version]
+      properties:
+        object: {type: string, const: receipt}
+        order_id: {type: string}
+        version: {type: string, description: 'Send it as `order_version`.'}
+        state: {type: string, enum: [UNPAID, PAID, REVERSED, CANCELED], description: '`REVERSED` is a paid order that a rollback has undone.'}
+        created_at: {type: string, format: date-time}
+        branch_id: {type: string, description: 'The store of the sale.'}
+        currency: {type: string}
+        items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}, description: 'The order''s lines, without metadata.'}
+        amount: {type: integer, description: 'The price before discounts and returns.'}
+        charges_amount: {type: integer, description: 'The part of `amount` that no line has, such as shipping. It can be negative.'}
+        returned_amount: {type: integer, description: 'The price of the returned goods, before discounts.'}
+        discount_amount: {type: integer, description: 'Discounts on the kept goods, and refunds without a return.'}
+        card_amount: {type: integer, description: 'What gift cards and points pay for the kept goods.'}
+        total_amount: {type: integer, description: 'The rest of the kept goods'' price. It is 0 for a reversed or canceled order, like the two fields before it.'}
+        paid_amount: {type: integer, description: 'The cash that the customer has paid, if known.'}
+        refunded_amount: {type: integer, description: 'The part of it that was refunded.'}
+        refundable_amount: {type: integer, description: 'The part of it that can still be refunded.'}
+    OrderCancellation:
+      description: 'Request body of `POST /v1/orders/{orderId}/cancellation`.'
+      type: object
+      properties:
+        order_version: {type: string, maxLength: 255, description: 'The `version` of the order that you have read. If the order has changed since, the request fails with `outdated_copy`.'}
     OrderChange:
       description: Changes to a redeemed order. Omitted fields are unchanged.
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order', description: 'The new items, amount and metadata.'}
+        returned_items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}, description: 'Makes the change an exchange. The order keeps its other units, and `order.items` lists only the new items.'}
         redeemables: {type: array, maxItems: 658, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes: up to 30, and with `sold` also 628 promotion tiers. Omit it to keep the current codes, or send an empty list to remove them.'}
         difference_due: {type: integer, description: 'The expected `difference_due`. If the result differs, the change is not applied.'}
         order_version: {type: string, maxLength: 255, description: 'The `version` of the order that you have read. If the order has changed since, the request fails with `outdated_copy`.'}
@@ -10873,6 +10979,13 @@ components:
       properties:
         amount: {type: integer, minimum: 1}
         source_id: {type: string, maxLength: 200, description: 'Your identifier for the sale, such as a receipt number. Repeating it does not activate a card again.'}
+    CardTopUp:
+      description: 'Request body of `POST /v1/vouchers/{code}/top-ups`.'
+      type: object
+      required: [amount, source_id]
+      properties:
+        amount: {type: integer, minimum: 1}
+        source_id: {type: string, maxLength: 200, description: 'Your identifier for the sale, such as a receipt number. Repeating it does not add the amount again.'}
     SKUsOfProduct:
       description: The first 500 SKUs of a product.
       type: object
@@ -12847,7 +12960,7 @@ components:
         goodwill_a_day: {type: [integer, 'null'], description: 'The daily goodwill that each support user can credit to gift cards, in minor units. `null` allows none.'}
         questions_stop_imports: {type: boolean, description: 'Always `true`.'}
         display_name: {type: string, description: 'The shop name shown to customers and users.'}
-        card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. `null` allows none.'}
+        card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. Those of one register share it. `null` allows none.'}
         evaluation: {type: integer, enum: [3], description: 'The same in every project.'}
         repricing: {type: string, enum: [as_sold], description: 'The same in every project.'}
         price_lists: {type: string, enum: [newest], description: 'The same in every project.'}
@@ -14974,7 +15087,7 @@ components:
     DayRow:
       description: 'Totals in minor units. A store row without `branch_id`, or a register row without `till_id`, covers unattributed activity. Reversals count where and when they occur.'
       type: object
-      required: [canceled_amount, cards_canceled, cards_sold, currency, discount_amount, discount_back_amount, gift_amount, gift_back_amount, goodwill_amount, redemptions, return_fee_amount, rollbacks, sold_amount, store_credit_amount]
+      required: [canceled_amount, cards_canceled, cards_sold, currency, discount_amount, discount_back_amount, gift_amount, gift_back_amount, goodwill_amount, redemptions, refund_amount, return_fee_amount, rollbacks, sold_amount, store_credit_amount]
       properties:
         branch_id: {type: string}
         branch: {type: string}
@@ -14994,6 +15107,7 @@ components:
         goodwill_amount: {type: integer, format: int64, description: 'Refunds without a return.'}
         return_fee_amount: {type: integer, format: int64, description: 'Fees that were kept from returns.'}
         store_credit_amount: {type: integer, format: int64, description: 'Refunds of either kind that were paid as store credit.'}
+        refund_amount: {type: integer, format: int64, description: 'The cash that returns, order changes and cancellations have refunded. It includes goodwill, but no rollback.'}
     BranchList:
       type: object
       required: [data, data_ref, has_more, object, total]

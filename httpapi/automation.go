@@ -16,6 +16,7 @@ func automationRoutes(e *engine.Services) []route {
 		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: listSoldCards},
 		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, data: dataAssigned, approval: approvalNever, priority: priorityNormal, body: bodyNone, handle: sendCard},
 		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, data: dataMasked, approval: approvalQueued, priority: priorityCheckout, body: bodyJSON, handle: byIDWithBody(e.Automation.ActivateCard)},
+		{method: post, path: "/v1/vouchers/{code}/top-ups", name: "vouchers.top_up", access: accessChange, area: staff.TopUp, data: dataMasked, approval: approvalBlocks, priority: priorityCheckout, body: bodyJSON, handle: byIDWithBody(e.Automation.TopUpCard)},
 		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, data: dataMasked, approval: approvalQueued, priority: priorityNormal, body: bodyJSON, handle: byIDWithBody(e.Automation.ReplaceCard)},
 		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: getCardPage},
 

@@ -23,6 +23,7 @@ func branchRoutes(e *engine.Services) []route {
 		{method: get, path: "/v1/day-sums", name: "day_sums.get", access: accessRead, area: staff.Liability, data: dataMasked, priority: priorityReport, body: bodyNone, handle: getDaySums},
 		{method: get, path: "/v1/day-sums.csv", name: "day_sums.export", access: accessRead, area: staff.Liability, data: dataFile, priority: priorityNormal, body: bodyNone, handle: exportDaySums},
 		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, data: dataMasked, priority: priorityReport, body: bodyNone, handle: withoutInput(e.Reports.TillDay)},
+		{method: get, path: "/v1/till/sales/{orderId}", name: "till.sale", access: accessRead, area: staff.RollBack, data: dataMasked, priority: priorityNormal, body: bodyNone, handle: byID(e.Orders.SaleReceipt)},
 		{method: post, path: "/v1/till/promotions", name: "till.promotions", access: accessRead, area: staff.Try, data: dataMasked, dry: dryHarmless, priority: priorityBrowse, body: bodyJSON, handle: selectStorePromotions},
 	}
 }

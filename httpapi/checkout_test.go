@@ -53,6 +53,7 @@ var checkoutCases = []givingCase{
 	{"branches.list", get, "/v1/branches", ``},
 	{"branches.get", get, "/v1/branches/north", ``},
 	{"till.day", get, "/v1/till/day", ``},
+	{"till.sale", get, "/v1/till/sales/{SALE}", ``},
 	{"till.promotions", post, "/v1/till/promotions", `{"order":{"amount":2000},` + annSent + `}`},
 
 	{"redemptions.create", post, "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"}],"order":{"amount":2000},` + annSent + `}`},
@@ -102,6 +103,7 @@ func (n *realServer) prepareAnn() {
 	for _, name := range []string{"USED", "USED-2", "USED-3", "USED-4"} {
 		n.must(name, "id", post, "/v1/vouchers/SAVE/redemption", `{"customer":{"source_id":"told-77"},`+strings.ReplaceAll(annOrder, "{ORDER}", name)+`}`)
 	}
+	n.must("SALE", "id", get, "/v1/orders/USED", "")
 }
 
 // The key of a checkout lies in a shop's front systems. Without it whoever has one reads who a customer is whose address he knows.

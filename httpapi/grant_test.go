@@ -110,6 +110,7 @@ var givesNothing = map[string]string{
 	"promotions": "discounts, which pay no card", "referrals": "who has brought whom", "redemptions": "money is spent, or comes back",
 	"promotion_plans": "discounts, which pay no card",
 	"demo":            "discounts in the sample shop", "branches": "where something is done", "tills": "who is where",
+	"vouchers.top_up":  "a sale, within card_sales_a_day",
 	"vouchers.replace": "money that was there moves, by the right of a balance",
 	"vouchers.balance": "goodwill, which has a limit of its own", "vouchers.redeem": "money is spent", "vouchers.end_pin_wait": "the card still needs its PIN", "vouchers.release_session": "money that was held", "sessions": "money that was held", "members.redeem": "points are spent",
 	"members.of_program.redeem": "points are spent", "members.pending_points": "needs the right of a balance by its area",

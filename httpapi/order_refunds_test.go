@@ -7,9 +7,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine"
-	"github.com/scrip-engine/scrip/internal/auth"
-	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -170,23 +167,6 @@ func TestRecordedOrderIsASale(t *testing.T) {
 			s.post("/v1/orders/o/returns", returnOfJacket, jsonFields{"key": wire.KeyInvalidRollbackParams})
 		},
 	})
-}
-
-func TestCashierCannotReturnARecordedOrder(t *testing.T) {
-	s := startRecommendedShop(t)
-	s.record("")
-
-	cashier, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: "till@shop.example", Role: staff.Till})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.sessions["cashier"] = cashier.Token
-
-	s.want(400, "cashier", post, "/v1/orders/o/returns", returnOfShirt)
-	s.want(400, "cashier", post, "/v1/orders/o/rollbacks", "")
-
-	s.refunds(returnOfShirt, 2000)
-	s.want(403, "cashier", post, "/v1/orders/o/returns", returnOfShirt)
 }
 
 func TestOrderStaysASaleWithoutItsCodes(t *testing.T) {

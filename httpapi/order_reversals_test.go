@@ -56,7 +56,7 @@ func TestReversalsByOrderCoverAllRequests(t *testing.T) {
 	s.post("/v1/orders/o/returns", returnOfCap, jsonFields{"id": refund["id"], "replayed": "true"}, "Idempotency-Key", "return")
 }
 
-func TestCashierReversesOnlyOwnOrders(t *testing.T) {
+func TestCashierRollsBackOnlyOwnOrders(t *testing.T) {
 	n := startTeam(t, "null")
 
 	cashier, err := n.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: "till@shop.example", Role: staff.Till})
@@ -67,7 +67,6 @@ func TestCashierReversesOnlyOwnOrders(t *testing.T) {
 
 	for seller, status := range map[string]int{"olga": 403, "cashier": 200} {
 		n.want(200, seller, post, "/v1/vouchers/CARD-0001/redemption", `{"order":{"source_id":"`+seller+`","items":[{"product_id":"cap","price":100,"quantity":2}]}}`)
-		n.want(status, "cashier", post, "/v1/orders/"+seller+"/returns", returnOfCap)
 		n.want(status, "cashier", post, "/v1/orders/"+seller+"/rollbacks", "")
 	}
 }

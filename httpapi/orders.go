@@ -55,6 +55,9 @@ func changeOrder(x *exchange) error {
 	if err != nil {
 		return err
 	}
+	if err := x.authorizeSale(id); err != nil {
+		return err
+	}
 	// An empty list only rolls back. Whether staff may select promotions depends on the order.
 	redeems := len(req.Redeemables.Value) > 0 || req.Options.AutomaticPromotions && x.call.Caller.Staff == 0
 	if redeems && !x.call.Caller.May(staff.Redeem, staff.Change) {

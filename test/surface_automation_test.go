@@ -54,7 +54,9 @@ func tellSoldCards(s *surface) {
 	}
 	_, err = s.c.AddVoucher(s.ctx, "presents", "PLASTIC", &wire.GenerateRequest{})
 	s.ok(err)
-	_, err = s.c.ActivateCard(s.ctx, "PLASTIC", &wire.CardActivation{Amount: 2500, SourceID: "receipt-1"})
+	_, err = s.c.ActivateCard(s.ctx, "PLASTIC", &wire.CardActivation{Amount: 1500, SourceID: "receipt-1"})
+	s.ok(err)
+	_, err = s.c.TopUpCard(s.ctx, "PLASTIC", &wire.CardTopUp{Amount: 1000, SourceID: "receipt-2"})
 	s.ok(err)
 	plastic, err := s.c.Voucher(s.ctx, "PLASTIC")
 	if s.ok(err); plastic.Gift.Balance.Value != 2500 {

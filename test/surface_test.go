@@ -587,6 +587,17 @@ func tellReversalsByOrder(s *surface, order *wire.Order, req *wire.ReturnRequest
 	if part.Amount != 1800 || len(undone.Rollbacks) != 1 {
 		s.Errorf("refund = %d with %d rollbacks, want 1800 with 1", part.Amount, len(undone.Rollbacks))
 	}
+
+	_, err = s.c.CancelOrder(s.ctx, "mugs", nil)
+	s.ok(err)
+	receipt, err := s.c.Receipt(s.ctx, "mugs")
+	s.ok(err)
+	receipt, err = s.c.SaleReceipt(s.ctx, receipt.OrderID)
+	s.ok(err)
+
+	if receipt.State != wire.ReceiptCanceled {
+		s.Errorf("state = %s, want CANCELED", receipt.State)
+	}
 }
 
 func tellRollbacks(s *surface) {

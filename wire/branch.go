@@ -105,6 +105,8 @@ type DayRow struct {
 	GoodwillAmount    int64 `json:"goodwill_amount"`
 	ReturnFeeAmount   int64 `json:"return_fee_amount"`
 	StoreCreditAmount int64 `json:"store_credit_amount"`
+	// RefundAmount is the cash that returns, order changes and cancellations have refunded.
+	RefundAmount int64 `json:"refund_amount"`
 }
 
 type dayMetric struct {
@@ -113,12 +115,13 @@ type dayMetric struct {
 	of      *int64
 }
 
-func (r *DayRow) metrics() [13]dayMetric {
+func (r *DayRow) metrics() [14]dayMetric {
 	return [...]dayMetric{{"Redemptions", false, &r.Redemptions}, {"Discounts", true, &r.DiscountAmount}, {"Paid By Cards", true, &r.GiftAmount},
 		{"Cards Sold", false, &r.CardsSold}, {"Sold For", true, &r.SoldAmount}, {"Rollbacks", false, &r.Rollbacks},
 		{"Discounts Undone", true, &r.DiscountAmountBack}, {"Back On Cards", true, &r.GiftAmountBack},
 		{"Cards Canceled", false, &r.CardsCanceled}, {"Canceled For", true, &r.CanceledAmount},
-		{"Goodwill Refunds", true, &r.GoodwillAmount}, {"Return Fees", true, &r.ReturnFeeAmount}, {"Store Credit", true, &r.StoreCreditAmount}}
+		{"Goodwill Refunds", true, &r.GoodwillAmount}, {"Return Fees", true, &r.ReturnFeeAmount}, {"Store Credit", true, &r.StoreCreditAmount},
+		{"Cash Refunds", true, &r.RefundAmount}}
 }
 
 // Add adds the totals of o to r.

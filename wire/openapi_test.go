@@ -56,7 +56,7 @@ func described() map[string]reflect.Type {
 		PromotionResults{}, CurrencyResults{}, ProductPromotion{}, CollectionName{},
 		DiscountCosts{}, CampaignCost{}, DiscountSums{}, OrderChanged{}, CardReplacement{}, EventWhy{},
 		PromotionPlan{}, PlanCounts{}, PlanPriceChange{}, PlanPromotion{}, PlanChange{}, PlanField{}, PlanProblem{}, PlanOverlap{}, PlanContender{}, PromotionsChange{},
-		Branch{}, BranchPut{}, Till{}, TillPut{}, BranchBudget{}, DaySums{}, DayRow{},
+		Branch{}, BranchPut{}, Till{}, TillPut{}, BranchBudget{}, DaySums{}, DayRow{}, Receipt{}, OrderCancellation{}, CardTopUp{},
 		Product{}, SKUsOfProduct{}, SKU{}, ProductPut{}, SKUPut{}, ProductCollection{}, CollectionItem{}, ProductCollectionCreate{},
 		MetadataChange{}, Segment{}, SegmentCreate{}, SegmentName{}, Category{}, CategoryPut{}, MetadataSchema{}, MetadataSchemaPut{},
 	} {

@@ -22,7 +22,7 @@ type OrderCalculated struct {
 	ReturnedAmount         Opt[int64] `json:"returned_amount,omitzero"`
 	ReturnedDiscountAmount int64      `json:"returned_discount_amount,omitempty"`
 	// PaidAmount is the cash that the customer has paid, and RefundedAmount the part of it that was
-	// refunded. They are set when a paid order is read directly. Scrip extension.
+	// refunded. They are set when a paid order is read directly, or listed for a team member. Scrip extension.
 	PaidAmount     Opt[int64] `json:"paid_amount,omitzero"`
 	RefundedAmount Opt[int64] `json:"refunded_amount,omitzero"`
 	// Version changes with the order's goods and money. It is set when the order is read directly. Scrip extension.

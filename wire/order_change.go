@@ -7,6 +7,8 @@ import "encoding/json"
 type OrderChange struct {
 	// Order holds the new items, amount and metadata. Absent fields are unchanged.
 	Order *Order `json:"order,omitempty"`
+	// ReturnedItems makes the change an exchange: the order keeps its other units, and Order lists only new items.
+	ReturnedItems []ReturnItem `json:"returned_items,omitempty"`
 	// Redeemables replaces the order's codes, if present. More than RedeemablesMax need Sold.
 	Redeemables Opt[[]Redeemable] `json:"redeemables,omitzero" most:"658"`
 	// DifferenceDue is a precondition: the change is not applied if the computed value differs.

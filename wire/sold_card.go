@@ -76,3 +76,10 @@ type CardActivation struct {
 	// SourceID deduplicates the sale, for example by receipt number.
 	SourceID string `json:"source_id" max:"200"`
 }
+
+// CardTopUp is the body of POST /v1/vouchers/{code}/top-ups.
+type CardTopUp struct {
+	Amount int64 `json:"amount"`
+	// SourceID deduplicates the sale, for example by receipt number.
+	SourceID string `json:"source_id" max:"200"`
+}

@@ -30,6 +30,11 @@ func (svc *Service) UpdateOrder(ctx context.Context, c core.Call, ref string, re
 	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, RefKind: orderstate.ByPath, Req: req})
 }
 
+// CancelOrder is UpdateOrder with the canceled status, and nothing else.
+func (svc *Service) CancelOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderCancellation) (*wire.OrderCalculated, error) {
+	return svc.UpdateOrder(ctx, c, ref, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}, OrderVersion: req.OrderVersion})
+}
+
 func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate.OrderWrite) (_ *wire.OrderCalculated, err error) {
 	if err := svc.domain.MayEdit(ctx, c); err != nil {
 		return nil, err
@@ -263,16 +268,21 @@ func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.O
 		return nil, err
 	}
 
+	return svc.renderWhole(&c, o)
+}
+
+// renderWhole renders an order with its statement and cash.
+func (svc *Service) renderWhole(c *core.Call, o *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
 	out, err := svc.orderState.RenderOrder(o)
 	if err != nil {
-		return nil, domain.WireError(&c, err)
+		return nil, domain.WireError(c, err)
 	}
 
 	if err := svc.orderState.RenderStatement(o, out); err != nil {
-		return nil, domain.WireError(&c, err)
+		return nil, domain.WireError(c, err)
 	}
 
-	return out, svc.orderState.RenderCash(&c, domain.ProjectOf(&c, svc.core.Catalog.View()), o, out)
+	return out, svc.orderState.RenderCash(c, domain.ProjectOf(c, svc.core.Catalog.View()), o, out)
 }
 
 // ReadOrder returns the records of an order that exists and that the caller may read.

@@ -51,5 +51,9 @@ func (svc *Service) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardG
 		return nil, err
 	}
 	shown, err := svc.orderState.RenderOrder(o)
-	return shown, domain.WireError(c, err)
+	if err != nil || c.Caller.Staff == 0 { // a program pages through many orders, and their cash takes further reads
+		return shown, domain.WireError(c, err)
+	}
+
+	return shown, svc.orderState.RenderCash(c, p, o, shown)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -133,6 +134,10 @@ func (svc *Service) requestsToRollBack(ctx context.Context, c *core.Call, ref st
 
 	if selected := toRollBack(requests); len(selected) > 0 {
 		return order, selected, nil
+	}
+
+	if c.Caller.Staff == staff.Till { // a cashier undoes only their own redemptions
+		return order, nil, nil
 	}
 
 	pending, err := svc.orderState.SaleToOpen(c, domain.ProjectOf(c, svc.core.Catalog.View()), order)

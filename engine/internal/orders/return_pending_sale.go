@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
-	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/wire"
@@ -63,7 +62,7 @@ func (svc *Service) returnAfterRollback(ctx context.Context, c *core.Call, named
 		return nil, domain.HistoryError(c, err)
 	}
 
-	if request == nil || c.Caller.Staff == staff.Till { // a cashier is authorized for that request only
+	if request == nil {
 		return nil, rejection
 	}
 

@@ -95,7 +95,7 @@ func (svc *Service) dayRow(v catalog.View, p *catalog.Project, key views.Takings
 	row := wire.DayRow{Branch: svc.core.LocationContent(v.Document(key.Branch)).Name, Till: svc.core.LocationContent(v.Document(key.Till)).Name, Currency: in.String(),
 		Redemptions: t.Redemptions, DiscountAmount: t.Discount, GiftAmount: t.Gift, CardsSold: t.CardsSold, SoldAmount: t.Sold,
 		Rollbacks: t.Rollbacks, DiscountAmountBack: t.DiscountBack, GiftAmountBack: t.GiftBack, CardsCanceled: t.CardsEnded, CanceledAmount: t.Unsold,
-		GoodwillAmount: t.Goodwill, ReturnFeeAmount: t.Fees, StoreCreditAmount: t.StoreCredit}
+		GoodwillAmount: t.Goodwill, ReturnFeeAmount: t.Fees, StoreCreditAmount: t.StoreCredit, RefundAmount: t.Refunds}
 	row.BranchID, row.TillID = domain.LocationIDs(v, key.Spot)
 	return row
 }

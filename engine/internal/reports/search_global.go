@@ -44,7 +44,7 @@ func (svc *Service) Find(ctx context.Context, c core.Call, text string) (*wire.L
 		find func(context.Context) error
 	}{
 		{staff.Code, f.code}, {staff.Codes, f.spellings}, {staff.Customers, f.customer}, {staff.Redemptions, f.order}, {staff.Redemptions, f.redemption},
-		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines}, {staff.Products, f.products}, {staff.RollBack, f.sale},
+		{staff.Offers, f.campaigns}, {staff.Codes, f.suffix}, {staff.Redemptions, f.declines}, {staff.Products, f.products},
 	} {
 		if !f.canRead(kind.area) {
 			continue
@@ -198,22 +198,6 @@ func (f *finder) findOrder(ctx context.Context) (*wire.Found, error) {
 
 	return &wire.Found{Object: shown.Object, ID: shown.ID, By: by, SourceID: shown.SourceID, Status: shown.Status,
 		Amount: wire.Some(shown.TotalAmount), Currency: shown.Currency, CreatedAt: shown.CreatedAt}, nil
-}
-
-// sale finds an order for a cashier, who cannot list orders. It takes only the ID that a receipt
-// shows, because a source ID can be guessed.
-func (f *finder) sale(ctx context.Context) error {
-	if f.c.Caller.Staff != staff.Till || !strings.HasPrefix(f.text, coupon.PrefixOrder) {
-		return nil
-	}
-
-	found, err := f.findOrder(ctx)
-	if found != nil && found.ID == f.text {
-		found.SourceID = ""
-		f.out = append(f.out, *found)
-	}
-
-	return err
 }
 
 func (f *finder) redemption(ctx context.Context) error {

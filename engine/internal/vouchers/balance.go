@@ -23,15 +23,40 @@ func (svc *Service) ChangeBalance(ctx context.Context, c core.Call, ref string, 
 
 // ChangeBalanceUntil is ChangeBalance with an expiration for added points.
 func (svc *Service) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange) (*wire.BalanceResponse, error) {
-	return svc.changeBalance(ctx, c, ref, req, ends, coupon.ID{})
+	return svc.changeBalance(ctx, c, ref, req, ends, nil)
 }
 
-// ChangeSoldBalance is ChangeBalance for the sale of a card by an order, or its cancellation.
-func (svc *Service) ChangeSoldBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, order coupon.ID) (*wire.BalanceResponse, error) {
-	return svc.changeBalance(ctx, c, ref, req, new(wire.PointsChange), order)
+// Sale is the origin of a balance change that was paid for.
+type Sale struct {
+	// Order has sold the card, or canceled it. It is zero for a top-up.
+	Order coupon.ID
+	// At is where a top-up was sold. An order has its own location.
+	At journal.Spot
+	// Admit may reject the card. It is not called for a retry, and may be nil.
+	Admit func(card *tables.CodeView) error
 }
 
-func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, expiry *wire.PointsChange, soldBy coupon.ID) (*wire.BalanceResponse, error) {
+// ChangeSoldBalance is ChangeBalance for a sale, or its cancellation.
+func (svc *Service) ChangeSoldBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, sale Sale) (*wire.BalanceResponse, error) {
+	return svc.changeBalance(ctx, c, ref, req, new(wire.PointsChange), &sale)
+}
+
+// chargeCaller counts a change toward the caller's limit: that of its sale, or else their goodwill. Call the returned
+// function if the change fails.
+func (svc *Service) chargeCaller(ctx context.Context, c *core.Call, l *shard.Look, req *wire.BalanceChange, id core.Identity, sale *Sale) (undo func(), err error) {
+	if sale == nil {
+		return svc.domain.Hooks.Team.GiveGoodwill(ctx, c, &l.View, req.Amount.Value, req.Reason, id)
+	}
+
+	if sale.Admit != nil && !l.HasReceipt {
+		err = sale.Admit(&l.View)
+	}
+
+	return func() {}, err
+}
+
+// changeBalance makes a manual change if sale is nil.
+func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, expiry *wire.PointsChange, sale *Sale) (*wire.BalanceResponse, error) {
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
@@ -59,8 +84,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	if err := svc.checkBalanceChange(&c, l, req); err != nil {
 		return nil, err
 	}
-	cause := causeOf(&c, &l.View, req, soldBy)
-	undoGoodwill, err := svc.domain.Hooks.Team.GiveGoodwill(ctx, &c, &l.View, amount, req.Reason, id)
+	undoGoodwill, err := svc.chargeCaller(ctx, &c, l, req, id, sale)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +96,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	}
 	q.Details = journal.AppendDetail(q.Details, journal.TagReason, []byte(req.Reason))
 	q.Details = journal.AppendDetail(q.Details, journal.TagSource, []byte(req.SourceID))
-	q.Details = journal.AppendCause(domain.WithFormer(&c, svc.domain.AppendActor(q.Details, &c)), cause, soldBy)
+	q.Details = appendOrigin(domain.WithFormer(&c, svc.domain.AppendActor(q.Details, &c)), causeOf(&c, &l.View, req, sale), sale)
 	reply, err := svc.domain.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
 		return shard.AppendBalance(svc.core.Command(&c, journal.KindBalance, l.View.Slot, id, index), &q)
 	})

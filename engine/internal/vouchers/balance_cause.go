@@ -13,19 +13,32 @@ import (
 )
 
 // causeOf classifies a balance change.
-func causeOf(c *core.Call, card *tables.CodeView, req *wire.BalanceChange, soldBy coupon.ID) journal.Cause {
+func causeOf(c *core.Call, card *tables.CodeView, req *wire.BalanceChange, sale *Sale) journal.Cause {
 	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
 	case card.InPoints():
 		return journal.CauseUnsaid
-	case soldBy != coupon.ID{} && adds:
+	case sale != nil && adds:
 		return journal.CauseSale
-	case soldBy != coupon.ID{}:
+	case sale != nil:
 		return journal.CauseSaleEnded
 	case adds && (req.Goodwill || role != 0 && !role.May(staff.Balances, staff.Change)):
 		return journal.CauseGoodwill
 	}
 
 	return journal.CauseUnsaid
+}
+
+// appendOrigin adds the cause of a balance change to its details, and its sale, which may be nil.
+func appendOrigin(details []byte, cause journal.Cause, sale *Sale) []byte {
+	if sale == nil {
+		return journal.AppendCause(details, cause, coupon.ID{})
+	}
+
+	if sale.At != (journal.Spot{}) {
+		details = journal.AppendDetail(details, journal.TagSpot, journal.AppendLocation(nil, sale.At))
+	}
+
+	return journal.AppendCause(details, cause, sale.Order)
 }
 
 var causeNames = map[journal.Cause]string{journal.CauseSale: wire.CauseSale, journal.CauseSaleEnded: wire.CauseSaleCanceled,

@@ -95,12 +95,16 @@ const (
 	Products
 	// Sold covers reporting offline sales.
 	Sold
+	// Cancel covers canceling an order, without the right to write orders otherwise.
+	Cancel
+	// TopUp covers selling credit for a gift card. Callers who cannot change balances have a daily limit.
+	TopUp
 )
 
 var areaNames = [...]string{
 	Offers: "offers", Codes: "codes", HandOut: "hand_out", Code: "code", Try: "try", Redeem: "redeem", RedeemMany: "redeem_many", RollBack: "roll_back", Redemptions: "redemptions",
 	Balances: "balances", Goodwill: "goodwill", Customers: "customers", Liability: "liability", Exports: "exports", Project: "project", Access: "access", Audit: "audit", Nodes: "nodes",
-	Products: "products", Sold: "sold",
+	Products: "products", Sold: "sold", Cancel: "cancel", TopUp: "top_up",
 }
 
 // Areas returns all areas, in the order of the table.
@@ -151,6 +155,8 @@ var rights = [...]string{
 	Nodes:       "r r - - - - - r - -",
 	Products:    "w w w r r r r r - w",
 	Sold:        "w w - - - - - - - w",
+	Cancel:      "w w - w - - - - - w",
+	TopUp:       "w w - - - - w - - -",
 }
 
 // Right returns the role's access level in an area.

@@ -54,6 +54,8 @@ var titles = map[Area]string{
 	Nodes:       "Servers",
 	Products:    "Products",
 	Sold:        "Offline sales",
+	Cancel:      "Cancel orders",
+	TopUp:       "Sell gift card top-ups",
 }
 
 func table() string {

@@ -16,7 +16,7 @@ import (
 
 const (
 	// reportsVersion must rise with any change to a report. Checkouts continue during the rebuild.
-	reportsVersion = 16
+	reportsVersion = 17
 	// noReports marks a store whose reports were dropped. No release takes it for its own version.
 	noReports = math.MaxUint16
 

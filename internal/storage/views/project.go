@@ -27,7 +27,7 @@ func (p *projector) apply(rec *journal.Record) (whole bool, err error) {
 	case journal.KindImport:
 		return true, p.imported(rec)
 	case journal.KindEnable, journal.KindUpdate, journal.KindDelete, journal.KindBalance, journal.KindExpire, journal.KindPending:
-		return true, p.change(rec)
+		return true, errors.Join(p.change(rec), p.addTopUpTakings(rec))
 	case journal.KindCustomer:
 		return true, p.customer(rec)
 	case journal.KindPublish:
@@ -37,7 +37,7 @@ func (p *projector) apply(rec *journal.Record) (whole bool, err error) {
 	case journal.KindCampaign:
 		return p.campaign(rec)
 	case journal.KindSale:
-		return true, errors.Join(p.sale(rec), p.excess(rec))
+		return true, errors.Join(p.sale(rec), p.excess(rec), p.addCancellationTakings(rec))
 	case journal.KindReturn:
 		return true, errors.Join(p.returnedCards(rec), p.addReturnResults(rec), p.excess(rec), p.refunded(rec))
 	case journal.KindHappening:

@@ -23,11 +23,12 @@ type Takings struct {
 	Rollbacks, DiscountBack, GiftBack   int64 // rolled back here, wherever and whenever redeemed
 	CardsSold, Sold, CardsEnded, Unsold int64 // count and value of cards sold and canceled
 	Goodwill, Fees, StoreCredit         int64 // see Refunded
+	Refunds                             int64 // cash, of returns, changes and cancellations
 }
 
-func (t *Takings) list() [13]*int64 {
+func (t *Takings) list() [14]*int64 {
 	return [...]*int64{&t.Redemptions, &t.Discount, &t.Gift, &t.Rollbacks, &t.DiscountBack, &t.GiftBack, &t.CardsSold, &t.Sold, &t.CardsEnded, &t.Unsold,
-		&t.Goodwill, &t.Fees, &t.StoreCredit}
+		&t.Goodwill, &t.Fees, &t.StoreCredit, &t.Refunds}
 }
 
 func (t *Takings) appendTo(dst []byte) []byte {
@@ -113,15 +114,46 @@ func (p *projector) addRollbackTakings(back, red *journal.Record) error {
 	return nil
 }
 
-// addPayoutTakings counts the goodwill, fee and store credit of a return from a request.
+// addPayoutTakings counts the cash, goodwill, fee and store credit of a return or change of a request.
 func (p *projector) addPayoutTakings(rec, request *journal.Record, refunded Refunded) error {
-	if refunded.Goodwill+refunded.Fee+refunded.StoreCredit == 0 {
+	cash, _ := rec.Refund()
+	if cash+refunded.Goodwill+refunded.Fee+refunded.StoreCredit == 0 {
 		return nil
 	}
 
 	t, err := p.takingsAt(rec, takingsCurrency(request))
 	if err == nil {
 		t.Goodwill, t.Fees, t.StoreCredit = t.Goodwill+refunded.Goodwill, t.Fees+refunded.Fee, t.StoreCredit+refunded.StoreCredit
+		t.Refunds += cash
+	}
+
+	return err
+}
+
+// addCancellationTakings counts the cash that a write refunds.
+func (p *projector) addCancellationTakings(write *journal.Record) error {
+	cash, _ := write.Refund()
+	if cash == 0 {
+		return nil
+	}
+
+	t, err := p.takingsAt(write, write.Currency)
+	if err == nil {
+		t.Refunds += cash
+	}
+
+	return err
+}
+
+// addTopUpTakings counts credit that was sold without an order.
+func (p *projector) addTopUpTakings(rec *journal.Record) error {
+	if cause, order := rec.Cause(); cause != journal.CauseSale || order != (coupon.ID{}) {
+		return nil
+	}
+
+	t, err := p.takingsAt(rec, rec.Currency)
+	if err == nil {
+		t.CardsSold, t.Sold = t.CardsSold+1, t.Sold+rec.Gift
 	}
 
 	return err

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -304,7 +305,7 @@ func (p *project) move(ctx context.Context, k *card, action *journal.Deed, amoun
 	}
 	return p.applyAction(k.actionName(k.transitions), action, journal.KindBalance, func(c core.Call) error {
 		_, err := p.vouchers.ChangeSoldBalance(ctx, c, p.domain.VoucherID(action.Code[0].Slot, action.Code[0].Ordinal),
-			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + reason}, k.order.ID)
+			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + reason}, vouchers.Sale{Order: k.order.ID})
 		return err
 	})
 }

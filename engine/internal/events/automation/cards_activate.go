@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/money"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -62,23 +63,15 @@ func (s *Service) ActivateCard(ctx context.Context, c core.Call, ref string, req
 // sellBlank creates the order with the caller's permissions.
 func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code *tables.CodeView, amount int64) error {
 	m := p.core.Catalog.View().Campaign(code.Campaign)
-	var product string
-	var terms *wire.ProductGiftCard
-	if m != nil {
-		var err error
-		if product, terms, err = p.campaigns.ProductOfCard(ctx, m, amount); err != nil {
-			return domain.ViewError(&c, err)
-		}
+	product, terms, err := p.productOfCard(ctx, &c, m, amount)
+	if err != nil {
+		return err
 	}
-	if terms == nil {
-		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is not a gift card for sale: no product references its campaign")
-	}
-	if reason := p.orderState.NotBlankReason(code, m.Ordinal); reason != "" {
+	if reason := p.orderState.NotBlankReason(code, code.Campaign); reason != "" {
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+reason)
 	}
-	if amount < terms.MinAmount || amount > terms.MaxAmount {
-		in := money.Currency(code.Currency)
-		return core.Field(&c, wire.KeyInvalidAmount, "amount", fmt.Sprintf("must be from %s to %s %s", in.Decimal(terms.MinAmount), in.Decimal(terms.MaxAmount), in))
+	if err := checkCardAmount(&c, code, terms, amount); err != nil {
+		return err
 	}
 	metadata, err := json.Marshal(map[string]wire.CardWish{wire.CardWishField: {Code: string(code.Code)}})
 	if err != nil {
@@ -88,6 +81,31 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 	_, err = p.orders.PutOrder(ctx, c, &wire.OrderPut{Order: wire.Order{SourceID: order, Status: wire.OrderPaid, Currency: orderstate.CurrencyOfCards(p.settings(), m),
 		Items: []wire.OrderItem{{ProductID: product, Quantity: wire.Some[int64](1), Price: wire.Some(amount), Metadata: metadata}}}})
 	return err
+}
+
+// productOfCard returns the product that sells a campaign's cards for an amount. m may be nil.
+func (p *project) productOfCard(ctx context.Context, c *core.Call, m *catalog.Campaign, amount int64) (product string, terms *wire.ProductGiftCard, err error) {
+	if m != nil {
+		if product, terms, err = p.campaigns.ProductOfCard(ctx, m, amount); err != nil {
+			return "", nil, domain.ViewError(c, err)
+		}
+	}
+
+	if terms == nil {
+		return "", nil, core.Fail(c, wire.KeyInvalidVoucher, "The code is not a gift card for sale: no product references its campaign")
+	}
+
+	return product, terms, nil
+}
+
+func checkCardAmount(c *core.Call, card *tables.CodeView, terms *wire.ProductGiftCard, amount int64) error {
+	if amount >= terms.MinAmount && amount <= terms.MaxAmount {
+		return nil
+	}
+
+	in := money.Currency(card.Currency)
+
+	return core.Field(c, wire.KeyInvalidAmount, "amount", fmt.Sprintf("must be from %s to %s %s", in.Decimal(terms.MinAmount), in.Decimal(terms.MaxAmount), in))
 }
 
 // awaitCard waits for the leader to process an order's newest card.

@@ -102,8 +102,9 @@ func (p *project) saleBefore(code *tables.CodeView, before uint64) (*journal.Dee
 	funding := &journal.Record{Seq: code.IssueSeq}
 	left := domain.LedgerScanMax
 	err := p.domain.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *journal.Record) bool {
-		cause, _ := rec.Cause()
-		funds := rec.Seq < before && rec.Gift > 0 && (cause == journal.CauseSale || cause == journal.CauseReplacement)
+		cause, order := rec.Cause()
+		isOfOrder := cause == journal.CauseSale && order != (coupon.ID{}) // a top-up has none
+		funds := rec.Seq < before && rec.Gift > 0 && (isOfOrder || cause == journal.CauseReplacement)
 		if funds {
 			funding = rec
 		}

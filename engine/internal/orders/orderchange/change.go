@@ -148,6 +148,10 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 		return true, err
 	}
 
+	if err := ch.expandExchange(); err != nil {
+		return true, err
+	}
+
 	if err := ch.compose(); err != nil {
 		return true, err
 	}

@@ -82,6 +82,15 @@ func (svc *Service) ChargeStoreCredit(ctx context.Context, c *core.Call, p *cata
 	return svc.chargeSale(ctx, c, p, name, cardHold{Amount: amount}, dry)
 }
 
+// ChargeTopUp is ChargeSalesLimit for credit that is sold for an existing card. name identifies the sale.
+func (svc *Service) ChargeTopUp(ctx context.Context, c *core.Call, p *catalog.Project, name uint64, amount int64) error {
+	if err := maySell(c, p); err != nil || sellsFreely(c) {
+		return err
+	}
+
+	return svc.chargeSale(ctx, c, p, name, cardHold{Amount: amount}, false)
+}
+
 func (svc *Service) chargeSale(ctx context.Context, c *core.Call, p *catalog.Project, name uint64, sale cardHold, dry bool) error {
 	return svc.editSales(ctx, c, p, func(sales *sellerSales) (isChanged bool, err error) {
 		if slices.Contains(sales.Last, name) {
@@ -131,7 +140,7 @@ func (svc *Service) admitSale(ctx context.Context, c *core.Call, p *catalog.Proj
 // editSales applies edit to the caller's sales of today, and stores them if it reports a change. It
 // repeats edit after a concurrent write.
 func (svc *Service) editSales(ctx context.Context, c *core.Call, p *catalog.Project, edit func(*sellerSales) (isChanged bool, err error)) error {
-	seller := strconv.FormatUint(uint64(svc.core.ShardActor(c)), 10)
+	seller := svc.sellerOf(c)
 	day := svc.core.Clock.Now().In(svc.domain.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly)
 
 	for range core.EditAttemptsMax {
@@ -156,6 +165,15 @@ func (svc *Service) editSales(ctx context.Context, c *core.Call, p *catalog.Proj
 	}
 
 	return core.Fail(c, wire.KeyUnavailable, "Too many concurrent gift card sales with this key; try again")
+}
+
+// sellerOf names the caller's total: that of their register, or else their own.
+func (svc *Service) sellerOf(c *core.Call) string {
+	if at, _ := svc.core.LocationOf(c, svc.core.Catalog.View()); at.Till != 0 { // a closed register keeps its total
+		return "till/" + strconv.FormatUint(uint64(at.Till), 10)
+	}
+
+	return strconv.FormatUint(uint64(svc.core.ShardActor(c)), 10)
 }
 
 // readSales decodes a seller's document, which may be nil. Holds carry over to a new day.

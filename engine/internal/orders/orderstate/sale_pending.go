@@ -11,7 +11,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/pricing/saleterms"
 	"github.com/scrip-engine/scrip/engine/internal/render"
-	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/discount/owed"
@@ -56,13 +55,8 @@ func continuedBy(request *journal.Record) coupon.ID {
 	return origin.Continues
 }
 
-// SaleToOpen returns the sale that the caller may open for an order, or nil. Cashiers reverse only their
-// own redemptions.
+// SaleToOpen returns the sale that an order lacks, or nil. It fails once the rollback window has passed.
 func (svc *Service) SaleToOpen(c *core.Call, p *catalog.Project, o *ShopOrder) (*PendingSale, error) {
-	if c.Caller.Staff == staff.Till {
-		return nil, nil
-	}
-
 	pending, err := svc.pendingSale(c, p, o)
 	if pending == nil || err != nil {
 		return nil, err

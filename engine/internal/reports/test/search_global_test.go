@@ -167,26 +167,3 @@ func TestAnAccountantTracesADeletedCard(t *testing.T) {
 		t.Errorf("the last that happened is %s", life.Data[0].Type)
 	}
 }
-
-func TestCashierFindsAnOrderOnlyByItsID(t *testing.T) {
-	w := newWorld(t, 1)
-	order := w.PutOrder(`{"source_id":"ord_1001","amount":1250,"status":"PAID"}`)
-	w.OK(w.Customers.AwaitViews(t.Context()))
-
-	cashier := w.Call
-	cashier.Caller.Staff = staff.Till
-
-	list, err := w.Reports.Find(t.Context(), cashier, order.ID)
-	w.OK(err)
-
-	if len(list.Data) != 1 || list.Data[0].Amount.Value != 1250 || list.Data[0].SourceID != "" {
-		t.Errorf("by ID = %s, want the order of 1250 without its source ID", jsonOf(t, list.Data))
-	}
-
-	list, err = w.Reports.Find(t.Context(), cashier, order.SourceID)
-	w.OK(err)
-
-	if len(list.Data) != 0 {
-		t.Errorf("by source ID = %s, want nothing", jsonOf(t, list.Data))
-	}
-}

@@ -1,0 +1,166 @@
+package httpapi
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/auth"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// startStore returns a shop whose cashiers tim and tina share the register "one".
+func startStore(t *testing.T) recommendedShop {
+	t.Helper()
+
+	s := startRecommendedShop(t)
+
+	for _, name := range []string{"tim", "tina"} {
+		entry, err := s.e.Access.EnterStaff(t.Context(), engine.Call{}, auth.Visitor{}, &auth.Identity{Email: name + "@shop.example", Role: staff.Till})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		s.sessions[name] = entry.Token
+		s.ids[name] = s.call(name, get, "/staff/v1/session", "")["member.id"]
+	}
+
+	s.ids["NORTH"] = s.admin(post, "/v1/branches", `{"source_id":"north","name":"North"}`)["id"]
+	s.admin(post, "/v1/tills", `{"source_id":"one","name":"One","branch_id":"north","member_ids":["{tim}","{tina}"]}`)
+
+	return s
+}
+
+// ringUp has tim sell wholeCart with some redeemables, and returns the order's ID.
+func (s recommendedShop) ringUp(redeemables string) string {
+	s.t.Helper()
+
+	sale := `{"redeemables":[` + redeemables + `],"options":{"automatic_promotions":true,"in_store":true},"order":{"status":"PAID","items":[` + wholeCart + `]}}`
+
+	return s.has(s.call("tim", post, "/v1/redemptions", sale), jsonFields{"key": ""})["order.id"]
+}
+
+func (s recommendedShop) wantReceipt(order string, want jsonFields) jsonFields {
+	s.t.Helper()
+
+	return s.has(s.call("tina", get, "/v1/till/sales/"+order, ""), want)
+}
+
+func (s recommendedShop) wantDay(want jsonFields) {
+	s.t.Helper()
+
+	s.has(s.call("first", get, "/v1/day-sums", ""), want)
+}
+
+const (
+	redeemTen  = `{"object":"voucher","id":"TEN"}`
+	redeemCard = `{"object":"voucher","id":"CARD"}`
+)
+
+func TestReceiptFollowsItsOrder(t *testing.T) {
+	s := startStore(t)
+	order := s.ringUp(redeemTen + "," + redeemCard)
+
+	s.wantReceipt(order, jsonFields{"state": "PAID", "branch_id": s.ids["NORTH"], "amount": "10000", "discount_amount": "1000",
+		"card_amount": "2500", "total_amount": "6500", "paid_amount": "6500", "refundable_amount": "6500"})
+
+	s.has(s.call("tina", post, "/v1/orders/"+order+"/returns", returnOfShirt), jsonFields{"refund_amount": "1300"})
+	s.wantReceipt(order, jsonFields{"returned_amount": "2000", "discount_amount": "800", "card_amount": "2000", "total_amount": "5200",
+		"paid_amount": "6500", "refunded_amount": "1300", "refundable_amount": "5200"})
+
+	s.has(s.call("tim", post, "/v1/orders/"+order+"/rollbacks", ""), jsonFields{"refund_amount": "5200"})
+	s.wantReceipt(order, jsonFields{"state": "REVERSED", "total_amount": "0", "refunded_amount": "6500", "refundable_amount": "0"})
+	s.wantDay(jsonFields{"tills.0.till": "One", "tills.0.refund_amount": "1300"})
+}
+
+func TestCashierNeedsTheSaleNumber(t *testing.T) {
+	s := startStore(t)
+	order := s.record("")["id"]
+
+	s.want(404, "tim", get, "/v1/till/sales/o", "")
+	s.want(404, "tim", post, "/v1/orders/o/returns", returnOfShirt)
+	s.want(404, "tim", post, "/v1/orders/o/changes", `{"order":{"amount":1}}`)
+	s.want(400, "tim", post, "/v1/orders/"+order+"/rollbacks", "")
+
+	s.has(s.call("tim", post, "/v1/orders/"+order+"/returns", returnOfShirt), jsonFields{"refund_amount": "2000"})
+	s.want(403, "tim", post, "/v1/orders/"+order+"/rollbacks", "")
+	s.want(403, "tim", post, "/v1/orders/"+order+"/cancellation", "{}")
+}
+
+func TestCashierExchangesItems(t *testing.T) {
+	for name, c := range map[string]struct{ redeemables, due, paid string }{
+		"with a code":    {redeemTen, "-2700", "9000"},
+		"without a code": {"", "-3000", "10000"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startStore(t)
+			order := s.ringUp(c.redeemables)
+			path, version := "/v1/orders/"+order+"/changes", s.wantReceipt(order, nil)["version"]
+
+			exchange := func(key, returned string) jsonFields {
+				body := fmt.Sprintf(`{"order_version":%q,"returned_items":[%s],"order":{"items":[{"product_id":"vest","price":3000}]}}`, version, returned)
+
+				return s.call("tina", post, path, body, "Idempotency-Key", key)
+			}
+
+			s.has(exchange("too-many", `{"line":1,"quantity":3}`), jsonFields{"field": "returned_items[0]"})
+			s.has(exchange("no-line", `{}`), jsonFields{"field": "returned_items[0]"})
+
+			for range 2 {
+				s.has(exchange("once", `{"line":0}`), jsonFields{"difference_due": c.due, "order.amount": "7000"})
+			}
+
+			s.has(exchange("again", `{"line":0}`), jsonFields{"key": wire.KeyOutdatedCopy})
+			s.wantReceipt(order, jsonFields{"state": "PAID", "paid_amount": c.paid, "refunded_amount": c.due[1:]})
+			s.wantDay(jsonFields{"tills.0.till": "One", "tills.0.refund_amount": c.due[1:]})
+		})
+	}
+}
+
+func TestSupportCancelsAnOrder(t *testing.T) {
+	s := startStore(t)
+	order := s.ringUp(redeemTen)
+	path := "/v1/orders/" + order + "/cancellation"
+
+	s.has(s.call("sue", post, path, `{"order_version":"old"}`), jsonFields{"key": wire.KeyOutdatedCopy})
+
+	body := fmt.Sprintf(`{"order_version":%q}`, s.wantReceipt(order, nil)["version"])
+	for range 2 {
+		s.has(s.call("sue", post, path, body, "Idempotency-Key", "cancel", wire.HeaderBranch, "north"), jsonFields{"refund_amount": "9000"})
+	}
+
+	s.wantReceipt(order, jsonFields{"state": "CANCELED", "paid_amount": "9000", "refunded_amount": "9000"})
+	s.wantDay(jsonFields{"branches.0.branch": "North", "branches.0.refund_amount": "9000", "total.0.refund_amount": "9000"})
+	s.want(403, "sue", put, "/v1/orders/"+order, `{"status":"PAID"}`)
+}
+
+func TestTopUpsShareTheLimitOfTheirRegister(t *testing.T) {
+	s := startStore(t)
+	s.admin(post, "/v1/products", `{"source_id":"card","gift_card":{"campaign":"Gifts","min_amount":100,"max_amount":5000}}`)
+	s.admin(post, "/v1/campaigns/Gifts/vouchers/IN-USE", `{"gift":{"amount":1000}}`)
+	s.admin(post, "/v1/campaigns/Gifts/vouchers/NEW", `{"gift":{"amount":0}}`)
+
+	topUp := func(who, code string, amount int, receipt string) jsonFields {
+		return s.call(who, post, "/v1/vouchers/"+code+"/top-ups", fmt.Sprintf(`{"amount":%d,"source_id":%q}`, amount, receipt))
+	}
+
+	s.has(topUp("tim", "IN-USE", 2000, "1"), jsonFields{"key": wire.KeyForbidden})
+	s.admin(put, "/v1/project", `{"card_sales_a_day":3000}`)
+
+	s.has(topUp("tim", "NEW", 2000, "1"), jsonFields{"key": wire.KeyInvalidVoucher})
+	s.has(topUp("tim", "CARD", 2000, "1"), jsonFields{"key": wire.KeyInvalidVoucher})
+	s.has(topUp("tim", "IN-USE", -500, "1"), jsonFields{"key": wire.KeyInvalidAmount})
+
+	for range 2 {
+		s.has(topUp("tim", "IN-USE", 2000, "1"), jsonFields{"balance": "3000"})
+	}
+
+	s.has(topUp("tina", "IN-USE", 1001, "2"), jsonFields{"key": wire.KeyForbidden})
+	s.has(topUp("tina", "IN-USE", 1000, "2"), jsonFields{"balance": "4000"})
+	s.wantDay(jsonFields{"tills.0.till": "One", "tills.0.cards_sold": "2", "tills.0.sold_amount": "3000"})
+
+	s.admin(put, "/v1/tills/one", `{"active":false}`)
+	s.has(topUp("tim", "IN-USE", 100, "3"), jsonFields{"field": "branch"})
+	s.has(topUp("tim", "IN-USE", 2000, "1"), jsonFields{"balance": "3000"})
+}
