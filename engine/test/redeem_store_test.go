@@ -231,7 +231,7 @@ func TestDailyTotalsByStoreAndRegister(t *testing.T) {
 	w.ok(err)
 	own, err := w.reports.TillDay(t.Context(), one)
 	w.ok(err)
-	const ofOne = "USD,2,1.00,9.00,2,50.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00"
+	const ofOne = "USD,2,1.00,9.00,2,50.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00,0.00"
 	w.dayIs(own, "till,North,One,"+ofOne, "branch,North,,"+ofOne, "project,,,"+ofOne)
 
 	w.advance(1)
@@ -242,11 +242,11 @@ func TestDailyTotalsByStoreAndRegister(t *testing.T) {
 	w.ok(w.orderAs(one, bobs("gifts", "CANCELED", present(2, 2500, ""))))
 	w.branch("n", `"active":false`)
 	for range 2 {
-		const yen, returned, nowhere = "JPY,1,0,700,0,0,0,0,0,0,0,0,0,0", "USD,0,0.00,0.00,0,0.00,2,0.50,4.50,0,0.00,0.00,0.00,0.00", "USD,1,1.00,0.00,0,0.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00"
+		const yen, returned, nowhere = "JPY,1,0,700,0,0,0,0,0,0,0,0,0,0,0", "USD,0,0.00,0.00,0,0.00,2,0.50,4.50,0,0.00,0.00,0.00,0.00,0.00", "USD,1,1.00,0.00,0,0.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00,0.00"
 		w.dayIs(sums("2027-01-15"), "till,South,,"+yen, "till,North,One,"+ofOne, "till,South,,"+returned, "till,,,"+nowhere,
 			"branch,South,,"+yen, "branch,North,,"+ofOne, "branch,South,,"+returned, "branch,,,"+nowhere,
-			"project,,,"+yen, "project,,,USD,3,2.00,9.00,2,50.00,2,0.50,4.50,0,0.00,0.00,0.00,0.00")
-		const undone = "USD,0,0.00,0.00,0,0.00,1,1.00,0.00,2,50.00,0.00,0.00,0.00"
+			"project,,,"+yen, "project,,,USD,3,2.00,9.00,2,50.00,2,0.50,4.50,0,0.00,0.00,0.00,0.00,0.00")
+		const undone = "USD,0,0.00,0.00,0,0.00,1,1.00,0.00,2,50.00,0.00,0.00,0.00,50.00"
 		w.dayIs(sums("2027-01-16"), "till,South,One,"+undone, "branch,South,,"+undone, "project,,,"+undone)
 		w.advance(2 * day)
 		w.archiveAll()
@@ -267,7 +267,7 @@ func TestAChangedOrderCountsAsItIsNow(t *testing.T) {
 	w.ok(w.ChangeOrder(t.Context(), one, "o", bootstraptest.Decode[wire.OrderChange](t, `{"order":`+items(goodsLine("sock", 1, 60))+`}`), new(wire.RedeemResponse)))
 	sums, err := w.reports.DaySums(t.Context(), w.c, "")
 	w.ok(err)
-	const now = "USD,1,0.60,0.00,0,0.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00"
+	const now = "USD,1,0.60,0.00,0,0.00,0,0.00,0.00,0,0.00,0.00,0.00,0.00,0.00"
 	w.dayIs(sums, "till,North,One,"+now, "branch,North,,"+now, "project,,,"+now)
 	w.changes("o", `{"order":`+items(goodsLine("sock", 1, 500))+`}`, "400 0") // by the head office: the use stays that of the branch
 	_, err = w.saleAs(one)
