@@ -139,6 +139,18 @@ func TestSystemConsoleCodeFiles(t *testing.T) {
 	runPages(t, "code-files.mjs", start(t, t.TempDir()), 0)
 }
 
+func TestSystemConsoleOrderDesk(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "order-desk.mjs", start(t, t.TempDir()), 0)
+}
+
+func TestSystemConsoleRegisterDay(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "register-day.mjs", start(t, t.TempDir()), 0)
+}
+
 func TestSystemConsoleGrocer(t *testing.T) {
 	t.Parallel()
 

@@ -16,3 +16,13 @@ export function parseSaleNumber(typed: string): string | undefined {
 
   return prefix + characters.replace(/[il]/g, '1').replaceAll('o', '0')
 }
+
+/** Returns the shop's own number for an order. The POS generates a source ID that nobody knows, which does not count. */
+export function shopNumberOf(sourceId: string | null | undefined): string | undefined {
+  return sourceId && !/^till-[0-9a-f-]{36}$/.test(sourceId) ? sourceId : undefined
+}
+
+/** Returns the number by which a customer knows an order. */
+export function orderNumberOf(order: { id?: string; source_id?: string | null } | null | undefined): string | undefined {
+  return shopNumberOf(order?.source_id) ?? (order?.id ? saleNumberOf(order.id) : undefined)
+}

@@ -219,3 +219,12 @@ export const typeThrough = (field, text) => field.evaluate(async (input, keys) =
     await Promise.resolve() // the page shows it
   }
 }, text)
+
+/** Invites a team member, and returns their signed-in page and their ID. */
+export async function teamMember(admin, role, options) {
+  const { token } = await asks(admin, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name: role, role })
+  const page = await person(options)
+  await asks(page, 'POST', '/staff/v1/links', { token, password: 'another good password' })
+
+  return { page, id: (await asks(page, 'GET', '/staff/v1/session')).member.id }
+}

@@ -30,7 +30,7 @@ await test(async () => {
   await olga.getByRole('link', { name: 'Order order-6490' }).first().click()
   await olga.getByRole('row', { name: /Redeemed.*24\.90 refunded.*64\.90/ }).waitFor()
   await olga.getByRole('row', { name: /Refunded.*socks.*24\.90/ }).waitFor()
-  await olga.getByText('+US$24.90', { exact: true }).waitFor()
+  await olga.locator('.sums', { hasText: /Gift cards and points.US\$40\.00/ }).waitFor()
   await olga.goBack()
 
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'fritz@shop.example', name: 'Fritz', role: 'finance' })

@@ -140,7 +140,7 @@ async function findSale(admin, number) {
   }
 
   await enter(number.toLowerCase())
-  await cashier.locator('.result', { hasText: 'Sale found€13.00' }).waitFor()
+  await cashier.locator('.past-sale', { hasText: /^Sale found.*Paid€13\.00/ }).waitFor()
   await examine(cashier, 'a sale found by its number')
 
   await enter('0000-0000-0000-0000')

@@ -255,7 +255,8 @@ async function pointOfSale(card) {
     await till.locator('.result.done').waitFor()
     await due(amount)
     await press(/^Undo/, till)
-    await due('400.00')
+    await till.getByRole('heading', { name: 'Reversed' }).waitFor()
+    await due(amount)
   }
   await redeemAndUndo('320.00')
   await scan(till, card)
@@ -296,7 +297,8 @@ async function overlapAtTill() {
   await till.locator('.result.done').waitFor()
   await till.locator('.lines .off').getByText('80.00').waitFor()
   await press(/^Undo/, till)
-  await due('400.00')
+  await till.getByRole('heading', { name: 'Reversed' }).waitFor()
+  await due('315.00')
 
   await api('POST', 'campaigns/Walk-in/disable')
   await till.close()

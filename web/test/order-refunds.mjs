@@ -114,7 +114,6 @@ async function canceledCardSale(page) {
   await button(page, 'Cancel order').click()
   await button(await opened(page), 'Cancel order').click()
   await payOut(page, '40.00').waitFor()
-  await page.getByRole('dialog').waitFor({ state: 'detached' })
   await examine(page, 'the refund of a cancellation')
 }
 

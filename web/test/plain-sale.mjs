@@ -65,14 +65,17 @@ async function sellsReturnsAndUndoes(till, admin) {
   const order = await asks(admin, 'GET', path)
   assert.deepEqual([order.status, order.total_amount, Boolean(order.customer_id)], ['PAID', 8000, true])
 
-  await till.getByText('Return an item').click()
+  await button(till, 'Return an item').click()
   await button(till, 'Return 1 × Shirt').click()
-  await till.locator('.refunds', { hasText: /80\.00 was paid, refund.*20\.00/ }).waitFor()
+  await button(till, 'Record return and refund US$20.00').click()
+  await button(till, 'Next sale').click()
 
   await button(till, /^Undo/).click()
   await heading(till, 'Reversed').waitFor()
   assert.ok(isReversed(await asks(admin, 'GET', path)))
-  assert.deepEqual((await asks(till, 'GET', '/v1/till/day')).total, [])
+
+  const [day] = (await asks(till, 'GET', '/v1/till/day')).total
+  assert.deepEqual([day.redemptions, day.rollbacks, day.refund_amount], [0, 0, 2000])
   await button(till, 'Next sale').click()
 }
 

@@ -153,7 +153,7 @@ await test(async () => {
   await sam.getByRole('term').filter({ hasText: 'Redemption ID' }).waitFor()
   await examine(sam, 'redemption')
   await sam.goto(`${address}/console/orders/${redemptions[0].order.id}`)
-  await sam.locator('.sums').filter({ hasText: /Amount rolled back\+.*Total after rollback/ }).waitFor()
+  await sam.locator('.sums').filter({ hasText: /^Amount[^A-Za-z]*US\$[\d.]+(Total|Amount due)/ }).waitFor()
 
   // Somebody takes another bell, too. What that costs is said before it is done.
   const { redemptions: bells } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=bell-week&status=SUCCEEDED')
@@ -184,7 +184,7 @@ await test(async () => {
   await sam.reload()
   await sam.getByRole('cell', { name: /^A refund of US\$85\.00 was due\. Returned: 1 × / }).waitFor()
   await sam.goto(`${address}/console/orders`)
-  await sam.getByRole('row').filter({ hasText: 'B-2CODES' }).getByRole('cell', { name: 'US$0.00', exact: true }).waitFor()
+  await sam.getByRole('row').filter({ hasText: 'B-2CODES' }).getByRole('cell', { name: 'US$85.00 US$85.00 refunded' }).waitFor()
 
   // A full return restores the code.
   await asks(olga, 'POST', '/v1/vouchers/SADDLE-ONCE', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: 1 } })

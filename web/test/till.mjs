@@ -208,7 +208,7 @@ await test(async () => {
   await tim.getByRole('button', { name: /^Undo/ }).click()
   await tim.getByText('•••• CE-5 can be used again.').waitFor()
   await tim.getByText(/20\.00 refunded to card •••• D-20/).waitFor()
-  await tim.getByRole('status').filter({ hasText: /^Current total.*100\.00$/ }).waitFor()
+  await tim.getByRole('status').filter({ hasText: /^Refund.*75\.00$/ }).waitFor()
   await tim.getByRole('button', { name: 'Next sale' }).click()
   await tim.setViewportSize({ width: 1440, height: 900 })
 

@@ -18,11 +18,24 @@ async function findExact(text: string, signal: AbortSignal) {
   return sale ?? read(text)
 }
 
+/** Returns the ID of the customer with an email address, if the user may see customers. */
+async function findCustomer(text: string, signal: AbortSignal) {
+  if (!text.includes('@')) return undefined
+
+  const { data } = await unwrap(api.POST('/v1/find', { signal, body: { text } }))
+
+  return data.find((found) => found.object === 'customer')?.id
+}
+
 /**
- * Lists the orders whose number contains text, as typed or in upper case. One page scans only part of
- * a long history, so the first starts with the exact match, whatever its age and the other filters.
+ * Lists the orders of the customer whose email address is text, or else those whose number contains text, as typed or in
+ * upper case. One page scans only part of a long history, so the first starts with the exact match, whatever its age and
+ * the other filters.
  */
 export async function searchOrders(text: string, filters: Query, signal: AbortSignal) {
+  const customer = await findCustomer(text, signal)
+  if (customer) return unwrap(api.GET('/v1/orders', { signal, params: { query: { ...omitEmpty(filters), customer } } }))
+
   const part = text.replace(/^#/, '').replace(/\s+/g, '-')
   const contains = part && { 'filters[source_id][conditions][$contains][]': [...new Set([part, part.toUpperCase()])] }
   const query = { ...omitEmpty(filters), ...contains }

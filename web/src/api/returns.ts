@@ -1,3 +1,4 @@
+import { affected, headersOf, type Booking } from './booking'
 import { api, unwrap } from './client'
 import { change, quiet, readOnly } from './mutation'
 import type { components } from './schema'
@@ -10,10 +11,8 @@ const post = (orderId: string, body: Request, headers: Record<string, string> = 
 
 export const preview = (orderId: string) => readOnly((body: Request) => post(orderId, { ...body, dry: true }))
 
-const affected = ['orders', 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'promotions'] as const
-
 /** Records a return on an order. Retries must use the same key. */
 export function record(orderId: string) {
-  const send = ({ key, ...body }: Request & { key: string }) => post(orderId, body, { 'Idempotency-Key': key })
-  return quiet(change(send, ...affected))
+  const send = ({ key, store, ...body }: Request & Booking) => post(orderId, body, headersOf({ key, store }))
+  return quiet(change(send, ...affected, 'session'))
 }

@@ -102,10 +102,12 @@ function Balance({ v: { id, gift, loyalty_card } }: { v: Voucher }) {
   const ledger = useQuery({ ...codes.statement(id, ''), enabled: usePermission()('balances') }).data
   const once = !ledger?.next_cursor && ledger?.data.filter((e) => !/_(REDEMPTION|REFUND)$/.test(e.type) && e.details.balance.amount !== 0).length === 1
   const f = useFormat()
+  const debt = (gift ?? loyalty_card)?.debt
   return (
     <p className="left">
       <span className="hidden">{t.balance} </span>
       <b>{gift ? f.money(gift.balance, gift.currency) : t.desk.points(loyalty_card?.balance ?? 0)}</b> {gift && (once && gift.amount !== gift.balance ? t.closing.leftOf(f.money(gift.amount, gift.currency)) : t.closing.onCard)}
+      {debt ? <span className="sub urgent">{t.returns.debt.owed(gift ? f.money(debt, gift.currency) : t.desk.points(debt))}</span> : null}
     </p>
   )
 }

@@ -34,6 +34,7 @@ export function Points({ code, format }: ViewProps) {
       <b>{[words.worth(v).words, words.tier(code)].filter(Boolean).join(' · ')}</b>
       <Chevron />
       {words.reserved(code) && <small className="soon">{words.reserved(code)}</small>}
+      {v.loyalty_card?.debt ? <small className="soon">{t.debt.owed(t.points(v.loyalty_card.debt))}</small> : null}
       {reason && <small className={collects(code) ? undefined : 'soon'}>{reason}</small>}
       {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.map((r) => ({ name: withTerms(r) }))))}</small>}
       {Boolean(program?.pays_amount) && <small className="enough">{words.pointsPay(code)}</small>}

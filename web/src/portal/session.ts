@@ -1,5 +1,6 @@
 import { api, unwrap, RequestError } from '../api/client'
 import type { components } from '../api/schema'
+import { orderNumberOf } from '../sale-number'
 import { acceptLanguage } from '../text/i18n'
 
 type Schemas = components['schemas']
@@ -80,7 +81,7 @@ async function exchange(token: string): Promise<'link used' | undefined> {
 
 export async function load(): Promise<Snapshot> {
   const [session, wallet, list] = await Promise.all([unwrap(api.GET('/portal/v1/session')), unwrap(api.GET('/portal/v1/wallet')), unwrap(api.GET('/portal/v1/redemptions', { params: { query: { limit: 100 } } }))])
-  const uses = list.redemptions.flatMap((r) => (r.object === 'redemption' && r.status === 'SUCCEEDED' && r.voucher ? [{ voucher: r.voucher.id, at: r.date, order: r.order?.source_id ?? undefined }] : []))
+  const uses = list.redemptions.flatMap((r) => (r.object === 'redemption' && r.status === 'SUCCEEDED' && r.voucher ? [{ voucher: r.voucher.id, at: r.date, order: orderNumberOf(r.order) }] : []))
   const rewards = new Map(list.redemptions.flatMap((r) => (r.object === 'redemption' && r.reward?.voucher ? [[r.reward.voucher.id, r.reward.name]] : [])))
   const known = { session, wallet: { ...wallet, codes: wallet.codes.map((c) => ({ ...c, reward: rewards.get(c.voucher.id) })) }, uses, ahead: Date.parse(wallet.as_of) - Date.now() }
   remember(known)

@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react'
 import { api, unwrap, type Voucher } from '../api/client'
+import { debtNote } from '../debt'
+import { orderNumberOf } from '../sale-number'
 import { withNewer, withOlder, type Entries } from './entries'
 import { movement } from './movement'
 import { useText } from './text'
@@ -31,20 +33,22 @@ export function Statement({ card: { id, gift, loyalty_card: points }, format }: 
     setFailed(false)
   }, () => setFailed(true))
   const next = read?.next
-  const entries = read?.entries.filter((e) => e.details.balance.amount !== 0) // a card that began empty
+  const entries = read?.entries.filter((e) => e.details.balance.amount !== 0 || e.details.balance.debt_change) // a card that began empty
   const sum = (n: number) => (gift ? format.money(n, gift.currency) : format.count(n))
+  const worth = (n: number) => (gift ? sum(n) : t.points(n))
   return (
     <section>
       <h2>{t.statement}</h2>
       {entries?.length === 0 && !next && <p className="dim">{t.noStatement}</p>}
       <table className="statement"><tbody>
         {entries?.map((e) => {
-          const { balance: { amount, balance: after }, order, branch } = e.details
+          const { balance: { amount, balance: after, debt_change: debtChange }, order, branch } = e.details
+          const number = orderNumberOf(order)
           const at = Date.parse(e.created_at)
           return (
             <tr key={e.id}>
               <td>{words.date(at)}<small>{format.clock(at)}</small></td>
-              <td><span>{movement(t, e)}</span><small>{[branch, order?.source_id && t.order(order.source_id)].filter(Boolean).join(', ')}</small></td>
+              <td><span>{movement(t, e)}</span><small>{[branch, number && t.order(number)].filter(Boolean).join(', ')}</small>{Boolean(debtChange) && <small>{debtNote(debtChange, t.debt, worth)}</small>}</td>
               <td>{amount < 0 ? '−' : '+'}{sum(Math.abs(amount))}<small>{t.left(sum(after))}</small></td>
             </tr>
           )

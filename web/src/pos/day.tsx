@@ -44,6 +44,7 @@ function Figures({ row: r, format }: { row: components['schemas']['DayRow']; for
     ...net(t.day.discounts, r.discount_amount, t.day.discountsBack, r.discount_back_amount, t.discountsNet),
     ...net(t.day.paid, r.gift_amount, t.day.paidBack, r.gift_back_amount, t.paidNet),
     ...net(`${t.day.sold} (${format.count(r.cards_sold)})`, r.sold_amount, t.day.canceled, r.canceled_amount, t.soldNet),
+    [t.day.cashRefunds, money(r.refund_amount), 'net'],
     [t.day.redemptions, format.count(r.redemptions), 'step'], [t.day.undone, format.count(r.rollbacks + r.cards_canceled), 'step'],
   ]
   return <dl>{lines.map(([label, figure, kind]) => <div key={label} className={`day-${kind}`}><dt>{label}</dt><dd>{figure}</dd></div>)}</dl>

@@ -1,7 +1,7 @@
-import { api, omitEmpty, RequestError, unwrap, type ApiError, type Voucher } from '../api/client'
-import type { components } from '../api/schema'
+import { api, ignoreNotFound, omitEmpty, RequestError, unwrap, type ApiError, type Voucher } from '../api/client'
 import { isFreeShipping, type Requirement } from '../cart/labels'
 import { allPages } from '../pagination'
+import type { Receipt } from '../receipt'
 import { parseSaleNumber } from '../sale-number'
 import type { Customer } from './customer'
 import { decisive, isOfCustomer, isVague, own } from './decisive'
@@ -25,7 +25,6 @@ export type Valuation = {
 /** Whether a code was scanned, or typed with an optional PIN. */
 export type EntryMethod = { scanned?: boolean | undefined; pin?: string | undefined }
 export type Held = { code: string; given: EntryMethod }
-export type PastSale = components['schemas']['Found']
 export type Reward = { id: string; name: string; points: number }
 /** A result describes the code that blocks the sale, or else the last code. */
 export type LookupResult = { /** The sale's codes, if all were found. */ held?: Use[] } & (
@@ -34,8 +33,9 @@ export type LookupResult = { /** The sale's codes, if all were found. */ held?: 
   | { is: 'lacks'; code: string; voucher: Voucher; needs: Requirement[] }
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
-  | { is: 'blank'; code: string; voucher: Voucher }
-  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The rule's custom message. */ said?: string | undefined; usedAt?: string; /** The code whose owner is assumed to be the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[]; /** The input is no code, but the number of this sale. */ sale?: PastSale | undefined }
+  | { is: 'load'; how: 'activation' | 'top-up'; code: string; voucher: Voucher }
+  | { is: 'sale'; code: string; voucher?: undefined; receipt: Receipt }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The rule's custom message. */ said?: string | undefined; usedAt?: string; /** The code whose owner is assumed to be the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
 )
 type Known = Held & { voucher: Voucher }
 
@@ -52,13 +52,14 @@ export async function resolveCode(text: string): Promise<string | undefined> {
   return codes.length === 1 ? codes[0] : codes.find((code) => code.toUpperCase() === text.toUpperCase())
 }
 
-async function findSale(saleNumber: string): Promise<PastSale | undefined> {
-  const text = parseSaleNumber(saleNumber)
-  if (!text) return undefined
+/** Returns the sale that a typed or scanned sale number denotes, if any. */
+export async function findSale(code: string): Promise<LookupResult | undefined> {
+  const orderId = parseSaleNumber(code)
+  if (!orderId) return undefined
 
-  const { data } = await unwrap(api.POST('/v1/find', { body: { text } }))
+  const receipt = await unwrap(api.GET('/v1/till/sales/{orderId}', { params: { path: { orderId } } })).catch(ignoreNotFound)
 
-  return data.find((found) => found.object === 'order' && found.id === text)
+  return receipt && { is: 'sale', code, receipt }
 }
 
 /** Validates one or more codes without redeeming them. */
@@ -79,7 +80,9 @@ export async function lookUp(codes: Held[], order: SaleRequest['order'], custome
   } catch (e) {
     if (!(e instanceof RequestError && isFinal(e))) throw e
 
-    return { is: 'refused', code, error: e.answer, sale: e.answer?.key === 'not_found' ? await findSale(code) : undefined }
+    const sale = e.answer?.key === 'not_found' ? await findSale(code) : undefined
+
+    return sale ?? { is: 'refused', code, error: e.answer }
   }
 }
 
@@ -118,7 +121,7 @@ async function apart(one: Known): Promise<LookupResult | undefined> {
     const tried = voucher.has_pin ? await unwrap(api.POST('/v1/validations', { body: { redeemables: [redeemable(one)] } })) : undefined
     return lacksPIN(one, tried?.redeemables[0]?.result.error) ?? { is: 'points', code, voucher, rewards: await rewardsOf(voucher) }
   }
-  return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'blank', code, voucher } : undefined
+  return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'load', how: 'activation', code, voucher } : undefined
 }
 
 /** Returns the entered customer, or else the owner of a presented code. */

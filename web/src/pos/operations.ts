@@ -3,16 +3,17 @@ import type { components } from '../api/schema'
 import type { EntryMethod, Reward } from './lookup'
 import { isFinal } from './failure'
 import type { SaleRequest } from './pricing'
+import { send, undo, type Moved, type RequestOptions, type Write } from './writes'
 
 /** A sale's project and currency. */
 export type Place = { project: string; currency: string }
 
 /**
- * A redemption or rollback. It is persisted before sending and retried with one idempotency key, so
+ * Any write of the register. It is persisted before sending and retried with one idempotency key, so
  * it happens once despite network failures and reloads.
  */
 export type Operation = {
-  kind: 'redeem' | 'undo'
+  kind: 'redeem' | 'undo' | 'write'
   /** Fixed even if the POS switches project. Absent in operations stored by older versions. */
   place?: Place | undefined
   key: string
@@ -25,10 +26,8 @@ export type Operation = {
   off: number
   /** The discount of a code redeemed without a total. */
   discount?: components['schemas']['Discount'] | undefined
-  /** For an undo: the card payments, and the total without codes. */
-  cards?: Paid[] | undefined
-  cost?: number | undefined
   body?: SaleRequest
+  write?: Write
   /** The reward bought with a card's points. */
   reward?: (Reward & { card: string }) | undefined
   given?: EntryMethod | undefined
@@ -46,7 +45,7 @@ export type Operation = {
 export type Paid = { code: string; amount: number; /** The remaining balance. */ left?: number | undefined }
 type Redeemed = { cards?: Paid[]; id: string; amount?: number; order?: { id?: string; initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
 export type Outcome =
-  | { is: 'done'; redemption?: Redeemed }
+  | { is: 'done'; redemption?: Redeemed; moved?: Moved }
   | { is: 'refused'; error?: ApiError }
   | { is: 'unsettled' }
   | { is: 'unknown'; /** The outcome is unknown. */ sent: boolean; signedOut: boolean }
@@ -120,48 +119,71 @@ const isInconclusive = ['forbidden', 'pin_required', 'idempotency_key_conflict']
 /** Makes one attempt. It counts as declined only if the server confirms that nothing happened. */
 export async function attempt(act: Operation): Promise<Outcome> {
   const { sent: before = false } = persist(act)
-  if (act.kind === 'redeem' && Date.now() - act.at >= keyLifetime) {
+  if (act.kind !== 'undo' && Date.now() - act.at >= keyLifetime) {
     if (before) return unsettle(act)
     forget(act)
     return { is: 'refused' }
   }
+
+  // A failed request looks the same whether or not it arrived. One that is never sent can be dropped without a trace.
+  if (navigator.onLine === false) return { is: 'unknown', sent: before, signedOut: false }
+
   persist({ ...act, sent: true }) // the page may close before the response
-  const headers = { 'Idempotency-Key': act.key }
-  const signal = AbortSignal.timeout(requestTimeout)
-  const middleware = act.place ? [inProject(act.place.project)] : []
+
   try {
-    if (act.kind === 'undo') {
-      const params = { path: { redemptionId: act.redemption ?? '' }, header: headers }
-      await unwrap(api.POST(act.also ? '/v1/redemptions/{redemptionId}/rollbacks' : '/v1/redemptions/{redemptionId}/rollback', { params, body: { reason: 'till' }, headers, signal, middleware }))
-      forget(act)
-      return { is: 'done' }
-    }
-    if (act.reward) {
-      const { card: memberId, id } = act.reward
-      const redemption = await unwrap(api.POST('/v1/loyalties/members/{memberId}/redemption', { params: { path: { memberId }, header: headers }, body: { reward: { id }, ...act.given }, headers, signal, middleware }))
-      forget(act)
-      return { is: 'done', redemption }
-    }
-    const answer = await unwrap(api.POST('/v1/redemptions', { body: act.body ?? { redeemables: [] }, headers, signal, middleware }))
+    const outcome = await perform(act)
     forget(act)
-    // With automatic promotions, only the top-level order has the lines.
-    const parent = answer.parent_redemption
-    const whole = parent && act.body?.options?.automatic_promotions && 'order' in answer ? { ...parent, order: answer.order } : (parent ?? answer.redemptions[0])
-    const cards = answer.redemptions.flatMap((r) => (r.gift && r.voucher ? [{ code: r.voucher.code, amount: r.gift.amount, left: 'gift' in r.voucher ? r.voucher.gift?.balance : undefined }] : []))
-    return { is: 'done', redemption: whole && cards.length > 0 ? { ...whole, cards } : whole }
+    return outcome
   } catch (e) {
-    const status = e instanceof RequestError ? e.status : 0
-    const error = e instanceof RequestError ? e.answer : undefined
-    if (!isFinal({ status, answer: error })) {
-      const sent = before || error?.outcome !== 'not_done'
-      put({ ...asStored(act), sent })
-      return { is: 'unknown', sent, signedOut: status === 401 }
-    }
-    if (act.kind === 'undo' && error?.key !== 'already_rolled_back') return unsettle(act)
-    if (act.kind === 'redeem' && before && isInconclusive.includes(error?.key ?? '')) return unsettle(act)
-    forget(act)
-    return act.kind === 'undo' ? { is: 'done' } : { is: 'refused', error }
+    return afterFailure(act, e, before)
   }
+}
+
+async function perform(act: Operation): Promise<Outcome> {
+  const options = {
+    headers: { 'Idempotency-Key': act.key },
+    signal: AbortSignal.timeout(requestTimeout),
+    middleware: act.place ? [inProject(act.place.project)] : [],
+  }
+
+  if (act.write) return { is: 'done', moved: await send(act.write, act.key, options) }
+  if (act.kind === 'undo') return { is: 'done', moved: await undo(act.redemption ?? '', options) }
+
+  return { is: 'done', redemption: await redeem(act, options) }
+}
+
+async function redeem(act: Operation, options: RequestOptions): Promise<Redeemed | undefined> {
+  if (act.reward) {
+    const { card: memberId, id } = act.reward
+    return unwrap(api.POST('/v1/loyalties/members/{memberId}/redemption', { ...options, params: { path: { memberId } }, body: { reward: { id }, ...act.given } }))
+  }
+
+  const answer = await unwrap(api.POST('/v1/redemptions', { ...options, body: act.body ?? { redeemables: [] } }))
+
+  // With automatic promotions, only the top-level order has the lines.
+  const parent = answer.parent_redemption
+  const whole = parent && act.body?.options?.automatic_promotions && 'order' in answer ? { ...parent, order: answer.order } : (parent ?? answer.redemptions[0])
+  const cards = answer.redemptions.flatMap((r) => (r.gift && r.voucher ? [{ code: r.voucher.code, amount: r.gift.amount, left: 'gift' in r.voucher ? r.voucher.gift?.balance : undefined }] : []))
+
+  return whole && cards.length > 0 ? { ...whole, cards } : whole
+}
+
+/** wasSent means that an earlier attempt may have succeeded. */
+function afterFailure(act: Operation, e: unknown, wasSent: boolean): Outcome {
+  const status = e instanceof RequestError ? e.status : 0
+  const error = e instanceof RequestError ? e.answer : undefined
+
+  if (!isFinal({ status, answer: error })) {
+    const sent = wasSent || error?.outcome !== 'not_done'
+    put({ ...asStored(act), sent })
+    return { is: 'unknown', sent, signedOut: status === 401 }
+  }
+
+  const needsReview = act.kind === 'undo' ? error?.key !== 'already_rolled_back' : wasSent && isInconclusive.includes(error?.key ?? '')
+  if (needsReview) return unsettle(act)
+
+  forget(act)
+  return act.kind === 'undo' ? { is: 'done' } : { is: 'refused', error }
 }
 
 /** Resolves an abandoned operation, rolling it back if it succeeded. */
@@ -178,6 +200,6 @@ export const redeemedAmount = (redemption: Redeemed | undefined, act: Operation)
   return before !== undefined && left !== undefined ? before - left : (redemption?.amount ?? off ?? act.off)
 }
 
-export function undoing(redemption: string, { place, code, plain, also, off, reward, cards, cost, at }: Pick<Operation, 'place' | 'code' | 'plain' | 'also' | 'off' | 'reward' | 'cards' | 'cost' | 'at'>): Operation {
-  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(plain && { plain }), ...(also && { also }), off, reward, ...(cards && { cards }), ...(cost !== undefined && { cost }), redemption, at }
+export function undoing(redemption: string, { place, code, plain, also, off, reward, at }: Pick<Operation, 'place' | 'code' | 'plain' | 'also' | 'off' | 'reward' | 'at'>): Operation {
+  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(plain && { plain }), ...(also && { also }), off, reward, redemption, at }
 }

@@ -15,19 +15,19 @@ import { useOnline } from './online'
 import { Outcome, TapGuard } from './tap-guard'
 import { RecordSale } from './plain-sale'
 import { Result } from './result'
-import { Refunds, Returns } from './returns'
 import { useSale, type Selling } from './sale'
 import { listenToScanner, type Settle } from './scanner'
 import { AutomaticDiscounts } from './automatic'
 import { Bill, SaleNumber } from './bill'
-import { ScanResult } from './scan-result'
+import { ScanResult, TopUp } from './scan-result'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
-import { isClosed, isOver, isUnknown, saleOf, type Step } from './step'
+import { isClosed, isOver, isUnknown, type Step } from './step'
 import { isNotAmount, readSum } from './amount'
 import { useText } from './text'
 import { Undo, Undone } from './undo'
 import { SaleCustomer } from './customer-prompt'
+import { Continue, NotWritten, Written } from './written'
 
 /** The product search debounce, in milliseconds. */
 const searchAfter = 300
@@ -165,7 +165,7 @@ function Unadded({ sale, format }: { sale: Selling; format: Format }) {
 
 /** Keeps an unknown typed code in the field for correction. */
 function useMisread({ step, basket }: Selling, field: RefObject<HTMLInputElement | null>) {
-  const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) && !saleOf(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
+  const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
   useEffect(() => {
     const input = field.current
     if (text === undefined || !input || input.value !== '') return
@@ -225,10 +225,10 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
     case 'looking':
       return <Result tone="plain" title={t.looking} code={step.code} />
     case 'answer':
-      return <ScanResult sale={sale} asked={step} format={format} toField={toField} />
+      return <><ScanResult sale={sale} asked={step} format={format} toField={toField} /><TopUp sale={sale} asked={step} /></>
     case 'acting': {
       if (!step.late) return <Result tone="plain" title={t.looking} code={step.act.code} />
-      const unconfirmed = step.act.plain ? t.maybeRecorded : step.sent ? t.maybeUsed : t.notSent
+      const unconfirmed = step.act.write ? t.maybeWritten : step.act.plain ? t.maybeRecorded : step.sent ? t.maybeUsed : t.notSent
       return (
         <Outcome key="late">
           <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code} also={step.act.also}>{step.act.kind === 'undo' ? t.maybeUndone : unconfirmed}</Result>
@@ -241,20 +241,26 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
     }
     case 'done': {
       const { last } = step
+      const orderId = last.reward ? undefined : last.orderId
       return (
         <Outcome key="done">
           <Undo last={sale.last ?? last} format={format} undo={sale.undo} alone />
           <Result tone="done" sign="yes" title={last.plain ? t.recorded : t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.cards && <><br />{cardsLeft(last.cards, last.place?.currency)}</>}{last.discount && <><br />{t.takeItOff}</>}{last.already && !last.plain && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
-          <Bill toPay={last.toPay} label={last.asked ? t.toPayNow : t.toPay} currency={last.place?.currency} format={format} />
-          {last.asked && <Refunds last={last} format={format} />}
-          {last.orderId && !last.reward && <SaleNumber orderId={last.orderId} />}
-          <div className="thumb">{bought && <button type="button" className="big" onClick={() => sale.scan(bought)}>{t.useBought}</button>}{next}{!last.reward && basket.lines.length > 0 && <Returns last={last} lines={basket.lines} format={format} onBack={sale.returned} />}</div>
+          <Bill toPay={last.toPay} currency={last.place?.currency} format={format} />
+          {orderId && <SaleNumber orderId={orderId} />}
+          <div className="thumb">{bought && <button type="button" className="big" onClick={() => sale.scan(bought)}>{t.useBought}</button>}{next}{orderId && basket.lines.length > 0 && <button type="button" className="big plain quiet" onClick={() => sale.showSale(orderId)}>{t.takeBack}</button>}</div>
         </Outcome>
       )
     }
+    case 'written':
+      return <Outcome key="written"><Written sale={sale} write={step.write} moved={step.moved} format={format} /></Outcome>
+    case 'not written':
+      return <Outcome key="not written"><NotWritten sale={sale} write={step.write} error={step.error} /></Outcome>
     case 'undone':
-      return <Outcome key="undone"><Undone act={step.act} format={format} />{!step.beside && isBegun(basket) && <p className="hint">{t.cartStays}</p>}<div className="thumb">{step.beside ? <button type="button" className="big" onClick={sale.goOn}>{t.day.back}</button> : next}</div></Outcome>
+      return <Outcome key="undone"><Undone act={step.act} moved={step.moved} format={format} />{!step.beside && isBegun(basket) && <p className="hint">{t.cartStays}</p>}<div className="thumb">{step.beside ? <button type="button" className="big" onClick={sale.goOn}>{t.day.back}</button> : next}</div></Outcome>
     case 'unsettled': { // the notice above says what to do
+      if (step.act.write) return <Outcome key="unsettled"><Result tone="bad" sign="no" title={t.unsure} code={step.act.code} /><div className="thumb"><Continue sale={sale} /></div></Outcome>
+
       const notUndone = step.act.plain ? t.stillRecorded : t.undoRefused
       return <Outcome key="unsettled"><Result tone="bad" sign="no" title={step.act.kind === 'undo' ? t.refused : t.unsure} code={step.act.code}>{step.act.kind === 'undo' ? notUndone : t.unsureWhy}</Result><div className="thumb">{next}</div></Outcome>
     }

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { RequestError } from '../api/client'
+import { RequestError, type ApiError, type Voucher } from '../api/client'
 import { change, keyOf, type CartItem } from '../cart/lines'
+import { saleNumberOf } from '../sale-number'
 import { useTyping } from '../typing'
 import { retryDelay, attempt, forget, refunding, persist, newKey, redeemedAmount, undoing, type Operation, type Place } from './operations'
 import { costOf, empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withoutUnread, withSum, withUnread, type Basket, type Part, type Unread } from './basket'
@@ -9,15 +10,16 @@ import { readCustomer, type Customer } from './customer'
 import { useScanWarnings } from './scan-warnings'
 import { useDrafts } from './drafts'
 import { saveBasket, loadBasket } from './storage'
-import { afterReturn, type LastSale, type Return } from './last-sale'
+import type { LastSale } from './last-sale'
 import { useAbandoned } from './abandoned'
-import { lookUp, lookUpAutomatic, resolveCode, type Reward, type Valuation } from './lookup'
+import { findSale, lookUp, lookUpAutomatic, resolveCode, type Reward, type Valuation } from './lookup'
 import { toRedeem, withoutCodes } from './pricing'
 import type { Settle } from './scanner'
 import { play } from './sound'
-import { begin, isClosed, isOver, isUnknown, soundOf } from './step'
+import { begin, isAside, isClosed, isOver, soundOf } from './step'
 import { canValidate, type Sum } from './amount'
 import { useText } from './text'
+import { isCardWrite, type Moved, type Write } from './writes'
 
 export const undoFor = 60_000
 
@@ -44,7 +46,6 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const { left, free, lookAgain, forgetFree } = useAbandoned()
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
   const [unsold, setUnsold] = useState<string>() // a blank card displaced by the next scan
-  const selling = useRef<string>(undefined) // the blank card being activated
   const [added, setAdded] = useState<string>() // the latest item
   const [unadded, setUnadded] = useState<CartItem>() // an item scanned after a typed total
   const [pricing, setPricing] = useState<CartItem>()
@@ -89,6 +90,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     try {
       const answer = await lookUp(b.codes, orderFor(b, t.cart.other), b.customer)
       if (mine !== turn.current) return
+      if (answer.is === 'points' && answer.voucher.holder_id) setBasket({ ...basketNow.current, customer: { id: answer.voucher.holder_id } })
       setStep({ at: 'answer', answer, fresh: canValidate(b.sum) || !['worth', 'needs', 'lacks'].includes(answer.is) })
       if (!quietly) play(soundOf(answer))
     } catch (e) {
@@ -99,7 +101,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const run = useCallback(async (act: Operation) => {
     const mine = ++turn.current
     const before = stepNow.current
-    if (!act.reward) { // spending points does not end the sale
+    if (!act.reward && !act.write) { // neither ends the sale
       setPricing(undefined)
       drafts.forget()
       setUnadded(undefined)
@@ -118,6 +120,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     } else if (outcome.is === 'unsettled') {
       play('refused')
       setStep({ at: 'unsettled', act })
+    } else if (act.write) {
+      showWrite(act.write, outcome.is === 'done' ? outcome.moved : undefined, outcome.is === 'refused' ? outcome.error : undefined)
     } else if (outcome.is === 'refused') {
       play('refused')
       const ofPromotion = act.body?.redeemables.some((r) => r.object === 'promotion_tier' && r.id === outcome.error?.resource_id)
@@ -127,20 +131,33 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     } else if (act.kind === 'undo') {
       play('valid')
       remember(undefined)
-      setStep({ at: 'undone', act, beside: undoneBeside.current })
+      setStep({ at: 'undone', act, moved: outcome.moved, beside: undoneBeside.current })
     } else {
       play('done')
       const r = outcome.redemption
       const lines = r?.order?.items?.map((it) => it.discount_amount ?? 0)
       const [off, toPay] = [redeemedAmount(r, act), r?.order?.total_amount]
       const goods = { lines: basketNow.current.lines, sum: basketNow.current.sum, parts: basketNow.current.parts }
-      const done = { place: act.place, redemption: r?.id ?? '', orderId: r?.order?.id, code: act.code, plain: act.plain, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
+      const done = { place: act.place, redemption: r?.id ?? '', orderId: r?.order?.id, code: act.code, plain: act.plain, also: act.also, off, toPay, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
       remember(done)
       forgetFree()
       setAside([])
       setStep({ at: 'done', last: done })
     }
   }, [onSignedOut, setStep, stepNow, lookAgain, forgetFree])
+
+  /** Shows the outcome of a write. It has moved nothing if it was rejected. */
+  const showWrite = (write: Write, moved: Moved | undefined, error: ApiError | undefined) => {
+    play(moved ? 'done' : 'refused')
+    if (!moved) return setStep({ at: 'not written', write, error })
+
+    // The last sale's cart and total no longer describe it.
+    const isOfLast = !isCardWrite(write) && lastNow.current?.orderId === write.orderId
+    if (isOfLast && lastNow.current) remember(write.is === 'return' ? { ...lastNow.current, goods: undefined, toPay: undefined } : undefined)
+
+    if (write.is === 'exchange') setBasket(empty)
+    setStep({ at: 'written', write, moved })
+  }
 
   const remember = (next: LastSale | undefined) => {
     setLast(next)
@@ -162,12 +179,12 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 
   /**
    * Returns the basket to continue with: a new one after a redemption, but not after a reward or
-   * undo. Unknown codes are dropped, as are blank cards, which would pay once sold.
+   * undo. A code that was only looked up is dropped.
    */
   const open = (): Basket => {
     const now = stepNow.current
     if (now.at === 'done' && now.last.reward) return without(basketNow.current, now.last.code)
-    if (now.at === 'answer' && (now.answer.is === 'blank' || isUnknown(now.answer))) return without(basketNow.current, now.answer.code)
+    if (now.at === 'answer' && isAside(now.answer)) return without(basketNow.current, now.answer.code)
     return isClosed(now) ? empty : basketNow.current
   }
 
@@ -213,12 +230,12 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     add(article)
   }
 
-  /** Adds a code to the sale. It replaces only a declined code or a points lookup. */
+  /** Adds a code to the sale. It replaces only a declined code. */
   const hold = (code: string, scanned: boolean) => {
     const now = stepNow.current
     let b = current()
     const had = b.codes.find((c) => c.code === code)
-    if (now.at === 'answer' && ['refused', 'points'].includes(now.answer.is) && !had) b = without(b, now.answer.code)
+    if (now.at === 'answer' && now.answer.is === 'refused' && !had) b = without(b, now.answer.code)
     if (b.sum?.is === 'empty' && !had) b = { ...b, sum: undefined }
     const codes = had ? b.codes.map((c) => (c === had && scanned ? { code, given: { scanned } } : c)) : [...b.codes, { code, given: scanned ? { scanned } : {} }]
     return show({ ...b, codes, scannedAt: Date.now() })
@@ -258,7 +275,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const now = stepNow.current
     if (now.at === 'acting' || text === '') return
     setChoices(noMatches)
-    if (now.at === 'answer' && now.answer.is === 'blank' && selling.current !== now.answer.code) setUnsold(now.answer.code)
+    if (now.at === 'answer' && now.answer.is === 'load' && now.answer.how === 'activation') setUnsold(now.answer.code)
     if (isOver(now)) setUnsold(undefined)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
     scans.current.waiting++
@@ -299,6 +316,20 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     addEventListener('online', back)
     return () => removeEventListener('online', back)
   }, [failed])
+
+  /** Shows a sale by its number, beside the cart. */
+  const showSale = async (code: string) => {
+    const mine = ++turn.current
+    setBasket(open())
+    setStep({ at: 'looking', code })
+
+    try {
+      const answer = await findSale(code)
+      if (mine === turn.current) setStep(answer ? { at: 'answer', answer, fresh: true } : { at: 'ready' })
+    } catch (e) {
+      if (mine === turn.current) fail(e, code)
+    }
+  }
 
   /** Starts the next sale. */
   const next = () => {
@@ -345,11 +376,22 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
     unsold: basket.codes.some((c) => c.code === unsold) ? undefined : unsold,
-    /** Records the blank card being activated, or undefined after a rejection. */
-    sells: (code: string | undefined) => {
-      selling.current = code
+    /** Sends the write that the displayed card or sale leads to. */
+    write: (write: Write) => {
+      if (scans.current.waiting > 0 || stepNow.current.at !== 'answer') return
+
+      const { code } = stepNow.current.answer
       setUnsold((was) => (was === code ? undefined : was))
+      drafts.set(amountOf(code), '')
+      setBasket(open())
+      void run({ kind: 'write', place, key: newKey(), code: isCardWrite(write) ? write.card : '', off: 0, write, at: Date.now() })
     },
+    /** Asks for the amount to add to the displayed gift card. */
+    topUp: (code: string, voucher: Voucher) => {
+      turn.current++
+      setStep({ at: 'answer', fresh: true, answer: { is: 'load', how: 'top-up', code, voucher } })
+    },
+    showSale: (orderId: string) => void showSale(saleNumberOf(orderId)),
     stopPricing: () => setPricing(undefined),
     /** Removes a code. anotherComes keeps the total for its replacement. */
     drop: (code: string, anotherComes = false) => {
@@ -394,15 +436,6 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       if (isBegun(b)) void show(b, true)
       else next()
     },
-    /** Records a return. The response may arrive during the next sale. */
-    returned: (of: LastSale, back: Return) => {
-      if (lastNow.current?.redemption !== of.redemption) return
-      const now = afterReturn(lastNow.current, back)
-      remember(now)
-      if (stepNow.current.at !== 'done') return
-      setBasket({ ...basketNow.current, ...now.goods })
-      setStep({ at: 'done', last: now })
-    },
     /** Restores the sale's items, unless another sale has started. */
     undo: (what: LastSale) => {
       const counter = step.at === 'answer' ? without(basket, step.answer.code) : open()
@@ -419,3 +452,6 @@ export type Selling = ReturnType<typeof useSale>
 
 /** The draft name for an item's price. */
 export const priceOf = (article: CartItem) => `price ${keyOf(article)}`
+
+/** The draft name for the amount to load onto a card. */
+export const amountOf = (code: string) => `amount ${code}`

@@ -4,7 +4,7 @@ import { capital, cartLabels, type Requirement } from '../cart/labels'
 import { useIsTyping } from '../typing'
 import { costOf, isBegun, restOf, nextRequirement, without, withoutUnread } from './basket'
 import { Bill, Rows, useRedeemLabel } from './bill'
-import { BlankCard } from './blank-card'
+import { CardLoad } from './card-load'
 import { customMessage } from './decisive'
 import { sumDraft, type Draft } from './drafts'
 import { MoneyInput, useFocusSoon } from './fields'
@@ -61,12 +61,6 @@ export function ScanResult({ sale, asked: { answer, fresh, plain }, format, toFi
         <><Bill toPay={costOf(basket)} label={basket.unread?.length && basket.lines.length > 0 ? t.sumSoFar : t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
     }
     case 'refused': {
-      if (answer.sale) {
-        return screen(
-          <>{sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}<FoundSale sale={answer.sale} format={format} /></>,
-          <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.day.back : t.nextSale}</button></div>, basket.sum ? field : null)
-      }
-
       const own = answer.said ?? customMessage(answer.error)
       const reason = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
       const saleTitle = plain ? t.notRecorded : t.automaticDeclined
@@ -79,8 +73,10 @@ export function ScanResult({ sale, asked: { answer, fresh, plain }, format, toFi
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{!code ? t.recalculate : goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
-    case 'blank':
-      return <BlankCard key={code} card={answer.voucher} draft={drafts.of(`amount ${code}`)} format={format} goesOn={goesOn} sells={sale.sells} next={() => sale.drop(code)} />
+    case 'sale':
+      return <FoundSale key={answer.receipt.version} sale={sale} code={code} receipt={answer.receipt} format={format} />
+    case 'load':
+      return <CardLoad key={code} sale={sale} answer={answer} format={format} />
     case 'pin':
       return <PIN code={code} wrong={answer.wrong} draft={drafts.of(`pin ${code}`)} held={held} give={sale.again} leave={leave} />
     case 'points':
@@ -109,6 +105,16 @@ export function ScanResult({ sale, asked: { answer, fresh, plain }, format, toFi
       ))
     }
   }
+}
+
+/** Offers a top-up for a gift card whose balance is being checked, outside a sale. */
+export function TopUp({ sale, asked: { answer, fresh } }: { sale: Selling; asked: Lookup }) {
+  const { t } = useText()
+  const isEmpty = answer.is === 'refused' && answer.error?.key === 'gift_amount_exceeded'
+  const card = answer.is === 'worth' || answer.is === 'needs' || isEmpty ? answer.voucher : undefined
+  if (!fresh || !card?.gift || !card.campaign_id || costOf(sale.basket) !== undefined) return null
+
+  return <button type="button" className="big plain quiet" onClick={() => sale.topUp(answer.code, card)}>{t.topUp}</button>
 }
 
 /** Shows the total discount, and describes the gift cards or the only code. */
@@ -188,8 +194,8 @@ function Points({ sale, answer: { code, voucher, rewards, chosen }, leave, forma
   }
   return (
     <>
-      <Result tone="shown" title={t.points(format.count(balance))} code={code}>{rewards.length > 0 ? t.pointsWhy : t.pointsFew}</Result>
-      <div className="thumb">{rewards.map((r) => <button key={r.id} type="button" className="big plain" onClick={() => sale.choose(r)}>{t.rewardFor(r.name, t.points(format.count(r.points)))}</button>)}{leave}</div>
+      <Result tone="shown" title={t.points(format.count(balance))} code={code}>{voucher.holder_id && `${t.holderAttached} `}{rewards.length > 0 ? t.pointsWhy : t.pointsFew}</Result>
+      <div className="thumb">{voucher.holder_id && <button type="button" className="big" onClick={sale.goOn}>{t.withHolder}</button>}{rewards.map((r) => <button key={r.id} type="button" className="big plain" onClick={() => sale.choose(r)}>{t.rewardFor(r.name, t.points(format.count(r.points)))}</button>)}{leave}</div>
     </>
   )
 }

@@ -3,13 +3,14 @@ import { codesOf, type Operation } from './operations'
 import type { LastSale } from './last-sale'
 import { Result } from './result'
 import { undoFor } from './sale'
-import { Bill } from './bill'
 import { Sign } from './sign'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
+import type { Moved } from './writes'
+import { CashDue } from './written'
 
 /** Returns the seconds left to undo a sale. */
-export function useSecondsLeft(last: LastSale) {
+function useSecondsLeft(last: LastSale) {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {
     const every = setInterval(() => setNow(Date.now()), 1000)
@@ -32,19 +33,18 @@ export function Undo({ last, format, undo, alone }: { last: LastSale; format: Fo
   )
 }
 
-/** Shows each code's refund and the amount due without them. */
-export function Undone({ act, format }: { act: Operation; format: Format }) {
+/** Shows each code's refund, and the cash. moved is unknown if someone else has undone the sale. */
+export function Undone({ act, moved, format }: { act: Operation; moved: Moved | undefined; format: Format }) {
   const { t } = useText()
   const currency = act.place?.currency
   const describe = (code: string) => {
-    const card = act.cards?.find((c) => c.code.toUpperCase() === code.toUpperCase())
+    const card = moved?.cards.find((c) => c.code?.toUpperCase() === code.toUpperCase())
     return act.reward ? t.pointsBack(format.count(act.reward.points), tail(code)) : card ? t.backOnCard(format.money(card.amount, currency), tail(code)) : t.usableAgain(tail(code))
   }
   return (
     <>
       <Result tone="plain" sign="back" title={t.undone}>{codesOf(act).map((code) => <span key={code}>{describe(code)}<br /></span>)}</Result>
-      <Bill toPay={act.cost} label={t.toPayNow} currency={currency} format={format} />
-      {act.cost !== undefined && <p className="small">{t.lessPaid}</p>}
+      {moved?.due ? <><CashDue moved={{ ...moved, currency }} format={format} /><p className="small">{t.refundIfPaid}</p></> : null}
     </>
   )
 }

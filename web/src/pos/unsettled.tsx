@@ -1,7 +1,9 @@
 import { useState, useSyncExternalStore } from 'react'
+import { saleNumberOf } from '../sale-number'
 import { attempt, forget, onOperations, unsettledOperations, serializedOperations, type Operation } from './operations'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
+import { isCardWrite, type Write } from './writes'
 
 type ViewProps = { format: Format; /** Names the project if there are several. */ nameOf: (project: string | undefined) => string | undefined; /** The user may roll back others' redemptions. */ mayGiveBack: boolean }
 
@@ -18,10 +20,13 @@ function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: O
   const [asking, setAsking] = useState(false)
   const [said, setSaid] = useState('')
   const { redemption } = act
+  const describeWrite = (write: Write) =>
+    isCardWrite(write) ? t.perhapsLoaded(tail(write.card), format.money(write.amount, write.currency)) : t.perhapsReturned(saleNumberOf(write.orderId))
   const subject = act.code ? tail(act.code) : t.automatic
-  const [notUndone, unknown, unknownWhy] = act.plain
+  const [notUndone, ...ofSale] = act.plain
     ? [t.saleNotUndone, t.perhapsRecorded, t.perhapsRecordedWhy]
     : [t.notGivenBack(subject), t.perhapsUsed(subject), t.perhapsUsedWhy]
+  const [unknown, unknownWhy] = act.write ? [describeWrite(act.write), t.perhapsWrittenWhy] : ofSale
   const giveBack = async () => {
     setAsking(true)
     setSaid('')

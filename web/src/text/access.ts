@@ -160,7 +160,7 @@ export const en = {
   } as Record<string, string>,
   keyAreas: {
     offers: 'Campaigns and offers', codes: 'Codes', hand_out: 'Code assignment', code: 'Single code lookup', try: 'Code validation', redeem: 'Code redemption', redeem_many: 'Batch redemption', sold: 'Offline sales', products: 'Products',
-    roll_back: 'Rollbacks', redemptions: 'Redemptions and orders', balances: 'Balances', customers: 'Customers', liability: 'Liability', exports: 'Exports', project: 'Settings', access: 'API keys and team (read-only)', audit: 'Audit log',
+    roll_back: 'Rollbacks', cancel: 'Order cancellation', top_up: 'Gift card top-up sales', redemptions: 'Redemptions and orders', balances: 'Balances', customers: 'Customers', liability: 'Liability', exports: 'Exports', project: 'Settings', access: 'API keys and team (read-only)', audit: 'Audit log',
   } as Record<string, string>,
   keyOnlyFor: 'Scopes',
   keyOnlyForHelp: 'Leave blank to allow everything the role permits.',
@@ -355,7 +355,7 @@ export const de: typeof en = {
   },
   keyAreas: {
     offers: 'Kampagnen und Angebote', codes: 'Codes', hand_out: 'Codes zuweisen', code: 'Einzelnen Code abrufen', try: 'Codes prüfen', redeem: 'Einlösen', redeem_many: 'Sammeleinlösung', sold: 'Offline-Verkäufe', products: 'Produkte',
-    roll_back: 'Zurücknehmen', redemptions: 'Einlösungen und Bestellungen', balances: 'Guthaben', customers: 'Kunden', liability: 'Verbindlichkeiten', exports: 'Exporte', project: 'Einstellungen', access: 'Schlüssel und Team (lesen)', audit: 'Änderungsprotokoll',
+    roll_back: 'Zurücknehmen', cancel: 'Bestellungen stornieren', top_up: 'Aufladungen verkaufen', redemptions: 'Einlösungen und Bestellungen', balances: 'Guthaben', customers: 'Kunden', liability: 'Verbindlichkeiten', exports: 'Exporte', project: 'Einstellungen', access: 'Schlüssel und Team (lesen)', audit: 'Änderungsprotokoll',
   },
   keyOnlyFor: 'Bereiche',
   keyOnlyForHelp: 'Leer lassen, um alle Berechtigungen der Rolle zu erlauben.',

@@ -7,8 +7,6 @@ export const en: Words = {
   when: 'When',
   br: {
     day: 'Day',
-    branch: 'Branch',
-    till: 'Till',
     redemptions: 'Codes and cards taken',
     paid: 'Paid by gift cards',
     howMany: '{1}, number',
@@ -18,8 +16,6 @@ export const en: Words = {
     paidBack: 'Back on cards',
     soldBack: 'Sold cards taken back',
     covers: 'Covers',
-    webShop: 'Web shop',
-    withoutTill: 'Without a till',
     wholeDay: 'The whole day',
     untilNow: 'Only until {1}',
   },

@@ -1,4 +1,5 @@
 import * as cart from './cart'
+import * as debt from './debt'
 import { plural } from './plural'
 
 export const en = {
@@ -155,6 +156,7 @@ export const en = {
   earned: 'Earned',
   pointsEnded: 'Expired',
   takenOff: 'Deducted',
+  debt: debt.en,
   movedAway: 'Transferred to replacement card',
   movedHere: 'Transferred from previous card',
   paid: 'Paid',
@@ -377,6 +379,7 @@ export const de: typeof en = {
   earned: 'Gesammelt',
   pointsEnded: 'Verfallen',
   takenOff: 'Abgezogen',
+  debt: debt.de,
   movedAway: 'Auf die Ersatzkarte übertragen',
   movedHere: 'Von der ersetzten Karte übertragen',
   paid: 'Bezahlt',

@@ -44,7 +44,7 @@ test('what was left and may not be given back is kept, and not asked again', asy
   assert.deepEqual(pendingOperations(), [])
   const [act, ...more] = unsettledOperations()
   assert.deepEqual([act.redemption, act.code, act.off, act.place, act.at, more], ['r_1', 'CARD-35', 1200, place, left.at, []])
-  assert.deepEqual(asked, ['/v1/redemptions till-1', '/v1/redemptions till-1', '/v1/redemptions/r_1/rollback undo-r_1'])
+  assert.deepEqual(asked, ['/v1/redemptions till-1', '/v1/redemptions till-1', '/v1/redemptions/r_1/rollbacks undo-r_1'])
   mock.timers.tick(100 * hour)
   assert.equal(unsettledOperations().length, 1)
 
@@ -54,7 +54,7 @@ test('what was left and may not be given back is kept, and not asked again', asy
   answers = [refuses(403, 'forbidden')]
   assert.equal((await attempt(act)).is, 'unsettled')
   assert.equal(unsettledOperations().length, 1)
-  answers = [says(200, { id: 'rr_1' })]
+  answers = [says(200, { rollbacks: [{ id: 'rr_1' }] })]
   assert.equal((await attempt(act)).is, 'done')
   assert.deepEqual(unsettledOperations(), [])
 })
@@ -71,7 +71,7 @@ test('points that were spent for a reward are kept as points', async () => {
   const reward = { id: 'rew_1', name: 'Tea', points: 150, card: 'v_1' }
   answers = [says(200, { id: 'r_2', amount: 150 }), refuses(403, 'forbidden')]
   await settle(persist(card({ off: 0, reward, left: true, sent: true })))
-  assert.deepEqual(asked, ['/v1/loyalties/members/v_1/redemption till-1', '/v1/redemptions/r_2/rollback undo-r_2'])
+  assert.deepEqual(asked, ['/v1/loyalties/members/v_1/redemption till-1', '/v1/redemptions/r_2/rollbacks undo-r_2'])
   assert.deepEqual(unsettledOperations().map((a) => [a.redemption, a.reward]), [['r_2', reward]])
 })
 
@@ -150,4 +150,19 @@ test('the page hears of each change', () => {
   stop()
   persist(card())
   assert.equal(heard, 2)
+})
+
+test('nothing is sent while the device is offline, so that a sale can be dropped without a trace', async (t) => {
+  Object.defineProperty(navigator, 'onLine', { value: false, configurable: true })
+  t.after(() => delete navigator.onLine)
+
+  assert.deepEqual([await attempt(card()), asked], [{ is: 'unknown', sent: false, signedOut: false }, []])
+})
+
+test('a return whose key has expired needs a review, and is not sent again', async () => {
+  const write = card({ kind: 'write', code: '', write: { is: 'return', orderId: 'ord_1', body: { rest: true } } })
+  assert.equal((await attempt(write)).is, 'unknown')
+
+  mock.timers.tick(24 * hour)
+  assert.deepEqual([(await attempt(write)).is, asked], ['unsettled', ['/v1/orders/ord_1/returns till-1']])
 })

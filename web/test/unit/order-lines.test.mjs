@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { extraCharges, hasUnitemizedCharges, holdsPayment, nameOf, priceOf, returnedLine, toPay } = (await runnerImport('./src/pages/support/order-lines.ts', { logLevel: 'error' })).module
+const { hasUnitemizedCharges, holdsPayment, isReversed, nameOf, priceOf, returnedLine } = (await runnerImport('./src/order-lines.ts', { logLevel: 'error' })).module
 
 test('a line shows the price that each piece has, or none', () => {
   assert.equal(priceOf({ price: 1999, amount: 3000, quantity: 2 }), 1999)
@@ -21,15 +21,14 @@ test('a line has its name, and shipping has one without the shop saying it', () 
   assert.equal(nameOf({ product_id: 'prod_5h1pp1ng' }, 'Versand'), 'Versand')
 })
 
-test('the lines and what is beside them add up to the order', () => {
-  const items = [{ amount: 700 }, { amount: 300 }]
-  assert.deepEqual([1490, 1000, 900].map((amount) => extraCharges({ amount, items })), [490, 0, -100])
-  assert.equal(extraCharges({ amount: 1490 }), 0)
-  assert.equal(extraCharges({ amount: 1490, items: [...items, { quantity: 1 }] }), 0)
-})
+test('an order is reversed once its requests are rolled back and its cash is refunded', () => {
+  const order = (request, refunded_amount) => ({ redemptions: { r_1: request }, paid_amount: 900, refunded_amount })
+  const rolledBack = { rollback_date: '2027-01-09T12:00:00Z' }
 
-test('nothing is to pay for a cancelled order', () => {
-  assert.deepEqual(['CREATED', 'PAID', 'CANCELED'].map((status) => toPay({ status, total_amount: 1000, returned_amount: 300 })), [700, 700, 0])
+  assert.equal(isReversed(order(rolledBack, 900)), true)
+  assert.equal(isReversed(order(rolledBack, 0)), false)
+  assert.equal(isReversed(order({}, 900)), false)
+  assert.equal(isReversed(order({ ...rolledBack, stacked: ['r_2', 'r_3'], rollback_stacked: ['rr_2'] }, 900)), false)
 })
 
 test('a return names the line of an item, or else its IDs', () => {
@@ -39,8 +38,8 @@ test('a return names the line of an item, or else its IDs', () => {
 
 test('the tax of a line is not a separate charge', () => {
   const items = [{ amount: 1000, exclusive_tax_amount: 80 }]
-  assert.deepEqual([1080, 1580].map((amount) => hasUnitemizedCharges({ amount, items })), [false, true])
-  assert.equal(hasUnitemizedCharges({ amount: 1000 }), true)
+  assert.deepEqual([80, 580].map((charges_amount) => hasUnitemizedCharges({ charges_amount, items })), [false, true])
+  assert.equal(hasUnitemizedCharges({ charges_amount: 1000, items: [] }), true)
 })
 
 test('a paid order holds its payment until all of it is refunded', () => {

@@ -82,7 +82,7 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
   return (
     <Section title={t.br.sums(total.currency)} aside={final ? t.desk.finalSince : t.asOf(f.time(day.as_of))}>
       <table className="stack day-sums" aria-label={t.br.sums(total.currency)}>
-        <thead><tr><th>{t.br.where}</th>{[t.br.redemptions, t.br.discounts, t.br.paid, t.br.sold, t.br.undone, t.br.soldBack].map((name) => <th key={name} className="num">{name}</th>)}</tr></thead>
+        <thead><tr><th>{t.br.where}</th>{[t.br.redemptions, t.br.discounts, t.br.paid, t.br.sold, t.br.undone, t.br.soldBack, t.br.cashRefunds].map((name) => <th key={name} className="num">{name}</th>)}</tr></thead>
         <tbody>{rows}</tbody>
         <tfoot><Row name={t.br.all} row={total} /></tfoot>
       </table>
@@ -105,6 +105,7 @@ function Row({ name, row: r, inBranch }: { name: ReactNode; row: Schemas['DayRow
       <td className="num" data-l={t.br.sold}>{money(r.sold_amount)}{r.cards_sold > 0 && <span className="sub">{t.br.cards(r.cards_sold)}</span>}</td>
       <td className="num" data-l={t.br.undone}>{f.count(r.rollbacks)}{undone.map(([label, sum]) => sum !== 0 && <span key={label} className="sub">{label} {money(sum)}</span>)}</td>
       <td className="num" data-l={t.br.soldBack}>{money(r.canceled_amount)}{r.cards_canceled > 0 && <span className="sub">{t.br.cards(r.cards_canceled)}</span>}</td>
+      <td className="num" data-l={t.br.cashRefunds}>{money(r.refund_amount)}</td>
     </tr>
   )
 }

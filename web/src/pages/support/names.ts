@@ -4,7 +4,7 @@ import type { Campaign, Voucher } from '../../api/client'
 import type { components } from '../../api/schema'
 import { useMemberName } from '../../member-name'
 import { useFormat } from '../../format'
-import { saleNumberOf } from '../../sale-number'
+import { saleNumberOf, shopNumberOf } from '../../sale-number'
 import { useText } from '../../text'
 
 // Display names for resources.
@@ -45,9 +45,18 @@ export function useOrderName() {
   return ({ id, source_id }: { id?: string | undefined; source_id?: string | null | undefined }) => {
     if (/^v_\w+\//.test(source_id ?? '')) return t.desk.cardSale((id ?? '').slice(-4))
 
-    const isGenerated = id !== undefined && /^till-[0-9a-f-]{36}$/.test(source_id ?? '')
+    return shopNumberOf(source_id) ?? t.desk.sale(saleNumberOf(id ?? ''))
+  }
+}
 
-    return source_id && !isGenerated ? source_id : t.desk.sale(saleNumberOf(id ?? ''))
+/** Names an order's status. A payment or its reversal can be known without the shop having set the status. */
+export function useOrderStatus() {
+  const { t } = useText()
+
+  return ({ status = '', paid_amount: paid }: components['schemas']['OrderCalculated'], isReversed: boolean) => {
+    if (isReversed && status !== 'CANCELED') return t.returns.receipt.reversed
+
+    return t.desk.orderStatus[status === 'CREATED' && paid !== undefined ? 'PAID' : status] ?? status
   }
 }
 

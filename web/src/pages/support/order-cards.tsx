@@ -7,7 +7,6 @@ import { Failed, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { CodeName } from './parts'
-import { RefundDue, useRefundDue } from './refund-due'
 
 /** Gift cards sold in an order, if any. */
 export function SoldCards({ order }: { order: string }) {
@@ -15,7 +14,6 @@ export function SoldCards({ order }: { order: string }) {
   const f = useFormat()
   const may = usePermission()
   const cards = useQuery(orders.cards(order))
-  const [refund, showRefund] = useRefundDue(order)
   if (cards.error) return <Failed error={cards.error} again={() => void cards.refetch()} />
   if (!cards.data?.data.length) return null
   return (
@@ -40,12 +38,6 @@ export function SoldCards({ order }: { order: string }) {
           ))}
         </tbody>
       </table>
-      {cards.data.data.some((card) => card.status === 'SCHEDULED' || card.status === 'DELIVERED') && (
-        <div className="pad">
-          {may('redemptions', 'change') ? <ActionButton danger label={t.desk.cancelSale} question={t.desk.cancelSaleSure} change={orders.cancel(order)} then={(canceled) => showRefund({ amount: canceled.refund_amount, currency: canceled.currency })} /> : <span className="dim">{t.desk.cancelSaleWho}</span>}
-        </div>
-      )}
-      <RefundDue refund={refund} caveat={t.returns.lessSpent} />
     </Section>
   )
 }

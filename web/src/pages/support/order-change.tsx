@@ -1,36 +1,35 @@
-import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
-import { useDisclosure } from '@mantine/hooks'
+import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState, type FormEvent } from 'react'
 import * as orders from '../../api/orders'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { MoneyInput } from '../../money-input'
-import { Failed, Note } from '../../parts'
+import { Note } from '../../parts'
+import type { Receipt } from '../../receipt'
 import { useText } from '../../text'
-import { edited, nameOf, priceOf, quantityFor, retainedQuantity, wholeNumber } from './order-lines'
+import { OrderDialog, OrderFailure, StoreSelect, useStore } from './order-dialog'
+import { edited, nameOf, priceOf, quantityFor, retainedQuantity, wholeNumber } from '../../order-lines'
 import { ReasonInput } from './reason-input'
 
 type Schemas = components['schemas']
+type Props = { order: Schemas['OrderCalculated']; receipt: Receipt }
 type Added = { what: string; quantity: string; price: string }
 
 const blank: Added = { what: '', quantity: '1', price: '' }
 
 /** Exchanges order items. The change must match its previewed cost. */
-export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalculated']; /** The dialog stays open if the change removes the last code. */ offered: boolean }) {
+export function ChangeOrder({ offered, ...shown }: Props & { offered: boolean }) {
   const { t } = useText()
-  const [open, box] = useDisclosure(false)
+
   return (
-    <>
-      {offered && <Button variant="default" onClick={box.open}>{t.desk.changeOrder}</Button>}
-      <Modal opened={open} onClose={box.close} size="lg" title={t.desk.changeOrder} closeButtonProps={{ 'aria-label': t.close }}>
-        <Form order={o} close={box.close} />
-      </Modal>
-    </>
+    <OrderDialog title={t.desk.changeOrder} offered={offered}>
+      {(close) => <Form {...shown} close={close} />}
+    </OrderDialog>
   )
 }
 
-function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () => void }) {
+function Form({ order, receipt, close }: Props & { close: () => void }) {
   const { t } = useText()
   const f = useFormat()
   const [o] = useState(order) // frozen when the form opens
@@ -41,6 +40,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const [reason, setReason] = useState('')
   const [frees, setFrees] = useState(true)
   const [tried, setTried] = useState(false)
+  const store = useStore(receipt)
   const key = useRef('')
   const preview = useMutation({
     ...orders.previewChange(o.id ?? ''),
@@ -60,6 +60,8 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const keepsNothing = lines.length === 0 ? money(amount) === 0 : used.length === 0 && keeps.every((typed, n) => quantityFor(lines[n], typed) === 0)
   const body = () => ({
     reason,
+    order_version: o.version,
+    store: store.id,
     ...(keepsNothing && frees && { redeemables: [] }),
     ...(!keepsNothing && { options: { automatic_promotions: true } }),
     order: lines.length === 0 ? { amount: money(amount) ?? 0 } : {
@@ -115,9 +117,10 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
       ))}
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
       {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
+      <StoreSelect store={{ ...store, choose: (id) => { edit(); store.choose(id) } }} disabled={done} />
       <ReasonInput description={t.desk.reasonHelp} value={reason} disabled={done} onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
       {result && <AmountDue answer={result} done={done} byCards={Boolean(o.applied_payment_amount)} />}
-      {(act.error ?? preview.error) && <Failed error={act.error ?? preview.error} />}
+      <OrderFailure error={act.error ?? preview.error} close={close} />
       <div className="acts end">
         <Button variant="default" onClick={close}>{done ? t.close : t.cancel}</Button>
         {!done && <Button type="submit" loading={preview.isPending || act.isPending}>{preview.data ? t.desk.changeOrder : t.desk.seeCost}</Button>}

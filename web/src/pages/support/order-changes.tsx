@@ -4,7 +4,7 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useText } from '../../text'
-import { nameOf } from './order-lines'
+import { nameOf } from '../../order-lines'
 
 /** An order's changes and returns with their amounts, if any. */
 export function OrderChanges({ order, currency }: { order: string; currency: string | undefined }) {
@@ -15,7 +15,6 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
   if (!changes.data?.data.length) return null
   const due = (amount: number, pays: (sum: string) => string, gets: (sum: string) => string) => amount !== 0 && (amount > 0 ? pays : gets)(f.money(Math.abs(amount), currency))
   const worded = (money: number, credits: number) => [due(money, t.desk.hadToPay, t.desk.wasOwed), due(credits, t.desk.cardsPaid, t.desk.cardsGot)].filter(Boolean).join(' ') || t.desk.wasEven
-  const sum = (field: 'difference_due' | 'credits_due') => changes.data.data.reduce((n, c) => n + c[field], 0)
   return (
     <Section title={t.desk.changes}>
       <table className="stack"><tbody>
@@ -26,7 +25,6 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
           </tr>
         ))}
       </tbody></table>
-      {changes.data.total > 1 && <p className="pad"><b>{t.desk.inAll}</b> {worded(sum('difference_due'), sum('credits_due'))}</p>}
     </Section>
   )
 }

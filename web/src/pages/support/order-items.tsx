@@ -7,17 +7,16 @@ import { useText } from '../../text'
 import { PromotionName } from '../promotions/promotion-name'
 import { discountsOf, totalOf, type LineDiscount } from './line-discounts'
 import { useCodeDescription } from './names'
-import { extraCharges, nameOf, priceOf } from './order-lines'
+import { nameOf, priceOf } from '../../order-lines'
 
 type Schemas = components['schemas']
 type Line = Schemas['OrderItemCalculated']
-type Props = { order: Schemas['OrderCalculated']; redemptions: Schemas['Redemption'][] }
+type Props = { order: Schemas['OrderCalculated']; charges: number; redemptions: Schemas['Redemption'][] }
 
 /** An order's lines, with their discounts and final amounts. */
-export function OrderItems({ order, redemptions }: Props) {
+export function OrderItems({ order, charges, redemptions }: Props) {
   const { t } = useText()
   const f = useFormat()
-  const charges = extraCharges(order)
 
   return (
     <table className="stack">

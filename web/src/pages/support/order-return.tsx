@@ -1,15 +1,16 @@
-import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
-import { useDisclosure } from '@mantine/hooks'
+import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as returns from '../../api/returns'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { Failed, Note } from '../../parts'
+import { Note } from '../../parts'
+import type { Receipt } from '../../receipt'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import '../offers/offers.css'
 import { discountsOf } from './line-discounts'
+import { OrderDialog, OrderFailure, StoreSelect, useStore } from './order-dialog'
 import { LineDiscounts } from './order-items'
 import {
   hasUnitemizedCharges,
@@ -18,9 +19,8 @@ import {
   priceOf,
   quantityFor,
   retainedQuantity,
-  returnedGoods,
   returnedLine,
-} from './order-lines'
+} from '../../order-lines'
 import { ReasonInput } from './reason-input'
 import { RefundBreakdown } from './refund-breakdown'
 
@@ -30,33 +30,19 @@ type Selection = { quantities: string[]; rest: boolean; policy: 'KEEP' | 'RECOMP
 
 type Props = {
   order: Order
+  receipt: Receipt
   redemptions: components['schemas']['Redemption'][]
 }
 
-/** Returns items after previewing their refund. The dialog stays open when `offered` becomes false. */
-export function ReturnItems({ order, redemptions, offered }: Props & { offered: boolean }) {
+/** Returns items after previewing their refund. */
+export function ReturnItems({ offered, ...shown }: Props & { offered: boolean }) {
   const { t } = useText()
-  const [opened, dialog] = useDisclosure(false)
-  const hasItemsLeft = order.items?.some(isReturnable)
-  const hasChargesLeft = returnedGoods(order) < order.amount
+  const { items, amount, returned_amount: returned } = shown.receipt
 
   return (
-    <>
-      {offered && (hasItemsLeft || hasChargesLeft) && (
-        <Button variant="default" onClick={dialog.open}>
-          {t.returns.title}
-        </Button>
-      )}
-      <Modal
-        opened={opened}
-        onClose={dialog.close}
-        size="lg"
-        title={t.returns.title}
-        closeButtonProps={{ 'aria-label': t.close }}
-      >
-        <ReturnForm order={order} redemptions={redemptions} close={dialog.close} />
-      </Modal>
-    </>
+    <OrderDialog title={t.returns.title} offered={offered && (items.some(isReturnable) || returned < amount)}>
+      {(close) => <ReturnForm {...shown} close={close} />}
+    </OrderDialog>
   )
 }
 
@@ -67,7 +53,7 @@ function readQuantity(typed: string | undefined, line: Line): number | undefined
 }
 
 /** Builds the request, or returns undefined if a quantity is invalid. */
-function requestOf(lines: Line[], { quantities, ...options }: Selection) {
+function requestOf({ items: lines = [], version }: Order, { quantities, ...options }: Selection) {
   const items = []
   for (const [position, line] of lines.entries()) {
     const quantity = readQuantity(quantities[position], line)
@@ -75,12 +61,12 @@ function requestOf(lines: Line[], { quantities, ...options }: Selection) {
     if (quantity > 0) items.push({ ...returnedLine(line), quantity })
   }
 
-  return { ...options, items }
+  return { ...options, items, order_version: version }
 }
 
-function ReturnForm({ order: current, redemptions, close }: Props & { close: () => void }) {
+function ReturnForm({ redemptions, close, ...current }: Props & { close: () => void }) {
   const { t } = useText()
-  const [order] = useState(current) // recording the return changes the quantities
+  const [{ order, receipt }] = useState(current) // recording the return changes the quantities
   const lines = order.items ?? []
   const [selection, setSelection] = useState<Selection>({
     quantities: lines.map(() => ''),
@@ -89,13 +75,14 @@ function ReturnForm({ order: current, redemptions, close }: Props & { close: () 
     reason: '',
   })
   const [submitted, setSubmitted] = useState(false)
+  const store = useStore(receipt)
 
   // One key per dialog: if a response is lost, not even an edited retry can refund twice.
   const [key] = useState(() => crypto.randomUUID())
   const preview = useMutation(returns.preview(order.id ?? ''))
   const record = useMutation(returns.record(order.id ?? ''))
 
-  const request = requestOf(lines, selection)
+  const request = requestOf(order, selection)
   const isEmpty = request?.items.length === 0 && !request.rest
   const isLocked = record.isPending || record.isSuccess
   const refund = record.data ?? preview.data
@@ -112,7 +99,7 @@ function ReturnForm({ order: current, redemptions, close }: Props & { close: () 
     setSubmitted(true)
     if (!request || isEmpty || isLocked) return
 
-    if (preview.isSuccess) record.mutate({ ...request, key })
+    if (preview.isSuccess) record.mutate({ ...request, key, store: store.id })
     else preview.mutate(request)
   }
 
@@ -131,7 +118,7 @@ function ReturnForm({ order: current, redemptions, close }: Props & { close: () 
         disabled={isLocked}
         onChange={(quantities) => edit({ quantities })}
       />
-      {hasUnitemizedCharges(order) && (
+      {hasUnitemizedCharges(receipt) && (
         <Checkbox
           label={lines.length > 0 ? t.returns.otherCharges : t.returns.wholeOrder}
           checked={selection.rest}
@@ -147,6 +134,10 @@ function ReturnForm({ order: current, redemptions, close }: Props & { close: () 
           onChange={(policy) => edit({ policy })}
         />
       )}
+      {receipt.state === 'UNPAID' && (
+        <Checkbox label={t.returns.wasPaid} description={t.returns.wasPaidHelp} required disabled={isLocked} />
+      )}
+      <StoreSelect store={store} disabled={isLocked} />
       <ReasonInput
         value={selection.reason}
         disabled={isLocked}
@@ -155,7 +146,7 @@ function ReturnForm({ order: current, redemptions, close }: Props & { close: () 
 
       {submitted && isEmpty && <Note tone="bad">{t.returns.nothingSelected}</Note>}
       <div aria-live="polite">{refund && <RefundBreakdown refund={refund} />}</div>
-      {error && <Failed error={error} />}
+      <OrderFailure error={error} close={close} />
 
       <div className="acts end">
         <Button variant="default" onClick={close}>

@@ -12,8 +12,8 @@ export function useRefundDue(subject: string) {
   return [latest?.subject === subject ? latest.refund : undefined, show] as const
 }
 
-/** Asks staff to pay out the refund of a rollback or cancellation, if it has one. */
-export function RefundDue({ refund, caveat }: { refund: CashRefund | undefined; caveat?: string }) {
+/** Asks staff to pay out the refund of a rollback, if it has one. */
+export function RefundDue({ refund }: { refund: CashRefund | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const note = useRef<HTMLDivElement>(null)
@@ -27,7 +27,7 @@ export function RefundDue({ refund, caveat }: { refund: CashRefund | undefined; 
   return (
     <div ref={note}>
       <Note tone="ok">
-        <b>{t.returns.payOut(f.money(refund.amount, refund.currency))}</b> {caveat}
+        <b>{t.returns.payOut(f.money(refund.amount, refund.currency))}</b>
       </Note>
     </div>
   )

@@ -25,7 +25,7 @@ export function Refunds({ order, codes: used, of }: { order: string | undefined;
   const ofCodes = useQueries({ queries: (may('code') && (!order || (whole.data && !number)) ? [...new Set(used)] : []).map(codes.uses) })
   const all = [...(listed.data ?? []), ...named.flatMap((entry) => (entry.data ? [entry.data as Entry] : [])), ...ofCodes.flatMap((entry) => entry.data?.redemption_entries ?? [])]
   const wanted = of ? [of] : onOrder.flatMap((r) => r.stacked ?? [r.related_object_id])
-  const back = [...new Map(all.filter((r) => r.object === 'redemption_rollback' && wanted.includes(r.redemption)).map((r) => [r.id, r])).values()]
+  const back = [...new Map(all.filter((r) => r.object === 'redemption_rollback' && (r.voucher ?? r.promotion_tier) && wanted.includes(r.redemption)).map((r) => [r.id, r])).values()]
   const failed = [whole, listed, ...named].find((q) => q.error) // ignores codes, which may be deleted
   if (failed) return <Failed error={failed.error} again={() => void failed.refetch()} />
   return back.length > 0 && <Section title={t.desk.givenBackWhy}><table className="stack"><RedemptionRows redemptions={back} /></table></Section>

@@ -9,28 +9,29 @@ import { PromotionName } from '../promotions/promotion-name'
 import { useLocationName } from '../branches/limit-scope'
 import { useDeclineReason } from '../offers/decline-reason'
 import { DeclinedOffer } from './declined-offer'
-import { useCodeDescription, useOrderName, useReason } from './names'
-import { returnedGoods, toPay } from './order-lines'
+import { useCodeDescription, useOrderName, useOrderStatus, useReason } from './names'
+import { isReversed } from '../../order-lines'
 import { CodeName, CustomerLink, OrderNumber } from './parts'
 
 type Schemas = components['schemas']
 type Entry = Schemas['RedemptionList']['redemptions'][number]
 
-/** Reports whether a change removed every item. */
-const isEmptied = (o: Schemas['OrderCalculated']) => o.amount === 0 && Boolean(o.updated_at) && !o.items?.length
-
 export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][]; who?: (o: Schemas['OrderCalculated']) => ReactNode }) {
   const { t } = useText()
   const f = useFormat()
   const nameOf = useOrderName()
+  const statusOf = useOrderStatus()
   return (
     <tbody>
       {orders.map((o) => (
         <tr key={o.id}>
           <td className="a1"><Link to="/orders/$id" params={{ id: o.id ?? '' }} className="row">{nameOf(o)}</Link>{who && <span className="sub">{who(o)}</span>}</td>
           <td className="nowrap a3">{f.time(o.created_at)}</td>
-          <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}{(returnedGoods(o) > 0 || isEmptied(o)) && <span className="sub">{toPay(o) === 0 && !o.total_discount_amount ? t.desk.allCameBack : t.desk.cameBack}</span>}</td>
-          <td className="num a2">{f.money(toPay(o), o.currency)}</td>
+          <td className="a4">{statusOf(o, isReversed(o))}{o.returned_amount !== undefined && <span className="sub">{t.desk.cameBack}</span>}</td>
+          <td className="num a2">
+            {f.money(o.paid_amount ?? o.total_amount, o.currency)}
+            {o.refunded_amount ? <span className="sub">{t.trace.ofItBack(f.money(o.refunded_amount, o.currency))}</span> : null}
+          </td>
         </tr>
       ))}
     </tbody>

@@ -13,6 +13,7 @@ import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import { useExportText } from '../../text/exports'
 import './money.css'
+import { debtNote } from '../../debt'
 import { withDeletion } from './deletion'
 import { useRelativeTime } from '../live/relative-time'
 import { cardSuffix, useActorLabel, useOrderName, useReason } from './names'
@@ -58,14 +59,14 @@ function useLines({ made, deleted }: Card) {
     const lines = entries.map((entry) => {
       const d = entry.details
       return {
-        key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: entryName(t, entry, made), who: did(entry.by),
+        key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, debtChange: d.balance.debt_change, name: entryName(t, entry, made), who: did(entry.by),
         pays: entry.type === 'CREDITS_REDEMPTION' && Boolean((d.order ?? orders.get(d.redemption?.id ?? ''))?.source_id), // the order number suffices
         byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // for other entries, the export and timeline show actor and reason
         order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // a sale's reason is generated
       }
     })
     if (!deleted) return lines
-    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, byHand: true, pays: false, order: undefined }))
+    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, byHand: true, pays: false, debtChange: undefined, order: undefined }))
   }
 }
 
@@ -87,11 +88,12 @@ export function Statement(card: Card) {
       <table className="ledger" aria-label={t.desk.statement}>
         <thead><tr><th>{t.tried.day}</th><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
         <tbody>
-          {linesOf(t, list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, pays, amount, balance }) => (
+          {linesOf(t, list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, pays, amount, balance, debtChange }) => (
             <tr key={key}>
               <td className="nowrap">{at && near.past(Date.parse(at))}</td>
               <td>
                 {pays && orderLink(order) ? <><span className="hidden">{name} </span>{orderLink(order)}</> : name}
+                {Boolean(debtChange) && <span className="sub">{debtNote(debtChange, t.returns.debt, worth)}</span>}
                 {byHand && <span className="sub links">{[why, who].filter(Boolean).map((part, i) => <span key={i}>{part}</span>)}</span>}
               </td>
               <td className="num">{amount > 0 && '+'}{worth(amount)}</td>

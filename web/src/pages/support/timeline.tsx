@@ -7,6 +7,7 @@ import * as codes from '../../api/codes'
 import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import type { components } from '../../api/schema'
+import { debtNote } from '../../debt'
 import { useFormat } from '../../format'
 import { CursorPager } from '../../list'
 import { useListPage } from '../../list-page'
@@ -19,7 +20,7 @@ import { useDeclineReason } from '../offers/decline-reason'
 import { cityOf } from '../offers/summary'
 import './money.css'
 import { useActorLabel, useReason } from './names'
-import { nameOf } from './order-lines'
+import { nameOf } from '../../order-lines'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
 import { RollBack } from './redemption'
@@ -107,7 +108,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
       title: label ?? (manual ? t.closing[manual] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <ReturnedItems id={why.return_id} lines={use?.order?.items} />,
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
-      why: given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // a sale's reason is generated
+      why: data.debt_change ? debtNote(data.debt_change, t.returns.debt, (n) => size(n, data.currency)) : given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // a sale's reason is generated
       more: [
         use?.branch_id && placeOf(use), did(by), !isHolders && !given && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,

@@ -1,6 +1,6 @@
-import type { components } from '../../api/schema'
-import { isShipping } from '../../cart/labels'
-import { readMeasure, roundQuantity } from '../../formats'
+import type { components } from './api/schema'
+import { isShipping } from './cart/labels'
+import { readMeasure, roundQuantity } from './formats'
 
 type Line = components['schemas']['OrderItemCalculated']
 
@@ -46,16 +46,13 @@ export function edited(line: Line, keeps: number): components['schemas']['OrderI
 
 type Order = components['schemas']['OrderCalculated']
 
-/** Returns the order amount not covered by lines, such as shipping. It can be negative. */
-export function extraCharges({ amount, items = [] }: Order) {
-  return items.length === 0 || items.some((line) => line.amount === undefined) ? 0 : items.reduce((rest, line) => rest - (line.amount ?? 0), amount)
+/** Reports whether a rollback has undone the order, and refunded all of its cash. */
+export function isReversed({ redemptions = {}, paid_amount: paid, refunded_amount: refunded }: Order): boolean {
+  const requests = Object.values(redemptions)
+  const isRolledBack = requests.every((r) => (r.stacked ? r.rollback_stacked?.length === r.stacked.length : r.rollback_date))
+
+  return requests.length > 0 && isRolledBack && paid !== undefined && paid === refunded
 }
-
-/** Returns the amount payable for the retained items. */
-export const toPay = (o: Order) => (o.status === 'CANCELED' ? 0 : o.total_amount - (o.returned_amount ?? 0))
-
-/** Returns the value of the returned items, before their discounts and card payments. */
-export const returnedGoods = (o: Order): number => (o.returned_amount ?? 0) + (o.returned_discount_amount ?? 0)
 
 /** Reports whether the order is paid, and its payment is not known to be refunded in full. */
 export function holdsPayment({ status, paid_amount: paid, refunded_amount: refunded = 0 }: Order): boolean {
@@ -65,10 +62,9 @@ export function holdsPayment({ status, paid_amount: paid, refunded_amount: refun
 }
 
 /** Reports whether the order has charges that no line's return refunds. A line's own tax comes back with it. */
-export function hasUnitemizedCharges(order: Order): boolean {
-  const lines = order.items ?? []
-  const lineTax = lines.reduce((sum, line) => sum + (line.exclusive_tax_amount ?? 0), 0)
-  return lines.length === 0 || extraCharges(order) > lineTax
+export function hasUnitemizedCharges({ items, charges_amount: charges }: components['schemas']['Receipt']): boolean {
+  const lineTax = items.reduce((sum, line) => sum + (line.exclusive_tax_amount ?? 0), 0)
+  return items.length === 0 || charges > lineTax
 }
 
 /** Identifies an item in a return. The server resolves one without a line by its IDs. */
