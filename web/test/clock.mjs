@@ -5,7 +5,7 @@ const offsetMillis = Number(process.env.CLOCK_OFFSET_MILLIS ?? 0)
 /** Returns the server's time. Use it instead of Date.now(), except to measure a duration. */
 export const serverNow = () => Date.now() + offsetMillis
 
-/** At this rate, the register's minute for Undo and returns outlasts a test's 15-minute limit. */
+/** At this rate, the register's minute for Undo outlasts a test's 15-minute limit. */
 export const registerClockRate = 1 / 20
 
 /**

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { parseSaleNumber, saleNumberOf } = (await runnerImport('./src/sale-number.ts')).module
+const { orderNumberOf, parseSaleNumber, saleNumberOf } = (await runnerImport('./src/sale-number.ts')).module
 const { discountsOf } = (await runnerImport('./src/pages/support/line-discounts.ts')).module
 
 test('a sale number denotes its order, however it is typed', () => {
@@ -33,4 +33,12 @@ test('the discounts of a line exclude payments, rollbacks and other items', () =
   assert.deepEqual(discountsOf({ ...line, total_applied_discount_amount: 700, applied_payment_amount: 500 }, []), [
     { amount: 200 },
   ])
+})
+
+test('a customer knows an order by the shop’s number, and a register’s sale by its sale number', () => {
+  const id = 'ord_3vdfynx6wt2h8r1n'
+
+  assert.equal(orderNumberOf({ id, source_id: 'web-1001' }), 'web-1001')
+  assert.equal(orderNumberOf({ id, source_id: `till-${crypto.randomUUID()}` }), '3VDF-YNX6-WT2H-8R1N')
+  assert.equal(orderNumberOf(null), undefined)
 })
