@@ -32,7 +32,7 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 		gift := &gifts[i]
 		perRound += gift.UnitOff
 
-		if gift.hasFloor() {
+		if gift.isNeverFree() {
 			continue
 		}
 
@@ -58,7 +58,7 @@ func (b *Bid) grantFreeUnits(pool units.Runs) (grant, coupon.Outcome) {
 		}
 	}
 
-	if g.count() == 0 && d.GivesProductWithFloor() {
+	if g.count() == 0 && d.HasGiftThatIsNeverFree() {
 		return grant{}, coupon.NoEffect
 	}
 

@@ -122,9 +122,9 @@ func (s *Stack) withExcess(shares []int64, amount int64, goods units.Runs, unite
 	return addSlices(shares, owed.Divide(min(amount-owed.Sum(shares), owed.Sum(room)), room, 1))
 }
 
-// GivesProductWithFloor reports whether a gift of the discount has a minimum price, and so cannot be free.
-func (d *Discount) GivesProductWithFloor() bool {
-	return d.Kind == Unit && slices.ContainsFunc(d.free(new([1]FreeUnits)), func(gift FreeUnits) bool { return gift.hasFloor() })
+// HasGiftThatIsNeverFree reports whether the discount cannot give one of its gifts; see Ref.IsNeverFree.
+func (d *Discount) HasGiftThatIsNeverFree() bool {
+	return d.Kind == Unit && slices.ContainsFunc(d.free(new([1]FreeUnits)), func(gift FreeUnits) bool { return gift.isNeverFree() })
 }
 
-func (u *FreeUnits) hasFloor() bool { return u.Product.HasFloor }
+func (u *FreeUnits) isNeverFree() bool { return u.Product.IsNeverFree }

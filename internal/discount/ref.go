@@ -21,7 +21,9 @@ type Ref struct {
 	Name     string // the product's name, or the SKU's
 	Price    int64  // of one unit, minor units; read only with HasPrice
 	HasPrice bool
-	HasFloor bool // the catalog gives the product or its SKU a minimum price; not recorded
+
+	// IsNeverFree is set if the product or its SKU has a minimum price, or was deleted. It is not recorded.
+	IsNeverFree bool
 }
 
 // Empty reports whether the reference is zero.

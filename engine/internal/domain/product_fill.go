@@ -49,14 +49,13 @@ func (svc *Service) fillUnits(v catalog.View, project uint32, products bool, uni
 		fillRef(sku, g.Sku.ID, g.Sku.Key, g.SKU.SKU, g.SKU.Price)
 	}
 
-	// Like a product with a minimum price, a deleted one is never a free item.
-	product.HasFloor = g.HasMinPrice() || g.Product == nil && svc.isDeletedGift(unit, product, sku)
+	product.IsNeverFree = g.HasMinPrice() || g.Product == nil && svc.isDeletedGift(unit, product, sku)
 }
 
 // GivesDeletedProduct reports whether a gift of a resolved discount is no longer in the catalog.
 func (svc *Service) GivesDeletedProduct(d *discount.Discount) bool {
 	isDeleted := func(u discount.FreeUnits) bool {
-		return u.Product.HasFloor && svc.isDeletedGift(u.UnitType, &u.Product, &u.SKU)
+		return u.Product.IsNeverFree && svc.isDeletedGift(u.UnitType, &u.Product, &u.SKU)
 	}
 
 	return isDeleted(discount.FreeUnits{UnitType: d.UnitType, Product: d.Product, SKU: d.SKU}) || slices.ContainsFunc(d.Units, isDeleted)

@@ -106,7 +106,7 @@ func (d Describer) noEffectDetails(p *pricing.Verdict) string {
 		return "Nothing is left to pay. "
 	case discounts && d.svc.domain.GivesDeletedProduct(discount):
 		return "The free product was deleted from the catalog. "
-	case discounts && (d.cart.Stack.HasUnitAtFloor() || discount.GivesProductWithFloor()):
+	case discounts && (d.cart.Stack.HasUnitAtFloor() || discount.HasGiftThatIsNeverFree()):
 		return "The product cannot sell below its minimum price. "
 	case discounts && discount.ExcludeSaleItems:
 		return "The discount does not apply to sale items. "
