@@ -1,1 +1,0 @@
-import{ua as e}from"./index-BqKzrJUq.js";import{Z as t,ct as n}from"./labels-BBoFTpDc.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>n(t.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

@@ -1,1 +1,0 @@
-import{Vi as e}from"./index-BqKzrJUq.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,0 +1,1 @@
+function e(e,t,n){if(e)return e>0?t.incurred(n(e)):t.repaid(n(-e))}export{e as t};

@@ -1,1 +1,0 @@
-import{Ca as e,Oi as t,ci as n,ta as r}from"./index-BqKzrJUq.js";import{ut as i}from"./labels-BBoFTpDc.js";var a=i();function o({of:i}){let{t:o}=t();return n().includes(i)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(r,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,1 +1,0 @@
-import{_a as e}from"./index-BqKzrJUq.js";import{ft as t,ht as i,ut as r}from"./labels-BBoFTpDc.js";import{n}from"./typing-D0Xyu-t-.js";var a=i(t(),1),o=r();function s({onText:t,error:i,...r}){let[s,c]=a.useState(0),[l,u]=n(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&i,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

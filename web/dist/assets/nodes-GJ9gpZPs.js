@@ -1,1 +1,0 @@
-import{ua as e}from"./index-BqKzrJUq.js";import{Z as t,ct as n}from"./labels-BBoFTpDc.js";var r=e({queryKey:[`nodes`],queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

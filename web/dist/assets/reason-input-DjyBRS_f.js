@@ -1,1 +1,0 @@
-import{Oi as e,_a as t}from"./index-BqKzrJUq.js";import{ut as n}from"./labels-BBoFTpDc.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{A as e}from"./sale-number-CowgJp9C.js";import{Oi as t}from"./index-BqKzrJUq.js";function n(){let{language:n}=t();return t=>t.campaign_type===`PROMOTION`?e(t.name):t.display_names?.[n]||t.display_name||t.name}export{n as t};

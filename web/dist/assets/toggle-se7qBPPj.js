@@ -1,1 +1,0 @@
-import{Mn as e,Oi as t,Ti as n,Zi as r}from"./index-BqKzrJUq.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
