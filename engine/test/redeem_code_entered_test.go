@@ -64,7 +64,7 @@ func TestRetiredCodeIsFoundWithoutItsDashAfterRestart(t *testing.T) {
 	same(t, "retired codes", m.retireDead(retireDelay), mailingCodes)
 
 	m.restartFromSnapshot()
-	m.shop().Declined("OLD00007", order100, wire.KeyVoucherExpired)
+	same(t, "the declined code", m.shop().Declined("OLD00007", order100, wire.KeyVoucherExpired).ResourceType, "voucher")
 
 	m.endIn("Mailing", time.Hour)
 	same(t, "the code", m.shop().Redeem("OLD00007", `,"customer":{"source_id":"bob"}`+tenDollars).Voucher.Code, "OLD-00007")

@@ -33,15 +33,26 @@ export const isReturnable = (line: Line): boolean => retainedQuantity(line) > 0 
 export const wholeNumber = (typed: string) => (/^\d{1,6}$/.test(typed.trim()) ? Number(typed) : undefined)
 
 /** Parses a quantity of a line, which has decimals if that is measured. */
-export const quantityFor = (line: Line | undefined, typed: string): number | undefined => (line?.measured ? readMeasure(typed) : wholeNumber(typed))
+export const quantityFor = (line: Line | undefined, typed: string): number | undefined =>
+  line?.measured ? readMeasure(typed) : wholeNumber(typed)
 
 /** Returns a line with a new quantity. The server prices reductions. */
 export function edited(line: Line, keeps: number): components['schemas']['OrderItem'] {
-  const { applied_discount_amount: _applied, total_applied_discount_amount: _all, subtotal_amount: _rest, object: _object, ...asked } = line
+  const {
+    applied_discount_amount: _applied,
+    total_applied_discount_amount: _all,
+    subtotal_amount: _rest,
+    object: _object,
+    ...asked
+  } = line
   const had = line.quantity ?? 1
   if (keeps <= had) return { ...asked, returned_quantity: roundQuantity(had - keeps) }
   const { amount, returned_quantity: _back, ...more } = asked
-  return { ...more, quantity: keeps, ...(line.price === undefined && amount !== undefined && { amount: Math.round((amount * keeps) / had) }) }
+  return {
+    ...more,
+    quantity: keeps,
+    ...(line.price === undefined && amount !== undefined && { amount: Math.round((amount * keeps) / had) }),
+  }
 }
 
 type Order = components['schemas']['OrderCalculated']
@@ -49,7 +60,9 @@ type Order = components['schemas']['OrderCalculated']
 /** Reports whether a rollback has undone the order, and refunded all of its cash. */
 export function isReversed({ redemptions = {}, paid_amount: paid, refunded_amount: refunded }: Order): boolean {
   const requests = Object.values(redemptions)
-  const isRolledBack = requests.every((r) => (r.stacked ? r.rollback_stacked?.length === r.stacked.length : r.rollback_date))
+  const isRolledBack = requests.every((r) =>
+    r.stacked ? r.rollback_stacked?.length === r.stacked.length : r.rollback_date,
+  )
 
   return requests.length > 0 && isRolledBack && paid !== undefined && paid === refunded
 }

@@ -23,6 +23,8 @@ export function shopNumberOf(sourceId: string | null | undefined): string | unde
 }
 
 /** Returns the number by which a customer knows an order. */
-export function orderNumberOf(order: { id?: string; source_id?: string | null } | null | undefined): string | undefined {
+export function orderNumberOf(
+  order: { id?: string; source_id?: string | null } | null | undefined,
+): string | undefined {
   return shopNumberOf(order?.source_id) ?? (order?.id ? saleNumberOf(order.id) : undefined)
 }

@@ -64,19 +64,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	if err := checkBalanceChange(&c, req); err != nil {
 		return nil, err
 	}
-	whole := binary.LittleEndian.AppendUint64(nil, uint64(amount))
-	if expiry.ExpirationDate != 0 {
-		whole = binary.LittleEndian.AppendUint64(whole, uint64(expiry.ExpirationDate))
-	}
-	source := req.SourceID
-	if listed := core.CallerState(&c.Caller).Reconciled; listed != nil && listed.ByKey {
-		source = ""
-	}
-	fingerprint := svc.core.FingerprintOf(core.OpBalance, whole, []byte(source))
-	id := svc.core.Identify(&c, core.OpBalance, fingerprint)
-	if !wire.Unnamed(source) {
-		id = core.Identity{Key: svc.core.KeyHash(c.Caller.Project, core.OpBalance, "\x00source_id\x00"+req.SourceID), Fingerprint: fingerprint}
-	}
+	id := svc.identifyBalanceChange(&c, req, expiry)
 	r, l, err := svc.domain.FindToChange(ctx, &c, ref, journal.KindBalance, id.Key)
 	if err != nil {
 		return nil, err
@@ -117,6 +105,28 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 		}
 	}
 	return out, err
+}
+
+// identifyBalanceChange returns the identity of a change, whose source ID takes the place of an idempotency key.
+func (svc *Service) identifyBalanceChange(c *core.Call, req *wire.BalanceChange, expiry *wire.PointsChange) core.Identity {
+	whole := binary.LittleEndian.AppendUint64(nil, uint64(req.Amount.Value))
+	if expiry.ExpirationDate != 0 {
+		whole = binary.LittleEndian.AppendUint64(whole, uint64(expiry.ExpirationDate))
+	}
+
+	source := req.SourceID
+	if listed := core.CallerState(&c.Caller).Reconciled; listed != nil && listed.ByKey {
+		source = ""
+	}
+
+	fingerprint := svc.core.FingerprintOf(core.OpBalance, whole, []byte(source))
+
+	id := svc.core.Identify(c, core.OpBalance, fingerprint)
+	if !wire.Unnamed(source) {
+		id = core.Identity{Key: svc.core.KeyHash(c.Caller.Project, core.OpBalance, "\x00source_id\x00"+req.SourceID), Fingerprint: fingerprint}
+	}
+
+	return id
 }
 
 func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {

@@ -97,7 +97,8 @@ export const de: typeof en = {
   rewardName: 'Name der Prämie',
   rewardValueHelp: 'Gilt auch für ausgegebene Prämiencodes, die noch nicht eingelöst sind.',
   removeReward: 'Prämie entfernen',
-  removeRewardSure: (name) => `Mitglieder können „${name}“ nicht mehr eintauschen. Wer die Prämie schon hat, behält sie.`,
+  removeRewardSure: (name) =>
+    `Mitglieder können „${name}“ nicht mehr eintauschen. Wer die Prämie schon hat, behält sie.`,
   rewardCampaign: 'Bedingungen der Prämiencodes bearbeiten',
   required: 'Bitte einen Wert eingeben.',
   partlySaved: 'Änderungen oberhalb der abgelehnten wurden gespeichert.',

@@ -28,12 +28,14 @@ export const en = {
   withoutCards: 'Excludes gift cards and points.',
   receipt: receipt.en,
   debt: debt.en,
-  notAsPaid: 'This differs from the payment, for example because a code or card was rolled back afterward. Refunds follow what was paid.',
+  notAsPaid:
+    'This differs from the payment, for example because a code or card was rolled back afterward. Refunds follow what was paid.',
   storeHelp: 'The refund counts in this store’s daily totals.',
   outdated: 'This order has changed since you opened it. Nothing was recorded.',
   showCurrent: 'Show current order',
   wasPaid: 'The customer has paid for this order',
-  wasPaidHelp: 'It isn’t marked as paid, and a return refunds money. If they haven’t paid, edit or cancel the order instead.',
+  wasPaidHelp:
+    'It isn’t marked as paid, and a return refunds money. If they haven’t paid, edit or cancel the order instead.',
   refundable: (amount: string) => `Up to ${amount} can be refunded.`,
   cancelLead: 'This frees the order’s codes and refunds its cards. Gift cards that it sold lose their unspent balance.',
   keepOrder: 'Keep order',
@@ -42,7 +44,8 @@ export const en = {
   goodwillLead: 'The customer keeps the items. A later return refunds that much less.',
   goodwillConfirm: 'Record refund',
   goodwillRecorded: 'Refund recorded.',
-  goodwillNotYet: 'An owner or admin must first set a daily store credit limit in Settings. It covers goodwill refunds too.',
+  goodwillNotYet:
+    'An owner or admin must first set a daily store credit limit in Settings. It covers goodwill refunds too.',
 }
 
 export const de: typeof en = {
@@ -72,19 +75,23 @@ export const de: typeof en = {
   withoutCards: 'Ohne Geschenkkarten und Punkte.',
   receipt: receipt.de,
   debt: debt.de,
-  notAsPaid: 'Das weicht von der Zahlung ab, etwa weil danach ein Code oder eine Karte zurückgenommen wurde. Erstattungen richten sich nach der Zahlung.',
+  notAsPaid:
+    'Das weicht von der Zahlung ab, etwa weil danach ein Code oder eine Karte zurückgenommen wurde. Erstattungen richten sich nach der Zahlung.',
   storeHelp: 'Die Erstattung zählt zu den Tagessummen dieser Filiale.',
   outdated: 'Diese Bestellung wurde geändert, seit Sie sie geöffnet haben. Es wurde nichts gebucht.',
   showCurrent: 'Aktuelle Bestellung anzeigen',
   wasPaid: 'Der Kunde hat diese Bestellung bezahlt',
-  wasPaidHelp: 'Sie ist nicht als bezahlt markiert, und eine Retoure erstattet Geld. Wurde sie nicht bezahlt, ändern oder stornieren Sie sie stattdessen.',
+  wasPaidHelp:
+    'Sie ist nicht als bezahlt markiert, und eine Retoure erstattet Geld. Wurde sie nicht bezahlt, ändern oder stornieren Sie sie stattdessen.',
   refundable: (amount) => `Bis zu ${amount} können erstattet werden.`,
-  cancelLead: 'Die Codes der Bestellung werden frei, und ihre Karten erhalten ihr Guthaben zurück. Damit gekaufte Geschenkkarten verlieren ihr Restguthaben.',
+  cancelLead:
+    'Die Codes der Bestellung werden frei, und ihre Karten erhalten ihr Guthaben zurück. Damit gekaufte Geschenkkarten verlieren ihr Restguthaben.',
   keepOrder: 'Bestellung behalten',
   canceled: 'Bestellung storniert.',
   goodwill: 'Aus Kulanz erstatten',
   goodwillLead: 'Der Kunde behält die Artikel. Eine spätere Retoure erstattet entsprechend weniger.',
   goodwillConfirm: 'Erstattung buchen',
   goodwillRecorded: 'Erstattung gebucht.',
-  goodwillNotYet: 'Inhaber oder Admin müssen zuerst in den Einstellungen ein Tageslimit für Kulanz festlegen. Es gilt auch für Erstattungen.',
+  goodwillNotYet:
+    'Inhaber oder Admin müssen zuerst in den Einstellungen ein Tageslimit für Kulanz festlegen. Es gilt auch für Erstattungen.',
 }
