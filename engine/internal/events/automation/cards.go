@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -47,23 +48,59 @@ func (p *project) cardsBy(ctx context.Context, c *core.Call, kind orderstate.Ref
 	if err := p.core.Barrier(ctx, c); err != nil {
 		return nil, nil, err
 	}
+
+	o, cards, err := p.soldCards(ctx, c, kind, ref)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	for _, k := range cards {
+		if err := p.loadActions(k); err != nil {
+			return nil, nil, err
+		}
+	}
+
+	if !slices.ContainsFunc(cards, (*card).contradictsOrder) {
+		return o, cards, nil
+	}
+
+	// The order must not be older than the actions, or a card that was canceled in between would be funded again.
+	// Outdated actions do no harm, because each transition is recorded once.
+	o, current, err := p.soldCards(ctx, c, kind, ref)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	for n, k := range cards[:min(len(cards), len(current))] {
+		k.SoldCard, k.order = current[n].SoldCard, o
+		current[n] = k
+	}
+
+	return o, current, nil
+}
+
+// soldCards loads an order and its cards, without their actions.
+func (p *project) soldCards(ctx context.Context, c *core.Call, kind orderstate.RefKind, ref string) (*orderstate.ShopOrder, []*card, error) {
 	o, err := p.orderState.FindOrderBy(ctx, c, p.settings(), kind, ref)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	sold, err := p.orderState.CardsOf(o)
 	if err != nil {
 		return nil, nil, core.AsWire(c, err)
 	}
+
 	cards := make([]*card, len(sold))
 	for n := range sold {
 		cards[n] = &card{SoldCard: sold[n], order: o, number: int64(n)}
-		if err := p.loadActions(cards[n]); err != nil {
-			return nil, nil, err
-		}
 	}
+
 	return o, cards, nil
 }
+
+// contradictsOrder reports whether an issued card is due to be canceled or funded again.
+func (k *card) contradictsOrder() bool { return k.transitions > 0 && k.isActive() == k.Ended }
 
 // actionName returns an action name. It uses the order's source ID, so a card lost in a restore gets the
 // same code again.
