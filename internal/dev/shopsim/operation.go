@@ -152,6 +152,7 @@ const (
 	kindQuoteToken   Kind = "quote-token"
 	kindMailing      Kind = "mailing"
 	kindGrocersCart  Kind = "grocer's cart"
+	kindCounter      Kind = "counter"
 )
 
 // object is a JSON object under construction.

@@ -72,6 +72,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, grocersCart(fmt.Sprint("grocer-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, atTheCounter(fmt.Sprint("counter-", start)))
+	}
+
 	return w
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 )
 
 // WithReversalsByOrder returns the workload in which some returns and rollbacks name the order, as those of
-// a checkout in two calls do.
+// a checkout in two calls do. Some cancellations use their own endpoint.
 func (w Workload) WithReversalsByOrder() Workload {
 	w.Traffic, w.Closing = reverseByOrder(w.Traffic), reverseByOrder(w.Closing)
 
@@ -31,13 +32,20 @@ func reverseByOrder(operations []Operation) []Operation {
 		if namesSale && op.isSampled() {
 			op.Path = "/v1/orders/" + op.order + "/" + action
 		}
+
+		onlyCancels := op.Kind == kindCancel && op.Method == http.MethodPut && op.Body == encode(object{"status": wire.OrderCanceled})
+		if onlyCancels && isSampled(op.Path) {
+			op.Method, op.Path, op.Body = http.MethodPost, op.Path+"/cancellation", encode(object{})
+		}
 	}
 
 	return operations
 }
 
 // isSampled selects two thirds of the operations, and their retries, without drawing a random number (G4).
-func (op Operation) isSampled() bool { return crc32.ChecksumIEEE([]byte(op.Key))%3 != 0 }
+func (op Operation) isSampled() bool { return isSampled(op.Key) }
+
+func isSampled(name string) bool { return crc32.ChecksumIEEE([]byte(name))%3 != 0 }
 
 // MayPay reports whether op is one of the redemptions that complete the payment of an open order.
 func (op Operation) MayPay() bool {
