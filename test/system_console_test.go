@@ -66,7 +66,7 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 	}
 	for _, file := range files {
 		name := filepath.Base(file)
-		isShared := name == "browser.mjs" || name == "clock.mjs"
+		isShared := name == "browser.mjs" || name == "clock.mjs" || name == "team.mjs"
 		if !isShared && !strings.Contains(string(tests), `Pages(t, "`+name+`"`) {
 			t.Errorf("no test here runs %s", file)
 		}

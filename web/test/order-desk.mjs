@@ -213,9 +213,18 @@ const duties = [
 async function buttonsOf(page, role, order) {
   const names = () => page.getByRole('button').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText))
 
+  // A button can appear after the figures, with another response.
+  const awaitButtons = async (isOnPage) => {
+    for (const duty of duties.filter((one) => one.roles.includes(role) && isOnPage(one))) {
+      const name = role === 'till' ? duty.register : duty.desk
+      if (name) await button(page, name).first().waitFor()
+    }
+  }
+
   if (role !== 'till') {
     await page.goto(`${address}/console/orders/${order.id}`)
     await page.locator('.sums').first().waitFor()
+    await awaitButtons(() => true)
 
     return names()
   }
@@ -226,10 +235,12 @@ async function buttonsOf(page, role, order) {
 
   await scan(page, order.id.slice('ord_'.length).toUpperCase())
   await page.locator('.past-sale').waitFor()
+  await awaitButtons((duty) => !duty.card)
   const ofSale = await names()
 
   await scan(page, 'IN-USE')
   await page.getByLabel('Sale total').waitFor()
+  await awaitButtons((duty) => duty.card)
 
   return [...ofSale, ...(await names())]
 }

@@ -1,14 +1,8 @@
 // Helpers for tests with several team members.
-import { asks, examine, person } from './browser.mjs'
+import { examine, teamMember } from './browser.mjs'
 
 /** Invites a member, and returns their signed-in page. */
-export async function join(admin, role) {
-  const { token } = await asks(admin, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name: role, role })
-  const page = await person()
-  await asks(page, 'POST', '/staff/v1/links', { token, password: 'another good password' })
-
-  return page
-}
+export const join = async (admin, role) => (await teamMember(admin, role)).page
 
 export const button = (scope, name) => scope.getByRole('button', { name, exact: true })
 
