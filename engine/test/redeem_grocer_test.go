@@ -89,6 +89,22 @@ func TestReweighedGoodsKeepAnEndedSale(t *testing.T) {
 	w.wantCancellation(2025)
 }
 
+// The shop lists each kilogram on its own line. None of them is the free piece.
+func TestSplitMeasuredLineHasNoGift(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Product(`{"source_id":"cheese","price":2400}`)
+	w.shop().Create("GIFT", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"cheese","effect":"ADD_NEW_ITEMS"}}`)
+	w.sellGroceries("GIFT", 7200, cheeseLine("3"))
+
+	kilogram := cheeseLine("1")
+
+	resent, err := w.changeOrder("1", `{"status":"FULFILLED","items":[`+kilogram+`,`+kilogram+`,`+kilogram+`]}`)
+	w.ok(err)
+	same(t, "refund_amount", resent.RefundAmount.Value, 0)
+
+	w.wantCancellation(7200)
+}
+
 func TestNegativeLinePaysForGoods(t *testing.T) {
 	for _, policy := range []string{"KEEP", "RECOMPUTE"} {
 		t.Run(policy, func(t *testing.T) {

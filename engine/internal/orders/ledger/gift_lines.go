@@ -35,10 +35,10 @@ func (u productUnits) atLeast(other productUnits) productUnits {
 	return productUnits{same: max(u.same, other.same), all: max(u.all, other.all)}
 }
 
-// renames reports whether a line names a product without its source ID.
+// renames reports whether a line names a gift's product without its source ID. A measured line has no gifts.
 func renames(line, product *discount.Item) bool {
 	id := cmp.Or(line.SKUID, line.ProductID)
-	if line.SourceID != "" || product.SourceID == "" || id == "" {
+	if line.SourceID != "" || product.SourceID == "" || id == "" || line.Measure != 0 {
 		return false
 	}
 

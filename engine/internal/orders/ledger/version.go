@@ -145,7 +145,12 @@ func unitsLike(product *discount.Item, lines []wire.OrderItem) (units int64) {
 	return units
 }
 
+// isLike reports whether a line may have a gift of the product. A measured line has none.
 func isLike(line, product *discount.Item) bool {
+	if line.Measure != 0 {
+		return false
+	}
+
 	return line.IsSame(product) || mayBeSame(line, product) || renames(line, product)
 }
 
