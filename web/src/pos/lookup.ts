@@ -121,7 +121,11 @@ async function apart(one: Known): Promise<LookupResult | undefined> {
     const tried = voucher.has_pin ? await unwrap(api.POST('/v1/validations', { body: { redeemables: [redeemable(one)] } })) : undefined
     return lacksPIN(one, tried?.redeemables[0]?.result.error) ?? { is: 'points', code, voucher, rewards: await rewardsOf(voucher) }
   }
-  return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'load', how: 'activation', code, voucher } : undefined
+
+  const isBlank = voucher.gift && !voucher.gift.amount && !voucher.gift.balance
+  const isForSale = voucher.active && voucher.campaign_id
+
+  return isBlank && isForSale ? { is: 'load', how: 'activation', code, voucher } : undefined
 }
 
 /** Returns the entered customer, or else the owner of a presented code. */

@@ -73,7 +73,9 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = usePermission()
   const hasCards = c.campaign_type === 'GIFT_VOUCHERS' || c.campaign_type === 'LOYALTY_PROGRAM'
-  const changes = may('codes', 'change') && (!hasCards || may('balances', 'change')) && !search && Boolean(found.data?.vouchers.length)
+  const mayEdit = may('codes', 'change') && (!hasCards || may('balances', 'change'))
+  const listsAllCodes = !search && Boolean(found.data?.vouchers.length)
+  const changes = mayEdit && listsAllCodes
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
   const hasPoints = c.campaign_type === 'LOYALTY_PROGRAM'

@@ -182,8 +182,10 @@ function Wizard({ first, stored, offered }: Props) {
   // The last step previews and launches the saved draft, even when opened by URL.
   const unkept = !isSaved({ form, saved, zone: f.zone, amount: f.amount })
   const behind = at === last && unkept
+  const isSaveIdle = !keep.isPending && !keep.isError
+  const needsSave = behind && canReview && !isLaunched
   useEffect(() => {
-    if (behind && canReview && !isLaunched && !keep.isPending && !keep.isError) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
+    if (needsSave && isSaveIdle) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
   })
   const launch = () => {
     const late = questions.find((step) => !isDone(step)) // its end may have passed while the page was open
@@ -194,8 +196,10 @@ function Wizard({ first, stored, offered }: Props) {
   const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
   const begins = form.begins === 'at' && stateOf({ start_date: instantOf(form.start, f.zone) ?? '' }) === 'scheduled' && when(form.start)
   const isSettled = !keep.isPending && !current.isFetching
-  const isEdited = at === last && saved && isSettled && current.data && storedTerms(current.data) !== saved.terms
-  const canLaunch = canReview && !isEdited && !awaitsCodes && !behind && !keep.isPending && !keep.isError
+  const hasOtherTerms = saved && current.data && storedTerms(current.data) !== saved.terms
+  const isEdited = at === last && isSettled && hasOtherTerms
+  const showsStoredDraft = !isEdited && !behind && isSaveIdle
+  const canLaunch = canReview && showsStoredDraft && !awaitsCodes
   const isLaunchExplained = begin.error instanceof DraftChanged || (form.kind === 'shared' && isDuplicate(begin.error))
 
   if (current.data && isLaunched && !begin.isPending) return <Launched campaign={current.data} />

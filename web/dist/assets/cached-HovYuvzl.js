@@ -1,0 +1,1 @@
+import{Ki as e}from"./index-YipVgz3P.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};
