@@ -11,6 +11,20 @@ func (r *reader) returnedQuantity(item *ReturnItem) *FieldError {
 	return err
 }
 
+// Portions returns the requested part of a line. The default for a measured one is what is left of it.
+func (item ReturnItem) Portions(isMeasured bool, left int64) int64 {
+	switch {
+	case !isMeasured:
+		return item.Quantity.Or(1)
+	case item.Measure != 0:
+		return int64(item.Measure)
+	case item.Quantity.Set:
+		return min(item.Quantity.Value, int64(MeasureMax)) * int64(MeasureUnit)
+	}
+
+	return left
+}
+
 // MarshalJSON writes the Measure, if there is one, as the quantity.
 func (item ReturnItem) MarshalJSON() ([]byte, error) {
 	return marshalPlain(struct {

@@ -400,7 +400,7 @@ func (m *matching) audit(ctx context.Context, job string) {
 		}
 	}
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: job, Of: "matching " + job, Changes: changes}
-	if err := e.vouchers.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil {
+	if err := e.domain.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil {
 		e.core.Log.Error("failed to record a bulk change in the audit log", "job", job, "error", err)
 	}
 }

@@ -21,6 +21,21 @@ func (svc *Service) Audit(ctx context.Context, c *core.Call, event, object strin
 	}
 }
 
+// AuditOnce writes an audit entry, using body.Of as the idempotency key.
+func (svc *Service) AuditOnce(ctx context.Context, c *core.Call, actor uint32, body *catalog.Note) error {
+	own := *c
+	own.Key = body.Of
+	h, err := svc.core.CatalogHeader(&own, core.OpNote, body)
+	if err != nil {
+		return err
+	}
+	h.Actor = actor
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), AuditTimeout)
+	defer cancel()
+	_, err = svc.core.Change(ctx, h, body)
+	return err
+}
+
 // AuditImpersonation audits a team member obtaining access as a customer. API keys do so on every portal
 // visit and would flood the log.
 func (svc *Service) AuditImpersonation(ctx context.Context, c *core.Call, event, customer string) {

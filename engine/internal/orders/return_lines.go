@@ -35,7 +35,7 @@ func (r *ItemReturn) units(done *discount.Refund) ([]int64, error) {
 		}
 
 		isMeasured := items[first].Measure != 0
-		wanted := requestedPortions(requested, isMeasured, done.Left(res, first)-units[first])
+		wanted := requested.Portions(isMeasured, done.Left(res, first)-units[first])
 
 		if len(lines) == 1 && wanted > done.Left(res, first)-units[first] {
 			if lines, err = r.mergedLines(items, first); err != nil {
@@ -80,20 +80,6 @@ func checkQuantity(requested *wire.ReturnItem, isMeasured bool, wanted, left int
 	}
 
 	return fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
-}
-
-// requestedPortions returns the requested part of a line. The default for a measured one is what is left of it.
-func requestedPortions(requested *wire.ReturnItem, isMeasured bool, left int64) int64 {
-	switch {
-	case !isMeasured:
-		return requested.Quantity.Or(1)
-	case requested.Measure != 0:
-		return int64(requested.Measure)
-	case requested.Quantity.Set:
-		return min(requested.Quantity.Value, int64(wire.MeasureMax)) * int64(wire.MeasureUnit)
-	}
-
-	return left
 }
 
 // mergedLines returns a line of the sale, followed by those that the order shows as one with it.

@@ -79,7 +79,7 @@ func (svc *Service) backfillAuditEntry(ctx context.Context, g *core.ShardGroup, 
 		if body == nil || written.has(body.Of, rec.Stamp) {
 			return err
 		}
-		return svc.vouchers.AuditOnce(ctx, &c, by, body)
+		return svc.domain.AuditOnce(ctx, &c, by, body)
 	}
 	if written.has(svc.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID), rec.Stamp) {
 		return nil

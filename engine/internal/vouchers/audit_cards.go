@@ -100,7 +100,7 @@ func (svc *Service) AuditIssuedCards(ctx context.Context, c *core.Call, rec *jou
 	}
 	body, err := svc.CardsAuditEntry(rec)
 	if body != nil {
-		err = svc.AuditOnce(ctx, c, by, body)
+		err = svc.domain.AuditOnce(ctx, c, by, body)
 	}
 	if err != nil {
 		svc.core.Log.Debug("audit entry for an issued card deferred", "error", err)
@@ -139,7 +139,7 @@ func (svc *Service) AuditJobCards(ctx context.Context, f *catalog.JobFinish) err
 		body.Changes = append(body.Changes, catalog.NewChange(NameField, nil, name))
 	}
 	c := core.SystemCall(job.Project)
-	return svc.AuditOnce(ctx, &c, domain.JobCreator(v, job.Ordinal), body)
+	return svc.domain.AuditOnce(ctx, &c, domain.JobCreator(v, job.Ordinal), body)
 }
 
 // addIssued sums the balances that a job issued on one shard.
@@ -181,7 +181,7 @@ func (svc *Service) AuditBalance(ctx context.Context, c *core.Call, actor uint32
 	id := svc.core.Secret.FormatID(coupon.PrefixTransaction, transactionID)
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.balance_changed", Object: out.RelatedObject.ID, Of: id,
 		Changes: []catalog.Change{{Field: BalanceField, Before: JSONNumber(out.Balance - out.Amount), After: JSONNumber(out.Balance)}}}
-	return svc.AuditOnce(ctx, c, actor, body)
+	return svc.domain.AuditOnce(ctx, c, actor, body)
 }
 
 // auditOwnBalanceChange audits the caller's balance change. The leader backfills it on failure.

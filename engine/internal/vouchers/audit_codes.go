@@ -23,21 +23,6 @@ const BalanceField = "balance"
 // NameField is the audit field for the name of a deleted object.
 const NameField = "name"
 
-// AuditOnce writes an audit entry, using body.Of as the idempotency key.
-func (svc *Service) AuditOnce(ctx context.Context, c *core.Call, actor uint32, body *catalog.Note) error {
-	own := *c
-	own.Key = body.Of
-	h, err := svc.core.CatalogHeader(&own, core.OpNote, body)
-	if err != nil {
-		return err
-	}
-	h.Actor = actor
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), domain.AuditTimeout)
-	defer cancel()
-	_, err = svc.core.Change(ctx, h, body)
-	return err
-}
-
 // auditedVoucherFields are the editable fields of a code.
 var auditedVoucherFields = [...]string{"active", "additional_info", "category", "discount", "expiration_date", "holder_id", "holder_only", "metadata", "redemption", "start_date",
 	"validity_timeframe", "validity_hours", "validity_day_of_week"}
@@ -93,7 +78,7 @@ func (svc *Service) auditDeletedCard(ctx context.Context, c *core.Call, v *table
 	id := svc.domain.VoucherID(v.Slot, v.Ordinal)
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.deleted", Object: id, Of: "deleted " + id,
 		Changes: []catalog.Change{{Field: BalanceField, Before: JSONNumber(v.Balance), After: JSONNumber(0)}}}
-	if err := svc.AuditOnce(ctx, c, svc.core.Actor(c), body); err != nil {
+	if err := svc.domain.AuditOnce(ctx, c, svc.core.Actor(c), body); err != nil {
 		svc.core.Log.Error("failed to record a deleted card's balance in the audit log", "voucher", id, "error", err)
 	}
 }
@@ -118,7 +103,7 @@ func (svc *Service) AuditForfeitedBalances(ctx context.Context, c *core.Call, jo
 	}
 	body := &catalog.Note{Project: campaign.Project, Event: "campaign.balances_ended", Object: campaign.ID, Of: job.ID,
 		Changes: append(changes, catalog.Change{Field: NameField, Before: name})}
-	if err := svc.AuditOnce(ctx, c, domain.JobCreator(svc.core.Catalog.View(), job.Ordinal), body); err != nil {
+	if err := svc.domain.AuditOnce(ctx, c, domain.JobCreator(svc.core.Catalog.View(), job.Ordinal), body); err != nil {
 		return core.AsWire(c, err)
 	}
 	return nil

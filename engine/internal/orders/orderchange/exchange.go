@@ -63,10 +63,11 @@ func markReturned(lines []wire.OrderItemCalculated, item wire.ReturnItem) bool {
 
 		kept := max(line.Portions(), 1) - line.ReturnedQuantity.Value
 		if !isFound {
-			left, isFound = portionsOf(item, line.IsMeasured(), kept), true
+			left, isFound = item.Portions(line.IsMeasured(), kept), true
 		}
 
-		if left < 1 {
+		isPartOfUnit := item.Measure != 0 && !line.IsMeasured()
+		if left < 1 || isPartOfUnit {
 			return false
 		}
 
@@ -88,20 +89,4 @@ func isLineOf(line *wire.OrderItemCalculated, item wire.ReturnItem) bool {
 	hasIDs := matches(item.SourceID, line.SourceID) && matches(item.ProductID, line.ProductID) && matches(item.SKUID, line.SKUID)
 
 	return isNamed && hasIDs && (!item.Line.Set || item.Line == line.Line)
-}
-
-// portionsOf returns an item's quantity in the unit of its line, or 0 for a fraction of a counted one.
-func portionsOf(item wire.ReturnItem, isMeasured bool, kept int64) int64 {
-	switch {
-	case !isMeasured && item.Measure != 0:
-		return 0
-	case !isMeasured:
-		return item.Quantity.Or(1)
-	case item.Measure != 0:
-		return int64(item.Measure)
-	case item.Quantity.Set:
-		return min(item.Quantity.Value, kept) * int64(wire.MeasureUnit)
-	}
-
-	return kept
 }
