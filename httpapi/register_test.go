@@ -74,6 +74,17 @@ func TestReceiptFollowsItsOrder(t *testing.T) {
 	s.wantDay(jsonFields{"tills.0.till": "One", "tills.0.refund_amount": "1300"})
 }
 
+func TestReceiptSeparatesGoodwill(t *testing.T) {
+	s := startStore(t)
+	order := s.ringUp(redeemTen)
+
+	s.want(200, "olga", post, "/v1/orders/"+order+"/returns", `{"amount":900}`)
+	s.wantReceipt(order, jsonFields{"discount_amount": "1000", "goodwill_amount": "900", "total_amount": "8100"})
+
+	s.has(s.call("tina", post, "/v1/orders/"+order+"/returns", returnOfShirt), jsonFields{"refund_amount": "1620"})
+	s.wantReceipt(order, jsonFields{"returned_amount": "2000", "discount_amount": "800", "goodwill_amount": "720", "total_amount": "6480"})
+}
+
 func TestCashierNeedsTheSaleNumber(t *testing.T) {
 	s := startStore(t)
 	order := s.record("")["id"]
@@ -108,7 +119,7 @@ func TestCashierExchangesItems(t *testing.T) {
 			s.has(exchange("no-line", `{}`), jsonFields{"field": "returned_items[0]"})
 
 			for range 2 {
-				s.has(exchange("once", `{"line":0}`), jsonFields{"difference_due": c.due, "order.amount": "7000"})
+				s.has(exchange("once", `{"line":0}`), jsonFields{"difference_due": c.due, "order.amount": "7000", "order.id": order})
 			}
 
 			s.has(exchange("again", `{"line":0}`), jsonFields{"key": wire.KeyOutdatedCopy})
@@ -131,7 +142,8 @@ func TestSupportCancelsAnOrder(t *testing.T) {
 	}
 
 	s.wantReceipt(order, jsonFields{"state": "CANCELED", "paid_amount": "9000", "refunded_amount": "9000"})
-	s.wantDay(jsonFields{"branches.0.branch": "North", "branches.0.refund_amount": "9000", "total.0.refund_amount": "9000"})
+	s.wantDay(jsonFields{"branches.0.branch": "North", "branches.0.refund_amount": "9000", "total.0.refund_amount": "9000",
+		"branches.0.discount_back_amount": "1000", "branches.1.refund_amount": ""})
 	s.want(403, "sue", put, "/v1/orders/"+order, `{"status":"PAID"}`)
 }
 

@@ -29,9 +29,10 @@ type Receipt struct {
 	Amount         int64 `json:"amount"`
 	ChargesAmount  int64 `json:"charges_amount" signed:"true"`
 	ReturnedAmount int64 `json:"returned_amount"`
-	// DiscountAmount and CardAmount cover what the customer keeps, and TotalAmount is the rest of its price.
-	// A reversed or canceled order has none of them.
+	// DiscountAmount, GoodwillAmount and CardAmount cover what the customer keeps, and TotalAmount is the rest of
+	// its price. A reversed or canceled order has none of them.
 	DiscountAmount int64 `json:"discount_amount"`
+	GoodwillAmount int64 `json:"goodwill_amount"` // refunds without a return
 	CardAmount     int64 `json:"card_amount"`
 	TotalAmount    int64 `json:"total_amount"`
 

@@ -95,7 +95,7 @@ func (p *Service) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry
 		out.ResourceName = input.Name
 	}
 	if out.ResourceName == "" { // notes store the name among their changes
-		out.ResourceName = nameIn(r.Changes)
+		out.ResourceName = textIn(r.Changes, vouchers.NameField)
 	}
 	if name, ok := p.nameOfObject(v, r); ok && (out.ResourceName == "" || !strings.HasPrefix(r.Kind, "voucher.")) {
 		out.ResourceName = name
@@ -103,14 +103,15 @@ func (p *Service) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry
 	return out
 }
 
-func nameIn(changes []catalog.Change) (name string) {
+// textIn returns the string that a note stores in a field, or "".
+func textIn(changes []catalog.Change, field string) (text string) {
 	for i := range changes {
 		input := changes[i].Before
 		if len(input) == 0 {
 			input = changes[i].After
 		}
-		if changes[i].Field == vouchers.NameField && json.Unmarshal(input, &name) == nil {
-			return name
+		if changes[i].Field == field && json.Unmarshal(input, &text) == nil {
+			return text
 		}
 	}
 	return ""

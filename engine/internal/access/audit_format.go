@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
@@ -85,7 +86,9 @@ func (p *Service) auditSide(v catalog.View, r *catalog.Record) *auditSide {
 	if s.p != nil {
 		s.currency = s.p.Currency
 	}
-	if m, ok := v.CampaignByRef(r.Project, r.Object); ok {
+	if strings.HasPrefix(r.Kind, "order.") {
+		s.useCurrency(textIn(r.Changes, domain.AuditOrderCurrency))
+	} else if m, ok := v.CampaignByRef(r.Project, r.Object); ok {
 		s.useCurrency(m.Voucher.Currency)
 		s.isPoints = m.Voucher.Type == wire.VoucherLoyalty
 	} else if code := p.codeOfRecord(v, r); code.Found {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/storage/declinelog"
@@ -130,7 +131,7 @@ func (p *Service) nameOfID(v catalog.View, project uint32, id string) string {
 // shownOnly lists the visible fields of objects that are mostly bookkeeping. Approved changes have
 // their own entries.
 var shownOnly = map[string][]string{"request": {"status", "reason", "answer"}, "export": nil, "kept_codes": nil, "members": nil, "referee": nil,
-	"import_answer": nil, "former_collection": nil, "node": nil}
+	"import_answer": nil, "former_collection": nil, "node": nil, "order": {domain.AuditOrderRefund, domain.AuditOrderDue, domain.AuditOrderReason}}
 
 func isShown(r *catalog.Record, field string) bool {
 	area, _, _ := strings.Cut(r.Kind, ".")

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/journal"
 )
 
 // Caller identifies an authenticated client or the embedding program. It may be copied.
@@ -73,6 +74,8 @@ type callerState struct {
 	Session uint32
 	// Actor overrides the actor for background work; 0 means the caller.
 	Actor uint32
+	// Location is where background work counts.
+	Location journal.Spot
 	// Portal is the customer portal token, or nil.
 	Portal *PortalClaims
 	// Shopper is set for public key and customer portal calls.

@@ -68,8 +68,12 @@ func (co *Core) RegisterOf(v catalog.View, project uint32, id string) *catalog.D
 // LocationOf returns the caller's location. An error forbids redeeming and selling, but the register's
 // location is still returned.
 func (co *Core) LocationOf(c *Call, v catalog.View) (at journal.Spot, err error) {
+	if state := CallerState(&c.Caller); state.Actor != 0 {
+		return state.Location, nil
+	}
+
 	project := c.Caller.Project
-	if c.Branch == "" && v.CountDocuments(project, catalog.DocumentTill) == 0 || CallerState(&c.Caller).Actor != 0 {
+	if c.Branch == "" && v.CountDocuments(project, catalog.DocumentTill) == 0 {
 		return at, nil
 	}
 	branch, isKnown := v.DocumentByRef(project, catalog.DocumentBranch, c.Branch)

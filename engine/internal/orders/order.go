@@ -49,6 +49,9 @@ func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate
 	ch.ID = svc.core.Identify(c, orderstate.OpOrder, svc.core.FingerprintOf(orderstate.OpOrder, []byte(ch.Ref), plain.AppendJSON(nil)))
 	for range core.EditAttemptsMax {
 		o, err := svc.tryOrderWrite(ctx, c, ch)
+		if err == nil && ch.Req.Status == wire.OrderCanceled {
+			svc.domain.AuditOrder(ctx, c, domain.OrderAction{Event: domain.AuditOrderCanceled, Order: o, Due: -o.RefundAmount.Value})
+		}
 		if !core.IsReevaluate(err) {
 			return svc.orderState.WarnIgnoredRedeemables(ch.Req, o), err
 		}

@@ -155,6 +155,7 @@ func (svc *Service) rollBackOrder(ctx context.Context, at cancelledOrder) error 
 		return errors.Join(node.ErrHistory, err)
 	}
 	c := core.SystemCall(sale.Project)
+	core.CallerState(&c.Caller).Location = sale.Spot()
 	if err := svc.customers.AwaitViews(ctx); err != nil {
 		return err
 	}

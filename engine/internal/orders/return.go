@@ -131,6 +131,7 @@ func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, se
 	r.noteUnrefunded(out)
 	out.Debts = e.domain.DebtsAfter(ctx, g, rec.Project, rec.Seq)
 	e.redemption.Metrics.Returns.Inc()
+	r.audit(ctx, out)
 	if err := r.cancelReturnedCards(ctx, out); err != nil {
 		return nil, orderstate.ErrCardsPending(c, err)
 	}
@@ -139,6 +140,21 @@ func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, se
 		return nil, err
 	}
 	return out, nil
+}
+
+// audit adds a team member's return to the audit log.
+func (r *ItemReturn) audit(ctx context.Context, out *wire.Return) {
+	if !domain.AuditsOrders(r.Call) {
+		return
+	}
+
+	action := domain.OrderAction{Event: domain.AuditOrderReturned, Due: -out.RefundAmount.Or(out.Amount), Reason: r.Req.Reason}
+	if r.Req.Amount.Set {
+		action.Event = domain.AuditOrderRefunded
+	}
+
+	action.Order = r.Service.render.OrderOf(r.named.Parent)
+	r.Service.domain.AuditOrder(ctx, r.Call, action)
 }
 
 func (svc *Service) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {

@@ -129,7 +129,11 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 			return nil, rollbackError(c, reply.Outcome, id, false)
 		}
 		svc.redemption.Metrics.Rollbacks.Inc()
-		return svc.renderRollbacks(ctx, c, g, &reply)
+		out, err := svc.renderRollbacks(ctx, c, g, &reply)
+		if err == nil {
+			svc.auditRollback(ctx, c, rec, out, req.Reason)
+		}
+		return out, err
 	})
 	if core.IsKey(err, wire.KeyAlreadyRolledBack) && len(points) > 0 {
 		return &wire.RollbacksResponse{Rollbacks: points}, nil
@@ -139,6 +143,25 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 	}
 	out.Rollbacks = append(out.Rollbacks, points...)
 	return out, nil
+}
+
+// auditRollback audits the rollback of a redemption that has an order.
+func (svc *Service) auditRollback(ctx context.Context, c *core.Call, red *journal.Record, out *wire.RollbacksResponse, reason string) {
+	if !domain.AuditsOrders(c) {
+		return
+	}
+
+	action := domain.OrderAction{Event: domain.AuditOrderRolledBack, Of: svc.domain.RedemptionID(red.ID), Due: -out.RefundAmount.Value, Reason: reason}
+
+	request, err := currentRequest(svc.core.ShardOf(red.ID.Slot), red.ID, red.Project)
+	if err != nil {
+		svc.core.Log.Error("failed to record a change in the audit log", "event", action.Event, "error", err)
+	}
+
+	if request != nil {
+		action.Order = svc.render.OrderOf(request)
+		svc.domain.AuditOrder(ctx, c, action)
+	}
 }
 
 // replayBeforeChange returns the response of a rollback that was made under the key before an order change,

@@ -209,6 +209,18 @@ func OrderHead(b *Buffer, rec *journal.Record) (wire.OrderCalculated, bool) {
 	}, status != nil
 }
 
+// OrderOf is OrderHead with the order's public ID. It returns nil if rec has no order.
+func (svc *Service) OrderOf(rec *journal.Record) *wire.OrderCalculated {
+	order, ok := OrderHead(nil, rec)
+	if !ok {
+		return nil
+	}
+
+	svc.IDAndOrder(nil, rec, &order)
+
+	return &order
+}
+
 // GiftLines spreads a card payment proportionally over the lines, in whole coins.
 func GiftLines(rec *journal.Record, items []wire.OrderItem, res *discount.Result) {
 	o := discount.Order{Amount: rec.Order, HasAmount: true, Coin: money.Currency(rec.Currency).Coin()}

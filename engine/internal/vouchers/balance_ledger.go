@@ -88,7 +88,7 @@ func (svc *Service) renderOwnerDetails(c *core.Call, g *core.ShardGroup, rec *jo
 			return domain.HistoryError(c, err)
 		}
 	}
-	if order, ok := render.OrderHead(nil, sale); ok {
+	if order := svc.render.OrderOf(sale); order != nil {
 		out.Order = &wire.OrderRef{ID: order.ID, SourceID: wire.Nullable(order.SourceID)}
 	}
 	if _, reward := render.RewardFor(v, paid); reward != nil {

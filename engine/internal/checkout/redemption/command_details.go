@@ -57,6 +57,10 @@ func (b *commandBuilder) appendLines(details []byte) []byte {
 // shownOrderID returns the order ID of the response, or "" if it derives from the request's own record.
 func (b *commandBuilder) shownOrderID(requested *wire.Order) string {
 	stored := b.priorOrder.order
+	if b.replaces != nil {
+		stored = b.replaces.Order
+	}
+
 	if requested.ID != "" || stored == nil || stored.ID == (coupon.ID{}) {
 		return requested.ID
 	}

@@ -66,6 +66,10 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 			err = svc.redemption.RecordOverLimit(ctx, &c, ch.Order.Name, req, out)
 		}
 
+		if done && err == nil && !req.Dry {
+			svc.domain.AuditOrder(ctx, &c, domain.OrderAction{Event: domain.AuditOrderChanged, Order: out.Order, Due: out.DifferenceDue.Value, Reason: req.Reason})
+		}
+
 		if done || err != nil {
 			return err
 		}

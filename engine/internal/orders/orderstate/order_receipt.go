@@ -5,12 +5,18 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // RenderReceipt returns the receipt of an order that is rendered with its statement and cash.
 func (svc *Service) RenderReceipt(c *core.Call, o *ShopOrder, order *wire.OrderCalculated) (*wire.Receipt, error) {
-	state, err := svc.receiptState(c, o, order)
+	l, err := o.Ledger()
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+
+	state, err := svc.receiptState(c, o, l, order)
 	if err != nil {
 		return nil, err
 	}
@@ -34,22 +40,17 @@ func (svc *Service) RenderReceipt(c *core.Call, o *ShopOrder, order *wire.OrderC
 	receipt.BranchID, _ = domain.LocationIDs(svc.core.Catalog.View(), first.Spot())
 
 	if keepsGoods := state == wire.ReceiptPaid || state == wire.ReceiptUnpaid; keepsGoods {
-		receipt.CardAmount = order.AppliedPaymentAmount.Value
-		receipt.DiscountAmount = order.TotalDiscountAmount - receipt.CardAmount
+		receipt.CardAmount, receipt.GoodwillAmount = order.AppliedPaymentAmount.Value, l.KeptGoodwill()
+		receipt.DiscountAmount = order.TotalDiscountAmount - receipt.CardAmount - receipt.GoodwillAmount
 		receipt.TotalAmount = order.TotalAmount - order.ReturnedAmount.Value
 	}
 
 	return receipt, nil
 }
 
-func (svc *Service) receiptState(c *core.Call, o *ShopOrder, order *wire.OrderCalculated) (string, error) {
+func (svc *Service) receiptState(c *core.Call, o *ShopOrder, l *ledger.Ledger, order *wire.OrderCalculated) (string, error) {
 	if order.Status == wire.OrderCanceled {
 		return wire.ReceiptCanceled, nil
-	}
-
-	l, err := o.Ledger()
-	if err != nil {
-		return "", domain.HistoryError(c, err)
 	}
 
 	switch isUndone, err := svc.IsUndone(c, o, l); {

@@ -154,6 +154,10 @@ func (o *ShopOrder) isAsRedeemed(l *ledger.Ledger) bool {
 		return false
 	}
 
+	if len(l.Returns) > 0 && l.KeptGoodwill() > 0 {
+		return false
+	}
+
 	isReduced := func(r ledger.Redemption) bool { return r.Remaining() < r.Deduction }
 
 	return l.IsActive() && !slices.ContainsFunc(l.Requests[0].Redemptions, isReduced)
