@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Unpacks Debian's proxies, Prometheus and RabbitMQ into bin/system for the system tests, without
-# starting services. Installs the systemd unit checker if it is missing. Requires root.
+# starting services. Installs Mailpit, and the systemd unit checker if it is missing. Requires root.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+tools/scripts/conda-deps.sh mail mailpit mailpit=1.30.1
 if ! command -v systemd-analyze >/dev/null; then
 	apt-get update -qq
 	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends systemd >/dev/null

@@ -5,7 +5,9 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"time"
 
@@ -252,7 +254,35 @@ func (p *Service) FirstStaffLink(ctx context.Context) (token string, err error) 
 			return "", err
 		}
 	}
-	return p.newLink(ctx, &c, first, inviteTTL)
+	return p.firstLink(ctx, &c, first)
+}
+
+// firstLink issues the first owner's link. Every node of a cluster announces one, so the secret is derived, and they
+// share it until it expires. The restart of a single server replaces it.
+func (p *Service) firstLink(ctx context.Context, c *core.Call, owner *catalog.Document) (token string, err error) {
+	v := p.core.Catalog.View()
+	now := p.core.ExpiryTime(v)
+
+	linkUntil := func(expires int64) staffSecret {
+		mac := computeMAC(&v.Cluster().SigningKey, "scrip/1/first-link", fmt.Appendf(nil, "%s %d", owner.ID, expires))
+		secret := hex.EncodeToString(mac)
+		token = owner.ID + tokenSeparator + secret
+
+		return staffSecret{Digest: sha256.Sum256([]byte(secret)), Expires: expires}
+	}
+
+	_, err = p.editMember(ctx, c, owner.Ordinal, func(_ *catalog.Document, body *staffBody) error {
+		expires := max(now+inviteTTL.Milliseconds(), body.Link.Expires+1)
+		if isShared := !p.core.IsStandalone() && body.Link.Expires > now; isShared {
+			expires = body.Link.Expires
+		}
+
+		body.Link = linkUntil(expires)
+
+		return nil
+	})
+
+	return token, err
 }
 
 // StaffLink lets an operator regain access. It returns a sign-in link for a team member or, with
