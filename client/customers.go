@@ -18,6 +18,11 @@ func (c *Client) Customer(ctx context.Context, idOrSource string) (*wire.Custome
 	return get[wire.CustomerAnswer](ctx, c, readCall("customers", idOrSource))
 }
 
+// ExportCustomer returns a customer's profile, codes, redemptions, orders and events.
+func (c *Client) ExportCustomer(ctx context.Context, idOrSource string) (*wire.PortalExport, error) {
+	return get[wire.PortalExport](ctx, c, readCall("customers", idOrSource, "export"))
+}
+
 // UpdateCustomer changes the fields that are set; wire.Cleared clears one.
 func (c *Client) UpdateCustomer(ctx context.Context, idOrSource string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
 	return send[wire.CustomerAnswer](ctx, c, writeCall(http.MethodPut, nil, "customers", idOrSource), req)

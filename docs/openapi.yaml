@@ -2357,6 +2357,21 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/PermanentDeletion'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/customers/{customerId}/export:
+    get:
+      operationId: exportCustomer
+      tags: [Customers]
+      summary: Export a customer's data
+      description: 'Returns the customer''s profile, codes, redemptions, orders and events, and records that in the audit log. Requires access to exports and to customers. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/CustomerId'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PortalExport'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/customers/{customerId}/redeemables:
     get:
       operationId: listCustomerRedeemables
@@ -7554,6 +7569,33 @@ paths:
               schema: {$ref: '#/components/schemas/IDRef'}
               example: {id: v_…}
         default: {$ref: '#/components/responses/Error'}
+  /portal/v1/rewards:
+    post:
+      operationId: buyReward
+      tags: [Customer portal]
+      summary: Buy a reward
+      description: 'Spends points of the customer''s loyalty card on a reward that issues a code or gift card. Any other reward, or another price than `points`, is declined. *Scrip extension.*'
+      security:
+        - {customerSession: []}
+        - {customerLink: []}
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PortalRewardPurchase'}
+            example: {voucher_id: v_…, reward_id: rew_…, points: 200}
+      responses:
+        '200':
+          description: The points were spent, and `reward.voucher` is the new code.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Redemption'}
+              example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {}, amount: 200,
+                redemption: null, result: SUCCESS, status: SUCCEEDED, order: null, channel: {channel_id: '…', channel_type: API}, related_object_type: voucher,
+                related_object_id: v_…, loyalty_card: {points: 200}}
+        default: {$ref: '#/components/responses/Error'}
   /portal/v1/claims:
     post:
       operationId: claim
@@ -7709,7 +7751,7 @@ paths:
       operationId: exportPortal
       tags: [Customer portal]
       summary: Export personal data
-      description: 'Returns the customer''s profile, codes, redemptions and orders. *Scrip extension.*'
+      description: 'Returns the customer''s profile, codes, redemptions, orders and events. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -9088,9 +9130,9 @@ components:
             keep_codes: {type: boolean, description: 'With the status `CANCELED`, leaves the order''s codes and promotions used. Cards, points and cash are refunded regardless. *Scrip extension.*'}
             past: {type: boolean, description: 'Marks a pre-migration order, which counts toward the customer''s history but earns nothing. Can only be set at creation. *Scrip extension.*'}
     Receipt:
-      description: 'An order''s money, without codes or customer data. `amount` less `returned_amount`, `discount_amount` and `card_amount` is `total_amount`, unless the order is reversed or canceled.'
+      description: 'An order''s money, without codes or customer data. `amount` less `returned_amount`, `discount_amount`, `goodwill_amount` and `card_amount` is `total_amount`, unless the order is reversed or canceled.'
       type: object
-      required: [amount, card_amount, charges_amount, created_at, discount_amount, items, object, order_id, returned_amount, state, total_amount, version]
+      required: [amount, card_amount, charges_amount, created_at, discount_amount, goodwill_amount, items, object, order_id, returned_amount, state, total_amount, version]
       properties:
         object: {type: string, const: receipt}
         order_id: {type: string}
@@ -9103,9 +9145,10 @@ components:
         amount: {type: integer, description: 'The price before discounts and returns.'}
         charges_amount: {type: integer, description: 'The part of `amount` that no line has, such as shipping. It can be negative.'}
         returned_amount: {type: integer, description: 'The price of the returned goods, before discounts.'}
-        discount_amount: {type: integer, description: 'Discounts on the kept goods, and refunds without a return.'}
+        discount_amount: {type: integer, description: 'Discounts on the kept goods.'}
+        goodwill_amount: {type: integer, description: 'Refunds without a return for the kept goods.'}
         card_amount: {type: integer, description: 'What gift cards and points pay for the kept goods.'}
-        total_amount: {type: integer, description: 'The rest of the kept goods'' price. It is 0 for a reversed or canceled order, like the two fields before it.'}
+        total_amount: {type: integer, description: 'The rest of the kept goods'' price. It is 0 for a reversed or canceled order, like the three fields before it.'}
         paid_amount: {type: integer, description: 'The cash that the customer has paid, if known.'}
         refunded_amount: {type: integer, description: 'The part of it that was refunded.'}
         refundable_amount: {type: integer, description: 'The part of it that can still be refunded.'}
@@ -13621,8 +13664,9 @@ components:
     WalletReward:
       description: 'A reward at the member''s price. `missing` is 0 if they have enough points.'
       type: object
-      required: [name, points, missing]
+      required: [id, name, points, missing]
       properties:
+        id: {type: string}
         name: {type: string}
         points: {type: integer, format: int64}
         missing: {type: integer, format: int64}
@@ -13658,15 +13702,25 @@ components:
       required: [campaign_id]
       properties:
         campaign_id: {type: string}
+    PortalRewardPurchase:
+      description: 'Request body of `POST /portal/v1/rewards`.'
+      type: object
+      required: [points, reward_id, voucher_id]
+      properties:
+        voucher_id: {type: string, description: 'The ID of the loyalty card.'}
+        reward_id: {type: string}
+        points: {type: integer, format: int64, description: 'The price that the wallet shows.'}
     PortalExport:
       description: All data stored about a customer.
       type: object
-      required: [codes, customer, exported_at, object, orders, redemptions]
+      required: [codes, customer, events, exported_at, object, orders, redemptions]
       properties:
         customer: {$ref: '#/components/schemas/Customer'}
         codes: {type: array, items: {$ref: '#/components/schemas/Voucher'}}
         redemptions: {type: array, items: {type: object}}
         orders: {type: array, items: {$ref: '#/components/schemas/OrderCalculated'}}
+        events: {type: array, items: {$ref: '#/components/schemas/Event'}}
+        incomplete: {type: array, items: {type: string}, description: 'The names of the lists that end at their limit of 10,000 entries.'}
         exported_at: {type: string, format: date-time}
         object: {type: string, const: customer_export}
     StaffLink:

@@ -27,6 +27,7 @@ const (
 func portalRoutes(e *engine.Services) []route {
 	return []route{
 		{method: post, path: "/v1/customers/{customerId}/portal-link", name: "customers.portal_link", access: accessChange, area: staff.Access, data: dataMasked, approval: approvalNever, priority: priorityNormal, body: bodyJSON, handle: createPortalLink},
+		{method: get, path: "/v1/customers/{customerId}/export", name: "customers.export", access: accessRead, area: staff.Exports, data: dataMasked, priority: priorityReport, body: bodyNone, handle: byID(e.Access.ExportCustomer)},
 
 		{method: post, path: "/portal/v1/session", name: "portal.enter", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: portalSignIn},
 		{method: post, path: "/portal/v1/codes", name: "portal.send_code", access: accessPublic, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: sendPortalCode},
@@ -35,6 +36,7 @@ func portalRoutes(e *engine.Services) []route {
 		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, data: dataOwn, priority: priorityBrowse, body: bodyNone, handle: portalHandler(e.Access.Wallet)},
 		{method: post, path: "/portal/v1/claims", name: "portal.claim", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: claim},
 		{method: post, path: "/portal/v1/cards", name: "portal.add_card", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, handle: addCard},
+		{method: post, path: "/portal/v1/rewards", name: "portal.buy_reward", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyJSON, changes: true, handle: buyReward},
 		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalHistory},
 		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, data: dataOwn, priority: priorityReport, body: bodyNone, handle: portalRedemptions},
 		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, data: dataOwn, priority: priorityNormal, body: bodyNone, handle: portalHandler(e.Access.PortalProfile)},
@@ -164,6 +166,13 @@ func addCard(x *exchange) error {
 		card, err := x.server.engine.Access.AddCard(ctx, c, x.shopper, req)
 		x.declined = err != nil
 		return card, err
+	})
+}
+
+// buyReward handles POST /portal/v1/rewards.
+func buyReward(x *exchange) error {
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalRewardPurchase) (*wire.Redemption, error) {
+		return x.server.engine.Access.BuyReward(ctx, c, x.shopper, req)
 	})
 }
 

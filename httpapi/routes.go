@@ -57,7 +57,7 @@ type route struct {
 	takesQuote bool
 	// pays marks the routes that record a payment. They are admitted above the concurrency limit.
 	pays bool
-	// changes marks public-key writes other than redemptions.
+	// changes marks shoppers' writes that take an idempotency key, and are not counted as redemptions.
 	changes bool
 	// scans replaces RequestTimeout with scanTimeout, for a request that can visit all codes or promotions.
 	scans bool
@@ -75,7 +75,10 @@ type route struct {
 
 // keyed reports whether r accepts an Idempotency-Key, as mutating POSTs and writes that state cash do.
 func (r *route) keyed() bool {
-	return r.statesCash || r.method == fasthttp.MethodPost && (r.access == accessChange || r.access == accessAdmin || r.access == accessClient && (r.redeems || r.changes))
+	isOfShopper := r.access == accessClient || r.access == accessCustomer
+	mutates := r.access == accessChange || r.access == accessAdmin || isOfShopper && (r.redeems || r.changes)
+
+	return r.statesCash || r.method == fasthttp.MethodPost && mutates
 }
 
 // Operations lists the routes in the form "GET /v1/vouchers/{code}". The Voucherify compatibility

@@ -75,10 +75,37 @@ func tellPortal(s *surface) {
 	if !strings.Contains(string(all), given.Voucher.Code) {
 		s.Errorf("the export lacks a code: %s", all)
 	}
+	exported, err := s.c.ExportCustomer(s.ctx, "vera")
+	if s.ok(err); len(exported.Codes) != 2 {
+		s.Errorf("exported codes = %d, want 2", len(exported.Codes))
+	}
+	buyPortalReward(s, vera, spring.ID)
 	vera.ask(204, "DELETE", "/portal/v1/session", nil, nil)
 	vera.ask(401, "GET", "/portal/v1/wallet", nil, nil)
 	vera.ask(200, "POST", "/portal/v1/session", wire.PortalEnter{Token: link().Token}, nil)
 	vera.ask(204, "DELETE", "/portal/v1/profile", nil, nil)
 	_, err = s.c.Customer(s.ctx, "vera")
 	s.refused(err, wire.KeyNotFound)
+}
+
+// buyPortalReward has the customer vera join a program, and spend its points on a code of a campaign.
+func buyPortalReward(s *surface, vera *person, campaign string) {
+	create := func(path, body string) string {
+		status, answer := s.send("POST", path, "application/json", body)
+		if status != 200 {
+			s.Fatal(path, status, answer)
+		}
+
+		var created wire.IDRef
+		s.ok(json.Unmarshal([]byte(strings.Trim(strings.TrimSpace(answer), "[]")), &created))
+
+		return created.ID
+	}
+
+	create("/v1/loyalties", `{"name":"veras-club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":50}}}`)
+	card := create("/v1/loyalties/veras-club/members", `{"customer":{"source_id":"vera"}}`)
+	reward := create("/v1/rewards", `{"name":"A spring code","parameters":{"campaign":{"id":"`+campaign+`"}}}`)
+	create("/v1/loyalties/veras-club/rewards", `[{"reward":"`+reward+`","parameters":{"loyalty":{"points":50}}}]`)
+
+	vera.ask(200, "POST", "/portal/v1/rewards", wire.PortalRewardPurchase{VoucherID: card, RewardID: reward, Points: 50}, nil)
 }

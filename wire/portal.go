@@ -181,6 +181,7 @@ type WalletProgram struct {
 
 // WalletReward is a reward priced for one member. Missing is 0 if they can afford it.
 type WalletReward struct {
+	ID      string `json:"id"`
 	Name    string `json:"name"`
 	Points  int64  `json:"points"`
 	Missing int64  `json:"missing"`
@@ -220,12 +221,23 @@ type PortalCardAdd struct {
 	PIN  string `json:"pin,omitempty"`
 }
 
-// PortalExport is a customer's personal data export.
+// PortalRewardPurchase is the body of POST /portal/v1/rewards.
+type PortalRewardPurchase struct {
+	VoucherID string `json:"voucher_id"` // of the loyalty card
+	RewardID  string `json:"reward_id"`
+	// Points is the price that the customer saw. Any other declines the purchase.
+	Points int64 `json:"points"`
+}
+
+// PortalExport is a customer's personal data, which they or the shop export.
 type PortalExport struct {
 	Customer    *CustomerAnswer   `json:"customer"`
 	Codes       []Voucher         `json:"codes"`
 	Redemptions []RedemptionEntry `json:"redemptions"`
 	Orders      []OrderCalculated `json:"orders"`
-	ExportedAt  Time              `json:"exported_at"`
-	Object      string            `json:"object"` // customer_export
+	Events      []Event           `json:"events"`
+	// Incomplete names the lists that end at their limit.
+	Incomplete []string `json:"incomplete,omitempty"`
+	ExportedAt Time     `json:"exported_at"`
+	Object     string   `json:"object"` // customer_export
 }

@@ -95,7 +95,11 @@ func (w *world) reopen() {
 }
 
 // fixedProgram returns the same loyalty program for every card.
-type fixedProgram struct{ program *wire.WalletProgram }
+type fixedProgram struct {
+	loyaltyPrograms
+
+	program *wire.WalletProgram
+}
 
 func (f fixedProgram) WalletProgram(context.Context, *core.Call, *tables.CodeView) (*wire.WalletProgram, error) {
 	return f.program, nil

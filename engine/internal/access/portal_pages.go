@@ -212,6 +212,28 @@ func (p *Service) AddCard(ctx context.Context, c core.Call, s auth.Shopper, req 
 	return &wire.IDRef{ID: id}, nil
 }
 
+// BuyReward spends points of the customer's card on a reward that issues a code.
+func (p *Service) BuyReward(ctx context.Context, c core.Call, s auth.Shopper, req *wire.PortalRewardPurchase) (*wire.Redemption, error) {
+	call, err := p.admitPortal(ctx, &c, &s)
+	if err != nil {
+		return nil, err
+	}
+
+	if req.RewardID == "" {
+		return nil, core.Field(call, wire.KeyInvalidPayload, "reward_id", "is required")
+	}
+
+	card, err := p.ownedVoucher(ctx, call, req.VoucherID)
+	if err != nil {
+		return nil, err
+	}
+
+	reward := wire.RewardUse{ID: req.RewardID, Points: wire.Some(req.Points)}
+	purchase := &wire.RedeemRequest{Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: card.ID, Reward: reward}}}
+
+	return p.loyalty.RedeemReward(ctx, *call, "", card.ID, purchase)
+}
+
 // ownedVoucher returns the customer's code by ID. Other customers' codes are reported as not found.
 func (p *Service) ownedVoucher(ctx context.Context, c *core.Call, id string) (*wire.Voucher, error) {
 	v, err := p.vouchers.Voucher(ctx, *c, id)
@@ -303,52 +325,4 @@ func (p *Service) DeletePortalCustomer(ctx context.Context, c core.Call, s auth.
 		return err
 	}
 	return p.revokeCustomerTokens(ctx, call, core.CallerState(&c.Caller).Portal)
-}
-
-// PortalExport exports all of the signed-in customer's data.
-func (e *Service) PortalExport(ctx context.Context, c core.Call, s auth.Shopper) (*wire.PortalExport, error) {
-	call, err := e.admitPortal(ctx, &c, &s)
-	if err != nil {
-		return nil, err
-	}
-	out := &wire.PortalExport{Codes: []wire.Voucher{}, Redemptions: []wire.RedemptionEntry{}, Orders: []wire.OrderCalculated{},
-		ExportedAt: wire.Time(e.core.Clock.UnixMilli()), Object: "customer_export"}
-	customerID := core.AsShopper(call).ID
-	if err := e.customers.AwaitViews(ctx); err != nil {
-		return nil, domain.ViewError(&c, err)
-	}
-	if out.Customer, err = e.customers.Customer(ctx, *call, customerID); err != nil {
-		return nil, err
-	}
-	if err = collectPages(&out.Codes, func(p queries.Page) (*wire.List[wire.Voucher], error) {
-		return e.vouchers.Vouchers(ctx, *call, queries.VoucherQuery{Page: p, Customer: customerID})
-	}); err != nil {
-		return nil, err
-	}
-	if err = collectPages(&out.Redemptions, func(p queries.Page) (*wire.List[wire.RedemptionEntry], error) {
-		return e.reports.Redemptions(ctx, *call, queries.RedemptionQuery{Page: p, Customer: customerID})
-	}); err != nil {
-		return nil, err
-	}
-	return out, collectPages(&out.Orders, func(p queries.Page) (*wire.List[wire.OrderCalculated], error) {
-		return e.orders.Orders(ctx, *call, queries.OrderQuery{Page: p, Customer: customerID})
-	})
-}
-
-// exportPagesMax limits an export to 10,000 entries per kind.
-const exportPagesMax = 100
-
-func collectPages[T any](all *[]T, list func(queries.Page) (*wire.List[T], error)) error {
-	p := queries.Page{Limit: coupon.ListLimitMax}
-	for range exportPagesMax {
-		page, err := list(p)
-		if err != nil {
-			return err
-		}
-		*all = append(*all, page.Data...)
-		if p.Cursor = page.NextCursor; p.Cursor == "" {
-			break
-		}
-	}
-	return nil
 }

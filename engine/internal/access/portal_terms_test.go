@@ -59,7 +59,7 @@ func TestRewardShowsCodeTerms(t *testing.T) {
 	w.Add("Club", "POINTS", `{"holder_id":"ann"}`)
 	f := func(campaign, key, unmet string) wire.WalletReward {
 		t.Helper()
-		w.access.loyalty = fixedProgram{&wire.WalletProgram{Rewards: []wire.WalletReward{{Name: "A mug"}, {CampaignID: campaign}}}}
+		w.access.loyalty = fixedProgram{program: &wire.WalletProgram{Rewards: []wire.WalletReward{{Name: "A mug"}, {CampaignID: campaign}}}}
 		seen, refused := w.enters("ann").sees("POINTS").Program.Rewards[1], ""
 		if seen.Refusal != nil {
 			refused = seen.Refusal.Key

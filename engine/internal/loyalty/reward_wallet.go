@@ -46,7 +46,8 @@ func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *tables
 			continue
 		}
 		costs := tier.Costs(v, d, price.Points)
-		out.Rewards = append(out.Rewards, wire.WalletReward{Name: ly.domain.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
+		shown := ly.domain.RenderReward(v, v.Document(d.Parent))
+		out.Rewards = append(out.Rewards, wire.WalletReward{ID: shown.ID, Name: shown.Name, Points: costs,
 			Missing: max(costs-has, 0), CampaignID: reward.Campaign, InTier: ladder.PriceAhead(v, d, price.Points, has)})
 	}
 	slices.SortStableFunc(out.Rewards, func(a, b wire.WalletReward) int { return cmp.Compare(a.Points, b.Points) })

@@ -41,6 +41,10 @@ func (c *Client) Exchange(ctx context.Context, r Request) (status int, body []by
 	}
 	request.Header.Set("X-App-Id", cmp.Or(r.AppID, c.AppID))
 	request.Header.Set("X-App-Token", cmp.Or(r.AppToken, c.AppToken))
+	if r.CustomerToken != "" {
+		request.Header.Set("X-Customer-Token", r.CustomerToken)
+		request.Header.Set("X-Scrip-Console", "1")
+	}
 	if r.Key != "" {
 		request.Header.Set("Idempotency-Key", r.Key)
 	}

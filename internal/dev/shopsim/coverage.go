@@ -16,7 +16,7 @@ var (
 	staffKinds     = []Kind{kindEdit, kindTopUp, kindErase}
 	catalogKinds   = []Kind{kindStartOffer, kindWithdraw, kindEditTier, kindEditRule, kindEditProduct, kindBulkEdit, kindPlan, kindEditCollection}
 	interludeKinds = []Kind{kindEditProfile, kindEcho, kindReopen}
-	scenarioKinds  = []Kind{kindProvisional, kindCardHold, kindCopiedLines, kindUnusableCard, kindSpentCard, kindPayout, kindQuoteToken, kindMailing, kindGrocersCart, kindCounter}
+	scenarioKinds  = []Kind{kindProvisional, kindCardHold, kindCopiedLines, kindUnusableCard, kindSpentCard, kindPayout, kindQuoteToken, kindMailing, kindGrocersCart, kindCounter, kindPortalReward}
 )
 
 // pair holds two names of features, operation kinds or faults, in sorted order.

@@ -26,6 +26,9 @@ const returnedOrder = ".order"
 // appID and appToken extend the name of an API key to those of its credentials.
 const appID, appToken = ".app_id", ".app_token"
 
+// linkToken extends the name of a portal link to that of its token.
+const linkToken = ".token"
+
 var (
 	placeholderPattern = regexp.MustCompile(`@[\w.-]+`)
 	quotedValuePattern = regexp.MustCompile(`"(@[\w-]+\.(?:total|order))"`)
@@ -36,7 +39,7 @@ func placeholder(name string) string { return "@" + name }
 // Resolve replaces the placeholders in r. It reports false if one is unbound, because the request
 // that would have bound it was declined or removed.
 func (ids IDs) Resolve(r Request) (Request, bool) {
-	if !strings.Contains(r.Path, "@") && !strings.Contains(r.Body, "@") && r.AppID == "" {
+	if !strings.Contains(r.Path, "@") && !strings.Contains(r.Body, "@") && r.AppID == "" && r.CustomerToken == "" {
 		return r, true
 	}
 
@@ -54,6 +57,10 @@ func (ids IDs) Resolve(r Request) (Request, bool) {
 
 	if r.AppID != "" {
 		r.AppID, r.AppToken = lookUp(r.AppID), lookUp(r.AppToken)
+	}
+
+	if r.CustomerToken != "" {
+		r.CustomerToken = lookUp(r.CustomerToken)
 	}
 
 	return r, complete
@@ -80,6 +87,7 @@ func (ids IDs) Bind(op Operation, r Response) {
 	ids.bind(op.Binds, cmp.Or(r.Fields["parent_redemption.id"], r.Fields["id"], r.Fields["async_action_id"]), r.Fields["redemptions.0.id"])
 	ids[placeholder(op.Binds+orderTotal)] = r.Fields["order.total_amount"]
 	ids[placeholder(op.Binds+quoteToken)] = r.Fields["quote_token"]
+	ids[placeholder(op.Binds+linkToken)] = r.Fields["token"]
 	ids.bindOrder(op.Binds, r.Body)
 
 	if op.Path == keysPath {

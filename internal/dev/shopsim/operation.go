@@ -17,6 +17,8 @@ type Request struct {
 
 	// AppID and AppToken replace the client's API key, unless they are empty.
 	AppID, AppToken string
+	// CustomerToken authenticates a request to the customer portal.
+	CustomerToken string
 }
 
 // as returns the request for the API key whose creation binds name.
@@ -153,6 +155,7 @@ const (
 	kindMailing      Kind = "mailing"
 	kindGrocersCart  Kind = "grocer's cart"
 	kindCounter      Kind = "counter"
+	kindPortalReward Kind = "portal reward"
 )
 
 // object is a JSON object under construction.

@@ -76,6 +76,10 @@ func (w Workload) WithScenarios() Workload {
 		w.addScenario(d, start, atTheCounter(fmt.Sprint("counter-", start)))
 	}
 
+	for _, start := range scenarioStarts(d, len(w.Traffic)) {
+		w.addScenario(d, start, portalRewards(fmt.Sprint("portal-", start)))
+	}
+
 	return w
 }
 

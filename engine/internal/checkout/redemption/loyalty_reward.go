@@ -51,6 +51,19 @@ func (ld *loader) assignedReward(p *loadedCode, d *catalog.Document) *pricing.Re
 	return out
 }
 
+// buysInPortal reports whether the signed-in owner of a card requests a reward.
+func (ld *loader) buysInPortal(p *loadedCode) bool {
+	shopper := core.AsShopper(ld.Call)
+
+	return shopper != nil && shopper.InPortal && p.Requested.Reward.ID != ""
+}
+
+// isSoldInPortal reports whether a priced reward costs what the customer saw, and issues a code. Any other reward
+// is handed over at a register.
+func isSoldInPortal(p *loadedCode) bool {
+	return p.Reward != nil && p.Reward.Campaign != 0 && p.Reward.Points == p.Requested.Reward.Points.Value
+}
+
 // checkPointsHaveUse rejects points that could pay for the order, but would only be spent for lack of the
 // reward's ID. Those beside a discount code are its price.
 func (ld *loader) checkPointsHaveUse() error {

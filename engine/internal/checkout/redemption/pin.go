@@ -56,6 +56,8 @@ func (ld *loader) needsPIN(p *loadedCode) bool {
 		return false
 	case ld.paidQuote.hasToken(): // its validation has checked them
 		return false
+	case ld.buysInPortal(p): // the card's owner has signed in, and gets the reward
+		return false
 	case prompt == wire.AskPINTyped:
 		// a browser's claim to have scanned is not trusted
 		isOffline := ld.req.Sold && ld.late == nil // the shop could not have a PIN checked

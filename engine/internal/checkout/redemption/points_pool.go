@@ -28,6 +28,10 @@ func (ld *loader) loadPooledPoints(ctx context.Context) error {
 		if err := ld.priceByTier(ctx, p); err != nil {
 			return err
 		}
+		if ld.buysInPortal(p) && !isSoldInPortal(p) {
+			p.Reward = nil
+			continue
+		}
 		missing := p.Points() - (v.Balance - v.ReservedBalance)
 		if missing <= 0 {
 			continue
