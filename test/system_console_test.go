@@ -56,9 +56,13 @@ func TestSystemConsoleTyped(t *testing.T)       { usePages(t, "typed.mjs") }
 
 // Without it a new file of web/test is never run.
 func TestSystemConsoleHasATestForEachFile(t *testing.T) {
-	tests, err := os.ReadFile("system_console_test.go")
-	if err != nil {
-		t.Fatal(err)
+	var tests []byte
+	for _, name := range []string{"system_console_test.go", "system_console_cluster_test.go"} {
+		source, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		tests = append(tests, source...)
 	}
 	files, err := filepath.Glob("../web/test/*.mjs")
 	if err != nil || len(files) == 0 {
@@ -143,6 +147,12 @@ func TestSystemConsoleOrderDesk(t *testing.T) {
 	t.Parallel()
 
 	runPages(t, "order-desk.mjs", start(t, t.TempDir()), 0)
+}
+
+func TestSystemConsoleDuties(t *testing.T) {
+	t.Parallel()
+
+	runPages(t, "duties.mjs", start(t, t.TempDir()), 0)
 }
 
 func TestSystemConsoleRegisterDay(t *testing.T) {

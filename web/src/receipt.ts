@@ -16,6 +16,7 @@ export function priceRows(receipt: Receipt, t: typeof en): ReceiptRow[] {
   const deductions = [
     { label: t.returned, amount: -receipt.returned_amount },
     { label: t.discounts, amount: -receipt.discount_amount },
+    { label: t.goodwill, amount: -receipt.goodwill_amount },
     { label: t.cards, amount: -receipt.card_amount },
   ]
   const total = { label: receipt.state === 'PAID' ? t.total : t.due, amount: receipt.total_amount, isTotal: true }

@@ -1,6 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
 import type { components } from './api/schema'
 import { translatorFor } from './api/server-messages'
+import { withLabels, type LabelOf } from './error-labels'
+import { useFieldLabel } from './field-labels'
 import { useText } from './text'
 
 /** Translates server messages where a translation exists. */
@@ -12,19 +14,17 @@ export function useServerMessage() {
 
 type ErrorDetails = Pick<components['schemas']['Error'], 'details' | 'keyed_details' | 'field'>
 
-/** Translates an error's details by key, or else by matching their English. labelOf replaces the name of its field. */
+/** Translates an error's details by key, or else by matching their English. A form's own labels take precedence. */
 export function useErrorDetails() {
   const { t } = useText()
   const serverMessage = useServerMessage()
+  const labelOf = useFieldLabel()
 
-  return (error: ErrorDetails | undefined, labelOf?: (field: string) => string | undefined) => {
+  return (error: ErrorDetails | undefined, formLabelOf?: LabelOf) => {
     const { key = '', params = [] } = error?.keyed_details ?? {}
     const text = t.serverMessages[key]
     const details = typeof text === 'function' ? text(...params) : (text ?? serverMessage(error?.details))
 
-    const field = error?.field ?? ''
-    const label = labelOf?.(field)
-
-    return label && details?.startsWith(field) ? `${label}:${details.slice(field.length).replace(/^:/, '')}` : details
+    return details && withLabels(details, error?.field, (field) => formLabelOf?.(field) ?? labelOf(field))
   }
 }

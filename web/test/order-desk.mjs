@@ -1,19 +1,8 @@
-// Support's work on orders, and one table of who may do it.
+// Support's work on orders.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
-import {
-  address,
-  asks,
-  eventually,
-  examine,
-  listsCurrent,
-  opened,
-  owner,
-  provoked,
-  scan,
-  teamMember,
-  test,
-} from './browser.mjs'
+import { address, asks, eventually, listsCurrent, opened, owner, provoked, test } from './browser.mjs'
+import { button, inspect, join, send } from './team.mjs'
 
 const items = [
   { product_id: 'sock', price: 1000, quantity: 2 },
@@ -21,14 +10,9 @@ const items = [
 ]
 const code = [{ object: 'voucher', id: 'TEN-PERCENT' }]
 
-const button = (scope, name) => scope.getByRole('button', { name, exact: true })
 const payOut = (scope, amount) => scope.getByText(`Refund US$${amount} through your payment provider.`)
 const record = (admin, number, fields) =>
   asks(admin, 'POST', '/v1/orders', { source_id: number, status: 'PAID', items, ...fields })
-
-/** Sends a request as the person of a page, and returns the response whatever its status. */
-const send = (page, path, data, headers) =>
-  page.request.post(`${address}${path}`, { data, headers: { 'X-Scrip-Console': '1', ...headers } })
 
 async function openDialog(page, number, name) {
   if (number) await page.goto(`${address}/console/orders/${number}`)
@@ -90,7 +74,7 @@ async function refundsInAStore(support, admin) {
   await asks(admin, 'POST', '/v1/branches', { source_id: 'north', name: 'North' })
   await send(
     admin,
-    '/v1/redemptions',
+    'POST /v1/redemptions',
     { redeemables: code, order: { source_id: 'STORE', status: 'PAID', items } },
     { 'X-Scrip-Branch': 'north' },
   )
@@ -102,7 +86,8 @@ async function refundsInAStore(support, admin) {
   await goodwill.getByLabel('Reason').fill('A hole')
   await button(goodwill, 'Record refund').click()
   await payOut(goodwill, '3.00').waitFor()
-  await examine(support, 'a goodwill refund')
+  await support.locator('.sums', { hasText: 'Discounts−US$2.00Goodwill refunds−US$3.00TotalUS$15.00' }).waitFor()
+  await inspect(support, 'goodwill')
 
   // The response to the cancellation is lost, and its retry still states the refund.
   const cancellation = await openDialog(support, 'STORE', 'Cancel order')
@@ -112,13 +97,14 @@ async function refundsInAStore(support, admin) {
   await button(cancellation, 'Cancel order').click()
   await payOut(cancellation, '15.00').waitFor()
   await support.locator('.sums', { hasText: 'PaidUS$63.00RefundedUS$63.00' }).waitFor()
+  await inspect(support, 'canceled')
 
   await admin.goto(`${address}/console/branches`)
   await admin
     .getByRole('row', { name: /^North/ })
     .locator('[data-l="Cash refunds"]', { hasText: 'US$63.00' })
     .waitFor()
-  await examine(admin, 'the cash refunds of a day')
+  await inspect(admin, 'cash-refunds')
 
   const [file] = await Promise.all([admin.waitForEvent('download'), button(admin, 'Export day').click()])
   assert.match(
@@ -171,127 +157,31 @@ async function showsADebt(admin) {
   await admin.goto(`${address}/console/codes/${card.id}`)
   await admin.locator('.left').getByText('20 points owed').waitFor()
   await admin.getByText('Repays 30 points owed.').waitFor()
+  await inspect(admin, 'debt')
   await admin.getByRole('tab', { name: 'Transactions' }).click()
   await admin.getByRole('row', { name: /Repays 30 points owed/ }).waitFor()
 }
 
-/** Each duty has its roles, the words of their descriptions, its buttons in the console and at the register, and its request. */
-const duties = [
-  {
-    roles: ['support', 'till'],
-    words: 'record returns',
-    desk: 'Return items',
-    register: 'Return 1 × sock',
-    path: 'returns',
-    body: { items: [{ line: 0 }] },
-  },
-  {
-    roles: ['support', 'till'],
-    words: /edit and cancel orders|exchanges/,
-    desk: 'Edit order',
-    path: 'changes',
-    body: { returned_items: [{ line: 1 }] },
-  },
-  {
-    roles: ['support'],
-    words: 'goodwill refunds',
-    desk: 'Goodwill refund',
-    path: 'returns',
-    body: { amount: 100, reason: 'Late' },
-  },
-  { roles: ['support'], words: 'cancel orders', desk: 'Cancel order', path: 'cancellation', body: {} },
-  {
-    roles: ['till'],
-    words: 'top up gift cards',
-    register: 'Top up this card',
-    card: 'top-ups',
-    body: { amount: 500, source_id: 'receipt-1' },
-  },
-]
+async function auditedRefunds(admin) {
+  await admin.goto(`${address}/console/audit?event=order`)
 
-/** Returns the names of the buttons that a role gets for an order and a gift card. */
-async function buttonsOf(page, role, order) {
-  const names = () => page.getByRole('button').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText))
-
-  // A button can appear after the figures, with another response.
-  const awaitButtons = async (isOnPage) => {
-    for (const duty of duties.filter((one) => one.roles.includes(role) && isOnPage(one))) {
-      const name = role === 'till' ? duty.register : duty.desk
-      if (name) await button(page, name).first().waitFor()
-    }
+  for (const entry of [
+    /Order edited: SHIPPED.*Asked by phone.*refund US\$60\.00/,
+    /Order items returned: STORE.*Too large.*refund US\$45\.00/,
+    /Order goodwill refunded: STORE.*A hole.*refund US\$3\.00/,
+    /Order canceled: STORE.*refund US\$15\.00/,
+  ]) {
+    await admin.getByRole('row').filter({ hasText: entry }).waitFor()
   }
 
-  if (role !== 'till') {
-    await page.goto(`${address}/console/orders/${order.id}`)
-    await page.locator('.sums').first().waitFor()
-    await awaitButtons(() => true)
-
-    return names()
-  }
-
-  await page.goto(`${address}/till`)
-  await button(page, 'Continue without a scanner').click()
-  await page.getByRole('heading', { name: 'Scan a code' }).waitFor()
-
-  await scan(page, order.id.slice('ord_'.length).toUpperCase())
-  await page.locator('.past-sale').waitFor()
-  await awaitButtons((duty) => !duty.card)
-  const ofSale = await names()
-
-  await scan(page, 'IN-USE')
-  await page.getByLabel('Sale total').waitFor()
-  await awaitButtons((duty) => duty.card)
-
-  return [...ofSale, ...(await names())]
-}
-
-async function checkRole(admin, page, role, description) {
-  const order = await record(admin, `FOR-${role}`)
-  const buttons = await buttonsOf(page, role, order)
-
-  for (const { roles, words, desk, register, path, card, body } of duties) {
-    const may = roles.includes(role)
-    const name = role === 'till' ? register : desk
-    const response = await send(page, card ? `/v1/vouchers/IN-USE/${card}` : `/v1/orders/${order.id}/${path}`, body)
-
-    const found = {
-      described: new RegExp(words).test(description),
-      offered: name ? buttons.includes(name) : may,
-      status: response.status(),
-    }
-    assert.deepEqual(
-      found,
-      { described: may, offered: may, status: may ? 200 : 403 },
-      `${role}, ${words}: ${JSON.stringify(found)}`,
-    )
-  }
-}
-
-async function rolesAgree(admin, support) {
-  await asks(admin, 'POST', '/v1/campaigns', {
-    name: 'Cards',
-    voucher: { type: 'GIFT_VOUCHER', gift: { amount: 1000 } },
-  })
-  await asks(admin, 'POST', '/v1/products', {
-    source_id: 'present',
-    gift_card: { campaign: 'Cards', min_amount: 500, max_amount: 9000 },
-  })
-  await asks(admin, 'POST', '/v1/campaigns/Cards/vouchers/IN-USE', {})
-
-  const { console: texts } = JSON.parse(await readFile(new URL('../dist/words.json', import.meta.url), 'utf8'))
-
-  for (const role of ['support', 'till', 'marketer', 'finance', 'analyst', 'auditor']) {
-    const page = role === 'support' ? support : (await teamMember(admin, role)).page
-    await checkRole(admin, page, role, texts.roleMay[role])
-    await page.context().close()
-  }
+  await inspect(admin, 'audited-refunds')
 }
 
 await test(async () => {
   const admin = await owner()
-  const { page: support } = await teamMember(admin, 'support')
+  const support = await join(admin, 'support')
 
-  await asks(admin, 'PUT', '/v1/project', { goodwill_a_day: 1000, card_sales_a_day: 1000 })
+  await asks(admin, 'PUT', '/v1/project', { goodwill_a_day: 1000 })
   await asks(admin, 'POST', '/v1/vouchers/TEN-PERCENT', {
     discount: { type: 'PERCENT', percent_off: 10 },
     redemption: { quantity: null },
@@ -303,5 +193,5 @@ await test(async () => {
   await refundsInAStore(support, admin)
   await findsOrdersByEmail(support, admin)
   await showsADebt(admin)
-  await rolesAgree(admin, support)
+  await auditedRefunds(admin)
 })

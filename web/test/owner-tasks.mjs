@@ -1,10 +1,10 @@
-// An owner changes settings, repairs a webhook and erases a customer, who has edited their own profile.
+// An owner changes settings, repairs a webhook, and exports and erases customers, who have used the portal.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { address, asks, eventually, examine, opened, owner, person, provoked, test } from './browser.mjs'
-
-const button = (scope, name) => scope.getByRole('button', { name, exact: true })
+import { address, asks, eventually, opened, owner, person, provoked, test } from './browser.mjs'
+import { button, inspect } from './team.mjs'
 
 async function settingsInTheAuditLog(page) {
   await page.goto(`${address}/console/settings`)
@@ -27,6 +27,8 @@ async function settingsInTheAuditLog(page) {
   await button(page, 'Save').click()
   await page.getByText('Settings saved.').waitFor()
 
+  await inspect(page, 'settings')
+
   await page.goto(`${address}/console/audit?event=project`)
 
   for (const change of [
@@ -37,7 +39,7 @@ async function settingsInTheAuditLog(page) {
     await page.getByRole('listitem').filter({ hasText: change }).waitFor()
   }
 
-  await examine(page, 'settings in the audit log')
+  await inspect(page, 'audited-settings')
 }
 
 /** Starts an endpoint that accepts events only at /new, and asks for an hour's delay elsewhere. */
@@ -82,7 +84,7 @@ async function repairedWebhook(page) {
   await dialog.getByRole('combobox', { name: 'Events' }).fill('Code deleted')
   await page.getByRole('option', { name: 'Code deleted' }).click()
   await dialog.getByLabel('Endpoint URL').click()
-  await examine(page, 'edit webhook')
+  await inspect(page, 'edit-webhook')
   await button(dialog, 'Save').click()
   await dialog.waitFor({ state: 'detached' })
 
@@ -94,12 +96,18 @@ async function repairedWebhook(page) {
   assert.deepEqual([endpoint.accepted.length, new Set(endpoint.accepted).size], [10, 10])
 }
 
+async function openPortal(page, customer) {
+  const phone = await person({ viewport: { width: 360, height: 760 } })
+  await phone.goto(address + (await asks(page, 'POST', `/v1/customers/${customer}/portal-link`, {})).path)
+
+  return phone
+}
+
 async function clearedProfile(page) {
   const home = { line_1: 'Quay 1', city: 'Ulm', country: 'DE' }
   await asks(page, 'POST', '/v1/customers', { source_id: 'ann', name: 'Ann', birthdate: '1990-05-17', address: home })
 
-  const phone = await person({ viewport: { width: 360, height: 760 } })
-  await phone.goto(address + (await asks(page, 'POST', '/v1/customers/ann/portal-link', {})).path)
+  const phone = await openPortal(page, 'ann')
   await phone.getByRole('link', { name: 'Ann' }).click()
   await phone.getByLabel('Name', { exact: true }).clear()
   await phone.getByLabel('Date of birth').clear()
@@ -110,6 +118,71 @@ async function clearedProfile(page) {
   assert.deepEqual([name || '', birthdate || '', stored], ['', '', home])
 }
 
+async function boughtReward(page) {
+  const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 } }
+  const { id } = await asks(page, 'POST', '/v1/campaigns', { name: 'Five off', type: 'AUTO_UPDATE', voucher })
+  const reward = await asks(page, 'POST', '/v1/rewards', { name: 'Five off', parameters: { campaign: { id } } })
+  const costing = (points) => ({ reward: reward.id, parameters: { loyalty: { points } } })
+
+  const club = { name: 'Club', type: 'AUTO_UPDATE', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 100 } } }
+  await asks(page, 'POST', '/v1/loyalties', club)
+  const [assignment] = await asks(page, 'POST', '/v1/loyalties/Club/rewards', [costing(40)])
+  const card = await asks(page, 'POST', '/v1/loyalties/Club/members', { customer: { source_id: 'cy', name: 'Cy' } })
+
+  const phone = await openPortal(page, 'cy')
+  await phone.getByText('100 points').click()
+  await button(phone, 'Get Five off').click()
+  await inspect(phone, 'reward')
+
+  await asks(page, 'PUT', `/v1/loyalties/Club/rewards/${assignment.id}`, { parameters: costing(60).parameters })
+  await button(phone, 'Spend 40 points').click()
+  await phone.getByText('no points were spent').waitFor()
+  provoked(400)
+  await button(phone, 'Cancel').click()
+
+  // The response is lost, and the remaining points do not pay for another.
+  await phone.route('**/portal/v1/rewards', (route) => route.fetch().then(() => route.abort()), { times: 1 })
+  await button(phone, 'Get Five off').click()
+  await button(phone, 'Spend 60 points').click()
+  await phone.getByText('Your points won’t be spent twice.').waitFor()
+  await button(phone, 'Spend 60 points').click()
+
+  await phone.getByRole('heading', { name: /5\.00 off/ }).waitFor()
+  assert.equal((await asks(page, 'GET', `/v1/vouchers/${card.id}`)).loyalty_card.balance, 40)
+}
+
+async function saleNumberInAStatement(page) {
+  const card = await asks(page, 'POST', '/v1/vouchers/DEES-CARD', { gift: { amount: 5000 } })
+  await asks(page, 'POST', '/v1/publications', { voucher: card.code, customer: { source_id: 'dee' } })
+
+  const { order } = await asks(page, 'POST', '/v1/redemptions', {
+    redeemables: [{ object: 'voucher', id: card.code }],
+    customer: { source_id: 'dee' },
+    order: { source_id: `till-${crypto.randomUUID()}`, status: 'PAID', amount: 800 },
+  })
+
+  const phone = await openPortal(page, 'dee')
+  await phone.getByText('…CARD').click()
+
+  const payment = phone.getByRole('row', { name: /8\.00/ })
+  assert.match((await payment.innerText()).replaceAll('-', ''), new RegExp(order.id.slice('ord_'.length), 'i'))
+  await inspect(phone, 'statement')
+}
+
+async function exportedCustomer(page) {
+  const { id } = await asks(page, 'POST', '/v1/customers', { source_id: 'eve', email: 'eve@customer.example' })
+
+  for (const name of ['eve', 'steve'])
+    await asks(page, 'POST', '/v1/orders', { source_id: `OF-${name}`, amount: 100, customer: { source_id: name } })
+
+  await page.goto(`${address}/console/customers/${id}`)
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export data').click()])
+  await inspect(page, 'customer')
+
+  const { customer, orders } = JSON.parse(await readFile(await file.path(), 'utf8'))
+  assert.deepEqual([customer.email, orders.map((order) => order.source_id)], ['eve@customer.example', ['OF-eve']])
+}
+
 async function erasedCustomer(page) {
   const { id } = await asks(page, 'POST', '/v1/customers', { source_id: 'bob', name: 'Bob' })
 
@@ -118,7 +191,7 @@ async function erasedCustomer(page) {
   await (await opened(page)).getByRole('button', { name: /^Erase/ }).click()
   await page.getByText('The customer’s personal data was erased.').first().waitFor()
   assert.equal(await page.getByText('No changes were made').count(), 0)
-  await examine(page, 'an erased customer')
+  await inspect(page, 'erased-customer')
 
   await page.goto(`${address}/console/audit?resource=${id}`)
   await page
@@ -133,5 +206,8 @@ await test(async () => {
   await settingsInTheAuditLog(page)
   await repairedWebhook(page)
   await clearedProfile(page)
+  await boughtReward(page)
+  await saleNumberInAStatement(page)
+  await exportedCustomer(page)
   await erasedCustomer(page)
 })

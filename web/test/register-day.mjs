@@ -1,17 +1,7 @@
 // A cashier's day beyond selling: returns, exchanges, card sales and loyalty cards, also when responses are lost.
 import assert from 'node:assert/strict'
-import {
-  address,
-  asks,
-  eventually,
-  examine,
-  listsCurrent,
-  owner,
-  provoked,
-  scan,
-  teamMember,
-  test,
-} from './browser.mjs'
+import { address, asks, eventually, listsCurrent, owner, provoked, scan, teamMember, test } from './browser.mjs'
+import { inspect } from './team.mjs'
 import { registerClockRate } from './clock.mjs'
 
 const phone = { width: 360, height: 640 }
@@ -86,14 +76,14 @@ async function returnsFromAFoundSale(till, admin) {
   await scan(till, number)
   await button(till, 'Return 1 × Shirt').click()
   await button(till, 'Record return and refund US$13.50').waitFor()
-  await examine(till, 'a found sale')
+  await inspect(till, 'found-sale')
   await pressAndLoseResponse(till, 'Record return and refund US$13.50', '**/returns')
 
   await bill(till, 'RefundUS$13.50').waitFor()
   const toCard = await till.getByText('US$4.50 refunded to card').boundingBox()
   assert.ok(toCard.y + toCard.height < phone.height, 'the refund to the card is below the fold')
   assert.equal(await balanceOf(admin, 'CARD-1800'), 450)
-  await examine(till, 'a recorded return')
+  await inspect(till, 'recorded-return')
 
   await till.setViewportSize({ width: 1440, height: 900 })
   await scan(till, number)
@@ -203,7 +193,7 @@ async function loadsCards(till, admin) {
   await heading(till, 'Activated').waitFor()
 
   await askForTopUp(till, '20')
-  await examine(till, 'a top-up')
+  await inspect(till, 'top-up')
   await pressAndLoseResponse(till, 'Top up US$20.00', '**/top-ups')
   await till.getByText('New balance: US$45.00').waitFor()
 

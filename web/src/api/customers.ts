@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { skipEmptyPages } from '../pagination'
-import { withoutWaiting, type Key } from './mutation'
+import { readOnly, withoutWaiting, type Key } from './mutation'
 import { api, unwrap, omitEmpty } from './client'
 import { customersLike } from './customer-search'
 
@@ -22,6 +22,8 @@ export const page = (search: string, from: string) => queryOptions({
 })
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/customers/{customerId}', { signal, ...at(id) })) })
 export const consents = queryOptions({ queryKey: keys.consents, queryFn: ({ signal }) => unwrap(api.GET('/v1/consents', { signal })), staleTime: 60_000 })
+
+export const exportData = (id: string) => readOnly(() => unwrap(api.GET('/v1/customers/{customerId}/export', at(id))))
 
 /** Does not wait for the refetches, since that of the customer fails. */
 export const erase = (id: string) => withoutWaiting(() => unwrap(api.POST('/v1/customers/{customerId}/permanent-deletion', at(id))), 'customers', 'found', 'codes', 'orders', 'publications', 'redemptions', 'refusals')

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { isFreeShipping } from '../cart/labels'
 import type { Code } from './session'
+import { takeFocus } from './focus'
 import { Rewards } from './points'
 import { isBlocked, isOver, pays, pointsExpireSoon } from './sorted'
 import { collects, offered } from './availability'
@@ -16,7 +17,7 @@ export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent
 type ViewProps = { code: Code; among: Code[]; format: Format }
 
 /** A code's value, conditions and barcode. Gift card codes stay hidden until the customer pays. */
-export function CodePage({ code, among, format }: ViewProps) {
+export function CodePage({ code, among, format, onChange }: ViewProps & { onChange: () => Promise<void> }) {
   const { t } = useText()
   const words = useLabels(format, true)
   const { voucher: v, refusal } = code
@@ -50,7 +51,7 @@ export function CodePage({ code, among, format }: ViewProps) {
         </ul>
       </div>
       {reason && <p className={collects(code) ? undefined : 'offline'} role="status">{sentences(reason, stuck && t.moneyStuck(worth.figure))}</p>}
-      <Rewards code={code} format={format} />
+      <Rewards code={code} format={format} onChange={onChange} />
       {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{pays(code) ? t.payWithIt : t.showCode}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
       {!over && !isBlocked(code) && <CodeTerms code={code} />}
@@ -76,9 +77,6 @@ function Ticket({ code }: { code: Code }) {
     </>
   )
 }
-
-/** Takes focus from the removed button. */
-export const takeFocus = (element: HTMLElement | null) => element?.focus()
 
 /** The server's limit on named products per list. */
 const productsNamedMax = 20

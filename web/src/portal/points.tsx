@@ -1,3 +1,5 @@
+import { useState } from 'react'
+import { BuyReward } from './buy-reward'
 import { Chevron } from './chevron'
 import type { Code, Reward } from './session'
 import { to } from './router'
@@ -48,13 +50,24 @@ export function Points({ code, format }: ViewProps) {
 }
 
 /** A card's rewards. For an unusable card they are only a price list. */
-export function Rewards({ code, format }: ViewProps) {
+export function Rewards({ code, format, onChange }: ViewProps & { onChange: () => Promise<void> }) {
   const { t } = useText()
   const words = useLabels(format, true)
+  const [chosen, setChosen] = useState<Reward>()
   const { program } = code
   if (!program) return null
   const usable = isUsable(code)
   const { balance = 0, locked_balance: held } = code.voucher.loyalty_card ?? {}
+  const affordable = usable ? offered(program).filter((r) => !r.missing) : []
+
+  const status = (r: Reward) => {
+    if (isUseless(r)) return <span />
+    if (r.missing) return <span className="dim">{waitsForReserved(code, r) ? t.whenFree : t.pointsMissing(format.count(missingFor(r)))}</span>
+    if (!usable || !r.campaign_id) return <span className="enough">{usable && t.enough}</span>
+
+    return <button type="button" className="big" aria-label={t.buy.label(r.name)} disabled={Boolean(chosen)} onClick={() => setChosen(r)}>{t.buy.button}</button>
+  }
+
   return (
     <section>
       <h2>{t.rewards}</h2>
@@ -67,12 +80,13 @@ export function Rewards({ code, format }: ViewProps) {
               <small>{[words.inTier(r) || t.points(r.points), ...words.ofReward(r)].join(' · ')}</small>
               {words.whyBesideDates(r, r) && <small className="soon">{words.whyBesideDates(r, r)}</small>}
             </span>
-            {isUseless(r) ? <span /> : r.missing ? <span className="dim">{waitsForReserved(code, r) ? t.whenFree : t.pointsMissing(format.count(missingFor(r)))}</span> : <span className="enough">{usable && t.enough}</span>}
+            {status(r)}
           </li>
         ))}
       </ul>
+      {chosen && <BuyReward card={code} reward={chosen} onChange={onChange} close={() => setChosen(undefined)} />}
       {usable && program.pays_amount ? <p><b>{words.pointsPay(code)}</b></p> : program.pays_amount !== undefined ? <p className="dim">{t.pointsPayLater}</p> : program.rewards.length === 0 && <p className="dim">{t.noRewards}</p>}
-      {usable && offered(program).some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
+      {affordable.length > 0 && <p>{affordable.some((r) => r.campaign_id) ? t.buy.orAtRegister : t.askAtTheTill}</p>}
     </section>
   )
 }

@@ -71,7 +71,7 @@ export function Portal() {
         {place !== 'you' && <a {...to('you')}>{known.session.name || t.you}</a>}
       </header>
       {auth === 'offline' && <p className="offline" role="status">{t.offline(format.time(known.wallet.as_of))}</p>}
-      {place === 'you' ? <You known={known} format={format} onChange={refresh} /> : code ? <CodePage code={code} among={known.wallet.codes} format={format} key={code.voucher.id} /> : <WalletPage known={known} format={format} onChange={refresh} />}
+      {place === 'you' ? <You known={known} format={format} onChange={refresh} /> : code ? <CodePage code={code} among={known.wallet.codes} format={format} onChange={refresh} key={code.voucher.id} /> : <WalletPage known={known} format={format} onChange={refresh} />}
     </main>
   )
 }

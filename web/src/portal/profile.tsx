@@ -3,7 +3,9 @@ import { api, unwrap } from '../api/client'
 import type { components } from '../api/schema'
 import { useDayField } from '../day-field'
 import { formatDay } from '../days'
-import { picture, takeFocus } from './code'
+import { saveJSON } from '../save'
+import { picture } from './code'
+import { takeFocus } from './focus'
 import { isUnknown, remember, type Snapshot } from './session'
 import { OtherLanguages } from '../text/i18n'
 import { blockedSumsOf, sumsOf } from './sorted'
@@ -71,11 +73,7 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
   const leave = (everywhere: boolean) => void change(() => unwrap(api.DELETE('/portal/v1/session', { params: { query: everywhere ? { everywhere } : {} } })), gone)
   const download = () => void change(async () => {
     const all = await unwrap(api.GET('/portal/v1/export'))
-    const link = document.createElement('a')
-    link.href = URL.createObjectURL(new Blob([JSON.stringify(all, null, 2)], { type: 'application/json' }))
-    link.download = 'my-data.json'
-    link.click()
-    URL.revokeObjectURL(link.href)
+    saveJSON('my-data.json', all)
   }, () => undefined)
   return (
     <>

@@ -11,6 +11,7 @@ import { useSettingLabels } from '../../setting-labels'
 import { useText } from '../../text'
 import { endOf } from '../../zone'
 import { useScopeLabel, webShop } from '../branches/limit-scope'
+import { useOrderName } from '../support/names'
 
 type Change = AuditEntry['changes'][number]
 
@@ -30,7 +31,9 @@ const isId = (text: string) => /^([0-9a-f]{32}|[a-z]+_[0-9a-z]{16,})$/.test(text
 export function useName() {
   const { t } = useText()
   const colleague = useMemberName()
-  return ({ event, resource_name: name = '' }: AuditEntry) => {
+  const orderName = useOrderName()
+  return ({ event, resource_id: id, resource_name: name = '' }: AuditEntry) => {
+    if (event.startsWith('order.')) return orderName({ id, source_id: name })
     if (event.startsWith('job.')) return t.j.types[name] ?? ''
     if (event === 'project.updated' && name === 'default') return ''
     return (event.startsWith('staff_') && name && colleague(name)) || shortName(name.split('/').filter((part) => !isId(part)).join('/'))
@@ -66,7 +69,6 @@ function useLabel({ event, changes, resource_id: id }: AuditEntry) {
     if (first === 'display_names' && scope) return `${known('display_name')} (${scope})`
     if (first === 'definition' && last === 'name') return known('condition')
     if (words.includes('applicable_to') && last === 'id') return t.trace.amongProducts
-    if (first === 'releases') return known(field)
     if (first !== 'limits' || !scope) return known(last)
     const branch = more.find((word) => word.startsWith('brn_'))
     return [known(`limit.${last}`), scopeLabel({ scope, branch_id: branch }, scope === 'per_branch' && withWebShop), ...more.map((word) => (t.o.periods as Record<string, string>)[word])].filter(Boolean).join(' ')
@@ -94,6 +96,7 @@ function useValueLabel(event: string) {
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
     if (field === 'name' && shortName(text) !== text) return shortName(text)
     if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
+    if (field === 'reason' && text === 'till' && event.startsWith('order.')) return t.auditAreas.till
     const [, order, detail = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's reason for a card sale
     if (order && t.auditSales[detail]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[detail]}</Link> : t.auditSales[detail]
     if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]

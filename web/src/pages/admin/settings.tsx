@@ -89,7 +89,7 @@ function Edit({ project }: { project: Project }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const { options, labelOf } = useSettingLabels()
+  const { options } = useSettingLabels()
   const [was, setWas] = useState(() => formOf(project, f))
   const [form, setForm] = useState(was)
   const [wrong, setWrong] = useState<{ days?: string; minutes?: string; sessions?: string; aDay?: string; sold?: string; releases?: boolean }>({})
@@ -186,8 +186,8 @@ function Edit({ project }: { project: Project }) {
       <Fixed project={project} />
       {fixed ? <p className="dim pad">{t.u.readOnly}</p> : (
         <footer className="saving">
-          {save.error && <Failed error={save.error} labelOf={labelOf} />}
-          {saveReleases.error && <Failed error={saveReleases.error} labelOf={labelOf} kept={save.isSuccess ? t.u.savedButReleases : undefined} />}
+          {save.error && <Failed error={save.error} />}
+          {saveReleases.error && <Failed error={saveReleases.error} kept={save.isSuccess ? t.u.savedButReleases : undefined} />}
           {(save.isSuccess || saveReleases.isSuccess) && !unsaved && <Note tone="ok">{t.u.saved}</Note>}
           <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* stays focusable */>{t.save}</Button>
         </footer>

@@ -1,4 +1,5 @@
-import { useQuery } from '@tanstack/react-query'
+import { Button } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { Voucher } from '../../api/client'
@@ -13,6 +14,7 @@ import { useFormat } from '../../format'
 import { useBenefitLabel } from '../../benefit'
 import { exactTotal, List, useTotalLabel, type Counted } from '../../list'
 import { Failed, Note, PageHead, Section, type State } from '../../parts'
+import { saveJSON } from '../../save'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { StoreCredit } from './store-credit'
@@ -47,6 +49,7 @@ function StoredCustomer({ customerId, onErased }: { customerId: string; onErased
   const f = useFormat()
   const may = usePermission()
   const customer = useQuery(customers.one(customerId))
+  const download = useMutation({ ...customers.exportData(customerId), onSuccess: (data) => saveJSON(`${customerId}.json`, data) })
   const c = customer.data
   if (customer.error) return <Failed error={customer.error} again={() => void customer.refetch()} />
   if (!c) return null
@@ -58,8 +61,11 @@ function StoredCustomer({ customerId, onErased }: { customerId: string; onErased
         lead={[c.email, c.phone, t.desk.customerSince(f.day(c.created_at))].filter(Boolean).join(' · ')}>
         {may('hand_out', 'change') && <AssignCode customer={c} />}
         {may('codes', 'change') && may('goodwill', 'change') && <StoreCredit card={{ holder: c.id }} />}
+        {may('exports') && <Button variant="default" loading={download.isPending} onClick={() => download.mutate()}>{t.desk.exportData}</Button>}
         {may('customers', 'change') && <ActionButton danger label={t.desk.erase} question={t.desk.eraseSure} change={customers.erase(c.id)} then={onErased} />}
       </PageHead>
+      {download.error && <Failed error={download.error} />}
+      {download.data?.incomplete && <Note tone="warn">{t.desk.exportIncomplete}</Note>}
       <dl className="figs">
         <div><dt>{t.desk.ordersCount}</dt><dd>{f.count(o?.total_count)}{may('redemptions') && <Uncounted customer={c.id} counted={o?.total_count ?? 0} />}</dd></div>
         <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>

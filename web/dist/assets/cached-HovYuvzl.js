@@ -1,1 +1,0 @@
-import{Ki as e}from"./index-YipVgz3P.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

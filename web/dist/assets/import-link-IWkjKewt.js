@@ -1,1 +1,0 @@
-import{Ni as e,Oa as t,oa as n,pi as r}from"./index-YipVgz3P.js";import{mt as i}from"./sale-number-B05OXXv2.js";var a=i();function o({of:i}){let{t:o}=e();return r().includes(i)&&a.jsx(t,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

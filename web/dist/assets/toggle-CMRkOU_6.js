@@ -1,1 +1,0 @@
-import{Ai as e,Ln as t,Ni as n,na as r}from"./index-YipVgz3P.js";function i(){let{t:i}=n();return(n,a)=>r(t(n.id,a),t=>(t.active?e(t)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(t.name))}export{i as t};
