@@ -7594,7 +7594,7 @@ paths:
               schema: {$ref: '#/components/schemas/Redemption'}
               example: {id: r_…, object: redemption, date: '2026-12-29T09:00:00.000Z', customer_id: cust_…, tracking_id: null, metadata: {}, amount: 200,
                 redemption: null, result: SUCCESS, status: SUCCEEDED, order: null, channel: {channel_id: '…', channel_type: API}, related_object_type: voucher,
-                related_object_id: v_…, loyalty_card: {points: 200}}
+                related_object_id: v_…, customer: {id: cust_…, object: customer}, loyalty_card: {points: 200}}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/claims:
     post:
