@@ -100,9 +100,9 @@ func TestCashierNeedsTheSaleNumber(t *testing.T) {
 }
 
 func TestCashierExchangesItems(t *testing.T) {
-	for name, c := range map[string]struct{ redeemables, due, paid string }{
-		"with a code":    {redeemTen, "-2700", "9000"},
-		"without a code": {"", "-3000", "10000"},
+	for name, c := range map[string]struct{ redeemables, due, paid, vest string }{
+		"with a code":    {redeemTen, "-2700", "9000", "2700"},
+		"without a code": {"", "-3000", "10000", "3000"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := startStore(t)
@@ -125,8 +125,53 @@ func TestCashierExchangesItems(t *testing.T) {
 			s.has(exchange("again", `{"line":0}`), jsonFields{"key": wire.KeyOutdatedCopy})
 			s.wantReceipt(order, jsonFields{"state": "PAID", "paid_amount": c.paid, "refunded_amount": c.due[1:]})
 			s.wantDay(jsonFields{"tills.0.till": "One", "tills.0.refund_amount": c.due[1:]})
+			s.has(s.admin(get, "/v1/orders?status=PAID", ""), jsonFields{"orders.0.id": order, "orders.0.status": "PAID"})
+
+			s.has(s.call("tim", post, "/v1/orders/"+order+"/returns", `{"items":[{"product_id":"vest"}]}`), jsonFields{"refund_amount": c.vest})
 		})
 	}
+}
+
+// Such an order has no source ID, so the views do not list its first record with the later ones.
+func TestPointsFollowTheExchangesOfARegistersSale(t *testing.T) {
+	for name, redeemables := range map[string]string{"code": redeemTen, "code and card": redeemTen + "," + redeemCard, "no code": ""} {
+		t.Run(name, func(t *testing.T) {
+			s := startStore(t)
+			s.admin(post, "/v1/loyalties", `{"name":"Points","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`)
+			s.admin(post, "/v1/loyalties/Points/earning-rules",
+				`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}}}]`)
+			s.admin(post, "/v1/campaigns/Points/vouchers/ANNS", `{}`)
+			s.admin(post, "/v1/publications", `{"voucher":"ANNS","customer":{"source_id":"ann"}}`)
+
+			sale := `{"redeemables":[` + redeemables + `],"options":{"automatic_promotions":true},"customer":{"source_id":"ann"},
+				"order":{"status":"PAID","items":[` + wholeCart + `]}}`
+			order := "/v1/orders/" + s.call("tim", post, "/v1/redemptions", sale)["order.id"]
+
+			for _, step := range []struct{ action, body, points string }{
+				{"", "", "100"},
+				{"/changes", `{"returned_items":[{"line":0}],"order":{"items":[{"product_id":"coat","price":8000}]}}`, "120"},
+				{"/changes", `{"returned_items":[{"product_id":"coat"}],"order":{"items":[{"product_id":"vest","price":3000}]}}`, "70"},
+				{"/returns", returnOfShirt, "50"},
+				{"/cancellation", `{}`, "0"},
+			} {
+				if step.action != "" {
+					s.want(200, "olga", post, order+step.action, step.body)
+				}
+
+				s.await("/v1/vouchers/ANNS", "loyalty_card.balance", step.points)
+			}
+		})
+	}
+}
+
+func TestActivationIsAuditedWithItsCashier(t *testing.T) {
+	s := startStore(t)
+	s.admin(put, "/v1/project", `{"card_sales_a_day":3000}`)
+	s.admin(post, "/v1/products", `{"source_id":"card","gift_card":{"campaign":"Gifts","min_amount":100,"max_amount":5000}}`)
+	s.admin(post, "/v1/campaigns/Gifts/vouchers/NEW", `{"gift":{"amount":0}}`)
+
+	s.want(200, "tim", post, "/v1/vouchers/NEW/activation", `{"amount":2500,"source_id":"1"}`)
+	s.await("/staff/v1/audit?event=voucher.balance_changed", "data.0.by", "tim@shop.example")
 }
 
 func TestSupportCancelsAnOrder(t *testing.T) {

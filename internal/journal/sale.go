@@ -31,6 +31,15 @@ func (r *Record) OrderName() []byte {
 // NameOfOrder returns the name of an order without a source ID, given its first record.
 func NameOfOrder(id coupon.ID) []byte { return nameAfter(orderNameOfRecord, id) }
 
+// FirstRecordOf is the inverse of NameOfOrder. It returns false for any other name.
+func FirstRecordOf(name []byte) (coupon.ID, bool) {
+	if len(name) != 1+8 || name[0] != orderNameOfRecord {
+		return coupon.ID{}, false
+	}
+
+	return codec.UnpackID(binary.BigEndian.Uint64(name[1:])), true
+}
+
 // Synthetic names start with a byte that cannot occur in request strings.
 const (
 	orderNameOfRecord byte = 0xff // followed by the order's first record

@@ -12,6 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/events/follower"
 	"github.com/scrip-engine/scrip/engine/internal/orders/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/internal/coupon"
 	"github.com/scrip-engine/scrip/internal/journal"
 	"github.com/scrip-engine/scrip/shard/tables"
@@ -341,6 +342,10 @@ func (p *project) move(ctx context.Context, k *card, action *journal.Deed, amoun
 		return p.recordAction(ctx, k.actionName(k.transitions), action)
 	}
 	return p.applyAction(k.actionName(k.transitions), action, journal.KindBalance, func(c core.Call) error {
+		if write := k.order.Sale; write != nil && write.Actor&catalog.ActorStaff != 0 {
+			core.CallerState(&c.Caller).Actor = write.Actor
+		}
+
 		_, err := p.vouchers.ChangeSoldBalance(ctx, c, p.domain.VoucherID(action.Code[0].Slot, action.Code[0].Ordinal),
 			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + reason}, vouchers.Sale{Order: k.order.ID})
 		return err

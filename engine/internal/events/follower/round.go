@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"runtime/debug"
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/storage/views"
@@ -140,7 +142,17 @@ func (r *round) start(ctx context.Context) {
 	}
 }
 
-func (f *Follower) handle(ctx context.Context, ref views.Ref, needsSync bool) error {
+var errPanicked = errors.New("the worker panicked")
+
+// handle processes one record. A panic fails only that record: every leader and every restart would meet it again,
+// and stop all checkouts.
+func (f *Follower) handle(ctx context.Context, ref views.Ref, needsSync bool) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("%w: %v\n%s", errPanicked, cause, debug.Stack())
+		}
+	}()
+
 	if needsSync {
 		if err := f.consumer.Sync(ctx); err != nil {
 			return err

@@ -65,6 +65,21 @@ func TestFailingRecordHoldsOnlyItsKeys(t *testing.T) {
 	}
 }
 
+func TestPanicFailsOnlyItsRecord(t *testing.T) {
+	s := newShop(t, "a-1", "b-2")
+
+	consumer := s.consumer(func(order string) error {
+		if order == "a-1" {
+			panic("a fault in a worker")
+		}
+
+		return nil
+	})
+
+	s.wantRound(New(s.Core, s.cursor(), consumer), errPanicked)
+	s.wantHandled("b-2")
+}
+
 func TestSlowRecordDoesNotDelayNewOnes(t *testing.T) {
 	s := newShop(t, "a-1", "a-2")
 

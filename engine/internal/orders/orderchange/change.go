@@ -202,7 +202,7 @@ func (ch *change) attempt(ctx context.Context, out *wire.RedeemResponse) (done b
 
 // accept checks the priced order against the request's difference_due and the caller's limits.
 func (ch *change) accept(ctx context.Context, priced *redemption.Repricing) (due orderstate.AmountsDue, err error) {
-	if ch.write == nil && len(priced.Result().Applied) == 0 {
+	if ch.write == nil && len(priced.Result().Applied) == 0 && !ch.staysUnwritten() {
 		if err := ch.composeWrite(); err != nil {
 			return due, err
 		}

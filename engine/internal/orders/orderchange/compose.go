@@ -63,11 +63,17 @@ func (ch *change) compose() error {
 
 	ch.settleGifts()
 
-	if ch.Order.Sale == nil && len(ch.redeemables(ch.Request)) > 0 {
+	if ch.Order.Sale == nil && len(ch.redeemables(ch.Request)) > 0 || ch.staysUnwritten() {
 		return nil
 	}
 
 	return ch.composeWrite()
+}
+
+// staysUnwritten reports whether the change's own record continues a sale without codes. A write would replace a
+// status that it cannot inherit, such as that of a register's sale.
+func (ch *change) staysUnwritten() bool {
+	return ch.Order.Sale == nil && ch.status.IsProvisional && ch.keepsSale()
 }
 
 // isRewritten reports whether a write has given the order another amount than it was redeemed with.

@@ -128,8 +128,9 @@ func (svc *Service) loadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 	seen := map[coupon.ID]bool{}
 	if k := known.Rec.Kind; k == journal.KindRedeem || k == journal.KindOrder {
 		o.Redemptions, seen[known.Rec.ID] = append(o.Redemptions, *known), true
-	} else if o.Sale != nil && !o.saleHasSourceID() {
-		if err := svc.addFirstRedemption(o, seen); err != nil {
+	}
+	if first, isUnnumbered := journal.FirstRecordOf(o.Name); isUnnumbered && !seen[first] {
+		if err := svc.addFirstRedemption(p, o, first, seen); err != nil {
 			return core.AsWire(c, err)
 		}
 	}
@@ -154,18 +155,15 @@ func (o *ShopOrder) nameIfWritten() []byte {
 	return o.Name
 }
 
-func (o *ShopOrder) saleHasSourceID() bool {
-	return journal.HasField(o.Sale.Details, journal.TagOrderSource)
-}
-
-// addFirstRedemption adds the redemption, if any, that created an order without a source ID.
-func (svc *Service) addFirstRedemption(o *ShopOrder, seen map[coupon.ID]bool) error {
-	r := RedeemedOn{Group: svc.core.ShardOf(o.ID.Slot)}
-	ok, err := domain.Event(r.Group, o.ID, &r.Rec)
+// addFirstRedemption adds the redemption, if any, that created an order without a source ID. The views do not
+// list it under the order's name, which derives from it.
+func (svc *Service) addFirstRedemption(p *catalog.Project, o *ShopOrder, first coupon.ID, seen map[coupon.ID]bool) error {
+	r := RedeemedOn{Group: svc.core.ShardOf(first.Slot)}
+	ok, err := domain.Event(r.Group, first, &r.Rec)
 	if !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
-	if r.Rec.Kind != journal.KindSale {
+	if r.Rec.Kind != journal.KindSale && r.Rec.Project == p.Ordinal {
 		o.Redemptions, seen[r.Rec.ID] = append(o.Redemptions, r), true
 	}
 	return nil
