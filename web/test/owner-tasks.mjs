@@ -196,7 +196,7 @@ async function erasedCustomer(page) {
   await page.goto(`${address}/console/audit?resource=${id}`)
   await page
     .getByRole('row')
-    .filter({ hasText: /Customer.*(deleted|erased)/ })
+    .filter({ hasText: /Customer erased/ })
     .waitFor()
 }
 

@@ -11,7 +11,7 @@ import { useSettingLabels } from '../../setting-labels'
 import { useText } from '../../text'
 import { endOf } from '../../zone'
 import { useScopeLabel, webShop } from '../branches/limit-scope'
-import { useOrderName } from '../support/names'
+import { useOrderName, useReason } from '../support/names'
 
 type Change = AuditEntry['changes'][number]
 
@@ -82,6 +82,7 @@ function useValueLabel(event: string) {
   const { t, locale } = useText()
   const f = useFormat()
   const may = usePermission()
+  const reasonOf = useReason()
   const weekday = (day: string) => new Date(Date.UTC(2023, 0, 1 + Number(day))).toLocaleDateString(locale, { weekday: 'long', timeZone: 'UTC' })
   const span = (text: string) => [...text.matchAll(/(\d+)([A-Z])/g)].map(({ 1: n, 2: unit = '', index }) =>
     new Intl.NumberFormat(locale, { style: 'unit', unitDisplay: 'long', unit: units[(text.slice(0, index).includes('T') ? `T${unit}` : unit) as keyof typeof units] }).format(Number(n))).join(' ')
@@ -96,7 +97,7 @@ function useValueLabel(event: string) {
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
     if (field === 'name' && shortName(text) !== text) return shortName(text)
     if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
-    if (field === 'reason' && text === 'till' && event.startsWith('order.')) return t.auditAreas.till
+    if (field === 'reason' && event.startsWith('order.')) return reasonOf(text)
     const [, order, detail = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's reason for a card sale
     if (order && t.auditSales[detail]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[detail]}</Link> : t.auditSales[detail]
     if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]

@@ -5,11 +5,13 @@ import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useText } from '../../text'
 import { nameOf } from '../../order-lines'
+import { useReason } from './names'
 
 /** An order's changes and returns with their amounts, if any. */
 export function OrderChanges({ order, currency }: { order: string; currency: string | undefined }) {
   const { t } = useText()
   const f = useFormat()
+  const reasonOf = useReason()
   const changes = useQuery(orders.changes(order))
   if (changes.error) return <Failed error={changes.error} again={() => void changes.refetch()} />
   if (!changes.data?.data.length) return null
@@ -21,7 +23,7 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
         {changes.data.data.toReversed().map((c) => (
           <tr key={c.redemption_id}>
             <td className="a3 nowrap">{f.time(c.date)}</td>
-            <td className="a1">{worded(c.difference_due, c.credits_due)}<ChangedItems change={c} />{c.reason && <span className="sub">{c.reason}</span>}</td>
+            <td className="a1">{worded(c.difference_due, c.credits_due)}<ChangedItems change={c} />{c.reason && <span className="sub">{reasonOf(c.reason)}</span>}</td>
           </tr>
         ))}
       </tbody></table>
