@@ -22,6 +22,10 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	priced, accounts := pricedOffers(r), accountsOf(r)
 	basis, change := compareWithBooks(&r.Cart)
 
+	if held := r.Input.Change.Held; basis != held && lacksUnitsFor(r.Input.Change.grantsOf(basis), accounts, priced) {
+		basis, change = held, changeSince(&r.Cart, held)
+	}
+
 	base := baseline{goods: change.Goods}
 
 	if change.Scope == owed.Unchanged {
@@ -71,6 +75,21 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	}
 
 	return nil
+}
+
+// lacksUnitsFor reports whether a unit limit keeps an offer below what an earlier state of the order had. Other
+// orders have then taken the units that it freed.
+func lacksUnitsFor(earlier []redemptionGrant, accounts []*account, priced map[*Verdict]pricedOffer) bool {
+	had := map[*account]int64{}
+	for _, grant := range earlier {
+		had[accountOf(accounts, grant.rec)] += grant.Total()
+	}
+
+	return slices.ContainsFunc(accounts, func(a *account) bool {
+		now := priced[a.picked]
+
+		return now.step.WithholdsUnits() && now.Total() < had[a]
+	})
 }
 
 // fundGrants applies as much of the grants as their accounts can be redeemed for.

@@ -87,13 +87,19 @@ func (s limitedSale) restartFromSnapshot() {
 	s.Open()
 }
 
-// wantUsage checks the first campaign-wide limit.
-func (s limitedSale) wantUsage(used, reserved int64) {
+// usage returns the first campaign-wide limit.
+func (s limitedSale) usage() wire.LimitUsage {
 	s.t.Helper()
 	s.OK(s.Customers.AwaitViews(s.t.Context()))
 	summary, err := s.Reports.CampaignSummary(s.t.Context(), s.Call, "sale")
 	s.OK(err)
-	if l := summary.Limits[0]; l.Used != used || l.Locked != reserved {
+
+	return summary.Limits[0]
+}
+
+func (s limitedSale) wantUsage(used, reserved int64) {
+	s.t.Helper()
+	if l := s.usage(); l.Used != used || l.Locked != reserved {
 		s.t.Fatalf("%d used and %d reserved, want %d and %d", l.Used, l.Locked, used, reserved)
 	}
 }
@@ -175,6 +181,7 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 		redemption      *wire.Redemption
 		quantity, units int64
 		earlier         [5][]int64 // the units before earlier changes, by quantity
+		hasReturn       bool
 	}
 	var used int64
 	for step := range 150 {
@@ -195,10 +202,11 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 			o.redemption, o.quantity, o.units = s.buy(cart, granted*price), quantity, granted
 		case action == 0 || o.quantity == 0:
 			s.rollBack(o.redemption)
-			o.redemption, o.units, o.earlier = nil, 0, [5][]int64{}
+			o.redemption, o.units, o.earlier, o.hasReturn = nil, 0, [5][]int64{}, false
 		case action < 3:
 			// The order need not get the room that the limits have gained since its sale.
-			units := s.discountAfterChange(o.redemption, quantity, price) / price
+			discount := s.discountAfterChange(o.redemption, quantity, price)
+			units := s.usage().Used - used
 			undoesAddition := quantity < o.quantity && slices.Contains(o.earlier[quantity], units)
 			o.earlier[o.quantity] = append(o.earlier[o.quantity], o.units)
 
@@ -206,17 +214,43 @@ func TestUnitLimitsMatchModel(t *testing.T) {
 				t.Fatalf("step %d: %d of %d units are discounted, with %d before and room for %d", step, units, quantity, o.units, granted)
 			}
 
+			// A return takes its share of the discount from the units that stay.
+			if discount > units*price || discount < units*price && !o.hasReturn {
+				t.Fatalf("step %d: discount = %d for %d units", step, discount, units)
+			}
+
 			o.quantity, o.units = quantity, units
 		default:
-			s.returnOne(o.redemption, 0, []string{wire.PolicyKeep, wire.PolicyRecompute}[action-3])
-			o.quantity--
+			policy := []string{wire.PolicyKeep, wire.PolicyRecompute}[action-3]
+			s.returnOne(o.redemption, 0, policy)
+			o.quantity, o.hasReturn = o.quantity-1, true
 			o.units = min(o.units, o.quantity)
+
+			// Like a change to the same goods, RECOMPUTE can undo an addition.
+			if units := s.usage().Used - used; policy == wire.PolicyRecompute && slices.Contains(o.earlier[o.quantity], units) {
+				o.units = min(o.units, units)
+			}
 		}
 		used += o.units
 		s.wantUsage(used, 0)
 		if step%40 == 39 {
 			s.ArchiveEarly()
 		}
+	}
+}
+
+func TestUndoneChangeStaysWithinAUnitLimit(t *testing.T) {
+	t.Parallel()
+
+	for others, discount := range map[int64]int64{1: 200, 2: 100} {
+		s := newLimitedSale(t, everyItemFree, `{"scope":"per_campaign","units":3}`)
+
+		r := s.buy(saleCart("a", 3, 100), 300)
+		s.change(r, 100, 1, 100)
+		s.buy(saleCart("b", others, 100), others*100)
+
+		s.change(r, discount, 3, 100)
+		s.wantUsage(3, 0)
 	}
 }
 
