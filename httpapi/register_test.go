@@ -132,16 +132,36 @@ func TestCashierExchangesItems(t *testing.T) {
 	}
 }
 
+// enrollAnn gives ann the card ANNS, which earns a point for every 1.00.
+func (s recommendedShop) enrollAnn() {
+	s.t.Helper()
+
+	s.admin(post, "/v1/loyalties", `{"name":"Points","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`)
+	s.admin(post, "/v1/loyalties/Points/earning-rules",
+		`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}}}]`)
+	s.admin(post, "/v1/campaigns/Points/vouchers/ANNS", `{}`)
+	s.admin(post, "/v1/publications", `{"voucher":"ANNS","customer":{"source_id":"ann"}}`)
+}
+
+func TestExchangeKeepsThePointsOfGoodwillDeducted(t *testing.T) {
+	s := startStore(t)
+	s.enrollAnn()
+	s.record("")
+	s.await("/v1/vouchers/ANNS", "loyalty_card.balance", "100")
+
+	s.want(200, "olga", post, "/v1/orders/o/returns", `{"amount":1000}`)
+	s.await("/v1/vouchers/ANNS", "loyalty_card.balance", "90")
+
+	s.want(200, "olga", post, "/v1/orders/o/changes", `{"returned_items":[{"line":0}],"order":{"items":[{"product_id":"sock","price":500}]}}`)
+	s.await("/v1/vouchers/ANNS", "loyalty_card.balance", "40")
+}
+
 // Such an order has no source ID, so the views do not list its first record with the later ones.
 func TestPointsFollowTheExchangesOfARegistersSale(t *testing.T) {
 	for name, redeemables := range map[string]string{"code": redeemTen, "code and card": redeemTen + "," + redeemCard, "no code": ""} {
 		t.Run(name, func(t *testing.T) {
 			s := startStore(t)
-			s.admin(post, "/v1/loyalties", `{"name":"Points","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`)
-			s.admin(post, "/v1/loyalties/Points/earning-rules",
-				`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}}}]`)
-			s.admin(post, "/v1/campaigns/Points/vouchers/ANNS", `{}`)
-			s.admin(post, "/v1/publications", `{"voucher":"ANNS","customer":{"source_id":"ann"}}`)
+			s.enrollAnn()
 
 			sale := `{"redeemables":[` + redeemables + `],"options":{"automatic_promotions":true},"customer":{"source_id":"ann"},
 				"order":{"status":"PAID","items":[` + wholeCart + `]}}`
@@ -160,6 +180,38 @@ func TestPointsFollowTheExchangesOfARegistersSale(t *testing.T) {
 
 				s.await("/v1/vouchers/ANNS", "loyalty_card.balance", step.points)
 			}
+		})
+	}
+}
+
+// No write records the payment of such a sale.
+func TestRegistersSaleOutlastsItsCodes(t *testing.T) {
+	const exchange = `{"returned_items":[{"line":0}],"order":{"items":[{"product_id":"coat","price":8000}]}}`
+
+	for name, c := range map[string]struct{ number, code, change, paid, shirt, rest string }{
+		"code":             {"", redeemTen, "", "9000", "1800", "7200"},
+		"code with number": {`"source_id":"o",`, redeemTen, "", "9000", "1800", "7200"},
+		"card":             {"", redeemCard, "", "7500", "1500", "6000"},
+		"exchanged":        {"", redeemTen, exchange, "10800", "1800", "9000"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startStore(t)
+
+			sale := s.call("tim", post, "/v1/redemptions", `{"redeemables":[`+c.code+`],"order":{`+c.number+`"status":"PAID","items":[`+wholeCart+`]}}`)
+			order, code := sale["order.id"], sale["redemptions.0.id"]
+
+			if c.change != "" {
+				s.want(200, "tim", post, "/v1/orders/"+order+"/changes", c.change)
+			}
+
+			s.has(s.call("sue", post, "/v1/redemptions/"+code+"/rollback", "{}"), jsonFields{"refund_amount": "0"})
+			s.wantReceipt(order, jsonFields{"state": "PAID", "paid_amount": c.paid, "refundable_amount": c.paid})
+
+			s.has(s.call("tina", post, "/v1/orders/"+order+"/returns", returnOfShirt), jsonFields{"refund_amount": c.shirt})
+			s.has(s.call("sue", post, "/v1/orders/"+order+"/cancellation", "{}"), jsonFields{"refund_amount": c.rest})
+
+			s.wantReceipt(order, jsonFields{"paid_amount": c.paid, "refunded_amount": c.paid})
+			s.has(s.admin(get, "/v1/vouchers/CARD", ""), jsonFields{"gift.balance": "2500"})
 		})
 	}
 }

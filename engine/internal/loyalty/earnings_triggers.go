@@ -91,7 +91,8 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 		if err != nil {
 			return nil, err
 		}
-		if same && !repriced || !t.placed && then.amount < by.newest.Of && then.returned > 0 {
+		restatesReturn := !t.placed && then.amount < by.newest.Of && then.mayRestateReturn(t.rec)
+		if same && !repriced || restatesReturn {
 			continue
 		}
 		before := *by
@@ -107,6 +108,12 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 		}
 	}
 	return cause, nil
+}
+
+// mayRestateReturn reports whether a lower amount in rec can be due to the refunds of o, the order as of rec. That of a
+// change never is, although it keeps earlier goodwill.
+func (o *earningOrder) mayRestateReturn(rec *journal.Record) bool {
+	return o.returned > 0 && !rec.IsChanged()
 }
 
 // isRepriced reports whether a trigger changed the order, reopened it with another total than it earned
@@ -181,7 +188,7 @@ func (ly *Loyalty) purchaseAsOf(c *core.Call, o *earningOrder, triggers []earnTr
 	basis = triggers[last].rec
 
 	then, err = ly.orderAsOf(c, o, basis)
-	if err != nil || last == 0 || then.returned == 0 {
+	if err != nil || last == 0 || !then.mayRestateReturn(basis) {
 		return then, basis, err
 	}
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
 	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/internal/coupon"
 )
 
 // Before format 5, no record stated a payment. It is then taken to be the balance due at a time that
@@ -60,6 +61,10 @@ func (h *paymentHistory) inferPaymentTime() ledger.Moment {
 	}
 
 	for _, s := range h.requests {
+		if continuesSale := continuedBy(s.Parent) != (coupon.ID{}); continuesSale {
+			continue // Scrip has opened it, and charged nothing
+		}
+
 		charged := !fixedByStatus && (s.IsActive() || h.isPaid() || h.reportsPayment(s))
 		if !s.IsReplaced() && (charged || IsChange(s.Parent)) {
 			at = ledger.Latest(at, s.At())

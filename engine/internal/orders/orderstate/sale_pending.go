@@ -141,7 +141,7 @@ func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l 
 	}
 
 	keepsSale := rollback != nil && journal.HasField(rollback.Details, journal.TagKeepsSale)
-	if !keepsSale || !o.HasSourceID() && !o.IsPaid() {
+	if !keepsSale {
 		return nil, nil
 	}
 
@@ -190,7 +190,7 @@ func soldAsWritten(o *ShopOrder, l *ledger.Ledger, paidAt int64) *soldOrder {
 	return sold
 }
 
-// soldAsRedeemed returns the order of the request that the customer has paid for, or nil if no record states
+// soldAsRedeemed returns the order of the request that the customer has paid for, or nil if no record reports
 // a payment. last is the request that ended last.
 func (svc *Service) soldAsRedeemed(c *core.Call, p *catalog.Project, o *ShopOrder, l *ledger.Ledger, last int) (*soldOrder, error) {
 	sold := &soldOrder{source: o.Stored(last).Parent}
@@ -208,7 +208,7 @@ func (svc *Service) soldAsRedeemed(c *core.Call, p *catalog.Project, o *ShopOrde
 	}
 
 	payment, err := svc.PaymentOf(p.Ordinal, o.Name, requests, nil)
-	if err != nil || payment.Inferred || !payment.Settled {
+	if err != nil || !payment.Settled {
 		return nil, err
 	}
 
