@@ -117,7 +117,11 @@ async function otherSharedCode(marketer, approver) {
   await button(marketer, 'Next').click()
   await review(marketer).getByText('APRIL15').waitFor()
 
-  await asks(approver, 'POST', `/v1/requests/${(await requestApproval(marketer)).id}/release`)
+  const second = await requestApproval(marketer)
+  await approver.goto(`${address}/console/requests`)
+  await approver.locator('.sums').getByText('APRIL15').waitFor()
+
+  await asks(approver, 'POST', `/v1/requests/${second.id}/release`)
   assert.deepEqual(await codesOf(approver, 'Spring'), ['APRIL15'])
 }
 

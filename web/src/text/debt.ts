@@ -2,7 +2,7 @@
 
 export const en = {
   owed: (sum: string) => `${sum} owed, spent before a refund took it back. New credit repays this first.`,
-  incurred: (sum: string) => `${sum} was already spent and is now owed.`,
+  incurred: (sum: string) => `Already spent, and now owed: ${sum}.`,
   repaid: (sum: string) => `Repays ${sum} owed.`,
 }
 

@@ -46,8 +46,8 @@ function Row({ node: n, alone }: { node: Node; alone: boolean }) {
         {n.backup_fails && <span className="sub state bad">{t.going.backup}</span>}
         {ends && <span className="sub state warn">{t.u.certificate(f.day(n.certificate_ends))}</span>}
       </td>
-      <td className="a3 wide">{!n.needed ? t.u.stopYes : alone ? t.u.stopAlone : <>{t.u.stopNo}<span className="sub" lang="en">{n.needed}</span></>}</td>
-      <td className="num a2">{n.disk_free_bytes !== undefined && size.format(n.disk_free_bytes / 1e9)}{n.disk_low && <span className="sub state bad">{t.u.diskLow}</span>}</td>
+      <td className="a3 wide" data-l={t.u.mayStop}>{!n.needed ? t.u.stopYes : alone ? t.u.stopAlone : <>{t.u.stopNo}<span className="sub" lang="en">{n.needed}</span></>}</td>
+      <td className="num a2" data-l={n.disk_free_bytes === undefined ? undefined : t.u.disk}>{n.disk_free_bytes !== undefined && size.format(n.disk_free_bytes / 1e9)}{n.disk_low && <span className="sub state bad">{t.u.diskLow}</span>}</td>
     </tr>
   )
 }

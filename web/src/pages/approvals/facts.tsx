@@ -9,6 +9,7 @@ import { Failed } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useRelativeTime } from '../live/relative-time'
+import { useOnlyCode } from '../offers/own-code'
 import { StoredPlan } from '../promotions/plan-preview'
 import { useNames } from '../support/orders'
 import { CustomerLink } from '../support/parts'
@@ -69,7 +70,7 @@ export function Facts({ request: r }: { request: Approval }) {
       {starts(r) && !changeOf(r, 'start_date') && <Line name={t.starts}><b>{t.wizard.immediately}</b></Line>}
       {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
       <OfferParts changes={r.changes} currency={r.currency} />
-      {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}
+      {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Codes count={r.codes_count} campaign={starts(r) ? campaign : ''} />}
       {r.about.type !== 'voucher' && Boolean(r.money) && <Line name={t.rq.money}><b>{f.money(r.money, r.currency)}</b></Line>}
       {campaign && (starts(r) ? <MaximumCost name={t.rq.most} campaign={campaign} codes={r.codes_count} spent={resumes(r)} /> : changeOf(r, 'budget') && <RemainingBudget request={r} campaign={campaign} />)}
     </dl>
@@ -164,3 +165,13 @@ function RemainingBudget({ request: r, campaign }: { request: Approval; campaign
 
 /** Forecasts beyond a year are not meaningful. */
 const forecastOf = 365 * 24 * 3600 * 1000
+
+/** Counts a request's codes. It names the only code of a campaign that starts, if the user may see it. */
+function Codes({ count, campaign }: { count: number | undefined; campaign: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const stored = useQuery({ ...campaigns.one(campaign), enabled: usePermission()('offers') && campaign !== '' && count === 1 })
+  const { code } = useOnlyCode(stored.data)
+
+  return <Line name={code ? t.code : t.rq.codes}><b>{code ?? f.count(count)}</b></Line>
+}

@@ -1,0 +1,1 @@
+import{_a as e}from"./index-URttRuUp.js";import{ft as t,tt as n}from"./sale-number-B05OXXv2.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>t(n.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

@@ -1,1 +1,0 @@
-import{Ji as e}from"./index-DZFtK8cd.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

@@ -1,0 +1,1 @@
+import{Ji as e}from"./index-URttRuUp.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

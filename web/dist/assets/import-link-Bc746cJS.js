@@ -1,1 +1,0 @@
-import{Aa as e,Fi as t,ca as n,mi as r}from"./index-DZFtK8cd.js";import{mt as i}from"./sale-number-B05OXXv2.js";var a=i();function o({of:i}){let{t:o}=t();return r().includes(i)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,0 +1,1 @@
+import{wa as e}from"./index-URttRuUp.js";import{gt as t,mt as i,yt as r}from"./sale-number-B05OXXv2.js";import{n}from"./typing-CzlOBNH6.js";var a=r(t(),1),o=i();function s({onText:t,error:i,...r}){let[s,c]=a.useState(0),[l,u]=n(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&i,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

@@ -1,1 +1,0 @@
-import{_a as e}from"./index-DZFtK8cd.js";import{ft as t,tt as n}from"./sale-number-B05OXXv2.js";var r=e({queryKey:[`nodes`],queryFn:({signal:e})=>t(n.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

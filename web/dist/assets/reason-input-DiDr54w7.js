@@ -1,0 +1,1 @@
+import{Fi as e,wa as t}from"./index-URttRuUp.js";import{mt as n}from"./sale-number-B05OXXv2.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

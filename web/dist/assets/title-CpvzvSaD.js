@@ -1,0 +1,1 @@
+import{D as e}from"./catalog-search-nXrSJfbn.js";import{Fi as t}from"./index-URttRuUp.js";function n(){let{language:n}=t();return t=>t.campaign_type===`PROMOTION`?e(t.name):t.display_names?.[n]||t.display_name||t.name}export{n as t};

@@ -1,1 +1,0 @@
-import{Fi as e,Rn as t,ia as n,ji as r}from"./index-DZFtK8cd.js";function i(){let{t:i}=e();return(e,a)=>n(t(e.id,a),e=>(e.active?r(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};

@@ -1,0 +1,1 @@
+import{wa as e}from"./index-URttRuUp.js";import{mt as t}from"./sale-number-B05OXXv2.js";var n=t();function r({unit:t,...r}){return t?n.jsx(e,{...r,"aria-label":`${r[`aria-label`]??r.label} (${t})`,rightSection:n.jsx(`span`,{className:`unit`,"aria-hidden":`true`,children:t}),rightSectionWidth:t.length>3?60:48}):n.jsx(e,{...r})}export{r as t};
