@@ -42,6 +42,10 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	booked := sumByAccount(accounts, base.booked, len(change.Before))
 	byTerms := sumByAccount(accounts, base.byTerms, len(change.Before))
 
+	if basis != r.Input.Change.Held {
+		countUnitsAsBooked(booked, priced)
+	}
+
 	for _, a := range accounts {
 		after := owed.Grant{Lines: make([]int64, len(change.After))}.Plus(priced[a.picked].Grant)
 
@@ -90,6 +94,16 @@ func lacksUnitsFor(earlier []redemptionGrant, accounts []*account, priced map[*V
 
 		return now.step.WithholdsUnits() && now.Total() < had[a]
 	})
+}
+
+// countUnitsAsBooked lowers the units of each offer whose earlier state was limited more than it would be now.
+func countUnitsAsBooked(booked map[*account]owed.Grant, priced map[*Verdict]pricedOffer) {
+	for a, had := range booked {
+		if now := priced[a.picked]; had.Total() < now.Total() {
+			now.units = owed.Prorate(now.units, had.Total(), now.Total())
+			priced[a.picked] = now
+		}
+	}
 }
 
 // fundGrants applies as much of the grants as their accounts can be redeemed for.
