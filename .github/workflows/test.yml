@@ -51,4 +51,5 @@ jobs:
           go-version-file: go.mod
 
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
       - run: make system-deps ${{ matrix.target }}
