@@ -62,20 +62,31 @@ func (svc *Service) ChangeOrder(ctx context.Context, c core.Call, ref string, re
 		}
 
 		done, err := ch.run(ctx, out)
-		if done && err == nil && req.Sold {
-			err = svc.redemption.RecordOverLimit(ctx, &c, ch.Order.Name, req, out)
-		}
-
-		if done && err == nil && !req.Dry {
-			svc.domain.AuditOrder(ctx, &c, domain.OrderAction{Event: domain.AuditOrderChanged, Order: out.Order, Due: out.DifferenceDue.Value, Reason: req.Reason})
-		}
-
-		if done || err != nil {
+		if err != nil {
 			return err
+		}
+
+		if done {
+			return svc.finish(ctx, &c, ch.Order.Name, req, out)
 		}
 	}
 
 	return core.Fail(&c, wire.KeyUnavailable, "The order was modified concurrently; try again")
+}
+
+// finish writes the records that follow a change.
+func (svc *Service) finish(ctx context.Context, c *core.Call, order []byte, req *wire.OrderChange, out *wire.RedeemResponse) error {
+	if req.Sold {
+		if err := svc.redemption.RecordOverLimit(ctx, c, order, req, out); err != nil {
+			return err
+		}
+	}
+
+	if !req.Dry {
+		svc.domain.AuditOrder(ctx, c, domain.OrderAction{Event: domain.AuditOrderChanged, Order: out.Order, Due: out.DifferenceDue.Value, Reason: req.Reason})
+	}
+
+	return nil
 }
 
 // Begin loads the order and derives the idempotency identity.
