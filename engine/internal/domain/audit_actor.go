@@ -132,9 +132,9 @@ const (
 	AuditInterval = time.Second
 	// AuditBackfillDelay is the age by which the originating node has written its entry or its command has
 	// expired.
-	AuditBackfillDelay = 2 * AuditTimeout
-	// AuditTimeout bounds the write of an audit entry.
-	AuditTimeout = 10 * time.Second
+	AuditBackfillDelay = 2 * auditTimeout
+	// auditTimeout bounds the write of an audit entry.
+	auditTimeout = 10 * time.Second
 )
 
 // AppendActor adds the caller to a record's details.

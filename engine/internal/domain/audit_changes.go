@@ -30,7 +30,7 @@ func (svc *Service) AuditOnce(ctx context.Context, c *core.Call, actor uint32, b
 		return err
 	}
 	h.Actor = actor
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), AuditTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditTimeout)
 	defer cancel()
 	_, err = svc.core.Change(ctx, h, body)
 	return err

@@ -22,7 +22,7 @@ const (
 
 // Fields of an order's audit entry. The first two describe the order, and are not changes.
 const (
-	AuditOrderNumber   = "name"
+	auditOrderNumber   = "name"
 	AuditOrderCurrency = "currency"
 	AuditOrderRefund   = "refund_amount"
 	AuditOrderDue      = "due_amount"
@@ -73,7 +73,7 @@ func (action OrderAction) changes() (changes []catalog.Change) {
 		}
 	}
 
-	addText(AuditOrderNumber, action.Order.SourceID)
+	addText(auditOrderNumber, action.Order.SourceID)
 	addText(AuditOrderCurrency, action.Order.Currency)
 	addAmount(AuditOrderRefund, -action.Due)
 	addAmount(AuditOrderDue, action.Due)

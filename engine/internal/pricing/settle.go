@@ -20,11 +20,7 @@ import (
 // valid until SettleAsSold returns, which fails only if onTerms does.
 func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err error) {
 	priced, accounts := pricedOffers(r), accountsOf(r)
-	basis, change := compareWithBooks(&r.Cart)
-
-	if held := r.Input.Change.Held; basis != held && lacksUnitsFor(r.Input.Change.grantsOf(basis), accounts, priced) {
-		basis, change = held, changeSince(&r.Cart, held)
-	}
+	basis, change := basisWithinLimits(&r.Cart, accounts, priced)
 
 	base := baseline{goods: change.Goods}
 
@@ -79,6 +75,17 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	}
 
 	return nil
+}
+
+// basisWithinLimits is compareWithBooks without the earlier states that the unit limits no longer allow.
+func basisWithinLimits(cart *Cart, accounts []*account, priced map[*Verdict]pricedOffer) (*HeldOrder, owed.Change) {
+	basis, change := compareWithBooks(cart)
+
+	if held := cart.in.Change.Held; basis != held && lacksUnitsFor(cart.in.Change.grantsOf(basis), accounts, priced) {
+		return held, changeSince(cart, held)
+	}
+
+	return basis, change
 }
 
 // lacksUnitsFor reports whether a unit limit keeps an offer below what an earlier state of the order had. Other

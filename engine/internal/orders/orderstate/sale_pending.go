@@ -145,6 +145,11 @@ func (svc *Service) soldOrder(c *core.Call, p *catalog.Project, o *ShopOrder, l 
 		return nil, nil
 	}
 
+	// Without a number or a paid status, the order is nothing but its redemption.
+	if !o.HasSourceID() && !o.IsPaid() && !isPaid(statusOf(o.Stored(last).Parent)) {
+		return nil, nil
+	}
+
 	return svc.soldAsRedeemed(c, p, o, l, last)
 }
 
