@@ -216,6 +216,43 @@ func TestRegistersSaleOutlastsItsCodes(t *testing.T) {
 	}
 }
 
+func TestRequestsRollbackFollowsItsExchanges(t *testing.T) {
+	const (
+		addCoat    = `{"returned_items":[{"line":0}],"order":{"items":[{"product_id":"coat","price":8000}]}}`
+		addSock    = `{"returned_items":[{"product_id":"shirt"}],"order":{"items":[{"product_id":"sock","price":1000}]}}`
+		removeCode = `{"redeemables":[]}`
+	)
+
+	for name, c := range map[string]struct {
+		changes []string
+		refund  string
+	}{
+		"no change":     {nil, "9000"},
+		"one exchange":  {[]string{addCoat}, "10800"},
+		"two exchanges": {[]string{addCoat, addSock}, "9900"},
+		"code removed":  {[]string{removeCode}, "10000"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startStore(t)
+
+			sale := s.admin(post, "/v1/redemptions", `{"redeemables":[`+redeemTen+`],"order":{"source_id":"o","status":"PAID","items":[`+wholeCart+`]}}`)
+			s.has(sale, jsonFields{"parent_redemption.id": ""})
+
+			for _, change := range c.changes {
+				s.admin(post, "/v1/orders/o/changes", change)
+			}
+
+			for range 2 {
+				undone := s.call("olga", post, "/v1/redemptions/"+sale["redemptions.0.id"]+"/rollbacks", "{}", "Idempotency-Key", "once")
+				s.has(undone, jsonFields{"refund_amount": c.refund})
+			}
+
+			s.wantReceipt(sale["order.id"], jsonFields{"state": "REVERSED", "refundable_amount": "0"})
+			s.has(s.admin(get, "/v1/vouchers/TEN", ""), jsonFields{"redemption.redeemed_quantity": "0"})
+		})
+	}
+}
+
 func TestActivationIsAuditedWithItsCashier(t *testing.T) {
 	s := startStore(t)
 	s.admin(put, "/v1/project", `{"card_sales_a_day":3000}`)

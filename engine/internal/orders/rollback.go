@@ -61,7 +61,7 @@ func (svc *Service) rollBackByID(ctx context.Context, c core.Call, id string, re
 		return out, nil
 	}
 
-	return svc.afterCancellation(ctx, &c, red, out, err)
+	return svc.afterCancellation(ctx, &c, red, meant, out, err)
 }
 
 // rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
@@ -98,11 +98,14 @@ func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red c
 	if err := fillRollback(c, &requested, req); err != nil {
 		return nil, err
 	}
+	if req.Amount.Set {
+		meant = ofCode
+	}
 	fingerprint := svc.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(requested.Amount)), []byte(req.Reason), req.Metadata)
 	rid := svc.core.Identify(c, core.OpRollback, fingerprint)
 	g := svc.core.ShardOf(red.Slot)
 	var points []wire.Rollback
-	resolve := func() (coupon.ID, error) { return orderstate.CurrentRedemption(g, red) }
+	resolve := func() (coupon.ID, error) { return meant.current(g, red) }
 	out, err := onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.RollbacksResponse, error) {
 		if replayed, err := svc.replayBeforeChange(ctx, c, g, red, rid); replayed != nil || err != nil {
 			return replayed, err

@@ -18,7 +18,7 @@ import (
 // that rollback succeeds, states no cash, and names the cancellation's.
 
 // afterCancellation completes the result of a rollback of red, if its order was cancelled first.
-func (svc *Service) afterCancellation(ctx context.Context, c *core.Call, red coupon.ID, out *wire.RollbacksResponse, rejection error) (*wire.RollbacksResponse, error) {
+func (svc *Service) afterCancellation(ctx context.Context, c *core.Call, red coupon.ID, meant reach, out *wire.RollbacksResponse, rejection error) (*wire.RollbacksResponse, error) {
 	if rejection != nil && !core.IsKey(rejection, wire.KeyAlreadyRolledBack) {
 		return nil, rejection
 	}
@@ -36,7 +36,7 @@ func (svc *Service) afterCancellation(ctx context.Context, c *core.Call, red cou
 	}
 
 	if rejection != nil {
-		rollback, err := svc.finalRollback(g, order, red)
+		rollback, err := svc.finalRollback(g, order, red, meant)
 		if err != nil {
 			return nil, domain.HistoryError(c, err)
 		}
@@ -77,8 +77,8 @@ func (svc *Service) cancellationOf(ctx context.Context, c *core.Call, g *core.Sh
 }
 
 // finalRollback returns the rollback that ended a redemption or parent, or nil if an order change did.
-func (svc *Service) finalRollback(g *core.ShardGroup, order *orderstate.ShopOrder, red coupon.ID) (*journal.Record, error) {
-	current, err := orderstate.CurrentRedemption(g, red)
+func (svc *Service) finalRollback(g *core.ShardGroup, order *orderstate.ShopOrder, red coupon.ID, meant reach) (*journal.Record, error) {
+	current, err := meant.current(g, red)
 	if err != nil {
 		return nil, err
 	}

@@ -20,6 +20,15 @@ const (
 	ofRequest              // the purchase is undone, unless the order has another request
 )
 
+// current returns what a rollback of id reverses after the order's changes.
+func (meant reach) current(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) {
+	if meant == ofRequest {
+		return orderstate.CurrentRequest(g, id)
+	}
+
+	return orderstate.CurrentRedemption(g, id)
+}
+
 // stateRefund adds the cash refund to the rollback q of rec. For a code, it also marks the order as still sold.
 func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *journal.Record, q *shard.Rollback, meant reach) error {
 	hasOrder := rec.Project == c.Caller.Project && (rec.Kind == journal.KindOrder || rec.Kind == journal.KindRedeem && rec.Order > 0)
@@ -27,8 +36,8 @@ func (svc *Service) stateRefund(ctx context.Context, c *core.Call, g *core.Shard
 		return nil
 	}
 
-	isPart := rec.Flags&journal.RecordChild != 0 || q.Amount != shard.RollbackAll
-	if rec.Kind == journal.KindRedeem && (meant == ofCode || isPart) {
+	isChild := rec.Flags&journal.RecordChild != 0
+	if rec.Kind == journal.KindRedeem && (meant == ofCode || isChild) {
 		q.Details = journal.AppendDetail(journal.AppendRefund(q.Details, rec.OrderName(), 0), journal.TagKeepsSale, []byte{1})
 
 		return nil

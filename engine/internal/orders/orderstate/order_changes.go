@@ -146,6 +146,26 @@ func CurrentRedemption(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) {
 	return followReplacements(g, id, false)
 }
 
+// CurrentRequest is CurrentRedemption for a whole request. A change gives a parent to a redemption that had none,
+// and the result is then that parent.
+func CurrentRequest(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) {
+	var red, back journal.Record
+	if found, err := domain.Event(g, id, &red); !found {
+		return id, err
+	}
+
+	if red.Kind != journal.KindRedeem || ParentID(&red) != id {
+		return CurrentRedemption(g, id)
+	}
+
+	replaced, err := replacedBy(g, &red, &back)
+	if err != nil || replaced.By == (coupon.ID{}) {
+		return id, err
+	}
+
+	return CurrentRedemption(g, replaced.By)
+}
+
 // CurrentSale is like CurrentRedemption, but follows the order even after the code left it.
 func CurrentSale(g *core.ShardGroup, id coupon.ID) (coupon.ID, error) {
 	return followReplacements(g, id, true)
