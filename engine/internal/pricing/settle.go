@@ -1,6 +1,7 @@
 package pricing
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/orders/ledger"
@@ -39,7 +40,7 @@ func (r *Result) SettleAsSold(onTerms func(*wire.Order) (*Result, error)) (err e
 	byTerms := sumByAccount(accounts, base.byTerms, len(change.Before))
 
 	if basis != r.Input.Change.Held {
-		countUnitsAsBooked(booked, priced)
+		countUnitsAsBooked(&change.Goods, booked, priced)
 	}
 
 	for _, a := range accounts {
@@ -104,13 +105,30 @@ func lacksUnitsFor(earlier []redemptionGrant, accounts []*account, priced map[*V
 }
 
 // countUnitsAsBooked lowers the units of each offer whose earlier state was limited more than it would be now.
-func countUnitsAsBooked(booked map[*account]owed.Grant, priced map[*Verdict]pricedOffer) {
+func countUnitsAsBooked(goods *owed.Goods, booked map[*account]owed.Grant, priced map[*Verdict]pricedOffer) {
 	for a, had := range booked {
 		if now := priced[a.picked]; had.Total() < now.Total() {
-			now.units = owed.Prorate(now.units, had.Total(), now.Total())
+			now.units = now.unitsOf(had, goods)
 			priced[a.picked] = now
 		}
 	}
+}
+
+// unitsOf returns how many of the offer's units a smaller grant on the same goods discounts. It goes by line,
+// because their prices differ: 5.00 off one unit at 10.00 is one unit, although two more at 1.00 would add only 1.00.
+func (o pricedOffer) unitsOf(smaller owed.Grant, goods *owed.Goods) int64 {
+	covered, all := min(smaller.GiftCount(), o.GiftCount()), o.GiftCount()
+
+	for line, amount := range goods.Carry(smaller.Lines) {
+		if own := o.Lines[line]; own > 0 {
+			units := cmp.Or(o.step.DiscountedUnits(line), goods.After[line].Count) // an order discount lists none
+
+			covered += owed.Prorate(units, min(amount, own), own)
+			all += units
+		}
+	}
+
+	return owed.Prorate(o.units, covered, all)
 }
 
 // fundGrants applies as much of the grants as their accounts can be redeemed for.

@@ -254,6 +254,28 @@ func TestUndoneChangeStaysWithinAUnitLimit(t *testing.T) {
 	}
 }
 
+// The limit has room for all three units by then, but the order goes back to its one discounted unit.
+func TestUndoneChangeCountsOnlyItsDiscountedUnits(t *testing.T) {
+	t.Parallel()
+
+	for name, discount := range map[string]string{
+		"items":       `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS"}`,
+		"whole order": `{"type":"PERCENT","percent_off":50}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newLimitedSale(t, discount, `{"scope":"per_campaign","units":3}`)
+
+			other := s.buy(saleCart("b", 2, 100), 100)
+			r := s.buy(saleCart("a", 1, 1000, 2, 100), 500)
+			s.rollBack(other)
+
+			s.change(r, 500, 1, 1000)
+			s.change(r, 500, 1, 1000, 2, 100)
+			s.wantUsage(1, 0)
+		})
+	}
+}
+
 func TestUnitLimitIgnoresCheaperItems(t *testing.T) {
 	t.Parallel()
 	s := newLimitedSale(t, `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS"}`, `{"scope":"per_campaign","units":2}`)
