@@ -43,3 +43,16 @@ func TestPreviewsAndRefundsOfKeysAreNotAudited(t *testing.T) {
 
 	s.has(s.call("olga", get, "/staff/v1/audit?event=order", ""), jsonFields{"total": "0"})
 }
+
+func TestCashiersRefundsAreEventsOnly(t *testing.T) {
+	s := startStore(t)
+	order := s.ringUp(redeemTen)
+
+	s.want(200, "tina", post, "/v1/orders/"+order+"/returns", returnOfShirt)
+	s.has(s.call("olga", get, "/v1/redemptions?with_rollbacks=true", ""), jsonFields{"redemptions.0.channel.channel_id": s.ids["tina"]})
+
+	s.want(200, "tina", post, "/v1/orders/"+order+"/changes", `{"returned_items":[{"line":0}]}`)
+	s.has(s.call("olga", get, "/v1/redemptions", ""), jsonFields{"redemptions.0.channel.channel_id": s.ids["tina"]})
+
+	s.has(s.call("olga", get, "/staff/v1/audit?event=order", ""), jsonFields{"total": "0"})
+}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/auth/staff"
 	"github.com/scrip-engine/scrip/internal/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,10 +39,12 @@ type OrderAction struct {
 	Reason string
 }
 
-// AuditsOrders reports whether a call's order actions are audited. Those of API keys are frequent, and appear
-// only as events.
+// AuditsOrders reports whether a call's order actions are audited. Those of API keys and cashiers appear only as
+// events: a chain's daily returns would displace the rest of the audit log.
 func AuditsOrders(c *core.Call) bool {
-	return c.Caller.Staff != 0 && !core.CallerState(&c.Caller).DryRun
+	isBackOffice := c.Caller.Staff != 0 && c.Caller.Staff != staff.Till
+
+	return isBackOffice && !core.CallerState(&c.Caller).DryRun
 }
 
 // AuditOrder audits a team member's action, once for all requests with the call's idempotency key.
