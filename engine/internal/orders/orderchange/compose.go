@@ -63,7 +63,8 @@ func (ch *change) compose() error {
 
 	ch.settleGifts()
 
-	if ch.Order.Sale == nil && len(ch.redeemables(ch.Request)) > 0 || ch.staysUnwritten() {
+	isOnlyRedeemed := ch.Order.Sale == nil && len(ch.redeemables(ch.Request)) > 0
+	if isOnlyRedeemed || ch.staysUnwritten() {
 		return nil
 	}
 
