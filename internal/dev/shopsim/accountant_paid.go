@@ -61,6 +61,8 @@ func (a *Accountant) CheckPaidOrders() {
 
 	for i := range paidOrders {
 		o := &paidOrder{Accountant: a, dice: s.dice, evidence: a.newTrail(), cart: newOrder(&s, fmt.Sprint("paid-", i))}
+		o.cart.isUnnumbered = i%3 == 2
+
 		if i >= paidOrders/2 {
 			o.floors = grocer.stock(o.cart)
 		}
@@ -131,6 +133,10 @@ func (o *paidOrder) redeem() bool {
 	body := o.cart.checkoutBody(redeemables...)
 	body["options"] = object{"application_mode": "PARTIAL", "automatic_promotions": len(redeemables) == 0 || o.chance(40)}
 
+	if o.cart.isUnnumbered {
+		body["order"].(object)["status"] = "PAID"
+	}
+
 	x := o.attempt(kindRedeem, post("/v1/redemptions", body))
 	if !x.succeeded() {
 		return false
@@ -139,6 +145,12 @@ func (o *paidOrder) redeem() bool {
 	o.paid = x.reply.Order.Total
 	o.recordUses(x)
 	o.checkFloors(x)
+
+	if o.cart.isUnnumbered { // a register's sale is one request
+		o.cart.assignedID = x.reply.Order.ID
+
+		return true
+	}
 
 	if !hasCard && o.chance(25) {
 		o.payInSecondRequest(card)
@@ -170,7 +182,14 @@ func (o *paidOrder) record() {
 		o.paid -= discount
 	}
 
-	o.send(kindRecord, post("/v1/orders", o.written(sold, pick(o.dice, "PAID", "FULFILLED"))))
+	x := o.send(kindRecord, post("/v1/orders", o.written(sold, pick(o.dice, "PAID", "FULFILLED"))))
+	if o.cart.isUnnumbered {
+		var stored struct{ ID string }
+
+		err := json.Unmarshal(x.body, &stored)
+		o.evidence.require(paidIsRefundable, err == nil && stored.ID != "", "the order has no ID (%v)", err)
+		o.cart.assignedID = stored.ID
+	}
 }
 
 // recordUses books the codes and gifts of a sale or change.

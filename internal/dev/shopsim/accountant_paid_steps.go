@@ -138,6 +138,10 @@ func (o *paidOrder) written(version object, status string) object {
 	body["status"] = status
 	body["customer"] = object{"source_id": o.cart.customer}
 
+	if o.cart.assignedID != "" {
+		body["id"] = o.cart.assignedID
+	}
+
 	return body
 }
 

@@ -109,6 +109,7 @@ type batchResult struct {
 }
 
 type pricedOrder struct {
+	ID       string
 	Currency string
 	Initial  int `json:"initial_amount"`
 	Amount   int // including the free items that codes added

@@ -1,6 +1,9 @@
 package shopsim
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // order generates the lifecycle of one order. It assumes that each step succeeds (G1); the steps
 // that follow a decline exercise the server's rejections.
@@ -13,6 +16,10 @@ type order struct {
 	named    []string // IDs of the redeemables in its requests
 	soldOut  []string // products that its promotions must not add
 	deposit  int      // returned in a negative line, which follows the others
+
+	// A register sends no order number, and then uses the ID that the server has assigned.
+	isUnnumbered bool
+	assignedID   string
 
 	sale    *Operation // the first redemption request, once generated
 	pending []Operation
@@ -45,7 +52,7 @@ func (o *order) maybeUse(f Feature, percent int) {
 	}
 }
 
-func (o *order) path() string { return "/v1/orders/" + o.id }
+func (o *order) path() string { return "/v1/orders/" + cmp.Or(o.assignedID, o.id) }
 
 // cart returns the order as requests send it.
 func (o *order) cart() object {
@@ -65,7 +72,10 @@ func (o *order) cart() object {
 		items = append(items, object{"product_id": "empties", "price": -o.deposit, "quantity": 1})
 	}
 
-	cart := object{"source_id": o.id, "items": items, "amount": total - o.deposit}
+	cart := object{"items": items, "amount": total - o.deposit}
+	if !o.isUnnumbered {
+		cart["source_id"] = o.id
+	}
 	if o.uses(featureCurrencies) {
 		cart["currency"] = secondCurrency
 	}
