@@ -38,6 +38,7 @@ type simulation struct {
 	barriers     int // used so far
 	stepsStarted int
 	activity     string
+	cause        error // of the failure that ended the run
 }
 
 func (s *simulation) run(t *testing.T) {
@@ -248,6 +249,7 @@ func (s *simulation) must(err error) {
 	s.t.Helper()
 
 	if err != nil {
+		s.cause = err
 		s.t.Fatalf("step %d: %s\n%v", s.stepsStarted, s.activity, err)
 	}
 }

@@ -54,7 +54,10 @@ func TestSimulation(t *testing.T) {
 	}
 
 	running.Wait()
-	t.Log(coverage)
+
+	if !t.Failed() { // a failure stays at the end of the output
+		t.Log(coverage)
+	}
 }
 
 // selectSeeds returns the first seed, and the condition for starting each consecutive one.
@@ -73,6 +76,7 @@ func selectSeeds() (first uint64, wanted func(seed uint64) bool) {
 type simFailure struct {
 	plan     simPlan // without the steps after the failure
 	activity string  // what failed; a rerun reproduces the failure if it ends in the same activity
+	cause    error   // nil if a node has reported the failure
 }
 
 // simulate runs a plan as a subtest, and returns nil if it passes.
@@ -84,7 +88,7 @@ func simulate(t *testing.T, name string, plan simPlan, coverage *shopsim.Coverag
 
 	plan.steps = plan.steps[:s.stepsStarted]
 
-	return &simFailure{plan: plan, activity: s.activity}
+	return &simFailure{plan: plan, activity: s.activity, cause: s.cause}
 }
 
 // reportFailure shrinks a failure, and prints its operations and the command that repeats it.
@@ -110,6 +114,6 @@ func reportFailure(t *testing.T, failure *simFailure) {
 	}
 
 	t.Logf("the shop and its operations, with conditions %q:\n%s", plan.conditions, strings.Join(lines, "\n"))
-	t.Errorf("seed %d failed after %d steps, shrunk to %d, at: %s\nrepeat it with: make sim SEED=%d STEPS=%d",
-		plan.seed, len(plan.steps), len(steps), failure.activity, plan.seed, *simSteps)
+	t.Errorf("seed %d failed after %d steps, shrunk to %d, at: %s\ncause: %v\nrepeat it with: make sim SEED=%d STEPS=%d",
+		plan.seed, len(plan.steps), len(steps), failure.activity, failure.cause, plan.seed, *simSteps)
 }
