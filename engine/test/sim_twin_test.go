@@ -32,7 +32,8 @@ func (s *simulation) compare(op shopsim.Operation, node int, faults []string, de
 		case op.Eventual:
 			s.converge(d, node, op)
 		case op.Completion != nil:
-			s.must(d.explain(s.perform(d, node, op).CompareStatus(want)))
+			got := s.perform(d, node, op)
+			s.must(d.explain(errors.Join(got.CompareStatus(want), op.Verify(got))))
 			s.converge(d, node, shopsim.Operation{Request: *op.Completion})
 		default:
 			got := s.perform(d, node, op)

@@ -19,6 +19,15 @@ func expecting(r Request, want fields) Operation {
 	return Operation{Request: r, want: all}
 }
 
+// canceling returns the cancellation of the order at a path. Its response states the refund, but its rollbacks can
+// finish later.
+func canceling(order string, r Request, refund string) Operation {
+	op := expecting(r, fields{"refund_amount": refund})
+	op.Completion = new(get(order))
+
+	return op
+}
+
 // Verify returns an error unless r has the values that the workload expects. It finds faults that all
 // servers share, and checks strings that Compare ignores.
 func (op Operation) Verify(r Response) error {

@@ -18,7 +18,7 @@ func atTheCounter(name string) scenario {
 		{expecting(post("/v1/orders", cart), nil)},
 		{expecting(post(order+"/changes", exchange), fields{"difference_due": "600"})},
 		{expecting(post("/v1/vouchers/"+card+"/top-ups", object{"amount": 500, "source_id": name}), fields{"balance": "1500"})},
-		{expecting(post(order+"/cancellation", object{}), fields{"refund_amount": "2400"})},
+		{canceling(order, post(order+"/cancellation", object{}), "2400")},
 	}
 
 	audit := []Operation{

@@ -14,7 +14,7 @@ func payouts(name string) scenario {
 		{expecting(goodwill, fields{"refund_amount": "400", "refundable_amount": "1400"})},
 		{expecting(forCredit, fields{"amount": "700", "store_credit.amount": "600", "refund_amount": "0"})},
 		{expecting(put(order, cart), fields{"total_amount": "1400"})},
-		{expecting(post("/v1/orders", object{"source_id": name, "status": "CANCELED"}), fields{"refund_amount": "700"})},
+		{canceling(order, post("/v1/orders", object{"source_id": name, "status": "CANCELED"}), "700")},
 	}
 
 	audit := expecting(get(order), fields{"paid_amount": "1800", "refunded_amount": "1100"})
