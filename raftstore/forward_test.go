@@ -152,6 +152,55 @@ func TestLogResolvesForwardedCommand(t *testing.T) {
 	})
 }
 
+// raft rejects entries during a transfer. If that fails, no later term resolves a forwarded batch, which
+// holds up all later commands of its node.
+func TestForwardedCommandOutlastsAFailedTransfer(t *testing.T) {
+	c := timeless(t)
+	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, time.Hour }
+
+	for _, node := range c.ids {
+		c.start(node)
+	}
+
+	leader := c.lead("a")
+	c.propose(0)
+	c.equal()
+
+	term := leader.Term()
+	c.net.Lose(rpcTimeoutNow, true)
+
+	transfer := leader.raft.LeadershipTransferToServer("c", "c")
+	isTransferring := func() bool { return errors.Is(leader.raft.Barrier(0).Error(), raft.ErrLeadershipTransferInProgress) }
+	within(t, "the transfer has begun", isTransferring)
+
+	response := make(chan error, 1)
+	go func() {
+		_, _, err := c.nodes["b"].Propose(soon(t), id(7))
+		response <- err
+	}()
+
+	within(t, "the command was rejected", func() bool { return leader.prop.transfer.first.Load() != 0 })
+	within(t, "the transfer has ended", func() bool {
+		c.net.Reset("c")
+
+		return !isTransferring()
+	})
+
+	if err := transfer.Error(); err == nil {
+		t.Fatal("the transfer succeeded")
+	}
+
+	if err := <-response; err != nil {
+		t.Fatalf("forwarded command: %v", err)
+	}
+
+	c.equal()
+
+	if count := leader.ledger.count(7); count != 1 || leader.Term() != term {
+		t.Errorf("applied %d times in term %d, want once in term %d", count, leader.Term(), term)
+	}
+}
+
 // Without it: a network that repeats frames would repeat what they do (P2).
 func TestRetriedBatchesApplyOnce(t *testing.T) {
 	c := steady(t)

@@ -32,15 +32,18 @@ const (
 	// the log of a later term decides the outcome.
 	forwardNotLeader forwardState = 2
 	// The remaining states mean that the batch was not proposed.
-	forwardNotReady  forwardState = 3 // the leader was only just elected
+	forwardNotReady  forwardState = 3 // the leader was only just elected, or has begun to hand over
 	forwardQueueFull forwardState = 4
 	forwardTooLarge  forwardState = 5
 	forwardClockJump forwardState = 6
 	forwardRejected  forwardState = 7
 )
 
-// errLeaderNotReady means that raft is the leader but has not yet notified the proposer.
-var errLeaderNotReady = fmt.Errorf("%w yet", ErrNotLeader)
+// errOtherTerm means that this node does not lead a batch's term. It may have proposed the batch before a restart.
+//
+// Any other ErrNotLeader comes from the term's leader, so it is definite. The follower must then resubmit at
+// once: if a transfer fails, no later term follows.
+var errOtherTerm = fmt.Errorf("%w in that term", ErrNotLeader)
 
 // processesMax is the number of incarnations tracked per peer.
 const processesMax = 8
@@ -107,10 +110,10 @@ func forwardResponseFor(c Commit, err error) forwardResponse {
 	switch {
 	case err == nil:
 		h.state = forwardCommitted
-	case errors.Is(err, errLeaderNotReady):
-		h.state = forwardNotReady
-	case !errors.Is(err, ErrNotProposed), errors.Is(err, ErrNotLeader), errors.Is(err, ErrClosed), errors.Is(err, ErrRemoved), errors.Is(err, ErrFailed):
+	case !errors.Is(err, ErrNotProposed), errors.Is(err, errOtherTerm), errors.Is(err, ErrClosed), errors.Is(err, ErrRemoved), errors.Is(err, ErrFailed):
 		h.state = forwardNotLeader
+	case errors.Is(err, ErrNotLeader):
+		h.state = forwardNotReady
 	case errors.Is(err, ErrQueueFull):
 		h.state = forwardQueueFull
 	case errors.Is(err, ErrTooLarge):
@@ -213,9 +216,9 @@ func (f *forwarder[R]) queueLocked(b *batch[R], commands [][]byte) (next *batch[
 	p := f.p
 	if !p.leading || p.term != b.submission.term {
 		if leader, term := f.leader(); leader == f.self && term == b.submission.term {
-			return nil, errLeaderNotReady
+			return nil, ErrNotLeader // raft has not yet notified the proposer
 		}
-		return nil, ErrNotLeader
+		return nil, errOtherTerm
 	}
 	largest := 0
 	for _, c := range commands {
