@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 
 	"github.com/scrip-engine/scrip/internal/dev/shopsim"
 	"github.com/scrip-engine/scrip/wire"
@@ -92,9 +93,20 @@ func (s *simulation) perform(d *simDeployment, node int, op shopsim.Operation) (
 		return err
 	})
 
+	if lacksJobID := op.Job != nil && response.Succeeded() && response.Body == nil; lacksJobID {
+		response.Fields = map[string]string{"async_action_id": s.newestJob(d, node)}
+	}
+
 	d.ids.Bind(op, response)
 
 	return response
+}
+
+// newestJob returns the ID of the job that a request with a lost response has started.
+func (s *simulation) newestJob(d *simDeployment, node int) string {
+	list := shopsim.Request{Method: http.MethodGet, Path: "/v1/async-actions?limit=1"}
+
+	return s.perform(d, node, shopsim.Operation{Request: list}).Fields["async_actions.0.id"]
 }
 
 // sendAndForget makes an attempt whose response never reaches the client. The retry is compared.

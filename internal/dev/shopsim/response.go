@@ -125,14 +125,18 @@ func (r Response) EffectiveStatus() int {
 }
 
 // Retried returns the response to an operation whose earlier attempt had an unknown outcome. A deletion
-// has no idempotency key, so a missing code means that the earlier attempt succeeded.
+// has no idempotency key, so a missing object means that the earlier attempt succeeded. The result has no body.
 func (op Operation) Retried(r Response) Response {
-	deletesCode := op.Method == http.MethodDelete && strings.HasPrefix(op.Path, "/v1/vouchers/")
-	if deletesCode && r.Status == http.StatusNotFound {
-		return Response{Status: http.StatusNoContent}
+	isDeletion := op.Method == http.MethodDelete && (op.editsTerms() || strings.HasPrefix(op.Path, "/v1/vouchers/"))
+
+	switch {
+	case !isDeletion || r.Status != http.StatusNotFound:
+		return r
+	case op.Job != nil:
+		return Response{Status: http.StatusAccepted}
 	}
 
-	return r
+	return Response{Status: http.StatusNoContent}
 }
 
 // Balance returns the balance of the gift or loyalty card in the response.
