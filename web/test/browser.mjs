@@ -101,7 +101,7 @@ export function expect(what, ok) {
 /** The box that opens, once it has taken the focus: a key that comes before goes to its first button, which closes it. */
 export async function opened(page) {
   const box = page.getByRole('dialog')
-  await box.locator(':focus').waitFor()
+  await box.and(page.locator(':focus-within')).waitFor() // a dialog that replaces another can have the focus itself
   // It takes it twice, by timers. An effect sets the second one, and runs late if the box had to be loaded first.
   await page.evaluate(() => new Promise((done) => requestIdleCallback(() => setTimeout(done), { timeout: 2000 })))
   return box

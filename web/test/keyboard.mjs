@@ -47,7 +47,7 @@ async function invites(olga) {
   await olga.keyboard.type('Fin')
   await heard(olga, 'gift card liability')
   await press('button', 'Invite', box)
-  await olga.getByRole('dialog', { name: /nia@shop.example/ }).locator(':focus').waitFor()
+  await olga.getByRole('dialog', { name: /nia@shop.example/ }).and(olga.locator(':focus-within')).waitFor()
   await heard(olga, 'Done.')
   await olga.keyboard.press('Escape')
   await focused('button', 'Invite')
