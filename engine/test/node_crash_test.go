@@ -187,9 +187,10 @@ type crasher struct {
 
 // MaybeError satisfies errorfs.Injector; it fails nothing. Pebble relies on the
 // file system to keep the names of a manifest and of its marker in order, as every
-// journaling one does and MemFS's clones do not; so they are ordered here.
+// journaling one does and MemFS's clones do not. They are ordered here for the stores
+// that can be rebuilt; the log orders its own.
 func (c *crasher) MaybeError(op errorfs.Op) error {
-	if op.Kind == errorfs.OpCreate && strings.Contains(op.Path, "marker.manifest") {
+	if op.Kind == errorfs.OpCreate && strings.Contains(op.Path, "marker.manifest") && !strings.Contains(op.Path, "replica/log") {
 		if err := durable.SyncDir(c.mem, c.mem.PathDir(op.Path)); err != nil {
 			return nil // not there yet
 		}
