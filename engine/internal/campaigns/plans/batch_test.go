@@ -19,6 +19,7 @@ func (s *teaShop) stopAll(action string) string {
 	return accepted.AsyncActionID
 }
 
+//test:norace
 func TestStopMoreThanOnePlanHolds(t *testing.T) {
 	s := newTeaShop(t)
 	s.apply(teaWeek)

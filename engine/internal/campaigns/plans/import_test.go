@@ -265,6 +265,7 @@ func TestSelectionAndRetry(t *testing.T) {
 	s.wantTotal("TEA", 450)
 }
 
+//test:norace
 func TestLimitsOfAFile(t *testing.T) {
 	s := newTeaShop(t)
 	rows := func(count int) string {

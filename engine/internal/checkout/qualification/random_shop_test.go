@@ -117,9 +117,21 @@ func (s *randomShop) condition() string {
 	)
 }
 
+// twoConditions never has two minimums of one amount, since a rule that can never be met is rejected.
+func (s *randomShop) twoConditions() string {
+	for {
+		first, second := s.condition(), s.condition()
+		name, _, _ := strings.Cut(first, ",")
+
+		if isMinimum := strings.HasSuffix(name, `amount"`); !isMinimum || !strings.HasPrefix(second, name) {
+			return `"1":` + first + `,"2":` + second
+		}
+	}
+}
+
 func (s *randomShop) ruleBody() string {
 	logic := s.pick("1 and 2", "1 or 2", "1 and not 2", "not (1 and 2)", "not (1 or 2)", "not (not 1 or not 2)")
-	conditions := s.pick(`"1":`+s.minimum(), `"1":`+s.condition(), `"1":`+s.condition()+`,"2":`+s.condition()+`,"logic":"`+logic+`"`)
+	conditions := s.pick(`"1":`+s.minimum(), `"1":`+s.condition(), s.twoConditions()+`,"logic":"`+logic+`"`)
 	scope := s.pick("", "", `"included":`+s.targets(), `"excluded":`+s.targets(), `"included_all":true,"included":`+s.targets())
 
 	return `{"name":"R","rules":{` + conditions + `},"applicable_to":{` + scope + `}}`
