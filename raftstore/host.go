@@ -185,7 +185,7 @@ func damagedSettings(fs vfs.FS, dir string) string {
 }
 
 func (h *Host) pebbleOptions() *pebble.Options {
-	h.logFiles = &logFiles{FS: manifestFirstFS{h.fatalFS(guardfs.Any)}, sleep: time.Sleep}
+	h.logFiles = &logFiles{FS: durable.ManifestFirstFS(h.fatalFS(guardfs.Any)), sleep: time.Sleep}
 	o := &pebble.Options{
 		FS:     h.cfg.Background.Compactions(h.logFiles, h.logFiles.newPacingCondition()),
 		Logger: pebbleLog{h.failStop},

@@ -7,6 +7,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"github.com/scrip-engine/scrip/internal/storage/durable"
 )
 
 func TestManifestIsDurableBeforeItsMarker(t *testing.T) {
@@ -16,7 +18,7 @@ func TestManifestIsDurableBeforeItsMarker(t *testing.T) {
 
 	watched := errorfs.Wrap(disk, errorfs.InjectorFunc(func(op errorfs.Op) error {
 		name := disk.PathBase(op.Path)
-		if op.Kind != errorfs.OpCreate || !strings.HasPrefix(name, manifestMarkerPrefix) {
+		if op.Kind != errorfs.OpCreate || !strings.HasPrefix(name, durable.ManifestMarkerPrefix) {
 			return nil
 		}
 

@@ -18,7 +18,6 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/coupon"
-	"github.com/scrip-engine/scrip/internal/storage/durable"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -185,16 +184,8 @@ type crasher struct {
 	taken []crash
 }
 
-// MaybeError satisfies errorfs.Injector; it fails nothing. Pebble relies on the
-// file system to keep the names of a manifest and of its marker in order, as every
-// journaling one does and MemFS's clones do not. They are ordered here for the stores
-// that can be rebuilt; the log orders its own.
+// MaybeError satisfies errorfs.Injector; it fails nothing.
 func (c *crasher) MaybeError(op errorfs.Op) error {
-	if op.Kind == errorfs.OpCreate && strings.Contains(op.Path, "marker.manifest") && !strings.Contains(op.Path, "replica/log") {
-		if err := durable.SyncDir(c.mem, c.mem.PathDir(op.Path)); err != nil {
-			return nil // not there yet
-		}
-	}
 	if !c.on.Load() || op.Kind.ReadOrWrite() == errorfs.OpIsRead {
 		return nil
 	}

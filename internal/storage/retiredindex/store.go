@@ -181,8 +181,9 @@ func (x *Index) openStore() (err error) {
 		x.handleBackgroundError(err)
 	}
 
+	files := durable.ManifestFirstFS(durable.WriteBackFS(x.cfg.FS))
 	options := &pebble.Options{
-		FS:                         new(pace.Share).Compactions(durable.WriteBackFS(x.cfg.FS), x.mayRest),
+		FS:                         new(pace.Share).Compactions(files, x.mayRest),
 		Logger:                     pebbleLog{&x.cfg},
 		FormatMajorVersion:         pebble.FormatNewest,
 		MemTableSize:               memTableBytes,

@@ -113,8 +113,9 @@ func (v *Views) newGeneration() int {
 func (v *Views) pebbleOptions(generation int) *pebble.Options {
 	background := &backgroundErrors{v: v, generation: generation}
 	compactions := &compactionPace{sources: v.cfg.Sources}
+	files := durable.ManifestFirstFS(durable.WriteBackFS(v.cfg.FS))
 	o := &pebble.Options{
-		FS:                          v.cfg.Background.Compactions(durable.WriteBackFS(v.cfg.FS), compactions.newCondition()),
+		FS:                          v.cfg.Background.Compactions(files, compactions.newCondition()),
 		Logger:                      pebbleLog{v},
 		FormatMajorVersion:          pebble.FormatNewest,
 		BlockPropertyCollectors:     []func() pebble.BlockPropertyCollector{newMinuteCollector},
