@@ -24,6 +24,9 @@ import (
 const (
 	// connections is small enough that the server never sheds load, however slow the machine is.
 	connections = 16
+	// commitCheckouts bounds a commit of the views, which otherwise has whatever arrives in a second.
+	// Its buffer would then double once more in some runs than in others, and add 5% to their bytes.
+	commitCheckouts = 1024
 	// serialField is replaced by a number of the same width in each request.
 	serialField  = "#########"
 	firstSerial  = 100_000_000
@@ -44,7 +47,9 @@ func BenchmarkCheckout(b *testing.B) {
 	c.checkouts(16 * connections) // fills the pools
 	b.ReportAllocs()
 	b.ResetTimer()
-	c.checkouts(b.N)
+	for left := b.N; left > 0; left -= commitCheckouts {
+		c.checkouts(min(left, commitCheckouts))
+	}
 	b.StopTimer()
 }
 
