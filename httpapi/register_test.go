@@ -253,6 +253,20 @@ func TestRequestsRollbackFollowsItsExchanges(t *testing.T) {
 	}
 }
 
+func TestRequestsRollbackAfterAnExchangeAndACancellation(t *testing.T) {
+	s := startStore(t)
+
+	sale := s.admin(post, "/v1/redemptions", `{"redeemables":[`+redeemTen+`],"order":{"source_id":"o","status":"PAID","items":[`+wholeCart+`]}}`)
+	s.admin(post, "/v1/orders/o/changes", `{"returned_items":[{"line":0}],"order":{"items":[{"product_id":"coat","price":8000}]}}`)
+	s.has(s.admin(put, "/v1/orders/o", `{"status":"CANCELED"}`), jsonFields{"refund_amount": "10800"})
+
+	undone := s.admin(post, "/v1/redemptions/"+sale["redemptions.0.id"]+"/rollbacks", "{}")
+	s.has(undone, jsonFields{"refund_amount": "0"})
+
+	s.wantReceipt(sale["order.id"], jsonFields{"refundable_amount": "0"})
+	s.has(s.admin(get, "/v1/vouchers/TEN", ""), jsonFields{"redemption.redeemed_quantity": "0"})
+}
+
 func TestActivationIsAuditedWithItsCashier(t *testing.T) {
 	s := startStore(t)
 	s.admin(put, "/v1/project", `{"card_sales_a_day":3000}`)
