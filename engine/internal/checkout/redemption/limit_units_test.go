@@ -276,6 +276,31 @@ func TestUndoneChangeCountsOnlyItsDiscountedUnits(t *testing.T) {
 	}
 }
 
+func TestUndoneChangeCountsPartOfALine(t *testing.T) {
+	t.Parallel()
+
+	for name, c := range map[string]struct {
+		discount string
+		perUnit  int64
+	}{
+		"items":       {`{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS"}`, 500},
+		"whole order": {`{"type":"PERCENT","percent_off":50}`, 500},
+		"gifts":       {`{"type":"UNIT","unit_off":3,"unit_type":"p1000","effect":"ADD_MISSING_ITEMS"}`, 1000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newLimitedSale(t, c.discount, `{"scope":"per_campaign","units":5}`)
+
+			other := s.buy(saleCart("b", 3, 1000), 3*c.perUnit)
+			r := s.buy(saleCart("a", 3, 1000, 2, 100), 2*c.perUnit)
+			s.rollBack(other)
+
+			s.change(r, 2*c.perUnit, 3, 1000)
+			s.change(r, 2*c.perUnit, 3, 1000, 2, 100)
+			s.wantUsage(2, 0)
+		})
+	}
+}
+
 func TestUnitLimitIgnoresCheaperItems(t *testing.T) {
 	t.Parallel()
 	s := newLimitedSale(t, `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_ITEMS"}`, `{"scope":"per_campaign","units":2}`)
