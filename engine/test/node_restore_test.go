@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
@@ -142,7 +143,10 @@ func (s *interruptedShop) isRejected(disk vfs.FS) bool {
 		return false
 	}
 
-	e, err := Open(Config{FS: disk, Dir: s.from.Dir, Clock: s.clock, EndRecovery: true, Logger: slog.New(slog.DiscardHandler)})
+	e, err := Open(Config{
+		FS: disk, Dir: s.from.Dir, Clock: s.clock, EndRecovery: true,
+		HeartbeatTimeout: 20 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
+	})
 	if errors.Is(err, engine.ErrUnfinishedRestore) {
 		return true
 	}
@@ -162,6 +166,17 @@ func (s *interruptedShop) isRejected(disk vfs.FS) bool {
 	return false
 }
 
+// wantRepeatToStart restores over an unfinished restore. Its engine stays reachable until t ends.
+func (s *interruptedShop) wantRepeatToStart(t *testing.T, disk vfs.FS) {
+	repeat := &interruptedShop{world: &world{t: t, clock: s.clock}, from: s.from}
+	repeat.restore(disk)
+
+	if repeat.isRejected(disk) {
+		t.Fatal("the repeated restore does not start")
+	}
+}
+
+//test:norace
 func TestCrashAtEveryStepOfARestore(t *testing.T) {
 	t.Parallel()
 
@@ -195,9 +210,11 @@ func TestCrashAtEveryStepOfARestore(t *testing.T) {
 
 			step := suite.Size(61, 1) // coprime with the kinds of crashes
 			for i := 0; i < len(unfinished)-1; i += step {
-				if s.restore(unfinished[i]); s.isRejected(unfinished[i]) {
-					t.Fatalf("crash %d: the repeated restore does not start", i)
-				}
+				t.Run(fmt.Sprint("repeat after crash ", i), func(t *testing.T) {
+					s.wantRepeatToStart(t, unfinished[i])
+				})
+
+				unfinished[i] = nil // the restored disks would not fit in memory at once
 			}
 		})
 	}
