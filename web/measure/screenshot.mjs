@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { address, asks, opened, owner, settler, test } from '../test/browser.mjs'
 
 const directory = process.argv[4]
-const viewport = { width: 1280, height: 880 }
+const viewport = { width: 1280, height: 890 }
 
 let page
 let settled
@@ -82,7 +82,9 @@ async function liveSale() {
   await open('home')
   await page.getByRole('link', { name: 'Watch a flash sale' }).click()
   await press('Run sample sale')
-  await page.locator('.huge').getByText('seconds until sold out').waitFor()
+
+  // The rate and the chart are empty at the start.
+  await page.waitForFunction(() => parseInt(document.querySelector('.huge')?.textContent, 10) <= 120, null, { timeout: 60_000 })
   await capture('live-sale', top(viewport.height))
 }
 
@@ -91,7 +93,7 @@ await test(async () => {
   settled = settler(page)
 
   await open('home')
-  await capture('home', top(796))
+  await capture('home', top(viewport.height))
   await open('campaigns/new')
   await capture('wizard', top(536))
   await open('campaigns/spokes-club')
