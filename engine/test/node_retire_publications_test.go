@@ -232,7 +232,7 @@ func TestPublicationsStayUntilTheUpgradeIsFinalized(t *testing.T) {
 		leader.archiveEarly()
 		_, err := leader.node.RetireAll(c.ctx, leader.core.Shards[0])
 		leader.ok(err)
-		leader.archiveEarly()
+		leader.archiveRetired()
 	}
 
 	retireAll()

@@ -53,7 +53,7 @@ func TestCodesOfEarlierReleasesAreRetired(t *testing.T) {
 func (w *world) oldestCodes() string {
 	w.t.Helper()
 	w.ok(w.customers.AwaitViews(w.t.Context()))
-	w.ok(w.core.Shards[0].Retired.CatchUpAll(w.t.Context()))
+	w.awaitRetiredIndex()
 
 	query := VoucherQuery{}
 	query.Limit, query.Order = 100, "created_at"

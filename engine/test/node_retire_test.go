@@ -30,9 +30,22 @@ func (w *world) retireDead(delay time.Duration) int64 {
 
 	retired, err := w.node.RetireDead(w.t.Context(), w.core.Shards[0], delay)
 	w.ok(err)
-	w.archiveEarly()
+	w.archiveRetired()
 
 	return retired
+}
+
+// archiveRetired archives the batches of retired codes, so that only the index has them.
+func (w *world) archiveRetired() {
+	w.t.Helper()
+	w.awaitRetiredIndex()
+	w.archiveEarly()
+}
+
+// awaitRetiredIndex is needed before a request for an archived batch, which waits only briefly for the index.
+func (w *world) awaitRetiredIndex() {
+	w.t.Helper()
+	w.ok(w.core.Shards[0].Retired.CatchUpAll(w.t.Context()))
 }
 
 func (w *world) endIn(campaign string, d time.Duration) {
@@ -263,7 +276,7 @@ func TestBatchKeepsItsOrderWithARetiredCode(t *testing.T) {
 
 	_, err := w.node.RetireAll(t.Context(), w.core.Shards[0])
 	w.ok(err)
-	w.archiveEarly()
+	w.archiveRetired()
 	w.imported("Once", FormatCSV, "Code\nRESIDENT\n")
 
 	var batch wire.BatchRequest
@@ -443,7 +456,7 @@ func TestReconcileRevivesARetiredCode(t *testing.T) {
 
 	_, err := w.node.RetireAll(t.Context(), w.core.Shards[0])
 	w.ok(err)
-	w.archiveEarly()
+	w.archiveRetired()
 	w.keepIn(w.place("kept")).round()
 
 	_, err = RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "kept", Dir: "restored"})
@@ -453,6 +466,8 @@ func TestReconcileRevivesARetiredCode(t *testing.T) {
 	if r.retiredCodes() != 1 {
 		t.Fatalf("%d codes are retired after the restore, want 1", r.retiredCodes())
 	}
+
+	r.awaitRetiredIndex()
 
 	for _, wantKnown := range []bool{false, true} {
 		row := KnownRedemption{Key: "key", Code: "ONCE", Order: "order", OrderAmount: 900}
