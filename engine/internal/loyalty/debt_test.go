@@ -232,13 +232,12 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 		case op == 4 && len(spent) > 0:
 			w.rollBack(spent[0].ID)
 			spent = spent[1:]
-		case (op == 5 || op == 9) && o.mugs > 0 && !o.canceled:
+		case (op == 5 || op == 9) && o.isEditable():
 			o.returnMug(w, []string{wire.PolicyKeep, wire.PolicyRecompute}[r.IntN(2)])
-		case op >= 10 && o.mugs > 0 && !o.canceled:
+		case op >= 10 && o.isEditable():
 			o.change(w, 1+r.Int64N(4))
 		case op == 6:
-			w.cancel(o.name)
-			o.canceled = true
+			o.cancel(w, r.IntN(2) == 0)
 		case op == 7:
 			w.PutOrder(`{"source_id":"` + o.name + `","status":"PAID"}`)
 			o.canceled = false

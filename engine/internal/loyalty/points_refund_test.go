@@ -116,6 +116,21 @@ type mugOrder struct {
 	cash, value, points int64 // net payments; value is what the points paid
 	returns             int64 // since the last change
 	canceled            bool
+	refunded            bool // by a cancellation, which a later payment does not undo
+}
+
+func (o *mugOrder) isEditable() bool { return o.mugs > 0 && !o.refunded }
+
+// cancel refunds the points that paid for the order, even if it keeps its codes.
+func (o *mugOrder) cancel(w *world, keepsCodes bool) {
+	if keepsCodes {
+		w.suspend(o.name)
+	} else {
+		w.cancel(o.name)
+	}
+
+	o.value, o.points = 0, 0
+	o.canceled, o.refunded = true, true
 }
 
 func (o *mugOrder) json() string {
