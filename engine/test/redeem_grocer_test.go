@@ -89,6 +89,42 @@ func TestReweighedGoodsKeepAnEndedSale(t *testing.T) {
 	w.wantCancellation(2025)
 }
 
+func TestStaleWriteIsMeasuredLikeItsOwnVersion(t *testing.T) {
+	const twoCheeses = `{"product_id":"cheese","quantity":2,"price":2400}`
+
+	for name, c := range map[string]struct {
+		sold, edited, resent []string
+		total, left          int64
+	}{
+		"its packs were removed": {
+			sold:   []string{twoCheeses, cheeseLine("1.5")},
+			edited: []string{cheeseLine("1.5")},
+			resent: []string{twoCheeses, cheeseLine("1.5")},
+			total:  5670, left: 2430,
+		},
+		"its measure was removed": {
+			sold:   []string{cheeseLine("2"), twoBeers},
+			edited: []string{twoBeers},
+			resent: []string{twoCheeses, twoBeers},
+			total:  4590, left: 1350,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newGrocery(t)
+			w.sellGroceries("TEN", c.total, c.sold...)
+
+			_, err := w.changeOrder("1", `{"items":[`+strings.Join(c.edited, ",")+`]}`)
+			w.ok(err)
+
+			resent, err := w.changeOrder("1", `{"status":"FULFILLED","items":[`+strings.Join(c.resent, ",")+`]}`)
+			w.ok(err)
+			same(t, "a resent order is a change", resent.DifferenceDue != nil, false)
+
+			w.wantCancellation(c.left)
+		})
+	}
+}
+
 // The shop lists each kilogram on its own line. None of them is the free piece.
 func TestSplitMeasuredLineHasNoGift(t *testing.T) {
 	w := newWorld(t, 1)

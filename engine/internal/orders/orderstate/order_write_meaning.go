@@ -54,6 +54,7 @@ type writeReading struct {
 	project *catalog.Project
 	order   *ShopOrder
 	request *wire.OrderPut
+	sent    *wire.OrderPut // request before its lines were measured like the order's
 
 	ledger   *ledger.Ledger
 	versions orderVersions
@@ -75,7 +76,7 @@ func (svc *Service) MeaningOf(c *core.Call, p *catalog.Project, o *ShopOrder, re
 		return WriteMeaning{Stored: req}, nil
 	}
 
-	r := &writeReading{Service: svc, call: c, project: p, order: o, request: req}
+	r := &writeReading{Service: svc, call: c, project: p, order: o, sent: req}
 	if err := r.load(); err != nil {
 		return WriteMeaning{}, err
 	}
@@ -119,12 +120,7 @@ func (r *writeReading) load() (err error) {
 		return domain.HistoryError(r.call, err)
 	}
 
-	measured := *r.request
-	measured.Items = ledger.MeasuredAsBefore(r.request.Items, r.ledger.Items)
-	r.request = &measured
-
-	ordered := ledger.AsOrdered(&r.request.Order)
-	r.written = ledger.Copy{Items: ordered.Items, Amount: ordered.Amount}
+	r.request, r.written = r.measuredLike(r.ledger.Items)
 	if r.versions, err = r.readVersions(r.call, r.project, r.order, r.ledger); err != nil {
 		return err
 	}
@@ -141,6 +137,15 @@ func (r *writeReading) load() (err error) {
 	}
 
 	return err
+}
+
+// measuredLike reads the write with the measures of a version's lines.
+func (r *writeReading) measuredLike(lines []wire.OrderItem) (*wire.OrderPut, ledger.Copy) {
+	measured := *r.sent
+	measured.Items = ledger.MeasuredAsBefore(r.sent.Items, lines)
+	ordered := ledger.AsOrdered(&measured.Order)
+
+	return &measured, ledger.Copy{Items: ordered.Items, Amount: ordered.Amount}
 }
 
 // addCashAmounts lets a write state an order with returns by what the shop has collected, or still holds with its
@@ -172,7 +177,25 @@ func (r *writeReading) compare() ledger.Match {
 		r.versions.current = slices.Repeat(r.versions.current, 2)
 	}
 
-	return r.written.Compare(r.versions.current, r.versions.superseded)
+	match := r.written.Compare(r.versions.current, r.versions.superseded)
+	if match == ledger.Different && r.isSupersededInEarlierMeasures() {
+		return ledger.Superseded
+	}
+
+	return match
+}
+
+// isSupersededInEarlierMeasures reports whether the write describes a version that counted a product which the
+// order now measures, or the reverse.
+func (r *writeReading) isSupersededInEarlierMeasures() bool {
+	var lines []wire.OrderItem
+	for _, version := range r.versions.superseded {
+		lines = append(lines, version.Items...)
+	}
+
+	_, written := r.measuredLike(lines)
+
+	return written.Compare(r.versions.current, r.versions.superseded) == ledger.Superseded
 }
 
 // withOwnAmount returns a write that describes the order. It keeps the layout and metadata of the shop's lines
