@@ -479,9 +479,9 @@ func TestErasedOrdersAreListedOnceTheViewsCatchUp(t *testing.T) {
 	request := w.guideCheckout("o-1")
 	w.mustSend("pay", request)
 
-	resume := w.shop().FreezeViews()
+	w.ok(w.customers.AwaitViews(t.Context()))
+	w.node.Disk.Scarce.Store(true) // stops the views until the restart
 	w.ok(w.customers.DeleteCustomer(t.Context(), w.c, "zoe"))
-	resume()
 
 	w.reopen()
 	w.ok(w.customers.AwaitViews(t.Context()))
