@@ -158,19 +158,27 @@ func (n *natsSource) Done(ctx context.Context) (position string, err error) {
 	if len(n.unacked) == 0 {
 		return "", nil
 	}
-	for _, m := range n.unacked {
+
+	earlier, last := n.unacked[:len(n.unacked)-1], n.unacked[len(n.unacked)-1]
+	for _, m := range earlier {
 		if err := m.Ack(); err != nil {
 			return "", err
 		}
 	}
-	at, err := n.unacked[len(n.unacked)-1].Metadata()
+
+	at, err := last.Metadata()
 	if err != nil {
 		return "", err
 	}
+
 	n.unacked = n.unacked[:0]
+
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
-	return n.stream + strconv.FormatUint(at.Sequence.Stream, 10), n.conn.FlushWithContext(ctx)
+
+	// The server queues acknowledgments, and drops the queue with the consumer. It applies them in order, so its
+	// confirmation of the last one covers the batch.
+	return n.stream + strconv.FormatUint(at.Sequence.Stream, 10), last.DoubleAck(ctx)
 }
 
 // Close also deletes the consumer, unless another node has recreated it. Unacknowledged messages go

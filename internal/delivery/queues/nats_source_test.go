@@ -87,6 +87,43 @@ func TestNATSResumesInOrder(t *testing.T) {
 	}
 }
 
+func TestNATSWorkQueueIsEmptyOnceItsBatchIsDone(t *testing.T) {
+	const commands = 1000
+
+	config := jetstream.StreamConfig{Name: "SHOP", Subjects: []string{"commands"}, Retention: jetstream.WorkQueuePolicy}
+	s, stream := newNATS(t, func(*server.Options) {}, config)
+
+	conn, err := nats.Connect(s.ClientURL())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+
+	for i := range commands {
+		if _, err := conn.RequestWithContext(t.Context(), "commands", fmt.Append(nil, i)); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	in := reads(t, &Settings{Address: "nats://" + s.Addr().String(), Subject: "commands"}, "")
+	next(t, in, commands)
+
+	if _, err := in.Done(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+
+	in.Close()
+
+	info, err := stream.Info(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if info.State.Msgs != 0 {
+		t.Errorf("commands left = %d, want 0", info.State.Msgs)
+	}
+}
+
 // Without it commands are skipped for good that came too late for a batch, or that a node has taken which led before.
 func TestNATSIsRereadWhenMessagesAreMissing(t *testing.T) {
 	s, stream := newNATS(t, func(*server.Options) {}, jetstream.StreamConfig{Name: "SHOP", Subjects: []string{"commands"}})
