@@ -90,31 +90,44 @@ func TestReweighedGoodsKeepAnEndedSale(t *testing.T) {
 }
 
 func TestStaleWriteIsMeasuredLikeItsOwnVersion(t *testing.T) {
-	const twoCheeses = `{"product_id":"cheese","quantity":2,"price":2400}`
+	const (
+		oneBeer    = `{"product_id":"beer","quantity":1,"price":750}`
+		oneCheese  = `{"product_id":"cheese","quantity":1,"price":2400}`
+		twoCheeses = `{"product_id":"cheese","quantity":2,"price":2400}`
+	)
 
 	for name, c := range map[string]struct {
-		sold, edited, resent []string
-		total, left          int64
+		sold, resent []string
+		edits        [][]string
+		total, left  int64
 	}{
 		"its packs were removed": {
 			sold:   []string{twoCheeses, cheeseLine("1.5")},
-			edited: []string{cheeseLine("1.5")},
+			edits:  [][]string{{cheeseLine("1.5")}},
 			resent: []string{twoCheeses, cheeseLine("1.5")},
 			total:  5670, left: 2430,
 		},
 		"its measure was removed": {
 			sold:   []string{cheeseLine("2"), twoBeers},
-			edited: []string{twoBeers},
+			edits:  [][]string{{twoBeers}},
 			resent: []string{twoCheeses, twoBeers},
 			total:  4590, left: 1350,
+		},
+		"another version had packs": {
+			sold:   []string{cheeseLine("2"), twoBeers},
+			edits:  [][]string{{twoBeers}, {oneCheese, twoBeers}, {oneBeer}},
+			resent: []string{twoCheeses, twoBeers},
+			total:  4590, left: 675,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newGrocery(t)
 			w.sellGroceries("TEN", c.total, c.sold...)
 
-			_, err := w.changeOrder("1", `{"items":[`+strings.Join(c.edited, ",")+`]}`)
-			w.ok(err)
+			for _, lines := range c.edits {
+				_, err := w.changeOrder("1", `{"items":[`+strings.Join(lines, ",")+`]}`)
+				w.ok(err)
+			}
 
 			resent, err := w.changeOrder("1", `{"status":"FULFILLED","items":[`+strings.Join(c.resent, ",")+`]}`)
 			w.ok(err)

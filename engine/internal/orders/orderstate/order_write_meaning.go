@@ -178,22 +178,22 @@ func (r *writeReading) compare() ledger.Match {
 	}
 
 	match := r.written.Compare(r.versions.current, r.versions.superseded)
-	if match == ledger.Different && r.isSupersededInEarlierMeasures() {
+	if match == ledger.Different && slices.ContainsFunc(r.versions.superseded, r.isSupersededInMeasuresOf) {
 		return ledger.Superseded
 	}
 
 	return match
 }
 
-// isSupersededInEarlierMeasures reports whether the write describes a version that counted a product which the
+// isSupersededInMeasuresOf compares the write again for an earlier version, which may have counted a product that the
 // order now measures, or the reverse.
-func (r *writeReading) isSupersededInEarlierMeasures() bool {
-	var lines []wire.OrderItem
-	for _, version := range r.versions.superseded {
-		lines = append(lines, version.Items...)
-	}
+func (r *writeReading) isSupersededInMeasuresOf(earlier ledger.Version) bool {
+	_, written := r.measuredLike(earlier.Items)
 
-	_, written := r.measuredLike(lines)
+	isReadAlike := slices.EqualFunc(written.Items, r.written.Items, func(a, b wire.OrderItem) bool { return a.Measure == b.Measure })
+	if isReadAlike {
+		return false
+	}
 
 	return written.Compare(r.versions.current, r.versions.superseded) == ledger.Superseded
 }
