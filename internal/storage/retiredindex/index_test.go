@@ -12,6 +12,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/dev/manifesttest"
 	"github.com/scrip-engine/scrip/internal/journal/retired"
 )
 
@@ -192,6 +193,19 @@ func TestHashEntryKeepsAllBits(t *testing.T) {
 			t.Errorf("entry = %x, want %x", got, want)
 		}
 	}
+}
+
+func TestManifestIsDurableBeforeItsMarker(t *testing.T) {
+	t.Parallel()
+
+	j := new(journal)
+	j.retire(0, 100, 1)
+
+	manifesttest.CheckOrder(t, func(disk vfs.FS) {
+		x := open(t, disk, j)
+		must(t, x.CatchUpAll(t.Context()))
+		must(t, x.Close())
+	})
 }
 
 func TestRestartReadsNoBatch(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/internal/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/manifesttest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -67,6 +68,17 @@ func TestRestartResumesAtWatermark(t *testing.T) {
 	if got, want := content(t, disk), rebuilt(t, w); !bytes.Equal(got, want) {
 		t.Errorf("%d bytes on the disk, want the %d of a rebuilt view", len(got), len(want))
 	}
+}
+
+func TestManifestIsDurableBeforeItsMarker(t *testing.T) {
+	w := newWorld(t, 1, seeded(t))
+	defer w.close()
+
+	manifesttest.CheckOrder(t, func(disk vfs.FS) {
+		v := open(t, disk, w)
+		catchUp(t, v, w)
+		closeViews(t, v)
+	})
 }
 
 type silent struct{}
