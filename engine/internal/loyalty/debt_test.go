@@ -212,11 +212,11 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 	for step := range 120 {
 		who := r.IntN(2)
 		customer := fmt.Sprintf(`,"customer":%q`, []string{"ann", "other"}[who])
-		o := &mugOrder{name: fmt.Sprint("o-", step), mugs: 1 + r.Int64N(4)}
+		o := &mugOrder{name: fmt.Sprint("o-", step), customer: customer, mugs: 1 + r.Int64N(4)}
 		op := r.IntN(12)
 		if op == 0 || op == 8 || len(orders) == 0 {
 			balance, _ := w.valueOf(cards[who])
-			o.place(w, customer, cards[who], reward, r.Int64N(balance+1))
+			o.place(w, cards[who], reward, r.Int64N(balance+1))
 			orders = append(orders, o)
 		}
 		o = orders[r.IntN(len(orders))]
@@ -239,6 +239,10 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 		case op == 6:
 			o.cancel(w, r.IntN(2) == 0)
 		case op == 7:
+			if o.canBePlacedAgain() && r.IntN(3) > 0 {
+				o.placeAgain(w)
+			}
+
 			w.PutOrder(`{"source_id":"` + o.name + `","status":"PAID"}`)
 			o.canceled = false
 		}

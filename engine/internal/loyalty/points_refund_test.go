@@ -111,12 +111,13 @@ func pointsPayment(out *wire.RedeemResponse) (value, points int64) {
 
 // mugOrder models an order of mugs at 10.00 less 10%, paid in cash and in points worth 0.70.
 type mugOrder struct {
-	name, redemption    string
+	name, customer      string
 	mugs                int64
 	cash, value, points int64 // net payments; value is what the points paid
 	returns             int64 // since the last change
 	canceled            bool
-	refunded            bool // by a cancellation, which a later payment does not undo
+	refunded            bool // by a cancellation, which only a new redemption undoes
+	keptCodes           bool // at that cancellation
 }
 
 func (o *mugOrder) isEditable() bool { return o.mugs > 0 && !o.refunded }
@@ -129,27 +130,41 @@ func (o *mugOrder) cancel(w *world, keepsCodes bool) {
 		w.cancel(o.name)
 	}
 
+	if !o.canceled {
+		o.keptCodes = o.keptCodes && o.refunded || keepsCodes
+	}
+
 	o.value, o.points = 0, 0
 	o.canceled, o.refunded = true, true
+}
+
+func (o *mugOrder) canBePlacedAgain() bool { return o.canceled && !o.keptCodes && o.mugs > 0 }
+
+// placeAgain reopens a canceled order, and redeems its discount again.
+func (o *mugOrder) placeAgain(w *world) {
+	w.PutOrder(`{"source_id":"` + o.name + `","status":"CREATED"}`)
+
+	o.canceled, o.refunded, o.returns = false, false, 0
+	o.place(w, "", "", 0)
 }
 
 func (o *mugOrder) json() string {
 	return fmt.Sprintf(`"order":{"source_id":%q,"items":[{"product_id":"mug","quantity":%d,"price":1000}]}`, o.name, o.mugs)
 }
 
-func (o *mugOrder) place(w *world, customer, card, reward string, points int64) {
-	req, out := bootstraptest.Request(w, "TEN", customer+","+o.json()), new(wire.RedeemResponse)
+func (o *mugOrder) place(w *world, card, reward string, points int64) {
+	req, out := bootstraptest.Request(w, "TEN", o.customer+","+o.json()), new(wire.RedeemResponse)
 	if points > 0 {
 		req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: card, Reward: wire.RewardUse{ID: reward, Points: wire.Some(points)}})
 	}
-	w.OK(w.Redemption.Redeem(w.Context(), w.Keyed(o.name), req, out))
-	o.redemption, o.cash = out.Redemptions[0].ID, out.Order.TotalAmount
+	w.OK(w.Redemption.Redeem(w.Context(), w.Keyed(fmt.Sprint(o.name, "-", w.Keys.Add(1))), req, out))
+	o.cash = out.Order.TotalAmount
 	o.value, o.points = pointsPayment(out)
 	o.check(w)
 }
 
 func (o *mugOrder) returnMug(w *world, policy string) {
-	out, err := w.Orders.Return(w.Context(), w.Call, o.redemption, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{ProductID: "mug"}}})
+	out, err := w.Orders.ReturnFromOrder(w.Context(), w.Call, o.name, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{ProductID: "mug"}}})
 	w.OK(err)
 	o.mugs--
 	o.returns++

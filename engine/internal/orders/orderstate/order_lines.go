@@ -14,7 +14,7 @@ import (
 // When a stored order and a redemption disagree on its lines:
 //
 //   - Until payment the newer cart wins, since the customer may change it at checkout. A public
-//     key's does not.
+//     key's does not. An order that is reopened or undone awaits its payment again.
 //   - A request without lines uses the stored ones if it has no amount either, or if gift cards
 //     would otherwise be discounted.
 //   - Sold items keep their price (AtPricesOf).
@@ -44,9 +44,12 @@ func (o *ShopOrder) sharedLines() (lines []wire.OrderItem, amount int64, err err
 // markDraft lets a later redemption replace the lines of an unpaid write. Orders that sell gift cards
 // are exempt, because a shop may omit those when it redeems.
 func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
-	isUnpaid := o.Sale != nil && !o.Sale.Counted().Settled
-	if !isUnpaid || !svc.mayReplaceLines(o) {
+	if o.Sale == nil || !svc.mayReplaceLines(o) {
 		return nil
+	}
+
+	if isUnpaid, err := svc.isWriteUnpaid(o); !isUnpaid || err != nil {
+		return err
 	}
 
 	lines, err := o.linesOfSale()
@@ -55,6 +58,21 @@ func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
 	}
 
 	return err
+}
+
+// isWriteUnpaid reports whether no payment binds the lines of the order's write: it never had one, or it was
+// reopened, or a rollback has refunded it.
+func (svc *Service) isWriteUnpaid(o *ShopOrder) (bool, error) {
+	switch {
+	case !o.Sale.Counted().Settled:
+		return true, nil
+	case !o.IsPaid():
+		return !o.Sale.IsCancelled(), nil
+	case len(o.Redemptions) < 2: // one to undo, and one to place the order again
+		return false, nil
+	}
+
+	return svc.isUndoneSinceWrite(o)
 }
 
 // HasWrittenLines reports whether the lines of the order's ledger are those of the shop's write.
