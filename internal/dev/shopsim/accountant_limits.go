@@ -122,6 +122,9 @@ func (p *probe) lostToFullPeriod(got, want *exchange) bool {
 	granted, wanted := got.discounts(), want.discounts()
 
 	return slices.ContainsFunc(want.reply.Redemptions, func(m movement) bool {
-		return granted[m.code()] < wanted[m.code()] && p.isPeriodFull(m.code(), want)
+		// An offer that deducts nothing, like free shipping without a fee, still charges a budget of order value.
+		isLost := granted[m.code()] < wanted[m.code()] || got.reply.Key == "budget_exceeded"
+
+		return isLost && p.isPeriodFull(m.code(), want)
 	})
 }
