@@ -303,7 +303,7 @@ bench-zones: build bin/measure ## three nodes 1 ms and 10 ms apart, and their fa
 	bin/measure zones $(BENCH_FLAGS)
 
 .PHONY: bench-retailer
-bench-retailer: build bin/measure ## the full retailer in its third year, into docs/concepts/benchmarks.md (17 minutes; at first 20 more; 20 GB of disk)
+bench-retailer: build bin/measure ## the full retailer in its third year, into docs/concepts/benchmarks.md (17 minutes; at first 20 to 40 more; 20 GB of disk)
 	bin/measure retailer $(BENCH_FLAGS)
 
 .PHONY: bench-backtest
