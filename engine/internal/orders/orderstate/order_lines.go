@@ -60,8 +60,8 @@ func (svc *Service) markDraft(p *catalog.Project, o *ShopOrder) error {
 	return err
 }
 
-// isWriteUnpaid reports whether no payment binds the lines of the order's write: it never had one, or it was
-// reopened, or a rollback has refunded it.
+// isWriteUnpaid reports whether no payment binds the lines of the order's write: it was never settled, or it was
+// reopened, or a rollback has refunded it. A guest's order is never settled, even if it is paid.
 func (svc *Service) isWriteUnpaid(o *ShopOrder) (bool, error) {
 	switch {
 	case !o.Sale.Counted().Settled:
